@@ -15,6 +15,13 @@ from kafkalint.core.package_data import json_table
 
 _HARMFUL = ("replace", "rejected", "volume-shrunk", "brokers-removed", "access-closed")
 """The actions that are reported as possible even if the new value is unknown."""
+_ARCHITECTURES = {
+    "x86_64_mac": r"mac1",
+    "arm64_mac": r"mac[2-][\w-]*",
+    "arm64": r"a1|[a-z]+\d+g[a-z]*(?:-flex)?|p\d+[a-z]*-gb\d+",
+    "x86_64": r"[a-z]+\d[\w-]*|u-\d+tb1",
+}
+"""Patterns for the families of EC2 instance types. The first that matches applies."""
 
 
 class UpdateBehaviour(NamedTuple):
@@ -36,6 +43,7 @@ class UpdateBehaviour(NamedTuple):
         is_script: Whether an edit of its text counts even if parts of it are unknown.
         switch: An argument that must be true for the row to apply.
         alternative: The other argument of a pair such as `name` and `name_prefix`.
+        has_architecture: Whether it is an EC2 instance type; see `changes_architecture`.
     """
 
     argument: str
@@ -52,11 +60,12 @@ class UpdateBehaviour(NamedTuple):
     is_script: bool = False
     switch: str = ""
     alternative: str = ""
+    has_architecture: bool = False
 
     @property
     def needs_value(self) -> bool:
         """Whether the outcome depends on the value itself, so that a fingerprint is not enough."""
-        return bool(self.alternative)
+        return bool(self.alternative) or self.has_architecture
 
     @property
     def is_immutable(self) -> bool:
@@ -105,3 +114,27 @@ def is_generated_name(name: str) -> bool:
     It appends 26 hexadecimal digits (`NamePrefixFromName` in internal/create/naming.go).
     """
     return re.fullmatch("[0-9a-f]{26}", name[-26:]) is not None
+
+
+def architecture(instance_type: str) -> str:
+    """Return the processor architecture of an EC2 instance type, or "" for another text.
+
+    A "g" after the generation stands for Graviton (`m7g`, `g5g`, `im4gn`), and before it for a GPU
+    (`g4dn`). `a1`, `p6e-gb200` and the Macs are exceptions. Source: "Amazon EC2 instance type
+    naming conventions" in the Amazon EC2 Instance Types guide.
+    """
+    family, _, size = instance_type.partition(".")
+    if not size:
+        return ""
+    matches = (name for name, pattern in _ARCHITECTURES.items() if re.fullmatch(pattern, family))
+    return next(matches, "")
+
+
+def changes_architecture(before: str, after: str) -> bool:
+    """Return whether two EC2 instance types are known to have different architectures.
+
+    The AWS provider then replaces the instance instead of stopping it (`CustomizeDiff` in
+    internal/service/ec2/ec2_instance.go). CloudFormation has no such rule.
+    """
+    architectures = {architecture(before), architecture(after)}
+    return len(architectures) == 2 and "" not in architectures

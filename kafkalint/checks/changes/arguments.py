@@ -11,7 +11,11 @@ from typing import Literal, NamedTuple
 
 from kafkalint.checks.changes.provisioning import updates
 from kafkalint.core.values import Origin
-from kafkalint.knowledge.resource_updates import UpdateBehaviour, is_generated_name
+from kafkalint.knowledge.resource_updates import (
+    UpdateBehaviour,
+    changes_architecture,
+    is_generated_name,
+)
 from kafkalint.model import Transition
 from kafkalint.model.cluster import (
     REFERENCE,
@@ -134,18 +138,20 @@ def _changes(
         if managed and managed.address == new.address:
             if not _is_decided_by_value(transition, path, row, (before, after), is_certain):
                 yield change
-        elif row and _is_replaced_by_value(versions, row):
+        elif row and _is_replaced_by_value(versions, row, stack):
             yield change._replace(action="replace")
         elif classified := _classified(change, row, is_certain):
             yield classified
 
 
-def _is_replaced_by_value(versions: Versions, row: UpdateBehaviour) -> bool:
+def _is_replaced_by_value(versions: Versions, row: UpdateBehaviour, stack: StackState) -> bool:
     """Return whether known values prove a replacement that the fingerprints do not show."""
-    before = _known_text(versions.old, row.alternative)
+    before = _known_text(versions.old, row.alternative or row.argument)
     after = _known_text(versions.new, row.argument)
-    if not before or not after:
+    if not before or not after or stack.prior:
         return False
+    if row.has_architecture:
+        return stack.tool != "cloudformation" and changes_architecture(before, after)
     # The name may be the one that the resource got from the prefix.
     return not is_generated_name(before) and not is_generated_name(after)
 

@@ -289,6 +289,7 @@ def test_plan_shows_machines_that_stop(tmp_path: Path, capsys: pytest.CaptureFix
     [
         ("10.0.0.0/16", "10.1.0.0/16", "deletes-data"),
         ("m7i.large", "m7i.xlarge", "stops-clients"),
+        ("m7i.large", "m7g.large", "stops-clients"),
         ("/images/stable", "/images/next", POSSIBLE),
         ("ireland", "dublin", POSSIBLE),
         ("spread", "cluster", "unchecked"),
@@ -442,3 +443,17 @@ def test_name_and_prefix_of_a_group(check: Check, old: str, new: str, expected: 
     head = MSK.replace('"Brokers"', f'"Brokers"\n{new}')
 
     assert effects(check({"main.tf": base}, {"main.tf": head})) == expected
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ("m7i.large", "m7g.large", "deletes-data"),
+        ("m7g.large", "m7a.large", "deletes-data"),
+        ("m6g.large", "r8g.large", "stops-clients"),
+        ("m7i.large", "${var.family}.large", "stops-clients"),
+        ("m7g.large", "large", "stops-clients"),
+    ],
+)
+def test_processor_architecture(check: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check, terraform(instance_type=old), old, new)) == expected
