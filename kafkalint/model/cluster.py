@@ -690,7 +690,7 @@ class Infrastructure(Record):
     Attributes:
         resources: By address, the cluster's resource or its machines, their volumes, and the
             resources, data sources and module calls on which their replacing arguments depend.
-        addresses: Those of all resources of the stack.
+        addresses: Those of all resources, data sources and unread module calls of the stack.
     """
 
     stack: StackState

@@ -34,6 +34,33 @@ problems:
           summary: Add the former name of the resource to its `aliases` option
         cloudformation:
           summary: Keep the logical ID {before}, or rename it with a stack refactoring first
+  dependency-address:
+    title: New address of a dependency replaces the cluster
+    possible: is_possible
+    message: Changing the address {before} to {after} replaces cluster {item}.
+    fix: &move
+      summary: Keep the address {before}
+      platforms:
+        terraform:
+          summary:
+            - when: size(moves) > 1
+              text: Add `moved` blocks from {before} to {after}
+            - Add a `moved` block from {before} to {after}
+          code: |
+            {join(moves.map(move, 'moved {\n  from = ' + move[0] + '\n  to   = ' + move[1] + '\n}'), '\n')}
+        pulumi:
+          summary: Add the former name {before} to the `aliases` option of {after}
+        cloudformation:
+          summary: Keep the logical ID {before}, or rename it with a stack refactoring first
+  dependency-address-refused:
+    title: New address of a dependency fails the deployment
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: refused
+    message: Changing the address {before} to {after} requires replacing cluster {item}, which the provisioning tool rejects.
+    why: The deployment fails, which also blocks later changes to the stack.
+    outcome: fails to replace {kind + ' ' + item}
+    fix: *move
   argument:
     title: Changed argument replaces the cluster
     message: The change to {arguments} replaces cluster {item}.
@@ -129,6 +156,26 @@ ko:
             summary: 리소스의 이전 이름을 `aliases` 옵션에 추가합니다
           cloudformation:
             summary: 논리적 ID({before})를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+    dependency-address:
+      title: 참조하는 리소스의 주소 변경으로 클러스터가 교체됩니다
+      message: 기존 주소({before})가 새 주소({after})로 바뀌어 {item} 클러스터가 교체됩니다.
+      fix: &move-ko
+        summary: 기존 주소({before})를 유지합니다
+        platforms:
+          terraform:
+            summary:
+              - 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 각각 추가합니다
+              - 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 추가합니다
+          pulumi:
+            summary: 이전 이름({before})을 {after} 리소스의 `aliases` 옵션에 추가합니다
+          cloudformation:
+            summary: 논리적 ID({before})를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+    dependency-address-refused:
+      title: 참조하는 리소스의 주소 변경으로 배포가 실패합니다
+      message: 기존 주소({before})가 새 주소({after})로 바뀌어 {item} 클러스터를 교체해야 하지만 프로비저닝 도구가 이를 거부합니다.
+      why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
+      outcome: "{kind + ' ' + item} 교체 실패"
+      fix: *move-ko
     argument:
       title: 인수 변경으로 클러스터가 교체됩니다
       message: "{arguments} 변경으로 {item} 클러스터가 교체됩니다."
@@ -232,6 +279,42 @@ examples:
           name = "orders"
           lifecycle { prevent_destroy = true }
         }
+  - bad: main.tf
+    name: a renamed key
+    files:
+      before/main.tf: |
+        resource "aws_kms_key" "old" {}
+        resource "aws_msk_cluster" "orders" {
+          cluster_name = "orders"
+          encryption_info { encryption_at_rest_kms_key_arn = aws_kms_key.old.arn }
+        }
+      main.tf: |
+        resource "aws_kms_key" "orders" {}
+        resource "aws_msk_cluster" "orders" {
+          cluster_name = "orders"
+          # finding: dependency-address
+          encryption_info { encryption_at_rest_kms_key_arn = aws_kms_key.orders.arn }
+        }
+  - bad: template.yaml
+    name: another logical ID of a key
+    files:
+      before/template.yaml: |
+        Resources:
+          Old: {Type: "AWS::KMS::Key"}
+          Orders:
+            Type: AWS::MSK::Cluster
+            Properties:
+              ClusterName: orders
+              EncryptionInfo: {EncryptionAtRest: {DataVolumeKMSKeyId: !Ref Old}}
+      template.yaml: |
+        Resources:
+          Key: {Type: "AWS::KMS::Key"}
+          Orders:
+            Type: AWS::MSK::Cluster
+            Properties:
+              ClusterName: orders
+              # finding: dependency-address-refused
+              EncryptionInfo: {EncryptionAtRest: {DataVolumeKMSKeyId: !Ref Key}}
   - good: main.tf
     name: a moved cluster
     files:

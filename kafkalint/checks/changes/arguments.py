@@ -127,8 +127,8 @@ def _changes(
         is_omitted = path not in new.fingerprints
         if new.ignores(path) or (row and is_omitted and row.keeps_omitted(stack.tool)):
             continue
-        before = _comparable(old, path, row, stack)
-        after = _comparable(new, path, row, stack)
+        before = comparable(old, path, row, stack)
+        after = comparable(new, path, row, stack)
         if before == after:
             continue
 
@@ -177,7 +177,7 @@ def _classified(
     return change if row.actions else None
 
 
-def _comparable(
+def comparable(
     resource: Provisioned, path: str, row: UpdateBehaviour | None, stack: StackState
 ) -> Fingerprint | None:
     """Return an argument or its default, without locations and with the addresses after moves."""

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from kafkalint.checks import Problem
 from kafkalint.checks.changes.arguments import Replacement, is_protected, replacements
+from kafkalint.checks.changes.renames import missing_moves
 from kafkalint.core.comparison import differs
 from kafkalint.core.values import Origin
 from kafkalint.model import Transition
@@ -64,11 +65,13 @@ def _replaced_machine(
 
     resource = head.resources[new.address]
     replacement = replacements(transition).get(new.address)
-    is_moved = differs(old.zone, new.zone) and not any(map(resource.ignores, _PLACEMENT))
-    is_other_zone = bool(old.zone_scale) and old.zone_scale == new.zone_scale
+    # Without a common scale, another name may be the same zone, such as that of a moved subnet.
+    is_comparable = bool(old.zone_scale) and old.zone_scale == new.zone_scale
+    is_ignored = any(map(resource.ignores, _PLACEMENT))
+    is_moved = is_comparable and differs(old.zone, new.zone) and not is_ignored
     if replacement:
-        yield _replaced(new.address, replacement, is_possible)
-    elif is_moved and is_other_zone and "prevent_destroy" in resource.guards:
+        yield from _replaced(transition, new.address, replacement, is_possible)
+    elif is_moved and "prevent_destroy" in resource.guards:
         yield _refusal(new.address, new.zone.origins)
     elif is_moved:
         yield Problem(
@@ -77,15 +80,20 @@ def _replaced_machine(
             name=old.address,
             before=old.zone.data,
             after=new.zone.data,
-            is_possible=is_possible or not is_other_zone,
+            is_possible=is_possible,
         )
 
 
-def _replaced(address: str, replacement: Replacement, is_possible: bool) -> Problem:
+def _replaced(
+    transition: Transition, address: str, replacement: Replacement, is_possible: bool
+) -> Iterator[Problem]:
+    if missing_moves(transition):
+        return  # The rule for replaced resources reports the new addresses.
     cause = replacement.cause
     if replacement.protected:
-        return _refusal(replacement.protected, cause.origins)
-    return Problem(
+        yield _refusal(replacement.protected, cause.origins)
+        return
+    yield Problem(
         "argument-replaces",
         cause.origins,
         name=without_keys(address),
@@ -106,7 +114,7 @@ def _lost_volumes(
         old = base.resources[address]
         new = head.successor(address)
         if new and (replacement := replacements(transition).get(new.address)):
-            yield _replaced(new.address, replacement, is_possible=False)
+            yield from _replaced(transition, new.address, replacement, is_possible=False)
         elif (old.type, address) in stack.replaced:
             yield Problem("volume-deleted", name=address)
         elif head.deletes(old):

@@ -19,7 +19,7 @@ from kafkalint.checks.changes.arguments import (
 from kafkalint.model import Transition
 from kafkalint.model.cluster import Provisioned, is_within
 
-_LOOKUP_TYPES = frozenset({"data", "dependency", "pulumi:pulumi:StackReference"})
+LOOKUP_TYPES = frozenset({"data", "dependency", "pulumi:pulumi:StackReference"})
 """Terraform's data sources, and the remote state of Terragrunt and Pulumi."""
 
 
@@ -69,7 +69,7 @@ def _determines_identity(resource: Provisioned, path: str) -> bool:
     """Return whether another value of an argument creates or selects another resource."""
     if resource.type.startswith("pulumi:providers:"):
         return path == "properties.region"
-    is_lookup = resource.type in _LOOKUP_TYPES or is_within(path, "get")
+    is_lookup = resource.type in LOOKUP_TYPES or is_within(path, "get")
     if is_lookup or is_location(path):
         return True
     row = resource.behaviour(path)

@@ -8,9 +8,11 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.arguments import (
     is_protected,
     replacements,
+    storage_addresses,
     unreported_arguments,
 )
 from kafkalint.checks.changes.provisioning import Update, new_stack, updates
+from kafkalint.checks.changes.renames import missing_moves
 from kafkalint.checks.changes.replacing_inputs import replacing_inputs
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
@@ -38,9 +40,45 @@ def replacement(transition: Transition) -> Problems:
     if problem := _cluster_replacement(transition):
         yield problem
         return
+    yield from _machines_with_renamed_dependencies(transition)
     yield from _uncertain_effects(transition)
     yield from _topic_replacements(transition)
     yield from _acl_replacements(transition)
+
+
+def _machines_with_renamed_dependencies(transition: Transition) -> Iterator[Problem]:
+    replaced = replacements(transition)
+    lost = [address for address in storage_addresses(transition) if address in replaced]
+    if not lost or not missing_moves(transition):
+        return
+    machines = transition.head.machines
+    may_keep_data = {machine.address for machine in machines if machine.has_separate_volume}
+    yield _renamed_dependencies(
+        transition,
+        replaced[lost[0]].cause.origins,
+        is_refused=any(replaced[address].protected for address in lost),
+        is_possible=may_keep_data.issuperset(lost),
+    )
+
+
+def _renamed_dependencies(
+    transition: Transition,
+    origins: tuple[Origin, ...],
+    *,
+    is_refused: bool,
+    is_possible: bool = False,
+) -> Problem:
+    moves = missing_moves(transition)
+    return Problem(
+        "dependency-address-refused" if is_refused else "dependency-address",
+        origins,
+        transition.base.name,
+        kind="cluster",
+        before=list(moves),
+        after=list(moves.values()),
+        moves=[list(move) for move in moves.items()],
+        is_possible=is_possible,
+    )
 
 
 def _uncertain_effects(transition: Transition) -> Iterator[Problem]:
@@ -128,23 +166,29 @@ def _cluster_replacement(transition: Transition) -> Problem | None:
     old = transition.base.provisioned or new
     causes = _replacing_arguments(transition, new)
     is_readdressed = _is_readdressed(transition, old, new)
-    has_plan = bool(new.stack.prior)
-    is_replaced = (new.type, new.address) in new.stack.replaced if has_plan else bool(causes)
-    if not is_readdressed and not is_replaced:
+    if not is_readdressed and not _is_replaced(new, causes):
         return None
 
     keeps_name = name == transition.head.name and old.type != "confluent_kafka_cluster"
     origins = next(iter(causes.values()), ())
     inherited = replacements(transition).get(new.address)
-    if inherited and inherited.protected:
-        return Problem("protected", origins, name, kind="cluster", address=inherited.protected)
-    if code := _obstacle(transition, old, new, keeps_name):
-        return Problem(code, origins, name, kind="cluster", address=old.address)
+    protected = inherited.protected if inherited else ""
+    obstacle = "protected" if protected else _obstacle(transition, old, new, keeps_name)
+    if not is_readdressed and obstacle != "retained" and missing_moves(transition):
+        return _renamed_dependencies(transition, origins, is_refused=bool(obstacle))
+    if obstacle:
+        return Problem(obstacle, origins, name, kind="cluster", address=protected or old.address)
     if is_readdressed:
         return Problem("address", (), name, kind="cluster", before=old.address, after=new.address)
     if causes:
         return Problem("argument", origins, name, kind="cluster", arguments=list(causes))
     return Problem("planned", (), name, kind="cluster", address=new.address)
+
+
+def _is_replaced(resource: Provisioned, causes: _Causes) -> bool:
+    if resource.stack.prior:
+        return (resource.type, resource.address) in resource.stack.replaced
+    return bool(causes)
 
 
 def _replacing_arguments(transition: Transition, resource: Provisioned) -> _Causes:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from textwrap import indent
@@ -457,3 +458,71 @@ def test_name_and_prefix_of_a_group(check: Check, old: str, new: str, expected: 
 )
 def test_processor_architecture(check: Check, old: str, new: str, expected: str) -> None:
     assert effects(edit(check, terraform(instance_type=old), old, new)) == expected
+
+
+SUBNETS = """
+resource "aws_vpc" "main" { cidr_block = "10.0.0.0/16" }
+resource "aws_subnet" "private" {
+  count      = 3
+  vpc_id     = aws_vpc.main.id
+  cidr_block = "10.0.${count.index}.0/24"
+}
+"""
+IN_SUBNETS = "subnet_id = aws_subnet.private[count.index].id"
+PROTECTED = "\n  lifecycle { prevent_destroy = true }"
+
+
+def advice(capsys: pytest.CaptureFixture[str]) -> str:
+    run(["check", "--since", "HEAD~", "--format=json"])
+    findings = json.loads(capsys.readouterr().out)["findings"]
+    return "\n".join(finding["fix"] for finding in findings if finding["new"])
+
+
+@pytest.mark.parametrize(
+    ("files", "names", "expected"),
+    [
+        ({"main.tf": MSK}, "kafka", "deletes-data"),
+        ({"main.tf": MSK}, "main", "deletes-data"),
+        ({"main.tf": MSK}, "main|kafka", "deletes-data"),
+        ({"main.tf": MSK.replace('"3.9.x"', f'"3.9.x"{PROTECTED}')}, "kafka", "refused"),
+        (terraform(placement=IN_SUBNETS, rest=SUBNETS), "main|private", "deletes-data"),
+        (terraform(placement=IN_SUBNETS + PROTECTED, rest=SUBNETS), "private", "refused"),
+    ],
+)
+def test_advised_moved_blocks_prevent_the_replacement(
+    check: Check,
+    capsys: pytest.CaptureFixture[str],
+    files: dict[str, str],
+    names: str,
+    expected: str,
+) -> None:
+    renamed = re.sub(rf'(aws_\w+(?:\.|" "))({names})\b', r"\1new_\2", files["main.tf"])
+    assert effects(check(files, {"main.tf": renamed})) == expected
+
+    blocks = re.findall(r"moved \{.*?\}", advice(capsys), re.DOTALL)
+
+    assert effects(check(files, {"main.tf": "\n".join([renamed, *blocks])})) == ""
+
+
+@pytest.mark.parametrize(("old", "new"), [("Brokers", "Kafka"), ("3.9.x", "3.8.x")])
+def test_move_is_not_advised_if_the_replacement_remains(
+    check: Check, capsys: pytest.CaptureFixture[str], old: str, new: str
+) -> None:
+    renamed = MSK.replace('"kafka"', '"brokers"').replace("group.kafka", "group.brokers")
+
+    result = check({"main.tf": MSK}, {"main.tf": renamed.replace(old, new)})
+
+    assert effects(result) == "deletes-data"
+    assert "moved" not in advice(capsys)
+
+
+def test_advised_alias_prevents_the_replacement(
+    check: Check, capsys: pytest.CaptureFixture[str]
+) -> None:
+    renamed = PULUMI.replace("subnet:", "private:").replace("subnet.id", "private.id")
+    assert effects(check({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": renamed})) == "deletes-data"
+    assert "name subnet to the `aliases` option of private" in advice(capsys)
+
+    aliased = renamed.replace("private:", "private:\n    options: {aliases: [{name: subnet}]}")
+
+    assert effects(check({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": aliased})) == ""

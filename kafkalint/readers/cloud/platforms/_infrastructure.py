@@ -32,7 +32,7 @@ class InfrastructureReader:
     def __init__(self, stack: Stack) -> None:
         self._stack = stack
         self._declared = {resource.address: resource for resource in stack.resources}
-        self._addresses = frozenset(self._declared)
+        self._addresses = frozenset({*self._declared, *stack.other_blocks})
         self._results: dict[Resource, Provisioned] = {}
 
     def read(self, cluster: Cluster) -> Infrastructure | None:
@@ -103,7 +103,7 @@ class InfrastructureReader:
     @cached_property
     def _instances(self) -> dict[str, list[str]]:
         instances: dict[str, list[str]] = {}
-        for address in sorted({*self._addresses, *self._stack.other_blocks}):
+        for address in sorted(self._addresses):
             instances.setdefault(without_keys(address), []).append(address)
         return instances
 
