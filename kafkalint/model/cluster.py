@@ -27,7 +27,7 @@ from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
 from kafkalint.model.fingerprint import Fingerprint, digest
 from kafkalint.model.host_setup import HostSetup
-from kafkalint.model.inputs import Caveat, GitOps, Unit, UnreadInput
+from kafkalint.model.inputs import Caveat, Destination, GitOps, Unit, UnreadInput
 from kafkalint.model.kinds import (
     AlertSystem,
     BrokerStatus,
@@ -853,6 +853,7 @@ class Source(FieldGroup):
     owner_id: str = ""  # the cluster of another unit to which its topics and ACLs belong
     deployed_name: str = ""  # its `cluster_name` or `metadata.name`, unless a default supplies it
     default_namespace: str = ""  # where its installer puts the manifests that name no namespace
+    destinations: tuple[Destination, ...] = ()  # of the applications that apply its directory
     scripts: frozenset[str] = frozenset()  # the files with the scripts that set up its nodes
     manifests_digest: str = ""  # the hash of the manifests of a Helm release without brokers
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import IntEnum
 
 from kafkalint.core.phrases import Reason, phrase
@@ -21,6 +21,24 @@ class GitOps(IntEnum):
     NONE = 0
     APPLIED = 1  # a Flux Kustomization or an Argo CD Application refers to its files
     LISTED = 2  # and a kustomization lists that resource
+
+
+@dataclass(frozen=True)
+class Destination:
+    """The `spec.destination` of an Argo CD application. A text is "" if it is not set or unknown.
+
+    Attributes:
+        namespace: The namespace of the resources that set none.
+        server: The URL of the Kubernetes cluster.
+        name: The name of the Kubernetes cluster in Argo CD, which is the alternative to its URL.
+        is_certain: False if the application may leave out the files in question.
+    """
+
+    origin: Origin = field(compare=False)
+    namespace: str = ""
+    server: str = ""
+    name: str = ""
+    is_certain: bool = True
 
 
 @dataclass(frozen=True)
@@ -43,6 +61,7 @@ class Unit:
         var_files: The Terraform variable files that are passed with `entry`, in order.
         values: The Helm values files that are passed with `entry`, in order.
         chart_source: The directory of the local chart that stands for its published one, or "".
+        destination: The destination of a Helm release that an Argo CD application defines.
     """
 
     name: str
@@ -56,6 +75,7 @@ class Unit:
     var_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
     chart_source: str = ""
+    destination: Destination | None = None
 
     @property
     def identity(self) -> tuple[str, ...]:

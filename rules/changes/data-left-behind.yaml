@@ -8,6 +8,7 @@ effect: deletes-data
 references:
   - https://docs.docker.com/engine/storage/volumes/
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
+  - https://github.com/argoproj/argo-cd/issues/1640
 why: The node starts without its data. Records and metadata that no other node holds are lost.
 outcome: starts nodes without their data
 fix: Keep {before}, or move the data before you deploy this change.
@@ -30,6 +31,12 @@ problems:
     possible: is_possible
     message: The cluster moves from namespace {before} to {after}, but its volumes do not.
     fix: Keep the namespace {before}, or move the data before you deploy this change.
+  server-changed:
+    title: Volumes stay in the previous Kubernetes cluster
+    possible: is_possible
+    message: The Argo CD destination changes from {before} to {after}, but the volumes do not move.
+    why: In another Kubernetes cluster, Argo CD starts Kafka without data. It no longer manages the previous brokers.
+    fix: Keep the destination {before}, or add a second application and move the data to it first.
   host-changed:
     title: Node is pinned to another host than its data
     possible: is_possible
@@ -127,6 +134,11 @@ ko:
       title: 볼륨이 기존 네임스페이스에 남습니다
       message: 클러스터는 기존 네임스페이스({before})에서 새 네임스페이스({after})로 옮겨지지만 볼륨은 옮겨지지 않습니다.
       fix: 기존 네임스페이스({before})를 유지하거나, 배포하기 전에 데이터를 옮깁니다.
+    server-changed:
+      title: 볼륨이 기존 Kubernetes 클러스터에 남습니다
+      message: Argo CD 배포 대상이 기존 값({before})에서 새 값({after})으로 바뀌지만 볼륨은 옮겨지지 않습니다.
+      why: 다른 Kubernetes 클러스터에서는 Argo CD가 데이터 없이 Kafka를 시작합니다. 기존 브로커는 더 이상 관리되지 않습니다.
+      fix: 기존 배포 대상({before})을 유지하거나, 애플리케이션을 하나 더 추가하고 먼저 데이터를 옮깁니다.
     host-changed:
       title: 노드가 데이터가 없는 호스트에 고정됩니다
       message: "{name} 노드가 기존 호스트({before})에 더 이상 고정되지 않지만 데이터는 그 호스트에 남습니다."
@@ -281,6 +293,24 @@ examples:
           # finding: namespace-changed
           namespace: streams
         spec: {kafka: {listeners: [{name: tls, port: 9093, type: internal, tls: true}]}}
+  - bad: application.yaml
+    name: another Kubernetes cluster
+    files:
+      before/application.yaml: |
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: {name: orders}
+        spec:
+          source: {repoURL: registry-1.docker.io/bitnamicharts, chart: kafka, targetRevision: 32.4.3}
+          destination: {name: east, namespace: kafka}
+      application.yaml: |
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: {name: orders}
+        spec:
+          source: {repoURL: registry-1.docker.io/bitnamicharts, chart: kafka, targetRevision: 32.4.3}
+          # finding: server-changed
+          destination: {name: west, namespace: kafka}
   - bad: stack.yml
     name: another host for a bind mount
     files:

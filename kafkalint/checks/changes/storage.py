@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.destinations import relocations
 from kafkalint.checks.changes.machines import lost_disks
 from kafkalint.checks.changes.nodes import Update, node_updates
 from kafkalint.checks.changes.provisioning import is_released
@@ -72,6 +73,7 @@ def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> li
     if not losses or _has_mixed_storage(old):
         losses += _moves(old, successors, updates)
         losses += _host_changes(old, successors)
+        losses += _destination_changes(old, new)
     return losses or list(_changed_ids(old, successors)) or list(_renames(old, new, updates))
 
 
@@ -264,6 +266,19 @@ def _host_changes(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
             name=old.name,
             before=change.before,
             is_possible=not (change.is_certain and is_local(mount).is_known),
+        )
+
+
+def _destination_changes(old: Node, new: Node) -> Iterator[Problem]:
+    """Yield a problem if a node is deployed to another namespace or Kubernetes cluster."""
+    is_disposable = all(map(_is_declared_ephemeral, directories(old)))
+    for move in relocations(old, new):
+        yield Problem(
+            move.code,
+            (move.destination.origin,),
+            before=move.before,
+            after=move.after,
+            is_possible=is_disposable or not move.is_certain,
         )
 
 

@@ -114,11 +114,16 @@ def _has_transition(comparison: Comparison, base: Cluster, head: Cluster | None)
         return False  # Outputs record a deployment, and nothing applies them.
     if unchecked_input(comparison, base):
         return False
-    if head and not comparison.may_differ(head):
+    if head and not _may_differ(comparison, base, head):
         return False
     latest = head or base
     is_plan = any(stack.prior for stack in latest.source.stacks)
     return not is_plan  # A plan has its own base.
+
+
+def _may_differ(comparison: Comparison, base: Cluster, head: Cluster) -> bool:
+    # The application that applies a directory is not among the files of its cluster.
+    return base.source.destinations != head.source.destinations or comparison.may_differ(head)
 
 
 def _existing_parts(comparison: Comparison, base: Cluster, head: Cluster | None) -> Cluster:

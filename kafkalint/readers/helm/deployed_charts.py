@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from kafkalint.core import paths as local_paths
@@ -26,6 +27,7 @@ from kafkalint.readers.helm.releases import ChartReference, Layer, Release, reso
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import objects
+from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.go_templates.data import from_node, text_of
 from kafkalint.syntax.go_templates.evaluation import Evaluator
@@ -179,11 +181,14 @@ class _Application:
             caveats += key_table("argo-source").caveats(overrides)
         name = source.get("helm").get("releaseName").word or self._name
         namespace = self._resource.get("spec").get("destination", "namespace").word
+        unit = _unit(self._resource, self._path, namespace, layers)
+        if application := self._resource.node:
+            unit = replace(unit, destination=destination_of(application))
         return Release(
             chart,
             source.place,
             tuple(layers),
-            _unit(self._resource, self._path, namespace, layers),
+            unit,
             name=releases.literal_name(name),
             namespace=releases.literal_name(namespace),
             caveats=caveats,

@@ -41,8 +41,10 @@ class Overlays(Rendering):
         """Return a cluster with the tools that build and apply it, and their caveats."""
         if self.applications is None or not platform_of(cluster).runs_on_kubernetes:
             return cluster
+        sources = self._sources(cluster.anchor.path, cluster.unit)
         source = replace(
             cluster.source,
+            destinations=tuple(dict.fromkeys(self.applications.destinations(sources))),
             gitops=self.applications.evidence(cluster),
             omitted_files=self.applications.omitted_files(cluster),
         )
@@ -55,14 +57,19 @@ class Overlays(Rendering):
 
     def default_namespace(self, path: str, unit: Unit | None) -> str:
         """Return the namespace to which Argo CD applies an overlay or a plain manifest, or ""."""
+        namespaces = {source.default_namespace for source in self._sources(path, unit)}
+        return namespaces.pop() if len(namespaces) == 1 else ""
+
+    def _sources(self, path: str, unit: Unit | None) -> Sequence[Source]:
+        """Return the sources that apply an overlay or a plain manifest."""
         if self.applications is None:
-            return ""
+            return ()
         if unit is None:
-            return self.applications.destination(paths.parent(path))
+            return self.applications.sources(paths.parent(path))
         if unit in self.built_sources:
-            return self.built_sources[unit].destination
+            return (self.built_sources[unit],)
         is_overlay = any(file.unit == unit for _, file in self.manifests)
-        return self.applications.destination(unit.path) if is_overlay else ""
+        return self.applications.sources(unit.path) if is_overlay else ()
 
     def _built_manifests(self, cluster: Cluster, applications: Applications) -> Iterator[Manifest]:
         """Yield the manifests of a cluster that its overlays build."""

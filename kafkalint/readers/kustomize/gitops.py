@@ -11,7 +11,7 @@ from functools import cache
 from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.model import Cluster, Unit
-from kafkalint.model.inputs import Caveat, GitOps
+from kafkalint.model.inputs import Caveat, Destination, GitOps
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.readers.interface import Selection, Workspace, read_or_none
 from kafkalint.readers.kustomize.omissions import Omissions
@@ -52,7 +52,7 @@ class Applications:
         self._sources = cache(self._parse_sources)
         self._generated_sources = cache(self._generate_sources)
         self.flux_applies = cache(self._flux_applies)
-        self.destination = cache(self._destination)
+        self.sources = cache(self._applying_sources)
 
     def caveats(self, cluster: Cluster) -> Iterator[Caveat]:
         """Yield the keys that were not evaluated, of the sources that apply a cluster."""
@@ -74,12 +74,20 @@ class Applications:
             if not is_built:
                 yield from source.patch_keys()
 
-    def _destination(self, directory: str) -> str:
-        """Return the namespace of the sources that apply a directory; "" unless they agree."""
+    def _applying_sources(self, directory: str) -> list[Source]:
+        """Return the sources that apply a directory."""
         directory = local_paths.normalize(directory)
-        sources = (item for item in self._candidates(directory) if self._reaches(item, directory))
-        namespaces = {source.destination for source in sources}
-        return namespaces.pop() if len(namespaces) == 1 else ""
+        return [item for item in self._candidates(directory) if self._reaches(item, directory)]
+
+    def destinations(self, sources: Sequence[Source]) -> Iterator[Destination]:
+        """Yield the destinations of the sources that are deployed in this form."""
+        rendered_origins = {source.spec.origin for source in self._rendered}
+        for source in sources:
+            is_rendered = any(source is rendered for rendered in self._rendered)
+            if source.spec.origin in rendered_origins and not is_rendered:
+                continue  # An overlay may patch its destination.
+            if source.destination and not self._omissions.is_omitted(source.spec.path):
+                yield source.destination
 
     def _overrides(self, directory: str) -> Iterator[Source]:
         """Yield the files whose options Argo CD merges into every source of their directory."""

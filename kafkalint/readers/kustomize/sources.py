@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
-from kafkalint.model.inputs import Caveat
+from kafkalint.model.inputs import Caveat, Destination
 from kafkalint.readers.key_tables import has_effect, key_table
+from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
@@ -25,13 +26,18 @@ class Source:
 
     Attributes:
         application: The name of the resource.
-        destination: The namespace that Argo CD gives to resources without one; "" if unknown.
+        destination: Where Argo CD applies it; None for Flux.
     """
 
     spec: Mapping
     application: str
     is_flux: bool
-    destination: str = ""
+    destination: Destination | None = None
+
+    @property
+    def default_namespace(self) -> str:
+        """The namespace that Argo CD gives to resources without one; "" if unknown."""
+        return self.destination.namespace if self.destination else ""
 
     @property
     def path(self) -> str:
@@ -104,13 +110,15 @@ def argo_sources(application: Node) -> Iterator[Source]:
         application.get("spec", "sourceHydrator", "drySource"),
     ]
     name = application.word("metadata", "name")
-    namespace = application.word("spec", "destination", "namespace")
     for spec in application.sequence("spec", "sources") or single:
         if not isinstance(spec, Mapping) or not spec.word("path"):
             continue
-        is_overridden = "plugin" in spec or bool(spec.word("kustomize", "namespace"))
-        is_known = not is_overridden and not has_parameter(namespace)
-        yield Source(spec, name, is_flux=False, destination=namespace if is_known else "")
+        destination = destination_of(application)
+        if "plugin" in spec or spec.word("kustomize", "namespace"):
+            destination = replace(destination, namespace="")
+        if spec.word("directory", "include") or spec.word("directory", "exclude"):
+            destination = replace(destination, is_certain=False)
+        yield Source(spec, name, is_flux=False, destination=destination)
 
 
 def has_parameter(path: str) -> bool:
