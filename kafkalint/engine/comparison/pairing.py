@@ -13,6 +13,7 @@ from kafkalint.engine.comparison.states import is_deployed
 from kafkalint.engine.findings import Environment, Report
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Acl, Cluster, Topic
+from kafkalint.model.cluster import without_keys
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.workspace import disk
@@ -125,7 +126,7 @@ def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
 
     not_removed = {old.cluster for old in undeployed}
     for old in matching.unpaired:
-        if _is_absent_without_removal(old, added) or _keeps_published_chart(
+        if _is_absent_without_removal(old, added, in_head) or _keeps_published_chart(
             old, in_head, head, edited
         ):
             not_removed.add(old.cluster)
@@ -152,18 +153,41 @@ def _with_joined_stacks(
     return extended
 
 
-def _is_absent_without_removal(old: _Identity, added: Iterable[_Identity]) -> bool:
+def _is_absent_without_removal(
+    old: _Identity, added: Iterable[_Identity], in_head: Iterable[_Identity]
+) -> bool:
     if old.cluster.source.outputs or any(_is_switched_on(old, new) for new in added):
         return True
-    return any(_calls_as_module(new, old) for new in added)
+    return any(_calls_as_module(new, old) for new in in_head)
 
 
 def _calls_as_module(new: _Identity, old: _Identity) -> bool:
     """Return whether a cluster of the head is that of a base's root module, which it calls."""
-    is_terraform = old.cluster.source.reader == new.cluster.source.reader == "terraform"
-    if not is_terraform or _same_unit(old, new) or not old.entry_files <= new.files:
+    if {old.cluster.source.reader, new.cluster.source.reader} != {"terraform"}:
         return False
-    return new.address.endswith(f".{old.address}") and old.cluster.anchor.path in new.files
+    # A file that moves to an example, such as that of the provider, does not rename the root.
+    if _same_unit(old, new) and _same_environment(old, new):
+        return False
+    root = old.cluster.entry_point
+    if root == new.cluster.entry_point or root not in map(_directory, new.files):
+        return False
+    var_files = old.cluster.unit.var_files if old.cluster.unit else ()
+    return all(map(disk.exists, var_files)) and _has_resources_in_module(new, old)
+
+
+def _has_resources_in_module(new: _Identity, old: _Identity) -> bool:
+    """Return whether `new` has the resource of `old`, or else its topics and ACLs, in a module."""
+    if old.cluster.nodes:
+        return new.address.endswith(f".{old.address}")
+    called = _resource_blocks(new.cluster)
+    for block in _resource_blocks(old.cluster):
+        if not any(address.endswith(f".{block}") for address in called):
+            return False
+    return True
+
+
+def _resource_blocks(cluster: Cluster) -> set[str]:
+    return {without_keys(address) for _, address in _stack_resources(cluster)}
 
 
 def locations(cluster: Cluster, renames: Mapping[str, str]) -> set[str]:

@@ -144,6 +144,46 @@ def test_first_call_of_a_module_adds_a_cluster(check: Check) -> None:
     assert "no longer found" not in result.comment
 
 
+TOPIC = 'resource "kafka_topic" "NAME" {\n  name = "NAME"\n  partitions = 3\n}\n'
+KAFKA_PROVIDER = 'provider "kafka" { bootstrap_servers = ["kafka.example.com:9093"] }\n'
+TOPICS = TOPIC.replace("NAME", "orders") + TOPIC.replace("NAME", "refunds")
+
+
+@pytest.mark.parametrize("caller", ["bus/examples/basic", "prod"])
+@pytest.mark.parametrize(
+    ("module", "provider", "var_files"),
+    [
+        (TOPICS, KAFKA_PROVIDER, {}),
+        (MODULE, PROVIDER, {}),
+        (MODULE, PROVIDER, {"bus/prod.tfvars": 'name = "orders"'}),
+    ],
+    ids=["topics", "cluster", "variable file"],
+)
+def test_moving_the_provider_to_a_caller_removes_nothing(
+    check: Check, caller: str, module: str, provider: str, var_files: dict[str, str]
+) -> None:
+    source = "../bus" if caller == "prod" else "../.."
+    base = {
+        "bus/main.tf": module,
+        "bus/provider.tf": provider,
+        f"{caller}/main.tf": f'module "bus" {{ source = "{source}" }}\n',
+    }
+    result = check(base | var_files, {"bus/provider.tf": "", f"{caller}/provider.tf": provider})
+    assert (result.status, result.effects) == (0, [])
+
+
+def test_moving_the_provider_does_not_hide_a_deleted_topic(check: Check) -> None:
+    call = 'module "bus" { source = "../.." }\n'
+    base = {"bus/main.tf": KAFKA_PROVIDER + TOPICS, "bus/examples/basic/main.tf": call}
+    head = {
+        "bus/main.tf": TOPIC.replace("NAME", "orders"),
+        "bus/examples/basic/main.tf": KAFKA_PROVIDER + call,
+    }
+    result = check(base, head)
+    assert result.status == 1
+    assert "refunds" in result.comment
+
+
 GITOPS = {
     "Flux": (
         "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n"
