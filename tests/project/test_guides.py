@@ -76,8 +76,7 @@ def test_action_guide_shows_the_real_comment(
     inputs = workflow["jobs"]["kafkalint"]["steps"][-1]["with"]
 
     comment = output_of(
-        f"check {inputs['path']} --env {inputs['env']} --format markdown "
-        f"--since {base} --suppressions-from {base}"
+        f"check {inputs['path']} --format markdown --since {base} --suppressions-from {base}"
     )
 
     assert_current(page, COMMENT.sub(lambda _: f"\n{comment}\n", text), update)
