@@ -372,6 +372,9 @@ comparison.generated:
 comparison.unchecked-removal:
   en: "a Kafka deployment that is not read in {revision} is gone from this file"
   ko: "{revision}에서 읽지 못한 Kafka 배포가 이 파일에서 사라졌습니다"
+comparison.unread-chart-version:
+  en: "the version of the chart that it installs in {revision} is not in the repository"
+  ko: "{revision}에서 설치하는 차트 버전이 저장소에 없습니다"
 comparison.not-deployed:
   en: >-
     no kustomization deploys this cluster in the base, so no effects were checked; if it runs,

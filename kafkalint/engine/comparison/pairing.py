@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.notices import REMOTE_CHART
+from kafkalint.core.notices import REMOTE_CHART, Notice
 from kafkalint.engine.comparison.states import is_deployed
 from kafkalint.engine.findings import Environment, Report
 from kafkalint.knowledge.charts import Chart
@@ -18,6 +18,8 @@ from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.workspace import disk
 
+_CHART_FILE = "Chart.yaml"
+
 
 @dataclass(frozen=True)
 class Pairing:
@@ -26,17 +28,21 @@ class Pairing:
     Attributes:
         bases: The base versions of every cluster of the head that is not new, the closest first.
             A cluster has several only if the head joins stacks that the base does not. In the
-            opposite case, several clusters have the same base version.
+            opposite case, several clusters have the same base version. An edited chart whose
+            version leaves its pins has the clusters that pin it, which are `not_removed`.
         not_removed: The clusters of the base whose absence removes nothing: outputs, those that are
             not deployed, the optional or unused ones that the head deploys, root modules that it
-            calls, and the unchanged ones whose chart is now only published.
+            calls, and the unchanged ones whose version of a chart is now only published.
         leftovers: The clusters of the head that are not deployed and continue none of the base,
-            such as the modules, bases and charts that it no longer uses.
+            such as the modules, bases and charts that it no longer uses; and the `repinned` ones.
+        repinned: The releases of a local chart that pinned another version in the base, where they
+            could not be evaluated.
     """
 
     bases: Mapping[Cluster, tuple[Cluster, ...]]
     not_removed: frozenset[Cluster]
     leftovers: frozenset[Cluster]
+    repinned: frozenset[Cluster]
 
 
 @dataclass(frozen=True, eq=False)
@@ -113,24 +119,50 @@ def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
     edited = _edited_paths(base, head, renames)
 
     matching = _Matching(deployed)
+    remaining = matching.pair(_SAME_UNIT, in_head)
+    pinned = [old for old in matching.unpaired if _keeps_published_chart(old, head, edited)]
+    matching.unpaired = [old for old in matching.unpaired if old not in pinned]
+
     leftovers = []
+    repinned = []
     candidates = []
-    for new in matching.pair(_SAME_UNIT, in_head):
-        is_unused = _stays_undeployed(undeployed, new) or _is_leftover_of_any(deployed, new, head)
-        if is_unused or _is_dependency_of_any(deployed, new, edited):
+    for new in remaining:
+        users = tuple(old.cluster for old in pinned if _is_former_dependency(old, new))
+        if _is_unused(deployed, undeployed, new, head, edited):
             leftovers.append(new.cluster)
+        elif users:
+            matching.bases[new.cluster] = users
+        elif _was_unread_release(new, base, renames):
+            repinned.append(new.cluster)
         else:
             candidates.append(new)
     added = matching.pair(_SAME_DEPLOYMENT, candidates)
     bases = _with_joined_stacks(matching.bases, deployed, in_head)
 
-    not_removed = {old.cluster for old in undeployed}
+    not_removed = {old.cluster for old in (*undeployed, *pinned)}
     for old in matching.unpaired:
-        if _is_absent_without_removal(old, added, in_head) or _keeps_published_chart(
-            old, in_head, head, edited
-        ):
+        is_installed = any(not old.files.isdisjoint(cluster.files) for cluster in repinned)
+        if _is_absent_without_removal(old, added, in_head) or (is_installed and _is_chart(old)):
             not_removed.add(old.cluster)
-    return Pairing(bases, frozenset(not_removed), frozenset(leftovers).difference(bases))
+    return Pairing(
+        bases,
+        not_removed=frozenset(not_removed),
+        leftovers=frozenset((*leftovers, *repinned)).difference(bases),
+        repinned=frozenset(repinned),
+    )
+
+
+def _is_unused(
+    deployed: Sequence[_Identity],
+    undeployed: Sequence[_Identity],
+    new: _Identity,
+    head: Report,
+    edited: Set[str],
+) -> bool:
+    if _stays_undeployed(undeployed, new) or _is_leftover_of_any(deployed, new, head):
+        return True
+    has_only_new_version = edited & new.files <= {_chart_description(new)}
+    return has_only_new_version and any(_is_former_dependency(old, new) for old in deployed)
 
 
 def _edited_paths(base: Report, head: Report, renames: Mapping[str, str]) -> set[str]:
@@ -274,17 +306,51 @@ def _stays_undeployed(undeployed: Iterable[_Identity], new: _Identity) -> bool:
     return False
 
 
-def _keeps_published_chart(
-    old: _Identity, in_head: Iterable[_Identity], head: Report, edited: Set[str]
-) -> bool:
-    """Return whether only the version of a local chart changed, and a cluster pins the old one."""
+def _keeps_published_chart(old: _Identity, head: Report, edited: Set[str]) -> bool:
+    """Return whether a local chart gets a new version, while an unchanged cluster pins the old one.
+
+    Edits of the chart do not reach that cluster.
+    """
     files = old.cluster.used_files - {""}
-    if not any(notice.path in files and notice.find(REMOTE_CHART.key) for notice in head.notices):
+    pins = files.intersection(map(unread_release, head.notices))
+    if not pins or not pins.isdisjoint(edited):
         return False
-    for new in in_head:
-        if _is_former_dependency(old, new, edited):
-            edited = edited - new.files
-    return files.isdisjoint(edited) and all(map(disk.exists, files))
+    edited_charts = list(filter(_is_description, edited))
+    release_files = {path for path in files if not _is_in_chart(path, edited_charts)}
+    return release_files.isdisjoint(edited) and all(map(disk.exists, release_files))
+
+
+def _was_unread_release(new: _Identity, base: Report, renames: Mapping[str, str]) -> bool:
+    """Return whether a release of an existing local chart could not be evaluated in the base."""
+    pins = new.entry_files.intersection(map(unread_release, base.notices))
+    has_added_file = any(renames.get(path) == "" for path in new.cluster.files)
+    if not pins or has_added_file:
+        return False
+    if _is_published_release(new):
+        return True
+    # An umbrella chart renders the templates or values of a chart outside its directory.
+    umbrellas = list(filter(_is_description, pins))
+    return bool(umbrellas) and not all(_is_in_chart(path, umbrellas) for path in new.files)
+
+
+def _is_published_release(identity: _Identity) -> bool:
+    unit = identity.cluster.unit
+    return unit is not None and bool(unit.chart_source)
+
+
+def unread_release(notice: Notice) -> str:
+    """Return the file of the Helm release that a notice reports as not evaluated, or ""."""
+    if reason := notice.find("chart.releases"):
+        return str(reason.value("path"))
+    return notice.path if notice.find(REMOTE_CHART.key) else ""
+
+
+def _is_description(path: str) -> bool:
+    return posixpath.basename(path) == _CHART_FILE
+
+
+def _is_in_chart(path: str, descriptions: Iterable[str]) -> bool:
+    return any(path.startswith(item.removesuffix(_CHART_FILE)) for item in descriptions)
 
 
 def _is_leftover_of_any(in_base: Iterable[_Identity], new: _Identity, head: Report) -> bool:
@@ -314,27 +380,33 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
     return old.cluster.entry_point != new.cluster.entry_point or old.name != new.name
 
 
-def _is_dependency_of_any(in_base: Iterable[_Identity], new: _Identity, edited: Set[str]) -> bool:
-    return any(_is_former_dependency(old, new, edited) for old in in_base)
+def _is_former_dependency(old: _Identity, new: _Identity) -> bool:
+    """Return whether `new` is a chart that `old` installs as a dependency or by its version.
 
-
-def _is_former_dependency(old: _Identity, new: _Identity, edited: Set[str]) -> bool:
-    """Return whether `new` is a chart that `old` depends on, and only its description changed.
-
-    The conventional values files of a chart are audited once no parent chart installs it.
+    The conventional values files of a chart are audited once nothing else installs it.
     """
-    unit = new.cluster.unit
-    if unit is None or new.cluster.configured.declaration or new.cluster.source.gitops:
+    description = _chart_description(new)
+    if not _is_chart(new) or not any(_is_in_chart(path, [description]) for path in old.files):
         return False
-    if not unit.values and not unit.uses_defaults:
-        return False
-    description = local_paths.relative(posixpath.join(unit.entry or unit.path, "Chart.yaml"))
-    if description not in new.files | new.entry_files or description in old.entry_files:
+    if description in old.entry_files and not _is_published_release(old):
         return False
     if old.files.isdisjoint(new.files):
         return False
-    has_same_charts = _known_charts(old.cluster) == _known_charts(new.cluster)
-    return has_same_charts and edited & new.files <= {description}
+    return _known_charts(old.cluster) == _known_charts(new.cluster)
+
+
+def _is_chart(identity: _Identity) -> bool:
+    """Return whether a cluster is a local chart with its defaults or conventional values."""
+    cluster = identity.cluster
+    if cluster.unit is None or cluster.configured.declaration or cluster.source.gitops:
+        return False
+    if not cluster.unit.values and not cluster.unit.uses_defaults:
+        return False
+    return _chart_description(identity) in identity.files | identity.entry_files
+
+
+def _chart_description(identity: _Identity) -> str:
+    return local_paths.relative(posixpath.join(identity.cluster.entry_point, _CHART_FILE))
 
 
 def _known_charts(cluster: Cluster) -> list[Chart]:

@@ -9,10 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import PurePath
 
-from kafkalint.core.notices import REMOTE_CHART, UNCHECKED_EDIT, Notice
+from kafkalint.core.notices import UNCHECKED_EDIT, Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.engine.comparison import Comparison, input_paths
 from kafkalint.engine.comparison.coverage import counterparts_in_base, is_used
+from kafkalint.engine.comparison.pairing import unread_release
 from kafkalint.engine.findings import FOR_PRODUCTION
 from kafkalint.workspace.environment_files import (
     development_directory,
@@ -27,10 +28,12 @@ ChangedPaths = Callable[[], Sequence[str] | None]
 def revised_notices(comparison: Comparison, changed_paths: ChangedPaths) -> list[Notice]:
     """Return the notices of the head as they apply to the change, and those on what it removes."""
     notices = [_revised(comparison, notice, changed_paths) for notice in comparison.head.notices]
-    return [*notices, *_removals(comparison, changed_paths)]
+    return [*notices, *_removals(comparison, changed_paths), *_raised_pins(comparison)]
 
 
 def _revised(comparison: Comparison, notice: Notice, changed_paths: ChangedPaths) -> Notice:
+    if notice.kind == "unreadable" and _is_outgrown_pin(comparison, notice):
+        return _about_edit(notice)
     if _is_old_read_error(comparison, notice):
         paths = changed_paths()
         if paths is None or _may_hide_change(comparison, notice, paths):
@@ -47,6 +50,14 @@ def _revised(comparison: Comparison, notice: Notice, changed_paths: ChangedPaths
     if is_passed_over and notice.path in comparison.changes:
         return _about_edit(notice)  # such as a program whose saved output was checked instead
     return notice
+
+
+def _is_outgrown_pin(comparison: Comparison, notice: Notice) -> bool:
+    """Return whether a local chart stood in for the chart of an unchanged release in the base."""
+    release = unread_release(notice)
+    if not release or release in comparison.changes:
+        return False
+    return any(release in base.files for base in comparison.pairing.not_removed)
 
 
 def _unread_format(notice: Notice) -> str:
@@ -100,6 +111,14 @@ def _removals(comparison: Comparison, changed_paths: ChangedPaths) -> Iterator[N
             yield _about_edit(Notice("compared", notice.path, 0, removal))
 
 
+def _raised_pins(comparison: Comparison) -> Iterator[Notice]:
+    """Yield a notice for each release that only the head can evaluate, because of its version."""
+    files = set().union(*(cluster.files for cluster in comparison.pairing.repinned))
+    for path in sorted(files.intersection(map(unread_release, comparison.base.notices))):
+        reason = phrase("comparison.unread-chart-version", revision=comparison.revision)
+        yield _about_edit(Notice("compared", path, 0, reason))
+
+
 def _is_gone(comparison: Comparison, notice: Notice) -> bool:
     """Return whether the head neither reports nor reads what a notice of the base is about."""
     head = comparison.head
@@ -118,9 +137,6 @@ def _is_old_read_error(comparison: Comparison, notice: Notice) -> bool:
         return False
     if _unread_format(notice) and _is_further_user(comparison, notice):
         return False
-    not_removed = comparison.pairing.not_removed
-    if notice.find(REMOTE_CHART.key) and any(notice.path in base.files for base in not_removed):
-        return notice.path not in comparison.changes  # In the base, a local chart stood in for it.
     counterparts = counterparts_in_base(comparison, notice)
     base_path = comparison.base_path(notice.path)
     was_partly_read = is_used(comparison.base, base_path)

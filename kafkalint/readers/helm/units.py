@@ -607,6 +607,19 @@ class Units:
             if chart.directory == directory and "/templates/" not in f"/{path}":
                 advice = self._offers.for_unknown_values(directory)
                 self._report(path, joined("; ", (_unevaluated_reason(path), advice)))
+            elif self._is_other_version(chart, directory):
+                advice = self._offers.for_unknown_values(directory)
+                notice = installations.unknown_chart(Origin(path), advice)
+                self._notices.append(notice._replace(kind="skipped"))
+
+    def _is_other_version(self, chart: ChartReference, directory: str) -> bool:
+        """Return whether a published chart is a local one, and no notice reports it by its name."""
+        if chart.directory is not None or installations.is_kafka(chart):
+            return False
+        description = self._index.description(directory)
+        return description is not None and description.word("name") == posixpath.basename(
+            chart.name
+        )
 
     def _if_enabled(self, directory: str, results: Iterator[_Result]) -> Iterator[_Result]:
         """Yield the results. If none has brokers, enable Kafka where only defaults disable it."""

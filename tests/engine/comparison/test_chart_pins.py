@@ -1,0 +1,113 @@
+"""A local chart and the releases that pin its published version are raised in separate changes."""
+
+from __future__ import annotations
+
+import pytest
+from checked_changes import Check
+
+TEMPLATE = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus}
+spec:
+  kafka:
+    replicas: {{ .Values.replicas }}
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    storage: {type: persistent-claim, size: 10Gi}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 1Gi}}
+"""
+PINS = {
+    "umbrella": (
+        "charts/DIRECTORY/Chart.yaml",
+        "name: DIRECTORY\nversion: 0.1.0\n"
+        "dependencies: [{name: NAME, version: PIN, repository: 'https://charts.example.com'}]\n",
+    ),
+    "Flux": (
+        "apps/DIRECTORY/release.yaml",
+        "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: kafka}\n"
+        "spec:\n  chart:\n"
+        "    spec: {chart: NAME, version: PIN, sourceRef: {kind: HelmRepository, name: shop}}\n",
+    ),
+    "Argo CD": (
+        "apps/DIRECTORY/release.yaml",
+        "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: kafka}\nspec:\n"
+        "  source: {repoURL: 'https://charts.example.com', chart: NAME, targetRevision: PIN}\n",
+    ),
+}
+
+
+def description(name: str, version: str) -> dict[str, str]:
+    return {"charts/bus/Chart.yaml": f"name: {name}\nversion: {version}\n"}
+
+
+def chart(name: str, version: str) -> dict[str, str]:
+    return description(name, version) | {
+        "charts/bus/templates/kafka.yaml": TEMPLATE,
+        "charts/bus/values.yaml": "replicas: 3\n",
+    }
+
+
+def pin(tool: str, name: str, version: str, directory: str = "east") -> dict[str, str]:
+    path, text = (part.replace("DIRECTORY", directory) for part in PINS[tool])
+    files = {path: text.replace("NAME", name).replace("PIN", version)}
+    if tool == "umbrella":
+        files[f"charts/{directory}/values-prod.yaml"] = f"{name}: {{replicas: 5}}\n"
+    return files
+
+
+@pytest.mark.parametrize("name", ["bus", pytest.param("kafka-cluster", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("tool", PINS)
+class TestPinnedChart:
+    @pytest.mark.parametrize(
+        "edit",
+        [{}, {"charts/bus/values.yaml": "replicas: 3\nteam: shop\n"}],
+        ids=["alone", "with an unused value"],
+    )
+    def test_new_version(self, check: Check, tool: str, name: str, edit: dict[str, str]) -> None:
+        base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
+        result = check(base, description(name, "1.1.0") | edit)
+        assert (result.status, result.new_rules, result.effects) == (0, set(), [])
+
+    def test_new_version_with_a_new_problem(self, check: Check, tool: str, name: str) -> None:
+        base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
+        plaintext = {"charts/bus/templates/kafka.yaml": TEMPLATE.replace("true", "false")}
+        result = check(base, description(name, "1.1.0") | plaintext)
+        if tool == "umbrella":
+            assert "client-listener-plaintext" in result.new_rules
+        assert result.status == 1 or "this edit was not checked" in result.comment
+        assert "authorizer-missing" not in result.new_rules
+
+    def test_raised_pin(self, check: Check, tool: str, name: str) -> None:
+        result = check(chart(name, "1.1.0") | pin(tool, name, "1.0.0"), pin(tool, name, "1.1.0"))
+        assert (result.status, result.new_rules, result.effects) == (0, set(), [])
+        assert "this edit was not checked" in result.comment
+
+    def test_one_of_two_pins_is_raised_with_the_chart(
+        self, check: Check, tool: str, name: str
+    ) -> None:
+        base = chart(name, "1.0.0") | pin(tool, name, "1.0.0") | pin(tool, name, "1.0.0", "west")
+        result = check(base, description(name, "1.1.0") | pin(tool, name, "1.1.0"))
+        assert (result.status, result.new_rules, result.effects) == (0, set(), [])
+
+    def test_second_pin_is_raised(self, check: Check, tool: str, name: str) -> None:
+        base = chart(name, "1.1.0") | pin(tool, name, "1.1.0") | pin(tool, name, "1.0.0", "west")
+        result = check(base, pin(tool, name, "1.1.0", "west"))
+        assert (result.status, result.new_rules, result.effects) == (0, set(), [])
+
+    def test_added_release_has_new_findings(self, check: Check, tool: str, name: str) -> None:
+        base = chart(name, "1.1.0") | pin(tool, name, "1.0.0")
+        result = check(base, pin(tool, name, "1.1.0", "west"))
+        assert "authorizer-missing" in result.new_rules
+
+    def test_removed_release_deletes_data(self, check: Check, tool: str, name: str) -> None:
+        release = pin(tool, name, "1.0.0")
+        head = description(name, "1.1.0") | dict.fromkeys(release, "")
+        assert "cluster-removed" in check(chart(name, "1.0.0") | release, head).new_rules
+
+
+def test_raised_pin_of_an_umbrella_without_values(check: Check) -> None:
+    base = chart("bus", "1.1.0") | pin("umbrella", "bus", "1.0.0")
+    head = pin("umbrella", "bus", "1.1.0")
+    del base["charts/east/values-prod.yaml"], head["charts/east/values-prod.yaml"]
+    result = check(base, head)
+    assert (result.status, result.new_rules, result.effects) == (0, set(), [])
