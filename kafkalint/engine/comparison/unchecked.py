@@ -11,6 +11,7 @@ from pathlib import PurePath
 
 from kafkalint.core.notices import UNCHECKED_EDIT, Notice
 from kafkalint.core.phrases import joined, phrase
+from kafkalint.core.regex import regex
 from kafkalint.engine.comparison import Comparison, input_paths
 from kafkalint.engine.comparison.coverage import counterparts_in_base, is_used
 from kafkalint.engine.comparison.pairing import unread_release
@@ -20,6 +21,13 @@ from kafkalint.workspace.environment_files import (
     environment_of,
     environment_word,
 )
+
+_DOCUMENTATION = regex(
+    r"(?i)\.(?:md|mdx|markdown|rst|adoc|asciidoc|png|jpe?g|gif|svg|pdf|drawio)\Z"
+    r"|(?:^|/)(?:readme|changelog|contributing|licen[cs]e|notice|notes|codeowners)(?:\.txt)?\Z"
+    r"|(?:^|/)docs?/.*\.(?:txt|html)\Z"
+)
+"""Prose and pictures. Any other file, even in `docs`, may be an input of a deployment."""
 
 ChangedPaths = Callable[[], Sequence[str] | None]
 """Returns the added, edited and deleted files, or None if Git cannot list them."""
@@ -151,7 +159,7 @@ def _may_hide_change(comparison: Comparison, notice: Notice, changed_paths: Sequ
 
     That is so if the change edits its directory, its project or a cluster that uses it. Its other
     inputs are unknown, so a changed file that is named after Kafka and belongs to no cluster counts
-    too.
+    too. Documentation does not.
     """
     clusters = comparison.head.clusters
     for cluster in clusters:
@@ -161,6 +169,8 @@ def _may_hide_change(comparison: Comparison, notice: Notice, changed_paths: Sequ
     areas = [PurePath(notice.path).parent, PurePath(notice.deployment or notice.path)]
     attributed = set().union(*map(input_paths, (*comparison.base.clusters, *clusters)))
     for path in changed_paths:
+        if path != notice.path and _DOCUMENTATION.search(path):
+            continue
         if any(map(PurePath(path).is_relative_to, areas)):
             return True
         if "kafka" in path.lower() and path not in attributed:

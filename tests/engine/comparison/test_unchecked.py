@@ -1,0 +1,24 @@
+"""Which edits beside a deployment that kafkalint cannot evaluate are reported as not checked."""
+
+from __future__ import annotations
+
+import pytest
+from checked_changes import Check
+
+UNREAD = {"infra/main.tf": 'resource "google_managed_kafka_cluster" "bus" { cluster_id = "a" }\n'}
+NOT_CHECKED = "this edit was not checked"
+
+
+@pytest.mark.parametrize(
+    "path", ["infra/README.md", "infra/LICENSE", "infra/docs/zones.png", "docs/kafka.rst"]
+)
+def test_documentation_is_not_an_unchecked_edit(check: Check, path: str) -> None:
+    result = check(UNREAD | {path: "before\n"}, {path: "after\n"})
+    assert result.status == 0
+    assert NOT_CHECKED not in result.comment
+
+
+@pytest.mark.parametrize("path", ["infra/prod.tfvars", "infra/topics.txt", "infra/docs/main.tf"])
+def test_possible_input_is_an_unchecked_edit(check: Check, path: str) -> None:
+    head = {path: "# after\n", "infra/README.md": "after\n"}
+    assert NOT_CHECKED in check(UNREAD | {path: "# before\n"}, head).comment
