@@ -94,6 +94,12 @@ class _Matching:
             in_head = [new for new in in_head if new.cluster not in self.bases]
         return in_head
 
+    def withdraw(self, is_withdrawn: Callable[[_Identity], bool]) -> list[_Identity]:
+        """Return the available clusters of the base that meet a test, and pair them with none."""
+        withdrawn = list(filter(is_withdrawn, self.unpaired))
+        self.unpaired = [old for old in self.unpaired if old not in withdrawn]
+        return withdrawn
+
     def _pair_one(self, is_same: _Criterion, new: _Identity) -> None:
         for old in self.unpaired:
             if new.cluster.source.outputs and not old.cluster.source.outputs:
@@ -120,49 +126,36 @@ def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
 
     matching = _Matching(deployed)
     remaining = matching.pair(_SAME_UNIT, in_head)
-    pinned = [old for old in matching.unpaired if _keeps_published_chart(old, head, edited)]
-    matching.unpaired = [old for old in matching.unpaired if old not in pinned]
+    pinned = matching.withdraw(lambda old: _keeps_published_chart(old, head, edited))
+    repinned = [new for new in remaining if _was_unread_release(new, base, renames)]
+    installed = matching.withdraw(lambda old: _is_installed_by_any(repinned, old))
 
     leftovers = []
-    repinned = []
     candidates = []
     for new in remaining:
-        users = tuple(old.cluster for old in pinned if _is_former_dependency(old, new))
-        if _is_unused(deployed, undeployed, new, head, edited):
-            leftovers.append(new.cluster)
-        elif users:
+        if users := _pinning_clusters(pinned, new, edited):
             matching.bases[new.cluster] = users
-        elif _was_unread_release(new, base, renames):
-            repinned.append(new.cluster)
+        elif (
+            new in repinned
+            or _stays_undeployed(undeployed, new)
+            or _is_dropped(deployed, new, head, edited)
+        ):
+            leftovers.append(new.cluster)
         else:
             candidates.append(new)
     added = matching.pair(_SAME_DEPLOYMENT, candidates)
+    absent = matching.withdraw(lambda old: _is_absent_without_removal(old, added, in_head))
     bases = _with_joined_stacks(matching.bases, deployed, in_head)
-
-    not_removed = {old.cluster for old in (*undeployed, *pinned)}
-    for old in matching.unpaired:
-        is_installed = any(not old.files.isdisjoint(cluster.files) for cluster in repinned)
-        if _is_absent_without_removal(old, added, in_head) or (is_installed and _is_chart(old)):
-            not_removed.add(old.cluster)
     return Pairing(
         bases,
-        not_removed=frozenset(not_removed),
-        leftovers=frozenset((*leftovers, *repinned)).difference(bases),
-        repinned=frozenset(repinned),
+        not_removed=_clusters((*undeployed, *pinned, *installed, *absent)),
+        leftovers=frozenset(leftovers).difference(bases),
+        repinned=_clusters(repinned),
     )
 
 
-def _is_unused(
-    deployed: Sequence[_Identity],
-    undeployed: Sequence[_Identity],
-    new: _Identity,
-    head: Report,
-    edited: Set[str],
-) -> bool:
-    if _stays_undeployed(undeployed, new) or _is_leftover_of_any(deployed, new, head):
-        return True
-    has_only_new_version = edited & new.files <= {_chart_description(new)}
-    return has_only_new_version and any(_is_former_dependency(old, new) for old in deployed)
+def _clusters(identities: Iterable[_Identity]) -> frozenset[Cluster]:
+    return frozenset(identity.cluster for identity in identities)
 
 
 def _edited_paths(base: Report, head: Report, renames: Mapping[str, str]) -> set[str]:
@@ -315,8 +308,8 @@ def _keeps_published_chart(old: _Identity, head: Report, edited: Set[str]) -> bo
     pins = files.intersection(map(unread_release, head.notices))
     if not pins or not pins.isdisjoint(edited):
         return False
-    edited_charts = list(filter(_is_description, edited))
-    release_files = {path for path in files if not _is_in_chart(path, edited_charts)}
+    edited_charts = [path for path in edited if posixpath.basename(path) == _CHART_FILE]
+    release_files = {path for path in files if not _is_in_chart(path, *edited_charts)}
     return release_files.isdisjoint(edited) and all(map(disk.exists, release_files))
 
 
@@ -329,8 +322,11 @@ def _was_unread_release(new: _Identity, base: Report, renames: Mapping[str, str]
     if _is_published_release(new):
         return True
     # An umbrella chart renders the templates or values of a chart outside its directory.
-    umbrellas = list(filter(_is_description, pins))
-    return bool(umbrellas) and not all(_is_in_chart(path, umbrellas) for path in new.files)
+    umbrella = _chart_description(new)
+    unit = new.cluster.unit
+    if unit is None or umbrella not in new.entry_files:
+        return False
+    return not all(_is_in_chart(path, umbrella) for path in new.files.difference(unit.values))
 
 
 def _is_published_release(identity: _Identity) -> bool:
@@ -345,11 +341,7 @@ def unread_release(notice: Notice) -> str:
     return notice.path if notice.find(REMOTE_CHART.key) else ""
 
 
-def _is_description(path: str) -> bool:
-    return posixpath.basename(path) == _CHART_FILE
-
-
-def _is_in_chart(path: str, descriptions: Iterable[str]) -> bool:
+def _is_in_chart(path: str, *descriptions: str) -> bool:
     return any(path.startswith(item.removesuffix(_CHART_FILE)) for item in descriptions)
 
 
@@ -380,13 +372,41 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
     return old.cluster.entry_point != new.cluster.entry_point or old.name != new.name
 
 
+def _is_dropped(
+    in_base: Sequence[_Identity], new: _Identity, head: Report, edited: Set[str]
+) -> bool:
+    """Return whether `new` is only audited because a unit of the base no longer uses it."""
+    if _is_leftover_of_any(in_base, new, head):
+        return True
+    if _has_edited_content(new, edited):
+        return False
+    return any(_is_former_dependency(old, new) for old in in_base)
+
+
+def _pinning_clusters(
+    pinned: Iterable[_Identity], new: _Identity, edited: Set[str]
+) -> tuple[Cluster, ...]:
+    """Return the clusters that show which findings an edited chart had in its previous version."""
+    if not _has_edited_content(new, edited):
+        return ()
+    return tuple(old.cluster for old in pinned if _is_former_dependency(old, new))
+
+
+def _has_edited_content(chart: _Identity, edited: Set[str]) -> bool:
+    return not edited.isdisjoint(chart.files - {_chart_description(chart)})
+
+
+def _is_installed_by_any(releases: Iterable[_Identity], old: _Identity) -> bool:
+    return any(_is_former_dependency(release, old) for release in releases)
+
+
 def _is_former_dependency(old: _Identity, new: _Identity) -> bool:
     """Return whether `new` is a chart that `old` installs as a dependency or by its version.
 
     The conventional values files of a chart are audited once nothing else installs it.
     """
     description = _chart_description(new)
-    if not _is_chart(new) or not any(_is_in_chart(path, [description]) for path in old.files):
+    if not _is_chart(new) or not any(_is_in_chart(path, description) for path in old.files):
         return False
     if description in old.entry_files and not _is_published_release(old):
         return False
