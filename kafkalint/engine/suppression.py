@@ -126,9 +126,14 @@ class Suppressions:
             self._ignore(path, number, wrong)
         return None
 
+    def is_mandatory(self, selectors: Selectors) -> bool:
+        """Return whether nothing can suppress the findings with these selectors."""
+        return any(name in selectors.for_selecting for name in self._mandatory)
+
     def _mandatory_rule(self, selectors: Selectors) -> Reason:
-        is_mandatory = any(name in selectors.for_selecting for name in self._mandatory)
-        return phrase("suppression.mandatory", rule=selectors.rule) if is_mandatory else NO_REASON
+        if self.is_mandatory(selectors):
+            return phrase("suppression.mandatory", rule=selectors.rule)
+        return NO_REASON
 
     def _ignore(self, path: str, line: int, why: Reason) -> None:
         self.usage.notices.add(

@@ -7,7 +7,7 @@ escalate:
     severity: {production: low, test: low, development: off}
 for: topic
 when: >-
-  topic.kind == "default" || !is_known(topic.replication_factor) || topic.replication_factor != 1
+  topic.kind != "internal" || !is_known(topic.replication_factor) || topic.replication_factor != 1
 require: topic.min_isr >= cluster.required_min_isr
 message:
   - when: topic.kind == "default" || (topic.kind == "internal" && !cluster.is_running)

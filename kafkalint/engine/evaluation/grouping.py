@@ -61,7 +61,7 @@ def group_failures(
     if suppressions.entries:
         failures = [_with_configured_suppression(failure, suppressions) for failure in failures]
 
-    precedence = Precedence(failures)
+    precedence = Precedence(failures, suppressions)
     primary = []
     implied = []
     for failure in failures:

@@ -8,13 +8,18 @@ from kafkalint.engine.evaluation.outcomes import Failure
 from kafkalint.engine.evaluation.subjects import owning_node
 from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity
 
 
 class Precedence:
-    """The precedence among all failures of one cluster."""
+    """The precedence among all failures of one cluster.
 
-    def __init__(self, failures: Sequence[Failure]) -> None:
+    A mandatory failure yields only to another, or suppressing that one would hide it.
+    """
+
+    def __init__(self, failures: Sequence[Failure], suppressions: Suppressions) -> None:
+        self._suppressions = suppressions
         self._by_rule: dict[str, dict[Entity, list[Failure]]] = {}
         release_defects = []
         for failure in failures:
@@ -28,11 +33,19 @@ class Precedence:
 
     def is_implied(self, failure: Failure) -> bool:
         """Return whether another failure is reported instead of this one."""
+        replacements = self._replacements(failure)
+        return any(self._may_hide(replacement, failure) for replacement in replacements)
+
+    def _replacements(self, failure: Failure) -> Iterator[Failure]:
         if failure.rule.is_about_release:
-            return failure is not self._worst_release_defect
-        if _never_yields(failure):
-            return False
-        return any(_replaces(candidate, failure) for candidate in self._candidates(failure))
+            if self._worst_release_defect and failure is not self._worst_release_defect:
+                yield self._worst_release_defect
+        elif not _never_yields(failure):
+            yield from (other for other in self._candidates(failure) if _replaces(other, failure))
+
+    def _may_hide(self, replacement: Failure, failure: Failure) -> bool:
+        is_mandatory = self._suppressions.is_mandatory
+        return not is_mandatory(failure.selectors) or is_mandatory(replacement.selectors)
 
     def _candidates(self, failure: Failure) -> Iterator[Failure]:
         """Yield the failures of its `yields-to` rules on its subject, its node or its cluster.
