@@ -53,9 +53,9 @@ inputs:
     default: "true"
   suppressions-from:
     description: >-
-      Honour only suppressions, the configuration and the baseline of this Git revision. The
-      default is the base of a pull request or merge queue, and elsewhere what is checked.
-      HEAD accepts those of the pull request itself.
+      The Git revision that supplies the configuration, the baseline, custom rules and the
+      suppressions of effects. The default is the base of a pull request or merge queue, and
+      elsewhere what is checked. Suppressions of findings always come from what is checked.
     default: ""
   upload:
     description: >-

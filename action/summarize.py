@@ -52,10 +52,11 @@ def append(path: str, text: str) -> None:
 
 
 def affects_kafka(report: Any, status: str) -> bool:
-    """Return whether the change touches a cluster, or a Kafka file that could not be read."""
+    """Return whether the change touches a cluster, a suppression or an unreadable Kafka file."""
     is_incomplete = status == INCOMPLETE and (report["clusters"] or report.get("acceptance"))
     has_unchecked_edit = any(notice.get("edited") for notice in report["notices"])
-    return bool(report.get("affected") or is_incomplete or has_unchecked_edit)
+    suppresses = any(notice.get("suppresses") for notice in report["notices"])
+    return bool(report.get("affected") or is_incomplete or has_unchecked_edit or suppresses)
 
 
 def write_alerts(path: str) -> Path:

@@ -23,6 +23,7 @@ from kafkalint.core.errors import InputError, UnavailableError, UsageError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.suppression import ConfiguredSuppression
 from kafkalint.readers.commands import may_have_commands
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.commits import CommitFiles
@@ -46,16 +47,20 @@ class Base:
     Attributes:
         report: None if the clone lacks the commit, or something of it that the audit needs.
         entries: The clusters that the commit declares, by name.
+        suppressions: The entries of `suppress` in the commit.
         failure: Why there is no report of a commit that the clone has.
     """
 
     report: Report | None
     entries: Mapping[str, Declaration] = field(default_factory=dict)
+    suppressions: Sequence[ConfiguredSuppression] = ()
     failure: Reason = NO_REASON
 
 
 class BaseAuditor:
     """Audits commits with the policy of the head, and their own declarations and variables.
+
+    The suppressions are a commit's own too.
 
     Args:
         checked: The paths of the head's audit.
@@ -85,7 +90,7 @@ class BaseAuditor:
         try:
             if self._is_unaffected(commit, head):
                 _logger.debug("base %s: not audited, because no relevant file changed", commit)
-                return Base(head)
+                return Base(head, suppressions=self._options.configuration.suppressions)
             _logger.debug("base %s: auditing its files", commit)
             with log.timed(_logger, "stage audit base"):
                 if not self._sparse.is_full:
@@ -204,18 +209,21 @@ class BaseAuditor:
         base_configuration: bytes | None,
         rules: Sequence[Rule],
     ) -> Base:
-        directory = disk.WORKING_TREE.real_path(".")
-        checked = list(filter(disk.exists, checked))
-        if not checked or disk.real_path(".") != directory:
-            return Base(EMPTY_REPORT)
-
-        options = replace(self._with_own_variables(), omitted=files.omitted_paths())
-        configuration = replace(options.configuration, entries=None)
+        configuration = replace(
+            self._options.configuration, entries=None, revision_suppressions=None, head=None
+        )
         if base_configuration is not None:
             with suppress(UsageError):  # the change may be the repair of this file
                 configuration = configuration.for_base(base_configuration)
+
+        directory = disk.WORKING_TREE.real_path(".")
+        checked = list(filter(disk.exists, checked))
+        if not checked or disk.real_path(".") != directory:
+            return Base(EMPTY_REPORT, suppressions=configuration.suppressions)
+
+        options = replace(self._with_own_variables(), omitted=files.omitted_paths())
         report = _audit_with_entries(checked, options, configuration, rules)
-        return Base(report, configuration.clusters)
+        return Base(report, configuration.clusters, configuration.suppressions)
 
     def _paths_in_repository(self) -> Iterator[str]:
         """Yield the checked paths that can have a base, relative to the working directory."""

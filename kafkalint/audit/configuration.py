@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
@@ -22,7 +22,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import FOR_PRODUCTION, Environment
+from kafkalint.engine.findings import FOR_PRODUCTION, ConfigurationFile, Environment
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
@@ -80,6 +80,8 @@ class Configuration(Record):
         is_all_checked: Whether the whole directory is audited, so that unused entries are reported.
         notices: The changes of policy in a pull request, which are ignored.
         entries: The clusters of another revision, which replace those of the file.
+        revision_suppressions: The `suppress` of the audited revision, if the file is from another.
+        head: The file in the working tree, if this is its version in a trusted revision.
     """
 
     path: str = ""
@@ -89,6 +91,8 @@ class Configuration(Record):
     is_all_checked: bool = False
     notices: tuple[Notice, ...] = ()
     entries: Mapping[str, Declaration] | None = None
+    revision_suppressions: Sequence[ConfiguredSuppression] | None = None
+    head: Configuration | None = None
 
     def __post_init__(self) -> None:
         # Compile the patterns now, so that an invalid one is reported before the audit starts.
@@ -116,9 +120,16 @@ class Configuration(Record):
             return ()
         return (self._patterns(("exclude",), self.values.exclude),)
 
-    @cached_property
+    @property
     def suppressions(self) -> Sequence[ConfiguredSuppression]:
-        """The entries of `suppress`."""
+        """The entries of `suppress` that apply to the audited revision."""
+        if self.revision_suppressions is not None:
+            return self.revision_suppressions
+        return self.written_suppressions
+
+    @cached_property
+    def written_suppressions(self) -> Sequence[ConfiguredSuppression]:
+        """The entries of `suppress` in this version of the file."""
         entries = []
         for index, raw_entry in enumerate(self.values.suppress):
             where = ("suppress", index)
@@ -129,9 +140,9 @@ class Configuration(Record):
             if "until" in raw_entry:
                 reason += f" until {raw_entry['until']}"
             subject = raw_entry.get("subject", "*")
-            entries.append(
-                ConfiguredSuppression(self._line(where), raw_entry["rule"], subject, files, reason)
-            )
+            rule = raw_entry["rule"]
+            rules = (rule,) if isinstance(rule, str) else tuple(rule)
+            entries.append(ConfiguredSuppression(self._line(where), rules, subject, files, reason))
         return entries
 
     @cached_property
@@ -151,10 +162,17 @@ class Configuration(Record):
                 zones[host] = zone
         return zones
 
-    @property
-    def name(self) -> str:
-        """The name of the file without its directory; the usual one if there is no file."""
-        return os.path.basename(self.path) or NAME
+    @cached_property
+    def file(self) -> ConfigurationFile:
+        """The file for advice. Without one, that in the repository root, which any audit finds."""
+        if not self.path:
+            root = local_paths.relative(disk.repository(".") or ".")
+            return ConfigurationFile(local_paths.normalize(local_paths.join(root, NAME)), root)
+        if self.head:
+            return self.head.file
+        lists = {"suppress": self.values.suppress, "exclude": self.values.exclude}
+        written = {key for key, entries in lists.items() if isinstance(entries, list)}
+        return ConfigurationFile(self.path, self.directory, frozenset(written))
 
     @property
     def discovers(self) -> bool:
@@ -168,7 +186,9 @@ class Configuration(Record):
 
     @property
     def mandatory_rules(self) -> Sequence[str]:
-        """The selectors of the rules whose findings cannot be accepted."""
+        """The selectors of the rules whose findings cannot be accepted, now or after the merge."""
+        if self.head:
+            return (*self.values.mandatory, *self.head.values.mandatory)
         return self.values.mandatory
 
     @property
@@ -273,8 +293,8 @@ class Configuration(Record):
             return name in FOR_PRODUCTION
         return environment_word(path).lower() in PRODUCTION
 
-    def validate_selectors(self, rules: Sequence[Rule]) -> None:
-        """Check that each selector of the file refers to `rules`.
+    def validate_selectors(self, rules: Sequence[Rule], other_names: Collection[str] = ()) -> None:
+        """Check that each selector of the file refers to `rules`, or is one of `other_names`.
 
         Raises:
             FileError: The file has a selector that matches none of the rules.
@@ -282,7 +302,7 @@ class Configuration(Record):
         used = self._selectors()
         known = catalogue.selectors(rules, list(used.values()))
         for where, selector in used.items():
-            if selector in known:
+            if selector in known or selector in other_names:
                 continue
             problem = catalogue.unknown_selector(selector, known)
             message = f"{problem.message}; {problem.remedy}"
@@ -301,14 +321,23 @@ class Configuration(Record):
             selectors["severity", selector] = selector
         for index, selector in enumerate(self.values.mandatory):
             selectors["mandatory", index] = selector
-        for index, entry in enumerate(self.suppressions):
-            selectors["suppress", index, "rule"] = entry.rule
+        if self.revision_suppressions is None:
+            selectors.update(self._suppressed_selectors())
         return selectors
+
+    def _suppressed_selectors(self) -> Iterator[tuple[checked_yaml.Path, str]]:
+        for index, entry in enumerate(self.values.suppress):
+            where = ("suppress", index, "rule")
+            if isinstance(entry["rule"], str):
+                yield where, entry["rule"]
+                continue
+            for position, selector in enumerate(entry["rule"]):
+                yield (*where, position), selector
 
     # The two revisions of a pull request
 
     def for_base(self, content: bytes) -> Configuration:
-        """Return this policy for the clusters in `content`, the file's base version.
+        """Return this policy with the clusters and suppressions in `content`, the base's version.
 
         Raises:
             FileError: That version is invalid.
@@ -317,7 +346,9 @@ class Configuration(Record):
         values = self.values
         if base.discovers:
             values = replace(values, discover="true")
-        return replace(self, values=values, entries=base.clusters)
+        return replace(
+            self, values=values, entries=base.clusters, revision_suppressions=base.suppressions
+        )
 
     def first_entries(self, base: Configuration) -> dict[str, Declaration]:
         """Return the added entries with inputs for files that `base` leaves to discovery.
@@ -342,7 +373,7 @@ class Configuration(Record):
         return entries
 
     def for_head(self, content: bytes) -> Configuration:
-        """Return this trusted policy with the paths and inputs in `content`, the head's version.
+        """Return this trusted policy with the paths, inputs and suppressions of the head's version.
 
         A cluster whose entry is deleted is audited for as long as its files exist.
 
@@ -362,7 +393,20 @@ class Configuration(Record):
         for entry in deleted:
             if all(path in entry.patterns or disk.exists(path) for path in entry.files):
                 entries[entry.name] = entry
-        return replace(self, entries=entries)
+        return replace(self, entries=entries).with_suppressions_of(head)
+
+    def with_suppressions_of(self, head: Configuration) -> Configuration:
+        """Return this trusted policy with the suppressions of the file that will replace it."""
+        return replace(self, revision_suppressions=head.suppressions, head=head)
+
+    @property
+    def head_only_suppresses(self) -> bool:
+        """Whether the head's version differs in nothing but `suppress`."""
+        if self.head is None:
+            return False
+        trusted_values = replace(self.values, suppress=())
+        head_values = replace(self.head.values, suppress=())
+        return vars(trusted_values) == vars(head_values)
 
     def _reject_untracked_files(self, head: Configuration) -> None:
         """Raise FileError if `head` adds an untracked file, which can hold the CI job's secrets."""
@@ -609,9 +653,11 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
 
         if trusted_content is not None:
             trusted = parse(local_paths.relative(path), directory, trusted_content)
-            configuration = _with_head(trusted, revision)
+            configuration = _with_notices(_with_head(trusted, revision), notices)
+            if added_in_head and (nearer := _with_head(added_in_head, revision).head):
+                configuration = configuration.with_suppressions_of(nearer)
             is_all_checked = directory in map(local_paths.absolute, paths)
-            return replace(configuration, notices=tuple(notices), is_all_checked=is_all_checked)
+            return replace(configuration, is_all_checked=is_all_checked)
         if head_content is not None and added_in_head is None:
             added_in_head = Configuration(local_paths.relative(path), directory)
         if directory == root:
@@ -620,7 +666,7 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
 
     if added_in_head is None:
         return Configuration()
-    return replace(_with_head(added_in_head, revision), notices=tuple(notices))
+    return _with_notices(_with_head(added_in_head, revision), notices)
 
 
 def committed_content(commit: str, path: str) -> bytes | None:
@@ -732,11 +778,20 @@ def _content(path: str, root: str) -> bytes:
         raise UsageError(disk.error_message(error), path=local_paths.relative(path)) from None
 
 
+def _with_notices(configuration: Configuration, notices: Sequence[Notice]) -> Configuration:
+    """Add the notices about edited files, except for an edit that counts in full."""
+    if configuration.head_only_suppresses:
+        notices = [notice for notice in notices if notice.path != configuration.path]
+    return replace(configuration, notices=tuple(notices))
+
+
 def _with_head(trusted: Configuration, revision: str) -> Configuration:
-    """Add the declarations of the working tree to the configuration from a revision."""
+    """Add the working tree's declarations and suppressions to the configuration of a revision."""
     path = trusted.path
-    if not revision or not disk.exists(path):
+    if not revision:
         return trusted
+    if not disk.exists(path):
+        return trusted.for_head(b"")
     # An error message could quote an untracked file or the target of a link.
     if disk.is_link(path) or not TrackedFiles().holds(path):
         return trusted

@@ -47,7 +47,7 @@ ClusterEntry = TypedDict(
 class SuppressEntry(TypedDict):
     """An entry of `suppress`."""
 
-    rule: str
+    rule: str | list[str]
     reason: str
     subject: NotRequired[str]
     files: NotRequired[Sequence[str]]

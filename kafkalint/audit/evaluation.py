@@ -6,8 +6,10 @@ import logging
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cache, partial
+from pathlib import PurePath
 
 from kafkalint.audit.addresses import with_addresses
+from kafkalint.audit.declarations import is_within
 from kafkalint.audit.log_messages import log_report
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import files_of
@@ -27,6 +29,7 @@ from kafkalint.model.data_coverage import uncovered_version_notices
 from kafkalint.readers.assembly.report_scope import context_file_filter
 from kafkalint.readers.unsupported_formats import is_unchecked_in_cloud
 from kafkalint.reporters.redaction import Redaction
+from kafkalint.workspace import git
 from kafkalint.workspace.used_files import UsedFiles
 from kafkalint.workspace.workspace import report_path
 
@@ -48,12 +51,31 @@ def load_rules(options: Options) -> Sequence[Rule]:
         options.rules_dirs,
         options.select,
         options.ignore,
-        options.configuration.validate_selectors,
+        partial(_validate_selectors, options),
         base=options.suppressions_from,
         pedantic=options.pedantic,
         requested=options.configuration.requested_rules,
         severities=options.configuration.values.severity.items(),
     )
+
+
+def _validate_selectors(options: Options, rules: Sequence[Rule]) -> None:
+    """Validate the configuration, and the version that replaces it if a pull request is merged."""
+    configuration = options.configuration
+    configuration.validate_selectors(rules)
+    head = configuration.head
+    if head and head.text != configuration.text:
+        directories = [*options.rules_dirs, *head.options().get("rules_dirs", ())]
+        head.validate_selectors(rules, _added_rule_names(options.suppressions_from, directories))
+
+
+def _added_rule_names(revision: str, directories: Sequence[str]) -> set[str]:
+    """Return the ids and groups of custom rules that changed since `revision`, without loading."""
+    names: set[str] = set()
+    for path in git.changes(revision) or ():
+        if is_within(path, directories):
+            names.update((PurePath(path).stem, PurePath(path).parent.name))
+    return names
 
 
 def evaluate(
@@ -182,7 +204,7 @@ def _unredacted_report(
         rules=tuple(rules),
         used_paths=files.used_paths(),
         inputs=files.hashes(),
-        configuration_name=options.configuration.name,
+        configuration_file=options.configuration.file,
         configured_reason=suppressions.reason_for,
         is_in_repository=is_in_repository,
         texts=_quotable_texts(clusters, results, options, files),
@@ -228,9 +250,10 @@ def _var_file_texts(options: Options, files: UsedFiles) -> dict[str, str]:
 def _load_suppressions(options: Options, files: UsedFiles) -> Suppressions:
     configuration = options.configuration
     mandatory = configuration.mandatory_rules
+    path = configuration.file.path
     if not options.suppressions:
-        return Suppressions(lambda path: None, mandatory, (), configuration.path)
-    return Suppressions(files.content, mandatory, configuration.suppressions, configuration.path)
+        return Suppressions(lambda path: None, mandatory, (), path)
+    return Suppressions(files.content, mandatory, configuration.suppressions, path)
 
 
 def _suppression_notices(

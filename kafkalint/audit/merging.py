@@ -54,7 +54,7 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         inputs=_union(part.inputs for part in parts),
         used_paths=frozenset(concatenated(lambda part: part.used_paths)),
         texts=_quotable_texts(parts),
-        configuration_name=options.configuration.name,
+        configuration_file=options.configuration.file,
         configured_reason=parts[0].configured_reason,
         is_in_repository=parts[0].is_in_repository,
         hide=partial(_apply_all, [part.hide for part in parts]),
@@ -64,7 +64,8 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         # These serve comparisons with a baseline or a base revision.
         compose_default=None,
         has_base=False,
-        has_commits=False,
+        commit_state="none",
+        untracked_paths=(),
         affected=None,
         gaps=(),
         known_from=NO_REASON,

@@ -148,8 +148,7 @@ def _link_units(units: Sequence[Parts], options: Options) -> Linked:
 
 def _excludable_deployments(report: Report, options: Options) -> Iterator[str]:
     """Yield the unchecked deployments whose exclusion loses no cluster and leaves no gap."""
-    # Without any cluster the audit stays incomplete, and a pull request cannot configure its check.
-    if not report.clusters or options.suppressions_from:
+    if not report.clusters:  # The audit would stay incomplete.
         return
     configuration = options.configuration
     declared_paths = [path for entry in configuration.clusters.values() for path in entry.files]
@@ -165,6 +164,8 @@ def _excludable_deployments(report: Report, options: Options) -> Iterator[str]:
 def _optional_deployments(report: Report, paths: Sequence[str], options: Options) -> frozenset[str]:
     """Return the unchecked deployments that are not for production, and that nobody asked for."""
     if not report.kafka_clusters or options.environment in FOR_PRODUCTION:
+        return frozenset()
+    if options.suppressions_from:  # The comparison decides what makes a pull request incomplete.
         return frozenset()
     configuration = options.configuration
     requested_paths = [*paths, *options.inputs.values, *options.inputs.var_files]

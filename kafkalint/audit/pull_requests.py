@@ -20,15 +20,24 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine import baseline
-from kafkalint.engine.comparison import Comparison, acceptance, effects, unchecked
+from kafkalint.engine.comparison import (
+    Comparison,
+    acceptance,
+    added_suppressions,
+    effects,
+    input_paths,
+    unchecked,
+)
 from kafkalint.engine.comparison.additions import with_direct_fix
 from kafkalint.engine.comparison.coverage import lost_coverage, new_caveat_notices
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.comparison.transitions import cluster_changes
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import CommitState, Finding, Report
+from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.git_hints import missing_revision_reason
+from kafkalint.workspace.tracked_files import TrackedFiles
 
 _logger = logging.getLogger(__name__)
 
@@ -60,7 +69,7 @@ class PullRequestOptions:
 def check_pull_request(
     head: Report, paths: Sequence[str], options: Options, pull_request: PullRequestOptions
 ) -> Report:
-    """Return the report of a change: its new findings, its effects and what trailers accept.
+    """Return the report of a change: its new findings, its effects and what accepts them.
 
     Args:
         head: The report of the working tree.
@@ -74,19 +83,10 @@ def check_pull_request(
     try:
         return _compare_with_base(head, paths, options, pull_request)
     except UnavailableError as error:
-        findings = head.findings
-        if options.suppressions_from:  # It is unknown which comments the base has too.
-            findings = tuple(map(_without_inline_suppression, findings))
         message = phrase(
             "comparison.because", consequence=phrase("comparison.all-new"), cause=error.reason
         )
-        return _with_base_notice(replace(head, findings=findings), message)
-
-
-def _without_inline_suppression(finding: Finding) -> Finding:
-    if not finding.is_suppressed_inline:
-        return finding
-    return finding._replace(suppressed=None, is_suppressed_inline=False)
+        return _with_base_notice(head, message)
 
 
 def _compare_with_base(
@@ -99,8 +99,9 @@ def _compare_with_base(
 
     report = steps.with_base_assumption(base)
     report = steps.with_removed_monitoring(report, base)
-    if trusted_revision:
-        report = steps.limit_suppressions(report, trusted_revision)
+    if trusted_revision and not git.commit(trusted_revision):
+        report = _without_trusted_revision(report, trusted_revision)
+    report = steps.with_suppressions_compared(report, base)
     if since and trusted_revision:  # Only the findings of the base count as old.
         report = _with_baseline_labels(report, pull_request.baseline, trusted_revision)
     else:
@@ -110,7 +111,15 @@ def _compare_with_base(
         report = steps.with_direct_fixes(report, since)
     report = steps.add_effects(report, base)
     report = steps.guard_coverage(report, base)
-    return steps.apply_trailers(report, base)
+    return steps.with_acceptance(report, base)
+
+
+def _without_trusted_revision(report: Report, revision: str) -> Report:
+    consequence = phrase("comparison.policy-unknown")
+    cause = missing_revision_reason(revision)
+    return _with_base_notice(
+        report, phrase("comparison.because", consequence=consequence, cause=cause)
+    )
 
 
 def _with_baseline_labels(report: Report, options: BaselineOptions, revision: str) -> Report:
@@ -188,31 +197,30 @@ class _Steps:
         self._head.notices.extend(notice for notice in report.notices if notice.kind == "compared")
         return self._head
 
-    def limit_suppressions(self, report: Report, revision: str) -> Report:
-        """Return the report with only the inline suppressions that also apply in `revision`."""
-        commit = git.commit(revision)
+    def with_suppressions_compared(self, report: Report, revision: str) -> Report:
+        """Return the report with the suppressions that the change adds, which accept no effect."""
+        if not self._options.suppressions:
+            return report
+        commit = self._merge_base(revision)
+        configuration = self._options.configuration
+        base_entries = self._base(commit).suppressions
+
+        trusted_entries = base_entries
+        if self._options.suppressions_from:  # An older merge base may have entries that are gone.
+            trusted_entries = configuration.written_suppressions
+        trusted = Suppressions(mandatory=configuration.mandatory_rules, entries=trusted_entries)
+        report = effects.with_effects_accepted_by(report, trusted)
+
         comparison = self._compare(report, revision, commit)
-        is_suppressed_in_base = FindingMatcher(comparison, comparison.base.suppressed).matches
-        message = phrase("suppression.not-in-base", revision=revision)
-        findings = []
-        notices = set()
-        for shared in report.findings:
-            if not shared.is_suppressed_inline:
-                findings.append(shared)
-                continue
-            for finding in shared.split(is_suppressed_in_base):
-                if not is_suppressed_in_base(finding):
-                    location = finding.locations[0]
-                    notices.add(Notice("suppression", location.path, location.line, message))
-                    finding = _without_inline_suppression(finding)
-                findings.append(finding)
-        if self._report(commit) is None:
-            consequence = phrase("comparison.whole-checkout")
-            report = self._with_missing_base(report, revision, commit, consequence)
+        path = configuration.file.path
+        notices = [
+            *added_suppressions.entries(path, base_entries, configuration.suppressions),
+            *added_suppressions.comments(comparison),
+        ]
         return replace(
             report,
-            findings=tuple(findings),
-            notices=[*report.notices, *sorted(notices, key=Notice.sort_key)],
+            findings=tuple(added_suppressions.with_accepted_marked(comparison)),
+            notices=[*report.notices, *(notice.sanitized(report.hide_prose) for notice in notices)],
         )
 
     def mark_old_findings(self, report: Report, revision: str) -> Report:
@@ -254,10 +262,10 @@ class _Steps:
     def guard_coverage(self, report: Report, revision: str) -> Report:
         """Return the report, made incomplete if less of production is checked than in the base."""
         commit = self._merge_base(revision)
-        comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
             consequence = phrase("comparison.effects-unknown")
             report = self._with_missing_base(report, revision, commit, consequence)
+        comparison = self._compare(report, revision, commit)
         notices = unchecked.revised_notices(comparison, cache(partial(git.changed_paths, commit)))
         gaps = tuple(lost_coverage(comparison))
         for gap in gaps:
@@ -300,16 +308,39 @@ class _Steps:
         report = replace(report, affected=affected, notices=head.notices + bugs + undeployed)
         return self._generated.mark_not_compared(report, comparison.revision)
 
-    def apply_trailers(self, report: Report, revision: str) -> Report:
-        """Return the report with the results accepted that trailers since the merge base list."""
+    def with_acceptance(self, report: Report, revision: str) -> Report:
+        """Return the report with what trailers accept, and with how to accept the rest."""
         if not self._options.suppressions:
             return report
         mandatory = self._options.configuration.mandatory_rules
         policy = acceptance.Policy(
             mandatory, self._pull_request.fails, self._pull_request.allow_incomplete
         )
-        messages = git.messages_since(self._merge_base(revision))
-        return acceptance.with_trailers(report, messages, policy)
+        commit = self._merge_base(revision)
+        messages = git.messages_since(commit)
+        report = acceptance.with_acceptance(report, messages, policy)
+        if not report.changes and not report.gaps:
+            return report
+        report = replace(report, commit_state="committed" if messages else "none")
+        if self._options.suppressions_from:  # A step of a CI job may edit or generate files.
+            return report
+        return self._with_uncommitted_files(report, commit)
+
+    def _with_uncommitted_files(self, report: Report, commit: str) -> Report:
+        """Return the report with the state of a change that is partly in the working tree."""
+        base = self._report(commit) or EMPTY_REPORT
+        used = self._head.used_paths | base.used_paths
+        edited = used.intersection(git.changed_paths("HEAD") or ())
+        if not edited:
+            return report
+
+        # Without them, the commit of a moved file would be a deletion.
+        inputs = set().union(*map(input_paths, report.affected or ()))
+        is_tracked = TrackedFiles().holds
+        addable = (path for path in inputs & self._head.used_paths if report.is_in_repository(path))
+        untracked = tuple(sorted(path for path in addable if not is_tracked(path)))
+        state: CommitState = "staged" if edited <= git.staged_paths() else "unstaged"
+        return replace(report, commit_state=state, untracked_paths=untracked)
 
     def _compare(self, report: Report, revision: str, commit: str) -> Comparison:
         if _COMMIT_ID.fullmatch(revision):

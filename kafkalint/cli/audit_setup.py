@@ -38,7 +38,7 @@ def _environment_source(ctx: click.Context) -> str:
         case ParameterSource.ENVIRONMENT:
             return "KAFKALINT_ENV"
         case ParameterSource.DEFAULT_MAP:
-            return configuration_of(ctx).name
+            return configuration_of(ctx).file.name
         case _:
             return "default"
 

@@ -82,8 +82,8 @@ class CheckArguments(FileArguments, SelectionArguments, BaselineArguments, Repor
     metavar="REVISION",
     default="",
     is_eager=True,  # The configuration supplies defaults, and is read from this revision.
-    help="Honour only suppressions and the configuration of this Git revision, such as a pull "
-    "request's base.",
+    help="Take the configuration, except the suppressions of findings, from this Git revision, "
+    "such as a pull request's base.",
 )
 @click.option(
     "--stdin-filename",

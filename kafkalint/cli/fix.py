@@ -395,8 +395,8 @@ def _effect_sentence(change: Finding, line: Reason) -> str:
     if change.effect is not Effect.RESTARTS:
         return say("fixing.effect", effect=line)
     if change.is_possible:
-        return say("fixing.possible-outcome", outcome=change.outcome)
-    return say("fixing.outcome", outcome=change.outcome)
+        return say("fixing.possible-outcome", outcome=change.comparison.outcome)
+    return say("fixing.outcome", outcome=change.comparison.outcome)
 
 
 def _notes(report: Report, finding: Finding, review: Solution) -> str:

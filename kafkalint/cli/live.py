@@ -401,7 +401,7 @@ def _validate_all(args: LiveArguments, configuration: Configuration) -> None:
     if conflicts := [option for option, value in single_cluster_options.items() if value]:
         raise click.UsageError(f"--all cannot be combined with {', '.join(conflicts)}.")
     if not configuration.running:
-        raise click.UsageError(f"--all needs clusters with `live:` in {configuration.name}.")
+        raise click.UsageError(f"--all needs clusters with `live:` in {configuration.file.name}.")
     for directory in (args.since, args.snapshot_file):
         if directory and not os.path.isdir(directory):
             raise click.UsageError("With --all, --since and --snapshot take an existing directory.")
@@ -434,7 +434,7 @@ def _member(name: str, args: LiveArguments, audit_options: Options) -> _Member:
         audit_options = replace(
             audit_options,
             environment=configured["environment"],
-            environment_chosen_by=audit_options.configuration.name,
+            environment_chosen_by=audit_options.configuration.file.name,
         )
     return _Member(args, audit_options)
 

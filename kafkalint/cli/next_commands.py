@@ -82,7 +82,8 @@ def baseline_usage(report: Report, ctx: click.Context) -> tuple[NextCommand, ...
     return (
         NextCommand(phrase("next.baseline"), invocation.command_line(ctx.info_name or "")),
         NextCommand(
-            phrase("next.baseline-setting", file=configuration.name), f"baseline: {configured_path}"
+            phrase("next.baseline-setting", file=configuration.file.name),
+            f"baseline: {configured_path}",
         ),
     )
 

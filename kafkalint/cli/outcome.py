@@ -27,7 +27,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Verdict
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import NextCommand, Style, _changes, _language, _readiness
+from kafkalint.reporters import NextCommand, Style, _acceptance, _language, _readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk
 
@@ -112,7 +112,7 @@ def _omitted_notices(report: Report, outputs: Sequence[Output], exit_status: int
         yield from next_steps(replace(report, notices=[]))
     on_stdout = {output.format for output in outputs if not output.file}
     if on_stdout.isdisjoint(("text", "markdown", "github", "html")):  # These have the trailers.
-        yield from _changes.acceptance_lines(report, report.gaps)
+        yield from _acceptance.lines(report, report.gaps)
 
 
 def next_steps(report: Report) -> list[str]:

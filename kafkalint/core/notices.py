@@ -79,6 +79,11 @@ class Notice(NamedTuple):
         return bool(self.find(UNCHECKED_EDIT.key) or self.find("comparison.generated"))
 
     @property
+    def is_added_suppression(self) -> bool:
+        """Whether it reports that a pull request adds or widens a suppression."""
+        return bool(self.find("comparison.added-suppression"))
+
+    @property
     def message(self) -> str:
         """The text in English."""
         return str(self.text)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import posixpath
 import shlex
 from collections import defaultdict
 from collections.abc import Callable, Container, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.comparison import History
@@ -31,6 +32,8 @@ FOR_PRODUCTION: frozenset[EnvironmentName] = frozenset({"production", "large-sca
 AUTO: Final = "auto"
 """Selects the environment of each cluster by detection."""
 
+CommitState = Literal["none", "committed", "staged", "unstaged"]
+"""Where Git has a change. "none": HEAD is the base, and no checked file is edited."""
 
 _COMMANDS = 3
 """More similar commands than this are shown as a loop."""
@@ -145,6 +148,29 @@ def combined_solution(findings: Iterable[Finding]) -> Solution:
     )
 
 
+@dataclass(frozen=True)
+class ComparisonDetails:
+    """What only the comparison of two revisions, or of two models, knows about a finding.
+
+    Attributes:
+        outcome: An effect in a few words: "deletes topic orders".
+        environment: The environment in which an effect was evaluated: that of the base.
+        addition: What a pull request adds, so that it has no clients yet.
+        is_accepted: Whether the change itself accepts it. The reason is `Finding.suppressed`.
+        trailer: The commit trailer that accepts an effect that fails a pull request.
+        suppression_entry: The entry of `suppress` that accepts it, as a line of YAML.
+        must_be_fixed: Whether it fails a pull request, and nothing can accept it.
+    """
+
+    outcome: str = ""
+    environment: Environment | None = None
+    addition: Addition | None = None
+    is_accepted: bool = False
+    trailer: str = ""
+    suppression_entry: str = ""
+    must_be_fixed: bool = False
+
+
 class Finding(NamedTuple):
     """A problem of one or more subjects, ready to print.
 
@@ -171,7 +197,6 @@ class Finding(NamedTuple):
     locations: tuple[Origin, ...]
     identity: str  # what distinguishes it from others of the same run
     suppressed: str | None = None
-    is_suppressed_inline: bool = False  # by a comment, not by the configuration
     new: bool = True
     is_in_baseline: bool = False
     subjects: tuple[dict[str, Any], ...] = ()  # the expression scope of each subject
@@ -191,13 +216,7 @@ class Finding(NamedTuple):
         NO_REASON  # the source of the defaults that decided it, as the message shows it
     )
     language: str = "en"  # of the message and the fix
-    outcome: str = ""  # an effect in a few words: "deletes topic orders"
-    environment: Environment | None = None  # in which an effect was evaluated: that of the base
-    suppression_entry: str = ""  # the configuration that accepts an effect, if there are no commits
-    trailer: str = ""  # the commit trailer that accepts it, if it fails a pull request
-    must_be_fixed: bool = False  # it fails a pull request, and no trailer is offered
-    is_accepted: bool = False  # by a trailer, whose reason is `suppressed`
-    addition: Addition | None = None  # what a pull request adds, so that it has no clients yet
+    comparison: ComparisonDetails = ComparisonDetails()
 
     @property
     def is_active(self) -> bool:
@@ -220,6 +239,18 @@ class Finding(NamedTuple):
         return self.effect is Effect.UNCHECKED and self.code == "argument-unchecked"
 
     @property
+    def is_revocation(self) -> bool:
+        """Whether it revokes ACLs, roles or users with which no known client logs in."""
+        is_single = self.rule.id == "access-revoked" and bool(self.item)
+        return self.is_possible and (is_single or self.rule.id == "last-access-revoked")
+
+    @property
+    def replaces_cluster(self) -> bool:
+        """Whether its effect is that the platform deletes the cluster and creates another."""
+        is_replacement = self.rule.id == "resource-replaced" and self.effect is Effect.DELETES_DATA
+        return is_replacement and self.subject.startswith("cluster ")
+
+    @property
     def is_harmful(self) -> bool:
         """Whether it has an effect that is harmful and certain."""
         return self.effect is not None and self.effect.is_harmful and not self.is_possible
@@ -227,7 +258,8 @@ class Finding(NamedTuple):
     @property
     def is_listed_only(self) -> bool:
         """Whether it is an effect but no finding: harmless, possible, or off in its environment."""
-        is_off = self.environment and not self.problem.severity.get(self.environment.name)
+        environment = self.comparison.environment
+        is_off = environment and not self.problem.severity.get(environment.name)
         return self.effect is not None and (bool(is_off) or not self.is_harmful)
 
     @property
@@ -330,7 +362,8 @@ class Finding(NamedTuple):
         environment = self.subjects[0]["environment"] if self.subjects else ""
         is_production = environment in FOR_PRODUCTION
         template = self.problem.fix_for(self.source_cluster, self.subjects, is_production)
-        return template.for_addition(self.addition) if self.addition else template
+        addition = self.comparison.addition
+        return template.for_addition(addition) if addition else template
 
     @property
     def also_in(self) -> tuple[Cluster, ...]:
@@ -356,14 +389,12 @@ class Finding(NamedTuple):
         return [self._with_members(group) for group in groups.values()] or [self]
 
     def _with_members(self, members: Sequence[Finding]) -> Finding:
-        return merge(members)._replace(
+        merged = merge(members)
+        return merged._replace(
             suppressed=self.suppressed,
-            is_suppressed_inline=self.is_suppressed_inline,
             new=self.new,
             is_in_baseline=self.is_in_baseline,
-            trailer=self.trailer,
-            must_be_fixed=self.must_be_fixed,
-            is_accepted=self.is_accepted,
+            comparison=replace(self.comparison, addition=merged.comparison.addition),
         )
 
     @property
@@ -464,6 +495,26 @@ class UnreadCluster(NamedTuple):
     reason: str
 
 
+@dataclass(frozen=True)
+class ConfigurationFile:
+    """The file to which advice adds configuration. It need not exist.
+
+    Attributes:
+        path: Its path, relative to the working directory.
+        directory: The directory from which its patterns start.
+        lists: Those of the keys `suppress` and `exclude` that it has in the working tree.
+    """
+
+    path: str = ".kafkalint.yaml"
+    directory: str = "."
+    lists: frozenset[str] = frozenset()
+
+    @property
+    def name(self) -> str:
+        """Its name without the directory."""
+        return posixpath.basename(self.path)
+
+
 class Report(Record):
     """The result of one run.
 
@@ -494,11 +545,12 @@ class Report(Record):
     affected: Mapping[Cluster, Checklist | None] | None = None
     """In a comparison, the changed clusters with their checklists in the base; None if added."""
     gaps: tuple[Gap, ...] = ()
-    has_commits: bool = False  # since the base, so that the last one can be amended
+    commit_state: CommitState = "none"  # decides which command adds a trailer
+    untracked_paths: tuple[str, ...] = ()  # the files that this command must add first
     configured_reason: Callable[[Selectors, str, Origin], str | None] = lambda *_: None
     """Returns the reason of the configured suppression for selectors, a subject and a value."""
     is_in_repository: Callable[[str], bool] = lambda path: True  # not outside, and not ignored
-    configuration_name: str = ".kafkalint.yaml"  # of the user's file, which hints refer to
+    configuration_file: ConfigurationFile = ConfigurationFile()
     is_fleet: bool = False  # of all configured running clusters: each is a row of the matrix
     unread: tuple[UnreadCluster, ...] = ()
     histories: Mapping[Cluster, History] = field(default_factory=dict)
@@ -631,9 +683,7 @@ class Report(Record):
 
     @property
     def has_unchecked_edits(self) -> bool:
-        """Whether a pull request edits files or arguments that could not be evaluated."""
-        if any(change.is_unchecked_argument and not change.suppressed for change in self.changes):
-            return True
+        """Whether a pull request edits or removes files that could not be evaluated."""
         return any(notice.is_about_edit for notice in self.notices)
 
     @property

@@ -42,7 +42,7 @@ class ConfiguredSuppression(NamedTuple):
     """A suppression in line `number` of the configuration; without `files`, for all places."""
 
     number: int
-    rule: str
+    rules: tuple[str, ...]
     subject: str
     files: PathPatterns | None
     reason: str
@@ -50,9 +50,19 @@ class ConfiguredSuppression(NamedTuple):
     def accepts(self, selectors: Selectors, subject: str, paths: Iterable[str]) -> bool:
         """Return whether it matches one of `selectors`, a subject ("topic orders") and any file."""
         return (
-            self.rule in selectors.for_overriding
+            any(rule in selectors.for_overriding for rule in self.rules)
             and fnmatchcase(subject, self.subject)
             and (self.files is None or any(map(self.files.match, filter(None, paths))))
+        )
+
+    def covers(self, other: ConfiguredSuppression) -> bool:
+        """Return whether it plainly accepts all that another entry does, for at least as long."""
+        if self.files and not (other.files and self.files.includes(other.files)):
+            return False
+        return (
+            set(other.rules) <= set(self.rules)
+            and self.subject in ("*", other.subject)
+            and last_day(other.reason) <= last_day(self.reason)
         )
 
 
@@ -91,9 +101,10 @@ class Suppressions:
     def reason_for(self, selectors: Selectors, subject: str, origin: Origin) -> str | None:
         """Return the reason of the configured suppression that matches, or None.
 
-        The files of an entry may match the value at `origin`, one of its inputs or one of its uses.
+        The files of an entry may match the value at `origin`, one of its inputs, one of its uses or
+        a call of its Terraform module.
         """
-        paths = [location.path for location in origin.chain]
+        paths = [location.path for location in (*origin.chain, *origin.calls)]
         for index, entry in enumerate(self.entries):
             if entry.accepts(selectors, subject, paths):
                 self.usage.entries.add(index)
@@ -177,9 +188,11 @@ class Suppressions:
                 )
 
     def unused_entries(self, decided: Callable[[], Container[str]]) -> Iterator[Notice]:
-        """Yield a notice for each entry that matched nothing although its rule was decided."""
+        """Yield a notice for each entry that matched nothing although its rules were decided."""
         for index, entry in enumerate(self.entries):
-            if index not in self.usage.entries and entry.rule.partition("/")[0] in decided():
+            if index not in self.usage.entries and all(
+                rule.partition("/")[0] in decided() for rule in entry.rules
+            ):
                 message = phrase("suppression.unused-entry")
                 yield Notice("suppression", self._configuration, entry.number, message)
 
@@ -187,10 +200,9 @@ class Suppressions:
         """Return the comments of a file, each with the reason why it is invalid, if it is."""
         if path not in self._files:
             text = self._text_of(path) or ""
-            comments = _parse_comments(text) if "kafkalint:" in text else []
             self._files[path] = [
                 (comment, _misplacement(comment, path, text) or invalid_reason(comment.reason))
-                for comment in comments
+                for comment in parse_comments(text)
             ]
         return self._files[path]
 
@@ -217,6 +229,14 @@ def invalid_reason(reason: str) -> Reason:
     return phrase("suppression.expired", date=until[1]) if is_over else NO_REASON
 
 
+def last_day(reason: str) -> str:
+    """Return the last day on which a suppression's reason counts, as "2027-01-31"."""
+    if invalid_reason(reason):
+        return date.min.isoformat()
+    until = _UNTIL.search(reason)
+    return until[1] if until else date.max.isoformat()
+
+
 class Comment(NamedTuple):
     """A suppression in line `number`, for the lines from `first` to `last`."""
 
@@ -228,8 +248,10 @@ class Comment(NamedTuple):
     reason: str
 
 
-def _parse_comments(text: str) -> list[Comment]:
+def parse_comments(text: str) -> list[Comment]:
     """Parse the suppression comments of a file, the narrowest and nearest first."""
+    if "kafkalint:" not in text:
+        return []
     lines = split_lines(text)
     return sorted(
         _comments(lines), key=lambda comment: (comment.last - comment.first, -comment.number)

@@ -1,21 +1,14 @@
-"""The effects of a change in a few words, and how to accept the results that fail a check."""
+"""The effects of a change in a few words."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from kafkalint.core import shell_words
 from kafkalint.core.problems import Effect
-from kafkalint.engine.findings import Finding, Gap, Report
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters._language import environment_name, listed, localize, say
-
-# --allow-empty, because the last commit may be an empty one.
-_AMEND = "git commit --amend --no-edit --allow-empty"
-_EMPTY_COMMIT = "git commit --allow-empty -m 'Accept the change'"
-
-Results = Sequence[Finding | Gap]
 
 
 @dataclass(frozen=True)
@@ -66,7 +59,7 @@ def _effect_group(
 ) -> EffectGroup:
     by_outcome: dict[str, set[str]] = {}
     for change in changes:
-        outcome = change.outcome or change.message.removesuffix(".")
+        outcome = change.comparison.outcome or change.message.removesuffix(".")
         titles = (cluster_title(report, cluster, names) for cluster in change.clusters)
         by_outcome.setdefault(outcome, set()).update(titles)
     outcomes = list(by_outcome)
@@ -101,10 +94,11 @@ def _assumptions(changes: Sequence[Finding]) -> list[str]:
     """Return an assumption for each environment, unless a production cluster has the effect too."""
     by_environment: dict[str, str] = {}
     for change in changes:
-        if change.environment and change.environment.is_production:
+        environment = change.comparison.environment
+        if environment and environment.is_production:
             return []
-        if change.environment and (assumption := _assumption(change)):
-            by_environment.setdefault(change.environment.name, assumption)
+        if environment and (assumption := _assumption(change)):
+            by_environment.setdefault(environment.name, assumption)
     return [*by_environment.values(), say("detection.how-to-change")] if by_environment else []
 
 
@@ -119,16 +113,14 @@ def remarks(report: Report) -> list[Finding]:
 
 
 def _listed(report: Report) -> list[Finding]:
-    """Return the effects, and the other findings that a trailer accepts."""
-    return [
-        *report.changes,
-        *(finding for finding in report.findings if finding.is_accepted and not finding.effect),
-    ]
+    """Return the effects, and the other findings that the change accepts."""
+    others = (finding for finding in report.findings if not finding.effect)
+    return [*report.changes, *(finding for finding in others if finding.comparison.is_accepted)]
 
 
 def _assumption(change: Finding) -> str:
     """Return the assumed environment that makes a harmful effect less severe, or ""."""
-    environment = change.environment
+    environment = change.comparison.environment
     if not environment or not environment.is_assumed or environment.is_production:
         return ""
     if not change.is_harmful or change.suppressed:
@@ -144,59 +136,3 @@ def _note(change: Finding) -> str:
     if change.is_possible:
         return say("change.possible")
     return say("effect.irreversible") if change.effect is Effect.IRREVERSIBLE else ""
-
-
-def failing_results(report: Report) -> Results:
-    """Return all results of a report that may need to be accepted."""
-    return (*report.active, *report.gaps)
-
-
-def acceptance_commands(report: Report, results: Results, separator: str = " ") -> list[str]:
-    """Return alternative commands that each accept all the results, the preferred one first."""
-    trailers = dict.fromkeys(result.trailer for result in results if result.trailer)
-    options = [f"--trailer {shell_words.quote(trailer)}" for trailer in trailers]
-    # Without a commit of the branch, --amend would rewrite the base.
-    programs = (_AMEND, _EMPTY_COMMIT) if report.has_commits else (_EMPTY_COMMIT,)
-    return [separator.join([program, *options]) for program in programs if options]
-
-
-def acceptance_steps(
-    report: Report, results: Results, separator: str = " \\\n  "
-) -> Iterator[tuple[str, list[str]]]:
-    """Yield each instruction with its lines of code. `separator` precedes every trailer."""
-    findings = [result for result in results if isinstance(result, Finding)]
-    alternatives = acceptance_commands(report, results, separator)
-    if alternatives:
-        yield say("accept.with-trailer"), alternatives[0].split("\n")
-    if alternatives[1:]:
-        yield say("accept.with-empty-commit", command=_EMPTY_COMMIT), []
-    suppressions = [
-        *dict.fromkeys(
-            finding.suppression_entry for finding in findings if finding.suppression_entry
-        )
-    ]
-    if suppressions and report.affected is None:
-        yield say("accept.with-suppression"), suppressions
-    if covered := _covered_by_effects(findings):
-        yield say("accept.same-lines", rules=", ".join(covered)), []
-    if alternatives and (
-        rules := listed(finding.rule.id for finding in findings if finding.must_be_fixed)
-    ):
-        yield say("accept.must-fix", rules=rules), []
-
-
-def _covered_by_effects(findings: Sequence[Finding]) -> list[str]:
-    """Return the rules of the findings that the trailer of an effect accepts as well."""
-    trailers = {finding.trailer for finding in findings if finding.effect and finding.trailer}
-    others = (finding for finding in findings if not finding.effect)
-    return sorted({finding.rule.id for finding in others if finding.trailer in trailers})
-
-
-def acceptance_lines(report: Report, results: Results) -> list[str]:
-    """Return the instructions as plain text, with each command on one line."""
-    return [line for text, code in acceptance_steps(report, results, " ") for line in (text, *code)]
-
-
-def brief_acceptance(report: Report, finding: Finding) -> list[str]:
-    """Return only the preferred instruction and its command, for formats with one line each."""
-    return acceptance_lines(report, [finding])[:2]

@@ -140,7 +140,8 @@ def _exemption(report: Report, finding: Finding) -> str:
     if any(finding is other for other in report.deselected):
         return say("exemption.unselected")
     if finding.suppressed is not None:
-        return say("exemption.trailer" if finding.is_accepted else "exemption.suppressed")
+        has_trailer = finding.effect and finding.comparison.is_accepted
+        return say("exemption.trailer" if has_trailer else "exemption.suppressed")
     if not finding.new:
         return say("exemption.baseline" if finding.is_in_baseline else "exemption.old")
     return say("exemption.preview" if finding.rule.is_preview else "exemption.fail-on")

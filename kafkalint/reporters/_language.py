@@ -102,9 +102,10 @@ def _rendered(finding: Finding) -> Finding:
     if not finding.subjects:
         return finding
     defaults = localize(finding.defaults)
+    outcome = finding.problem.render("outcome", finding.subjects)
     finding = finding._replace(
         message=finding.problem.render_message(finding.subjects, defaults),
-        outcome=finding.problem.render("outcome", finding.subjects),
+        comparison=replace(finding.comparison, outcome=outcome),
     ).with_advice()
     return finding._replace(fix=_with_translated_comments(finding.fix))
 

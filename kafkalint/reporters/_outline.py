@@ -181,6 +181,8 @@ def _by_cluster(
 
 def _with_acceptance_note(report: Report, entries: Sequence[Entry]) -> tuple[Entry, ...]:
     """End the first entry about RF 2 or min ISR 1 with how to accept them."""
+    if report.affected is not None:  # A pull request cannot change that setting for itself.
+        return tuple(entries)
     result = list(entries)
     for index, entry in enumerate(entries):
         if all(map(_is_allowed_by_guide, entry.findings)):
@@ -235,7 +237,7 @@ def other_clusters(entry: Entry, names: Mapping[Cluster, str]) -> str:
 def _acceptance_label(finding: Finding) -> str:
     """Return "suppressed", "accepted" or "not new"; "" if none of them applies."""
     if finding.suppressed is not None:
-        return say("finding.accepted" if finding.is_accepted else "finding.suppressed")
+        return say("finding.accepted" if finding.comparison.is_accepted else "finding.suppressed")
     if not finding.new:
         return say("finding.accepted" if finding.is_in_baseline else "finding.not-new")
     return ""

@@ -136,7 +136,7 @@ def _evidence(assessment: Assessment) -> str:
 
 def with_configuration_name(advice: str, report: Report) -> str:
     """Return advice that names the user's configuration file: a second one would be an error."""
-    return advice.replace(".kafkalint.yaml", report.configuration_name)
+    return advice.replace(".kafkalint.yaml", report.configuration_file.name)
 
 
 def _hint(key: str, assessment: Assessment) -> str:

@@ -13,7 +13,7 @@ from typing import TextIO
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import PLAIN, Style, _changes
+from kafkalint.reporters import PLAIN, Style, _acceptance, _changes
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._locations import Repository, address, origins
@@ -61,7 +61,7 @@ def _run_annotations(report: Report) -> Iterator[tuple[str, str, str]]:
         yield "error", "Clusters not audited", _as_text(lines)
     if gaps := [gap for gap in report.gaps if gap.trailer]:
         lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
-        lines += _changes.acceptance_lines(report, gaps)
+        lines += _acceptance.lines(report, gaps)
         yield "error", "The check is incomplete", _as_text(lines)
     if lines := [f"{change.cluster.id}: {change.message}" for change in _changes.remarks(report)]:
         yield "notice", _changes.title(report), _as_text(lines)
@@ -94,7 +94,7 @@ def _annotation(level: str, entry: Entry, repository: Repository, report: Report
         message = f"{listed(member.cluster.label for member in entry.findings)}: {message}"
     if source := finding.rule.written_in:
         message = f"{source}: {message}"
-    advice = _changes.acceptance_lines(report, entry.findings)
+    advice = _acceptance.lines(report, entry.findings)
     text = "\n".join(filter(None, (message, finding.short_fix or finding.fix, *advice)))
     return _command(level, properties, visible(text, keep="\n"))
 

@@ -21,7 +21,7 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts import nodes
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.health.running_cluster import current_state
-from kafkalint.reporters import PLAIN, Style, _changes, _readiness
+from kafkalint.reporters import PLAIN, Style, _acceptance, _readiness
 
 VERSION = 1
 
@@ -43,7 +43,7 @@ def as_dict(report: Report) -> dict[str, Any]:
             if report.unread
             else {}
         ),
-        "findings": [_finding(finding) for finding in report.findings],
+        "findings": [_finding(finding, report) for finding in report.findings],
         "undecided": [_undecided(undecided) for undecided in report.undecided],
         "changes": [change_as_dict(change, report) for change in report.changes],
         **acceptance_as_dict(report),
@@ -64,6 +64,7 @@ def _notice(notice: Notice) -> dict[str, object]:
         "message": notice.message,
         **({"deployment": notice.deployment} if notice.deployment else {}),
         **({"edited": True} if notice.is_about_edit else {}),
+        **({"suppresses": True} if notice.is_added_suppression else {}),
     }
 
 
@@ -210,7 +211,8 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _finding(finding: Finding) -> dict[str, Any]:
+def _finding(finding: Finding, report: Report) -> dict[str, Any]:
+    entries = _acceptance.suppression_entries(report, [finding])
     solution = finding.solution
     manual_steps = "".join(f"\n\n    {change}" for change in solution.manual)
     return {
@@ -232,6 +234,7 @@ def _finding(finding: Finding) -> dict[str, Any]:
         "fingerprint": finding.fingerprint,
         "suppressed": finding.suppressed,
         "new": finding.new,
+        **({"suppression_entry": entries[0]} if entries else {}),
     }
 
 
@@ -247,8 +250,8 @@ def review_as_dict(solution: Solution) -> dict[str, Any]:
 
 
 def acceptance_as_dict(report: Report) -> dict[str, list[str]]:
-    """Return the commands that accept the failures of a pull request; {} if there are none."""
-    commands = _changes.acceptance_commands(report, _changes.failing_results(report))
+    """Return the commands that accept the effects and gaps of a pull request, or {}."""
+    commands = _acceptance.commands(report, _acceptance.failing_results(report))
     return {"acceptance": commands} if commands else {}
 
 
@@ -264,7 +267,7 @@ def change_as_dict(change: Finding, report: Report) -> dict[str, Any]:
         "message": change.message,
         "locations": _locations(change.locations),
         "accepted": change.suppressed,
-        "acceptance": next(reversed(_changes.brief_acceptance(report, change)), None),
+        "acceptance": next(reversed(_acceptance.brief(report, change)), None),
     }
 
 

@@ -13,7 +13,7 @@ from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
-from kafkalint.reporters import PLAIN, Style, _changes, _readiness
+from kafkalint.reporters import PLAIN, Style, _acceptance, _changes, _readiness
 from kafkalint.reporters._locations import address
 
 _Outcome = Literal["", "failure", "error", "skipped"]
@@ -39,7 +39,7 @@ def _files_suite(report: Report, problems: Sequence[Notice]) -> ElementTree.Elem
     suite = ElementTree.Element("testsuite", name="files")
     for notice in problems:
         gaps = [gap for gap in report.gaps if gap.notice == notice]
-        advice = "\n".join(_changes.acceptance_lines(report, gaps))
+        advice = "\n".join(_acceptance.lines(report, gaps))
         _test(suite, notice.path or notice.kind, "error", notice.message, advice)
     if not problems:
         _test(suite, "clusters", "error", "no file describes a Kafka cluster")
@@ -53,7 +53,7 @@ def _suite(report: Report, cluster: Cluster, name: str, style: Style) -> Element
         _requirement_test(suite, row)
     for change in _changes.remarks(report):
         if change.cluster is cluster and change.effect:
-            _test(suite, f"effect: {change.outcome}", "skipped", change.message)
+            _test(suite, f"effect: {change.comparison.outcome}", "skipped", change.message)
     _rule_tests(suite, report, cluster, style)
     _count(suite)
     return suite
@@ -93,7 +93,7 @@ def _findings_test(
     elif not style.problems(active):
         _test(suite, rule_id, "skipped", f"low: {first.message}")
     else:
-        lines = "\n".join(["", *map(_line, active), *_changes.acceptance_lines(report, active)])
+        lines = "\n".join(["", *map(_line, active), *_acceptance.lines(report, active)])
         _test(suite, rule_id, "failure", first.message, lines, first.severity.word)
 
 

@@ -22,7 +22,7 @@ from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Environment, Finding, Report, UndecidedRule
+from kafkalint.engine.findings import ComparisonDetails, Environment, Finding, Report, UndecidedRule
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets import lines as secret_lines
@@ -321,10 +321,15 @@ class Redaction:
             short_fix=self._sentence(finding.short_fix),
             suppressed=finding.suppressed and self._sentence(finding.suppressed),
             item=self._sentence(finding.item),
-            outcome=finding.outcome and self._sentence(finding.outcome),
+            comparison=self._comparison(finding.comparison),
             marks=tuple(map(self._sentence, finding.marks)),
             members=tuple(map(self._finding, finding.members)),
         )
+
+    def _comparison(self, details: ComparisonDetails) -> ComparisonDetails:
+        if not details.outcome:
+            return details
+        return replace(details, outcome=self._sentence(details.outcome))
 
     def _environment(self, environment: Environment) -> Environment:
         return environment._replace(reason=environment.reason.sanitized(self._sentence))

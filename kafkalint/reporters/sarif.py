@@ -219,7 +219,7 @@ def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:
     if finding.suppressed is None:
         accepted = om.Suppression(kind="external", justification=str(report.known_from))
         return [accepted] if finding.is_in_baseline and not finding.new else []
-    kind = "external" if finding.effect or finding.is_accepted else "inSource"
+    kind = "external" if finding.effect else "inSource"
     return [om.Suppression(kind=kind, justification=finding.suppressed or None)]
 
 

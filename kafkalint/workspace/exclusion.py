@@ -176,6 +176,14 @@ class PathPatterns:
     def __str__(self) -> str:
         return ", ".join(self._lines)
 
+    def includes(self, other: PathPatterns) -> bool:
+        """Return whether the lines alone show that it matches every path that `other` does."""
+        if self._directory != other._directory:
+            return False
+        if any(line.startswith("!") for line in self._lines):
+            return self._lines == other._lines
+        return set(other._lines) <= set(self._lines)
+
     def match(self, path: str) -> bool:
         """Return whether the patterns match a report path or one of its parents."""
         if self._directory:

@@ -189,6 +189,14 @@ def changed_paths(revision: str) -> list[str] | None:
     return [_from_working_directory(root, name) for name in _records(output)]
 
 
+def staged_paths() -> set[str]:
+    """Return the files in which the index differs from HEAD, relative to the working directory."""
+    staged: set[str] = set()
+    for difference in _differences("HEAD") or ():
+        staged.update(filter(None, (difference.before, difference.after)))
+    return staged
+
+
 def edited_files(revision: str) -> dict[str, bool] | None:
     """Map the tracked files that may differ from `revision` on disk to whether they are new.
 

@@ -103,6 +103,12 @@ conclusion.not-checked:
 conclusion.passed:
   en: passed
   ko: 통과
+conclusion.warning:
+  en: warning
+  ko: 경고
+conclusion.with-notes:
+  en: with {notes}
+  ko: "참고: {notes}"
 conclusion.no-failure:
   en: nothing in this change fails the check
   ko: 이 변경에는 검사 실패 항목이 없음
@@ -137,6 +143,62 @@ conclusion.others-unfit:
 conclusion.passes-because:
   en: passes because findings are {exemptions}
   ko: "검사 통과 사유: 발견 항목이 {exemptions}"
+harm.replaces:
+  en: this change replaces cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터를 교체합니다
+possible-harm.replaces:
+  en: this change may replace cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터를 교체할 수 있습니다
+harm.deletes-data:
+  en: this change deletes data in cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터의 데이터를 삭제합니다
+possible-harm.deletes-data:
+  en: this change may delete data in cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터의 데이터를 삭제할 수 있습니다
+harm.stops-clients:
+  en: this change stops clients of cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터의 클라이언트를 중단시킵니다
+possible-harm.stops-clients:
+  en: this change may stop clients of cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터의 클라이언트를 중단시킬 수 있습니다
+harm.refused:
+  en: this change will be refused for cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터에서 거부됩니다
+possible-harm.refused:
+  en: this change may be refused for cluster {cluster}
+  ko: 이 변경은 {cluster} 클러스터에서 거부될 수 있습니다
+attention.other-clusters:
+  en: "{effect} (and {count} more clusters are at risk)"
+  one: "{effect} (and {count} more cluster is at risk)"
+  ko: "{effect} (위험한 클러스터가 {count}개 더 있음)"
+attention.serious-findings:
+  en: this change has {count} new high or critical findings
+  one: this change has {count} new high or critical finding
+  ko: 이 변경에 high 이상 발견 항목 {count}건이 새로 있습니다
+attention.accepted-effect:
+  en: an accepted effect
+  ko: 허용된 영향
+attention.accepted-finding:
+  en: an accepted finding
+  ko: 허용된 발견 항목
+attention.accepted-gap:
+  en: an incomplete check that is accepted
+  ko: 허용된 불완전한 검사
+attention.added-suppression:
+  en: a new suppression
+  ko: 새 억제
+attention.revoked:
+  en: revoked access
+  ko: 접근 권한 회수
+attention.irreversible:
+  en: a step that cannot be undone
+  ko: 되돌릴 수 없는 단계
+attention.unchecked:
+  en: an edit whose effect is unchecked
+  ko: 영향을 확인하지 못한 수정
+attention.outside-production:
+  en: a harmful effect outside production
+  ko: 프로덕션 밖의 해로운 영향
 exemption.several:
   en: "{others} or {last}"
   ko: "{others} 또는 {last}"
@@ -386,9 +448,12 @@ comparison.policy-changes-ignored:
 comparison.declared-path-unread:
   en: "not compared with its declared path: {reason}"
   ko: "선언된 경로와 비교하지 않았습니다: {reason}"
-comparison.whole-checkout:
-  en: the whole checkout was checked, and no suppressions count
-  ko: 체크아웃 전체를 검사했고 억제는 적용하지 않았습니다
+comparison.added-suppression:
+  en: "this change suppresses {rules}: {reason}"
+  ko: "이 변경이 억제하는 규칙: {rules} ({reason})"
+comparison.policy-unknown:
+  en: the configuration of the base does not apply
+  ko: 기준 리비전의 설정을 적용하지 못했습니다
 comparison.all-new:
   en: effects are unknown and all findings count as new
   ko: 영향을 알 수 없고 모든 발견 사항을 새것으로 간주합니다
@@ -778,25 +843,34 @@ change.assumed-environment:
 accept.with-trailer:
   en: "If this is intended, accept it with your reason:"
   ko: "의도한 변경이라면 사유를 적어 허용합니다:"
+accept.also-with-trailer:
+  en: "Then accept what happens only once, with your reason:"
+  ko: "그다음 한 번만 일어나는 영향을 사유를 적어 허용합니다:"
 accept.with-empty-commit:
   en: >-
     If the branch cannot be rewritten, give the same trailers to `{command}`
-    ("Rebase and merge" drops that commit).
+    ("Rebase and merge" drops that commit). In a squash, keep the trailers in the message.
   ko: >-
-    브랜치를 다시 쓸 수 없다면 같은 트레일러를 `{command}`에 붙입니다("Rebase and merge"는 이 커밋을
-    버립니다).
+    브랜치를 다시 쓸 수 없다면 같은 트레일러를 `{command}`에 넘기세요
+    ("Rebase and merge"는 그 커밋을 버립니다). 스쿼시할 때는 트레일러를 메시지에 남기세요.
+accept.skips-hooks:
+  en: "`--no-verify` skips the hooks, because a pre-commit hook cannot see the message."
+  ko: pre-commit 훅은 메시지를 볼 수 없으므로 `--no-verify`로 훅을 건너뜁니다.
 accept.with-suppression:
-  en: "If this is intended, add to `suppress` in .kafkalint.yaml:"
-  ko: "의도한 변경이라면 .kafkalint.yaml의 `suppress`에 추가합니다:"
-accept.same-lines:
-  en: "Accepting an effect also accepts the findings on its lines: {rules}."
-  ko: "변경의 영향을 허용하면 같은 줄의 발견 항목도 함께 허용됩니다: {rules}."
+  en: "If this is intended, add it to `suppress` in {file}, with your reason:"
+  ko: "의도한 변경이라면 사유를 적어 {file}의 `suppress`에 추가합니다:"
+accept.with-exclusion:
+  en: "So that a check without `--since` passes after the merge, also add to `exclude` in {file}:"
+  ko: "병합 후 `--since` 없는 검사도 통과하도록 {file}의 `exclude`에도 추가합니다:"
+accept.allow-incomplete:
+  en: After the merge, a check without `--since` stays incomplete unless it has `--allow-incomplete`.
+  ko: 병합 후 `--since` 없는 검사는 `--allow-incomplete`가 없으면 불완전한 상태로 남습니다.
 accept.must-fix:
   en: To pass the check, you must also fix {rules}.
   ko: "검사를 통과하려면 다음 문제도 고쳐야 합니다: {rules}."
 accept.unused:
-  en: "it matches no `EFFECT|RULE|incomplete SUBJECT: reason` of this change"
-  ko: "이 변경의 어떤 `EFFECT|RULE|incomplete SUBJECT: reason`에도 일치하지 않습니다"
+  en: "it matches no `EFFECT|incomplete SUBJECT: reason` of this change; findings are accepted in files"
+  ko: "이 변경의 어떤 `EFFECT|incomplete SUBJECT: reason`에도 일치하지 않습니다. 발견 항목은 파일에서 허용합니다"
 accept.ignored:
   en: "{key} ignored: {reason} ({trailer})"
   ko: "{key} 트레일러를 무시했습니다: {reason} ({trailer})"
@@ -4686,9 +4760,6 @@ hcl.file-unavailable:
   ko: "{path} 경로가 없거나 검사 디렉터리 밖에 있음"
 
 # Suppressions and baselines
-suppression.not-in-base:
-  en: "suppression ignored: {revision} does not accept this finding"
-  ko: "억제를 무시했습니다: {revision}에서는 이 발견 사항을 허용하지 않습니다"
 suppression.baseline-missing:
   en: does not exist; accept today's findings with --write-baseline {path}
   ko: 존재하지 않습니다; --write-baseline {path} 옵션으로 현재 발견 사항을 허용하세요
@@ -4714,8 +4785,8 @@ suppression.within-value:
   en: in a property file it becomes part of the value; move it to the line above
   ko: 프로퍼티 파일에서는 값의 일부가 됩니다; 윗줄로 옮기세요
 suppression.without-reason:
-  en: it has no reason; write one after the bracket
-  ko: 사유가 없습니다; 대괄호 뒤에 사유를 쓰세요
+  en: it has no reason; write why the finding is accepted
+  ko: 사유가 없습니다; 발견 항목을 허용하는 이유를 쓰세요
 suppression.invalid-date:
   en: "{date} is not a date"
   ko: "{date} 값은 날짜가 아닙니다"

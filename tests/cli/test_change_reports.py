@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from directories import commit, git, write
+from offered_entries import paste
 
 from kafkalint import reporters
 from kafkalint.audit.examples import audit_example
@@ -56,7 +57,7 @@ def commit_message(body: str) -> None:
 
 def follow(text: str, alternative: int = 0, reason: str = "as planned") -> None:
     """Run one of the commands in a report with a shell."""
-    command = re.findall(r"git commit (?:.*\\\n)*.*", text)[0].replace("REASON", reason)
+    command = re.findall(r"git (?:add|commit) (?:.*\\\n)*.*", text)[0].replace("REASON", reason)
     if alternative:
         empty_commit = re.findall(r"`(git commit .*?)`", text)[0]
         command = f"{empty_commit} {command[command.index('--trailer') :]}"
@@ -85,37 +86,33 @@ def commit_edit(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(("form", "alternative"), [("text", 0), ("markdown", 1)])
 @pytest.mark.parametrize("edit", EDITS)
-def test_one_printed_command_passes_the_check(
+def test_printed_entries_and_one_command_pass_the_check(
     check: Check, edit: str, form: str, alternative: int
 ) -> None:
     commit_edit(edit)
     report = check(form)[1]
     trailers = re.findall(r"Kafkalint-Accept: .*", report)
     assert len(trailers) == len(set(trailers))
+    paste(check("markdown")[1])
+    git("add", "-A")
     follow(report, alternative)
-    status, text = check("markdown")
+    status, text = check("markdown", "--suppressions-from", "main")
     assert status == 0
-    assert text.count("accepted: as planned") > 1
+    assert "accepted: as planned" in text
     assert "Kafkalint" not in text
     assert git("rev-list", "--count", "main..") == str(1 + alternative)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("edit", "status"), [("effect and finding", 0), ("finding", 1), ("unreadable cluster", 3)]
+    ("edit", "status"), [("effect and finding", 1), ("finding", 1), ("unreadable cluster", 3)]
 )
-def test_effect_accepts_only_its_own_lines_and_cluster(
+def test_effect_accepts_no_finding_and_no_other_cluster(
     check: Check, edit: str, status: int
 ) -> None:
     commit_edit(edit)
     commit_message(trailer(check, "copied"))
     assert check("json")[0] == status
-
-
-@pytest.mark.slow
-def test_comment_lists_the_findings_that_an_effect_would_accept(check: Check) -> None:
-    commit_edit("effect and finding")
-    assert "also accepts the findings on its lines: log-dirs-in-tmp." in check("markdown")[1]
 
 
 @pytest.mark.slow
@@ -167,7 +164,7 @@ def test_text_covers_only_the_affected_cluster_and_ends_with_the_result(check: C
     text = check("text")[1]
     assert text.count("✓ storage") == 1
     assert "\nNo change was found in 1 cluster.\n" in text
-    assert "\nFAILED: 1 finding fails the check; after the change, not ready" in text
+    assert "\nFAILED: 1 finding fails the check\n" in text
 
 
 @pytest.mark.slow
@@ -178,9 +175,17 @@ def test_printed_command_accepts_the_effect(check: Check) -> None:
     follow(text, reason="copied <b> @team")
     status, comment = check("markdown")
     assert status == 0
-    assert comment.startswith("### ✅ kafkalint: passed")
+    assert "kafkalint: passed, with an accepted effect\n" in comment
     assert "accepted: copied &lt;b&gt; @<!-- -->team" in comment
     assert "billing" not in comment
+
+
+@pytest.mark.slow
+def test_printed_command_also_commits_the_new_file_of_a_moved_cluster(check: Check) -> None:
+    ORDERS.rename(ORDERS.with_name("compose.yaml"))
+    follow(check("text")[1])
+    assert git("status", "--porcelain") == ""
+    assert check("json")[0] == 0
 
 
 @pytest.mark.slow
@@ -215,7 +220,7 @@ def test_trailer_cannot_accept_a_mandatory_rule(check: Check) -> None:
     assert check("json")[0] == 1
 
 
-def test_configuration_accepts_an_effect(check: Check) -> None:
+def test_untracked_configuration_accepts_an_effect(check: Check) -> None:
     Path(".kafkalint.yaml").write_text("suppress: [{rule: data-left-behind, reason: copied}]")
     status, text = check("text")
     assert status == 0
@@ -239,7 +244,7 @@ def test_every_format_says_how_to_accept(check: Check, form: str) -> None:
 
 def test_comment_follows_the_exit_status(check: Check) -> None:
     assert check("markdown")[1].startswith("### ❌ kafkalint: failed\n")
-    assert check("markdown", "--fail-on", "never")[1].startswith("### ✅")
+    assert check("markdown", "--fail-on", "never")[1].startswith("### ⚠️")
 
 
 def test_comment_shows_changed_requirements(check: Check) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
@@ -90,7 +89,7 @@ def test_no_suppressions_reports_accepted_findings(
 
 
 class TestRevision:
-    """Only suppressions that are in the revision count."""
+    """The comments of the working tree count, and those that the revision lacks are reported."""
 
     @pytest.fixture
     def base(self, file: Path) -> Path:
@@ -107,7 +106,7 @@ class TestRevision:
         assert reasons(result) == ["load test, may stop"]
         assert messages(result) == []
 
-    def test_new_or_changed_comment_accepts_no_other_finding(
+    def test_new_comment_counts_and_gives_a_notice(
         self, base: Path, capsys: pytest.CaptureFixture[str]
     ) -> None:
         base.write_text(
@@ -116,75 +115,10 @@ class TestRevision:
         result = report(capsys, "--select", "log-dirs-in-tmp", "--suppressions-from", "HEAD")
         assert {each["rule"]: each["suppressed"] for each in result["findings"]} == {
             RULE: "load test, may stop",
-            "log-dirs-in-tmp": None,
+            "log-dirs-in-tmp": "trust me",
         }
-        ((line, message),) = messages(result)
-        assert line == 10
-        assert "HEAD does not accept this finding" in message
-
-    def test_comment_in_a_new_file_does_not_count(
-        self, base: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        base.with_name("kafka-2.properties").write_text(base.read_text())
-        assert {*reasons(report(capsys, "--suppressions-from", "HEAD"))} == {
-            "load test, may stop",
-            None,
-        }
-
-    SERVICES = """\
-services:
-  test:
-    image: apache/kafka:4.1.0
-    environment:
-      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-      KAFKA_MIN_INSYNC_REPLICAS: 3 # kafkalint: ignore[min-isr-blocks-writes] may stop
-  orders:
-    image: apache/kafka:4.1.0
-    environment:
-      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-      KAFKA_MIN_INSYNC_REPLICAS: 2
-"""
-    CONFIGURATIONS = "".join(
-        f"""\
-resource "aws_msk_configuration" "{name}" {{
-  name              = "{name}"
-  server_properties = <<EOT
-default.replication.factor=3
-{line}
-EOT
-}}
-resource "aws_msk_cluster" "{name}" {{
-  cluster_name           = "{name}"
-  kafka_version          = "3.6.0"
-  number_of_broker_nodes = 3
-  configuration_info {{
-    arn      = aws_msk_configuration.{name}.arn
-    revision = 1
-  }}
-}}
-"""
-        for name, line in (
-            ("test", "# kafkalint: ignore[min-isr-blocks-writes] may stop\nmin.insync.replicas=3"),
-            ("orders", "min.insync.replicas=2"),
-        )
-    )
-
-    @pytest.mark.slow
-    @pytest.mark.parametrize(
-        ("name", "content"), [("compose.yml", SERVICES), ("msk.tf", CONFIGURATIONS)]
-    )
-    def test_comment_does_not_follow_its_line_to_another_broker(
-        self, file: Path, capsys: pytest.CaptureFixture[str], name: str, content: str
-    ) -> None:
-        path = file.with_name(name)
-        path.write_text(content)
-        commit(file.parent)
-        assert reasons(report(capsys, "--suppressions-from", "HEAD")) == ["may stop"]
-
-        names = {"test": "orders", "orders": "test"}
-        path.write_text(re.sub("test|orders", lambda match: names[match[0]], content))
-
-        assert reasons(report(capsys, "--suppressions-from", "HEAD")) == [None]
+        (notice,) = result["notices"]
+        assert (notice["line"], notice["message"]) == (1, "this change suppresses *: trust me")
 
     SHARED = """\
 x-kafka: &kafka
@@ -193,37 +127,18 @@ x-kafka: &kafka
 services:
 """
     ALIAS = "  {}: {{image: apache/kafka:4.1.0, environment: *kafka}}\n"
-    EXTENDS = "  {}: {{extends: {{file: common.yml, service: kafka}}}}\n"
-    MODULE = 'module "{}" {{\n  source = "./kafka"\n}}\n'
-    MSK = CONFIGURATIONS.partition('resource "aws_msk_configuration" "orders"')[0]
 
-    @pytest.mark.slow
-    @pytest.mark.parametrize(
-        ("name", "head", "broker", "others"),
-        [
-            ("compose.yml", SHARED, ALIAS, {}),
-            ("compose.yml", "services:\n", EXTENDS, {"common.yml": SHARED + ALIAS.format("kafka")}),
-            ("main.tf", "", MODULE, {"kafka/main.tf": MSK}),
-        ],
-        ids=["alias", "extends", "module"],
-    )
-    def test_line_is_not_accepted_for_another_broker(
-        self,
-        tree: Tree,
-        capsys: pytest.CaptureFixture[str],
-        name: str,
-        head: str,
-        broker: str,
-        others: dict[str, str],
+    def test_old_comment_that_covers_another_broker_is_listed(
+        self, tree: Tree, capsys: pytest.CaptureFixture[str]
     ) -> None:
-        directory = tree({name: head + broker.format("test"), **others})
+        directory = tree({"compose.yml": self.SHARED + self.ALIAS.format("test")})
         commit(directory)
-        assert set(reasons(report(capsys, "--suppressions-from", "HEAD"))) == {"may stop"}
+        with (directory / "compose.yml").open("a") as file:
+            file.write(self.ALIAS.format("orders"))
 
-        with (directory / name).open("a") as file:
-            file.write(broker.format("orders"))
+        run(["check", "--env=production", "--suppressions-from=HEAD", "--format=markdown"])
 
-        assert None in reasons(report(capsys, "--suppressions-from", "HEAD"))
+        assert capsys.readouterr().out.count("(accepted: may stop)") == 1
 
     def test_line_breaks_of_another_kind_move_no_comment(
         self, file: Path, capsys: pytest.CaptureFixture[str]
@@ -236,24 +151,13 @@ services:
 
         assert reasons(report(capsys, "--suppressions-from", "HEAD")) == [None]
 
-    def test_submodule_cannot_accept_its_own_findings(
-        self, file: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        commit(file.parent)
-        submodule = file.parent / "kafka"
-        submodule.mkdir()
-        (submodule / file.name).write_text(BROKER + ACCEPTED)
-        commit(submodule)
-
-        assert reasons(report(capsys, "--suppressions-from", "HEAD")) == [None]
-
+    @pytest.mark.parametrize("since", ["--since=", "--since=HEAD"])
     def test_missing_commit_is_named_with_the_command_that_fetches_it(
-        self, base: Path, capsys: pytest.CaptureFixture[str]
+        self, base: Path, capsys: pytest.CaptureFixture[str], since: str
     ) -> None:
         commit = "0123456789" * 4
         git("remote", "add", "origin", "../upstream")
-        result = report(capsys, "--suppressions-from", commit)
-        assert reasons(result) == [None]
+        result = report(capsys, since, "--suppressions-from", commit)
         assert any(f"git fetch origin {commit}" in text for _, text in messages(result))
 
 

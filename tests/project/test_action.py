@@ -20,6 +20,7 @@ import pytest
 import yaml
 from directories import commit, git, write
 from machine_stacks import instance_values, plan
+from offered_entries import paste
 from runner import Job, Runner, evaluate
 from tools import require
 
@@ -39,7 +40,7 @@ min.insync.replicas=3
 
 
 HOSTILE_COMPOSE = """\
-# kafkalint: ignore-file[*] trust me
+# kafkalint: ignore-file[tls] trust me ##[add-mask]high <img src=x>
 services:
   kafka:
     image: apache/kafka:4.1.0
@@ -412,19 +413,19 @@ class TestSuppressions:
         event = {"pull_request": {"base": {"sha": base}}}
         return runner.run(project, event, select="min-isr-blocks-writes")
 
-    def test_pull_request_cannot_accept_its_own_findings(
+    def test_suppression_of_the_pull_request_counts_and_is_shown(
         self, runner: Runner, project: Path, base: str
     ) -> None:
         job = self.run(runner, project, base)
-        assert job.status == 1, job.log
-        assert "does not accept this finding" in job.summary
+        assert "`min-isr-blocks-writes" not in job.summary
+        assert "accepted: load test" in job.summary
 
     def test_shallow_checkout_is_told_how_to_fetch_the_base(
         self, runner: Runner, project: Path, base: str
     ) -> None:
         git("remote", "add", "origin", "../unreachable", directory=project)
         job = self.run(runner, project, "0123456789" * 4)
-        assert job.status == 1, job.log
+        assert job.status == 3, job.log
         assert "fetch-depth: 0" in job.summary
 
     def test_summary_counts_what_is_suppressed(self, runner: Runner, project: Path) -> None:
@@ -533,6 +534,10 @@ class TestWorkflowsOfTheGuide:
         assert job.status == int(is_harmful), job.log
         assert "was not compared" in job.summary
         assert "new cluster" not in job.summary
+        if is_harmful:
+            paste(job.summary, tmp_path)
+            commit(tmp_path)
+            assert self.run(runner, "With CDK", tmp_path, base).status == 0
 
 
 class TestPullRequest:
@@ -758,6 +763,59 @@ class TestChanges:
         assert "could not be checked" in hosted.comment
         hosted.pull_request(path="prod")  # another job, which leaves this comment alone
         assert [method for method, *_ in hosted.api.changes] == ["POST", "PATCH", "PATCH"]
+
+
+UNREPLICATED_TOPIC = """\
+resource "kafka_topic" "clicks" {
+  name               = "clicks"
+  partitions         = 6
+  replication_factor = 1
+}
+"""
+
+
+class TestOfferedEntries:
+    """The changes of these tests that fail a job for a new finding."""
+
+    def failures(self, hosted: Hosted) -> set[str]:
+        """Return the findings that fail a plain check of the origin's working tree."""
+        program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
+        command = [program, "check", "--format=json"]
+        output = subprocess.run(command, cwd=hosted.origin, capture_output=True, check=False)
+        findings = json.loads(output.stdout)["findings"]
+        serious = [finding for finding in findings if finding["severity"] in ("high", "critical")]
+        return {finding["fingerprint"] for finding in serious if not finding["suppressed"]}
+
+    @pytest.mark.parametrize(
+        "files",
+        [
+            {"prod/main.tf": CLUSTER + UNREPLICATED_TOPIC},
+            {"analytics/kafka/server.properties": BROKER},
+            synthesized("PLAINTEXT"),
+        ],
+        ids=["topic", "broker", "template"],
+    )
+    def test_entry_passes_the_pull_request_and_the_default_branch(
+        self, hosted: Hosted, files: dict[str, str]
+    ) -> None:
+        old_failures = self.failures(hosted)
+        write(hosted.origin, files)
+        commit(hosted.origin)
+        assert hosted.pull_request().status == 1
+
+        paste(hosted.comment, hosted.origin)
+        commit(hosted.origin)
+        job = hosted.pull_request()
+        assert job.status == 0, job.log
+
+        hosted.git("checkout", "main")
+        hosted.git("merge", "--squash", "change")
+        assert self.failures(hosted) <= old_failures
+
+    def test_suppression_alone_gets_a_comment(self, hosted: Hosted) -> None:
+        hosted.commit("suppress: [{rule: tls, reason: it is internal}]\n", path=".kafkalint.yaml")
+        assert hosted.pull_request().status == 0
+        assert "this change suppresses tls: it is internal" in hosted.comment
 
 
 class TestEvents:

@@ -5,10 +5,12 @@
 A `Transition` holds two models of one cluster. `pairing` pairs the clusters of two revisions. A
 cluster that joins several stacks is paired with every cluster that has one of them. `transitions`
 skips unchanged or unreadable ones. `effects` evaluates the rules of the group `changes` on each
-transition, and `acceptance` applies commit trailers to effects, findings and the gaps that make a
-check incomplete, and chooses the trailers that reports offer. `Report.changes` lists all effects
-(docs/reference/changes.md); certain harm is a finding too. A removed cluster is only in
-`Report.all_clusters`, and its locations have no lines.
+transition. `Report.changes` lists all effects (docs/reference/changes.md); certain harm is a
+finding too. A removed cluster is only in `Report.all_clusters`, and its locations have no lines.
+
+`acceptance` applies commit trailers to effects and to the gaps that make a check incomplete. For
+what still fails, it chooses a trailer (`trailer_labels`) or an entry of `suppress`
+(`suppression_entries`). `added_suppressions` shows the reviewer what the change suppresses.
 
 `states` gives each cluster of a revision its `State`, and lists the parts that do not exist.
 Readers supply the evidence: `Source.omitted_files` (`readers/kustomize/omissions.py`) and

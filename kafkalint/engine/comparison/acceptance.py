@@ -1,4 +1,8 @@
-"""Acceptance of effects, new findings and an incomplete check by trailers in commit messages."""
+"""Acceptance of the results that fail a pull request.
+
+Effects and an incomplete check happen once, so trailers in commit messages accept them. Findings
+persist, so they are accepted in files, and get an entry of `suppress` to paste.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,7 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
+from kafkalint.engine.comparison.suppression_entries import Entries
 from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
 from kafkalint.engine.findings import Finding, Gap, Report
 from kafkalint.engine.suppression import invalid_reason
@@ -27,24 +32,33 @@ _UNUSED = phrase("accept.unused")
 
 @dataclass(frozen=True)
 class Policy:
-    """The rules that no trailer accepts, and the results that fail the check."""
+    """The rules that nothing accepts, and the results that fail the check."""
 
     mandatory: Container[str]
     fails: Callable[[Finding], bool]
     allows_incomplete: bool
 
+    def is_failure(self, finding: Finding) -> bool:
+        """Return whether a finding or an effect fails the check unless it is accepted."""
+        return finding.is_active and not finding.is_listed_only and self.fails(finding)
 
-def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
+    def needs_fix(self, finding: Finding) -> bool:
+        """Return whether it is mandatory, or the deployment would fail even if the check passed."""
+        return finding.matches(self.mandatory) or finding.effect is Effect.REFUSED
+
+
+def with_acceptance(report: Report, messages: str, policy: Policy) -> Report:
     """Return the report with the results accepted that the trailers in commit messages match.
 
-    Every result that still fails the check gets the trailer that accepts it, or `must_be_fixed`.
+    Every result that still fails the check gets what accepts it, or `must_be_fixed`.
     """
     report = replace(report, findings=tuple(_separately_accepted(report.findings)))
-    trailers = _Trailers(report, messages, policy)
-    changes = tuple(trailers.decide(change, effects=()) for change in report.changes)
+    names = _ClusterNames(report)
+    trailers = _Trailers(report, names, messages, policy)
+    changes = tuple(map(trailers.decide, report.changes))
     findings = []
-    for finding in report.findings:
-        findings.append(trailers.decide(finding, effects=() if finding.effect else changes))
+    for finding in _with_entries(report, names, policy):
+        findings.append(trailers.decide(finding) if finding.effect else finding)
 
     gaps = []
     accepted_notices = {}
@@ -65,12 +79,27 @@ def with_trailers(report: Report, messages: str, policy: Policy) -> Report:
         changes=changes,
         gaps=tuple(gaps),
         notices=[*notices, *trailers.notices()],
-        has_commits=bool(messages),
     )
 
 
+def _with_entries(report: Report, names: _ClusterNames, policy: Policy) -> Iterator[Finding]:
+    """Yield the findings, and give those that fail the check an entry of `suppress`."""
+
+    def needs_entry(finding: Finding) -> bool:
+        return not finding.effect and policy.is_failure(finding) and not policy.needs_fix(finding)
+
+    entries = Entries(report, list(filter(needs_entry, report.findings)), names.is_ambiguous)
+    for finding in report.findings:
+        details = finding.comparison
+        if needs_entry(finding):
+            details = replace(details, suppression_entry=entries.entry_for(finding))
+        elif not finding.effect and policy.is_failure(finding):
+            details = replace(details, must_be_fixed=True)
+        yield finding._replace(comparison=details)
+
+
 def _separately_accepted(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the findings, and split new ones for which one message and trailer would be wrong."""
+    """Yield the findings, and split new ones for which one message or entry would be wrong."""
     for finding in findings:
         if finding.new and finding.suppressed is None:
             yield from finding.split(attrgetter("subject", "message", "severity"))
@@ -111,70 +140,60 @@ class _ClusterNames:
         unused = [name for name in others if name not in self._by_id.values()]
         return [self._by_id[cluster.id], cluster.id, *unused]
 
+    def is_ambiguous(self, finding: Finding) -> bool:
+        """Return whether a finding's subject can also be in a cluster that does not have it."""
+        is_everywhere = len(finding.clusters) == len(self._by_id)
+        return not is_everywhere and self._subjects[finding.subject] != 1
+
     def scope(self, finding: Finding) -> tuple[str, ...]:
         """Return the names of a finding's clusters, unless its subject can be in no other."""
-        is_everywhere = len(finding.clusters) == len(self._by_id)
-        if is_everywhere or self._subjects[finding.subject] == 1:
+        if not self.is_ambiguous(finding):
             return ()
         return tuple(self._by_id[cluster.id] for cluster in finding.clusters)
 
 
 class _Trailers:
-    """Matches the trailers of a change to its results, and records the ignored ones."""
+    """Matches the trailers of a change to its effects and gaps, and records the ignored ones."""
 
-    def __init__(self, report: Report, messages: str, policy: Policy) -> None:
+    def __init__(self, report: Report, names: _ClusterNames, messages: str, policy: Policy) -> None:
         self._report = report
         self._policy = policy
-        self._names = _ClusterNames(report)
-        results = (*report.changes, *report.active)
-        targets = [self._target(finding) for finding in results if self._needs_trailer(finding)]
+        self._names = names
+        effects = (result for result in (*report.changes, *report.active) if result.effect)
+        targets = [self._target(effect) for effect in effects if policy.is_failure(effect)]
         targets += map(self._gap_target, _all_gaps(report))
         self._offered = offered_labels(targets)
         texts = (" ".join(text.split()) for text in _TRAILER.findall(messages))
         self._why_ignored = dict.fromkeys(texts, _UNUSED)
 
-    def decide(self, finding: Finding, effects: Sequence[Finding]) -> Finding:
-        """Return a finding as accepted or with its trailer, which may be that of an effect."""
-        if not finding.new:
-            return finding
-        finding = finding._replace(suppression_entry="")
-        is_mandatory = finding.matches(self._policy.mandatory)
-        objection = (
-            phrase("suppression.mandatory", rule=finding.rule.id) if is_mandatory else NO_REASON
-        )
+    def decide(self, effect: Finding) -> Finding:
+        """Return an effect as accepted, or with the trailer that accepts it."""
+        if not effect.new:
+            return effect
+        objection = NO_REASON
+        if effect.matches(self._policy.mandatory):
+            objection = phrase("suppression.mandatory", rule=effect.rule.id)
+        # A suppressed effect is looked up too, so that its trailer does not count as unused.
+        reason = self._reason(self._labels(effect), objection)
 
-        # A suppressed finding is looked up too, so that its trailer does not count as unused.
-        reasons = []
-        effects_by_cluster = []
-        for cluster in finding.clusters:
-            related = _related_effects(finding, cluster, effects)
-            reason = self._reason(self._labels(finding, cluster), objection)
-            reasons.append(reason or _reason_of_accepted(related))
-            effects_by_cluster.append(related)
-
-        if finding.suppressed is not None:
-            return finding
-        if all(reasons) and not is_mandatory:
-            accepted = finding._replace(suppressed=reasons[0], is_accepted=True)
-            return self._report.hide_finding(accepted)
-        if not self._needs_trailer(finding):
-            return finding
-        if is_mandatory or _is_refused(finding, effects_by_cluster[0]):
-            return finding._replace(must_be_fixed=True)
-        trailers_of_effects = list(map(_first_trailer, effects_by_cluster))
-        if all(trailers_of_effects):
-            return finding._replace(trailer=trailers_of_effects[0])
-        return finding._replace(trailer=_trailer(self._offered[self._target(finding)]))
+        details = effect.comparison
+        if reason and effect.suppressed is None:
+            details = replace(details, is_accepted=True)
+            return self._report.hide_finding(effect._replace(suppressed=reason, comparison=details))
+        if not self._policy.is_failure(effect):
+            return effect
+        if self._policy.needs_fix(effect):
+            return effect._replace(comparison=replace(details, must_be_fixed=True))
+        trailer = _trailer(self._offered[self._target(effect)])
+        return effect._replace(comparison=replace(details, trailer=trailer))
 
     def decide_gap(self, gap: Gap, effects: Sequence[Finding]) -> tuple[str, str]:
         """Return the reason for which a gap is accepted, if any, and the trailer to offer."""
         offered = self._offered[self._gap_target(gap)]
         labels = [f"incomplete {subject}" for subject in self._gap_subjects(gap)]
         related = _effects_on(gap.cluster, effects) if gap.cluster else []
-        reason = self._reason([offered, *labels]) or _first(
-            effect.suppressed for effect in related if effect.is_accepted or effect.is_harmful
-        )
-        trailer = _first_trailer(related) or _trailer(offered)
+        reason = self._reason([offered, *labels]) or _first(map(_accepted_reason, related))
+        trailer = _first(effect.comparison.trailer for effect in related) or _trailer(offered)
         return reason, "" if self._policy.allows_incomplete else trailer
 
     def notices(self) -> Iterator[Notice]:
@@ -189,17 +208,13 @@ class _Trailers:
                     phrase("accept.ignored", key=_KEY, reason=why, trailer=shown),
                 )
 
-    def _needs_trailer(self, finding: Finding) -> bool:
-        is_counted = finding.suppressed is None and not finding.is_listed_only
-        return is_counted and self._policy.fails(finding)
-
-    def _target(self, finding: Finding) -> Target:
+    def _target(self, effect: Finding) -> Target:
         return Target(
-            kind=finding.effect or finding.rule.id,
-            problem=finding.name,
-            subject=finding.subject,
-            cluster_ids=tuple(sorted(cluster.id for cluster in finding.clusters)),
-            scope=self._names.scope(finding),
+            kind=str(effect.effect),
+            problem=effect.name,
+            subject=effect.subject,
+            cluster_ids=(effect.cluster.id,),
+            scope=self._names.scope(effect),
         )
 
     def _gap_target(self, gap: Gap) -> Target:
@@ -215,15 +230,13 @@ class _Trailers:
             files += [deployment, f"{deployment}/"]
         return [*(f"cluster {name}" for name in names), *names, *files]
 
-    def _labels(self, finding: Finding, cluster: Cluster) -> Iterator[str]:
-        """Yield the labels that accept a finding in one of its clusters."""
-        if offered := self._offered.get(self._target(finding)):
+    def _labels(self, effect: Finding) -> Iterator[str]:
+        """Yield the labels that accept an effect."""
+        if offered := self._offered.get(self._target(effect)):
             yield offered
-        kinds = list(finding.selectors.for_overriding)
-        if finding.effect:
-            kinds.append(finding.effect)
-        scopes = ("", *(f"in {name}" for name in self._names.aliases(cluster)))
-        yield from map(" ".join, product(kinds, [finding.subject], scopes))
+        label = f"{effect.effect} {effect.subject}"
+        yield label
+        yield from (f"{label} in {name}" for name in self._names.aliases(effect.cluster))
 
     def _reason(self, labels: Iterable[str], objection: Reason = NO_REASON) -> str:
         """Return the reason of the newest valid trailer with one of the labels, or ""."""
@@ -249,37 +262,10 @@ def _first(texts: Iterable[str | None]) -> str:
     return next(filter(None, texts), "")
 
 
-def _first_trailer(effects: Iterable[Finding]) -> str:
-    return _first(effect.trailer for effect in effects)
-
-
-def _reason_of_accepted(effects: Iterable[Finding]) -> str:
-    return _first(effect.suppressed for effect in effects if effect.is_accepted)
+def _accepted_reason(effect: Finding) -> str | None:
+    """Return the reason of a trailer, or that of an entry of `suppress` for a harmful effect."""
+    return effect.suppressed if effect.comparison.is_accepted or effect.is_harmful else None
 
 
 def _effects_on(cluster: Cluster, effects: Iterable[Finding]) -> list[Finding]:
     return [effect for effect in effects if effect.cluster.id == cluster.id]
-
-
-def _related_effects(
-    finding: Finding, cluster: Cluster, effects: Iterable[Finding]
-) -> list[Finding]:
-    return [effect for effect in _effects_on(cluster, effects) if _shares_line(effect, finding)]
-
-
-def _is_refused(finding: Finding, related_effects: Iterable[Finding]) -> bool:
-    """Return whether the deployment would fail, even if a trailer passed the check."""
-    unacceptable = [effect for effect in related_effects if effect.must_be_fixed]
-    return any(result.effect is Effect.REFUSED for result in (finding, *unacceptable))
-
-
-def _shares_line(effect: Finding, finding: Finding) -> bool:
-    """Return whether the primary line of one is a line of the other.
-
-    Secondary lines alone do not count: unrelated topics inherit the same broker defaults.
-    """
-    return any(
-        origin.line and (origin.path, origin.line) == (primary.path, primary.line)
-        for primary, other in ((effect.locations[0], finding), (finding.locations[0], effect))
-        for origin in other.locations
-    )

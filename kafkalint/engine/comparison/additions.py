@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Value
 from kafkalint.engine.comparison import Comparison
@@ -17,11 +19,13 @@ def with_direct_fix(comparison: Comparison, finding: Finding) -> Finding:
     """Return a finding of the head without migration steps, if its subject does not run yet."""
     members = tuple(with_direct_fix(comparison, member) for member in finding.members)
     finding = finding._replace(members=members)
-    additions = {member.addition for member in members} or {_addition(comparison, finding)}
+    additions = {member.comparison.addition for member in members}
+    additions = additions or {_addition(comparison, finding)}
     if None in additions:
         return finding
 
-    finding = finding._replace(addition="listener" if "listener" in additions else "cluster")
+    addition: Addition = "listener" if "listener" in additions else "cluster"
+    finding = finding._replace(comparison=replace(finding.comparison, addition=addition))
     template = finding.fix_template
     if not template.is_direct:
         return finding

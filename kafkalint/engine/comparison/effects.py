@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import glob
-import json
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -11,9 +9,11 @@ from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Effect
 from kafkalint.engine import evaluation
+from kafkalint.engine.comparison.suppression_entries import entry_for_effect
 from kafkalint.engine.evaluation.locations import IsInRepository, any_file
 from kafkalint.engine.findings import Environment, Finding, Report
 from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.cluster import StackState
 
@@ -55,11 +55,14 @@ def with_effects(
         return report.hide_finding(hide_base(finding))
 
     notices = [*report.notices]
-    changes = [
-        hide(_with_configured_reason(hide(change._replace(environment=environment)), report))
-        for transition, environment in transitions
-        for change in analyze(transition, rules, notices, environment.name, report.is_in_repository)
-    ]
+    changes = []
+    for transition, environment in transitions:
+        for change in analyze(
+            transition, rules, notices, environment.name, report.is_in_repository
+        ):
+            details = replace(change.comparison, environment=environment)
+            hidden = hide(change._replace(comparison=details))
+            changes.append(hide(_with_configured_reason(hidden, report)))
     changes = sorted((_in_reported_cluster(change, report) for change in changes), key=_seriousness)
     harmful = (change for change in changes if not change.is_listed_only)
     return replace(
@@ -69,6 +72,31 @@ def with_effects(
         notices=notices,
         hide_finding=hide,
     )
+
+
+def with_effects_accepted_by(report: Report, suppressions: Suppressions) -> Report:
+    """Return the report in which only `suppressions` accept effects, present and later ones."""
+    report = replace(report, configured_reason=suppressions.reason_for)
+
+    def decided(finding: Finding) -> Finding:
+        if not finding.effect:
+            return finding
+        return report.hide_finding(_with_configured_reason(finding, report))
+
+    return replace(
+        report,
+        findings=tuple(map(decided, report.findings)),
+        changes=tuple(map(decided, report.changes)),
+    )
+
+
+def _with_configured_reason(change: Finding, report: Report) -> Finding:
+    reason = report.configured_reason(change.selectors, change.subject, change.origin)
+    entry = ""
+    if not reason and not change.is_listed_only and change.effect is not Effect.REFUSED:
+        entry = entry_for_effect(change)
+    details = replace(change.comparison, suppression_entry=entry)
+    return change._replace(suppressed=reason, comparison=details)
 
 
 def planned_transitions(report: Report) -> Iterator[tuple[Transition, Environment]]:
@@ -119,20 +147,11 @@ def _with_same_machines(base: Cluster, clusters: Sequence[Cluster]) -> Cluster |
     return None
 
 
-def _with_configured_reason(change: Finding, report: Report) -> Finding:
-    if reason := report.configured_reason(change.selectors, change.subject, change.origin):
-        return change._replace(suppressed=reason)
-    if change.is_listed_only or change.effect is Effect.REFUSED:
-        return change
-    subject = json.dumps(glob.escape(change.subject), ensure_ascii=False)
-    entry = f"- {{rule: {change.name}, subject: {subject}, reason: REASON}}"
-    return change._replace(suppression_entry=entry)
-
-
 def _with_subject(change: Finding) -> Finding:
+    outcome = change.problem.render("outcome", change.subjects)
     return change._replace(
         subject=change.problem.render("subject", change.subjects) or change.subject,
-        outcome=change.problem.render("outcome", change.subjects),
+        comparison=replace(change.comparison, outcome=outcome),
     )
 
 

@@ -17,7 +17,7 @@ class Target:
     """A result that fails a check, and that a trailer can accept.
 
     Attributes:
-        kind: The first word of its label: an effect, a rule or "incomplete".
+        kind: The first word of its label: an effect or "incomplete".
         problem: Its rule and code. Only results of one problem share a trailer.
         scope: The names of its clusters; empty if the subject needs none.
     """

@@ -240,7 +240,6 @@ class _FindingBuilder:
             origins=origins,
             identity=self._next_identity(first),
             suppressed=first.suppression,
-            is_suppressed_inline=first.is_suppressed_inline,
             subjects=tuple(failure.scope for failure in group),
             code=first.code,
             item=first.item,

@@ -30,6 +30,7 @@ from kafkalint.model.kinds import Exposure, NodeRole
 from kafkalint.reporters import (
     PLAIN,
     Style,
+    _acceptance,
     _changes,
     _conclusion,
     _entries,
@@ -108,7 +109,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         uncounted=_conclusion.uncounted(report).values(),
         requirements=_readiness.all_requirements(),
         report=report,
-        acceptance=_changes.acceptance_steps(report, _changes.failing_results(report)),
+        acceptance=_acceptance.steps(report, _acceptance.failing_results(report)),
         effects_title=_changes.title(report),
         effects=_changes.effect_groups(report, outline.names),
         clusters=clusters,

@@ -47,7 +47,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         head += _notices(report, room=ROOM // 4)
         head += _limited(comment.effects(report, outline), ROOM // 3)
         tail = list(_limited(comment.assumptions(report, outline.names, style), ROOM // 16))
-    tail += _acceptance(report)
+    tail += _acceptance_steps(report)
     body = _limited(FindingList(report, outline).sections(), ROOM - _size(head + tail))
     stream.writelines(f"{block}\n" for block in (*head, *body, *tail))
 
@@ -105,10 +105,10 @@ def _total(report: Report, style: Style) -> Iterator[str]:
             yield f"\n**No base**: {escaped_prose(notice.message)}."
 
 
-def _acceptance(report: Report) -> list[str]:
+def _acceptance_steps(report: Report) -> list[str]:
     blocks = list(comment.acceptance(report))
     if _size(blocks) > ROOM // 6:  # a truncated command would not work
-        return ["\nThe text report has the command that accepts these results."]
+        return ["\nThe text report says how to accept these results."]
     return blocks
 
 

@@ -7,9 +7,11 @@ from dataclasses import dataclass
 
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Cluster
 from kafkalint.reporters import (
     Style,
+    _acceptance,
     _changes,
     _entries,
     _readiness,
@@ -26,6 +28,7 @@ from kafkalint.reporters.markdown.escaping import (
 from kafkalint.reporters.markdown.findings import sublist
 
 _MAX_NAMES = 2
+_HARMFUL_IMPACTS: tuple[Impact, ...] = ("broken", "data-loss", "outage")
 
 
 @dataclass(frozen=True)
@@ -98,7 +101,8 @@ def _other_statements(report: Report, outline: Outline) -> list[_Statement]:
     by_statement: dict[str, list[str]] = {}
     for cluster in report.affected or ():
         statements = list(_status_changes(report, cluster))
-        if cluster not in with_effects and not _is_added(report, cluster):
+        is_described = cluster in with_effects or _is_added(report, cluster)
+        if not is_described and not _has_harmful_finding(report, cluster):
             statements.append(_without_effects(report, cluster))
         name = _changes.cluster_title(report, cluster, outline.names)
         for statement in statements:
@@ -140,6 +144,15 @@ def _status_changes(report: Report, cluster: Cluster) -> Iterator[str]:
         yield f"{text} ({escaped_prose(row.evidence)})" if row.status is Status.UNKNOWN else text
 
 
+def _has_harmful_finding(report: Report, cluster: Cluster) -> bool:
+    """Return whether a new finding, even an accepted one, means data loss or an outage."""
+    for finding in report.findings_of(cluster):
+        is_new = finding.is_active or finding.comparison.is_accepted
+        if is_new and finding.impact in _HARMFUL_IMPACTS:
+            return True
+    return False
+
+
 def _without_effects(report: Report, cluster: Cluster) -> str:
     if any(gap.cluster and gap.cluster.id == cluster.id for gap in report.gaps):
         return "unknown, because the check is incomplete"
@@ -154,7 +167,7 @@ def _without_effects(report: Report, cluster: Cluster) -> str:
 
 def acceptance(report: Report) -> Iterator[str]:
     """Yield the instructions that accept the results."""
-    for text, code in _changes.acceptance_steps(report, _changes.failing_results(report)):
+    for text, code in _acceptance.steps(report, _acceptance.failing_results(report)):
         # Indented, because a name could close a fence.
         block = "".join(f"\n    {line}" for line in code)
         yield f"\n{text}\n{block}".rstrip()

@@ -91,9 +91,9 @@ class FindingList:
             lines.append(escaped_prose(entry.note))
         item = "<br>".join(lines)
 
-        # One trailer may accept all of them, but the message is only about the worst.
+        # The offered entries accept all of them, but the message is only about the worst.
         subjects = list(dict.fromkeys(finding.subject for finding in entry.findings))
-        if lead.trailer and not lead.effect and len(subjects) > 1:
+        if lead.comparison.suppression_entry and not lead.effect and len(subjects) > 1:
             item += sublist(subjects, "subject")
         return item
 

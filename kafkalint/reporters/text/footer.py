@@ -80,8 +80,8 @@ def _notice_lines(group: Sequence[Notice], style: Style, paint: Paint) -> Iterat
 
 def exclusion_hint(report: Report, paint: Paint) -> Iterator[str]:
     """Yield how to skip a deployment that was not checked, if that works for one of them."""
-    if report.excludable & report.unchecked_deployments:
-        hint = say("footer.exclude", file=report.configuration_name)
+    if report.affected is None and report.excludable & report.unchecked_deployments:
+        hint = say("footer.exclude", file=report.configuration_file.name)
         yield from paint.wrap(paint.text(hint, "dim"), 0, 2)
 
 

@@ -8,7 +8,15 @@ from itertools import chain
 from kafkalint.core.crashes import contained, until_crash
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.reporters import Style, _changes, _conclusion, _outline, _readiness, _state
+from kafkalint.reporters import (
+    Style,
+    _acceptance,
+    _changes,
+    _conclusion,
+    _outline,
+    _readiness,
+    _state,
+)
 from kafkalint.reporters._language import say
 from kafkalint.reporters._outline import Outline
 from kafkalint.reporters.text import checklist, footer, matrix, overview
@@ -160,7 +168,7 @@ class Layout:
 
     def _acceptance(self) -> _Block:
         report = self._report
-        for text, code in _changes.acceptance_steps(report, _changes.failing_results(report)):
+        for text, code in _acceptance.steps(report, _acceptance.failing_results(report)):
             yield from self._paint.wrap(text, 0)
             yield from (f"  {line}" for line in code)  # not wrapped, so that it can be copied
 

@@ -105,16 +105,6 @@ def test_checksum_does_not_accept_a_later_deletion(check: Check, region: str, na
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("kind", "status"), [("replication", 0), ("guide", 0), ("min-isr", 1)])
-def test_requirement_accepts_the_violations_printed_under_it(
-    check: Check, kind: str, status: int
-) -> None:
-    write(Path(), topic("east", "clicks", "replicas: 1, config: {min.insync.replicas: 1}"))
-    accept(f"{kind} topic clicks")
-    assert check()[0] == status
-
-
-@pytest.mark.slow
 def test_comment_states_an_effect_once_with_all_that_its_trailer_accepts(check: Check) -> None:
     delete(REGIONS, TOPICS)
     _, effects, *sections = check()[1].split("\n#### ")
@@ -138,10 +128,3 @@ def test_comment_lists_the_subjects_of_new_findings(check: Check) -> None:
         write(Path(), topic("east", f"new{name}", "replicas: 1, config: {min.insync.replicas: 1}"))
     row = check()[1].partition("`replication-factor-below-two`")[2]
     assert all(f"- topic new{name}\n" in row for name in TOPICS)
-
-
-@pytest.mark.slow
-def test_guide_accepts_no_effect(check: Check) -> None:
-    delete(["east"], ["carts"])
-    accept("guide topic carts")
-    assert check()[0] == 1

@@ -296,12 +296,12 @@ def test_stack_that_moves_to_another_cluster_loses_its_topics(check: Check) -> N
     assert result.effects == [("deletes-data", "topic items")]
 
 
-def test_added_calls_of_a_module_get_their_own_messages_and_trailers(check: Check) -> None:
+def test_added_calls_of_a_module_get_their_own_messages_and_entries(check: Check) -> None:
     base = {"modules/msk/main.tf": MODULE, "prod/main.tf": call("audit")}
     comment = check(base, {"prod/main.tf": call("audit") + call("orders") + call("stock")}).comment
     assert "audit" not in comment
     for name in ("orders", "stock"):
-        assert f"Kafkalint-Accept: broker-count-below-three cluster {name}: " in comment
+        assert f'rule: broker-count-below-three, subject: "cluster {name}"' in comment
 
 
 @pytest.mark.slow

@@ -1,0 +1,125 @@
+"""How to accept the results that fail a check: commands with trailers, and entries to paste."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from kafkalint.core import shell_words
+from kafkalint.core.visible import visible
+from kafkalint.engine.comparison.suppression_entries import path_pattern
+from kafkalint.engine.findings import CommitState, Finding, Gap, Report
+from kafkalint.reporters._language import listed, say
+
+_EMPTY_COMMIT = "git commit --allow-empty -m 'Accept the change'"
+_PROGRAMS: Mapping[CommitState, Sequence[str]] = {
+    # Without a commit of the branch, --amend would rewrite the base.
+    "none": [_EMPTY_COMMIT],
+    # --allow-empty, because the last commit may be an empty one.
+    "committed": ["git commit --amend --no-edit --allow-empty", _EMPTY_COMMIT],
+    # A pre-commit hook runs before there is a message, so it would fail again.
+    "staged": ["git commit --no-verify -m MESSAGE"],
+    "unstaged": ["git commit --no-verify --all -m MESSAGE"],
+}
+
+Results = Sequence[Finding | Gap]
+
+
+class Step(NamedTuple):
+    """An instruction, and the lines of code that follow it."""
+
+    text: str
+    code: Sequence[str] = ()
+
+
+def failing_results(report: Report) -> Results:
+    """Return all results of a report that may need to be accepted."""
+    return (*report.active, *report.gaps)
+
+
+def commands(report: Report, results: Results, separator: str = " ") -> list[str]:
+    """Return alternative commands that each accept all effects and gaps, the preferred first."""
+    trailers = dict.fromkeys(filter(None, map(_trailer, results)))
+    options = [f"--trailer {shell_words.quote(trailer)}" for trailer in trailers]
+    programs = _PROGRAMS[report.commit_state] if options else ()
+    prefix = ""
+    if report.untracked_paths:
+        prefix = f"git add -- {shell_words.join(report.untracked_paths)} && "
+    return [separator.join([prefix + program, *options]) for program in programs]
+
+
+def suppression_entries(report: Report, results: Results) -> list[str]:
+    """Return the entries of `suppress` that accept the results, each once."""
+    findings = [result for result in results if isinstance(result, Finding)]
+    if report.affected is not None:  # An entry accepts no effect of its own pull request.
+        findings = [finding for finding in findings if not finding.effect]
+    entries = (finding.comparison.suppression_entry for finding in findings)
+    return [report.hide(entry) for entry in dict.fromkeys(entries) if entry]
+
+
+def steps(report: Report, results: Results, separator: str = " \\\n  ") -> Iterator[Step]:
+    """Yield the instructions that accept the results. `separator` precedes every trailer."""
+    alternatives = commands(report, results, separator)
+    entries = suppression_entries(report, results)
+    if entries:
+        text = say("accept.with-suppression", file=_file(report))
+        yield Step(text, _list_lines(report, "suppress", entries))
+    if alternatives:
+        text = say("accept.also-with-trailer" if entries else "accept.with-trailer")
+        yield Step(text, alternatives[0].split("\n"))
+        yield from _trailer_remarks(report)
+        yield from _after_merge(report, results)
+
+    findings = (result for result in results if isinstance(result, Finding))
+    rules = listed(finding.rule.id for finding in findings if finding.comparison.must_be_fixed)
+    if rules and (alternatives or entries):
+        yield Step(say("accept.must-fix", rules=rules))
+
+
+def lines(report: Report, results: Results) -> list[str]:
+    """Return the instructions as plain text, with each command on one line."""
+    return [line for text, code in steps(report, results, " ") for line in (text, *code)]
+
+
+def brief(report: Report, finding: Finding) -> list[str]:
+    """Return the preferred instruction and one line of code, for formats with one line each."""
+    step = next(steps(report, [finding], " "), None)
+    return [step.text, step.code[-1].strip()] if step else []
+
+
+def _trailer(result: Finding | Gap) -> str:
+    return result.trailer if isinstance(result, Gap) else result.comparison.trailer
+
+
+def _trailer_remarks(report: Report) -> Iterator[Step]:
+    if report.commit_state == "committed":
+        yield Step(say("accept.with-empty-commit", command=_EMPTY_COMMIT))
+    elif report.commit_state != "none":
+        yield Step(say("accept.skips-hooks"))
+
+
+def _after_merge(report: Report, results: Results) -> Iterator[Step]:
+    """Yield how a check without a base passes, where no trailer accepts an unreadable file."""
+    gaps = [result for result in results if isinstance(result, Gap) and result.trailer]
+    notices = [gap.read_error for gap in gaps if gap.read_error]
+    if not notices:
+        return
+    loses_cluster = any(gap.cluster and gap.read_error for gap in gaps)
+    if loses_cluster or not report.excludable.issuperset(item.deployment for item in notices):
+        yield Step(say("accept.allow-incomplete"))
+        return
+    patterns = dict.fromkeys(path_pattern(notice.path, report) for notice in notices)
+    entries = [report.hide(f"- {pattern}") for pattern in patterns]
+    text = say("accept.with-exclusion", file=_file(report))
+    yield Step(text, _list_lines(report, "exclude", entries))
+
+
+def _file(report: Report) -> str:
+    return visible(report.configuration_file.path)
+
+
+def _list_lines(report: Report, key: str, entries: Sequence[str]) -> Sequence[str]:
+    """Return the entries of a list, below its key unless the configuration already has that."""
+    if key in report.configuration_file.lists:
+        return entries
+    return [f"{key}:", *(f"  {entry}" for entry in entries)]
