@@ -11,6 +11,7 @@ from kafkalint.engine.requirements import Status, Verdict
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters import FAILED, Style, _readiness
+from kafkalint.reporters._attention import attention
 from kafkalint.reporters._language import listed, say
 
 _MAX_NAMES = 3
@@ -173,21 +174,36 @@ def _result_of_audit(report: Report, style: Style) -> Conclusion | None:
 def _result_of_change(report: Report, style: Style) -> Conclusion:
     """Return the result of a comparison, in which the findings of the base fail nothing."""
     missing = _missing_parts(report)
-    overall = verdict(report)
-    state = ""
-    if overall is not None:
-        state = say("conclusion.after-change", words=overall.words, reason=overall.reason)
-    if style.exit_status == FAILED:
-        reason = _clauses(_failures(report, style), missing, state)
-        return Conclusion(say("conclusion.failed"), reason, Verdict.NOT_READY)
+    if style.exit_status:
+        reason = _clauses(_failures(report, style), missing, required_readiness(report, style))
+        if style.exit_status == FAILED:
+            return Conclusion(say("conclusion.failed"), reason, Verdict.NOT_READY)
+        return Conclusion(say("conclusion.incomplete"), reason, Verdict.UNCONFIRMED)
+
     if report.has_unchecked_edits and not missing:
         missing = say("conclusion.partly-read")
-    if style.exit_status or report.incomplete or report.has_unchecked_edits:
-        reason = _clauses(missing, state)
-        return Conclusion(say("conclusion.incomplete"), reason, Verdict.UNCONFIRMED)
-    outcome = say("conclusion.no-failure" if report.affected else "conclusion.unaffected")
-    colour = Verdict.UNCONFIRMED if missing else Verdict.READY
-    return Conclusion(say("conclusion.passed"), _clauses(outcome, missing, state), colour)
+    needed = attention(report)
+    if needed.level == "unchecked":
+        return Conclusion(say("conclusion.incomplete"), missing, Verdict.UNCONFIRMED)
+    if needed.level == "harm":
+        reason = _clauses(needed.reason, missing)
+        return Conclusion(say("conclusion.warning"), reason, Verdict.UNCONFIRMED)
+
+    if needed.level == "note":
+        outcome = say("conclusion.with-notes", notes=needed.reason)
+    else:
+        outcome = say("conclusion.no-failure" if report.affected else "conclusion.unaffected")
+    colour = Verdict.UNCONFIRMED if missing or needed.level == "note" else Verdict.READY
+    return Conclusion(say("conclusion.passed"), _clauses(outcome, missing), colour)
+
+
+def required_readiness(report: Report, style: Style) -> str:
+    """Return the verdict after a change if only `--require-ready` can have failed it, or ""."""
+    is_explained = _failures(report, style) or report.incomplete or report.crashes
+    overall = verdict(report)
+    if not style.exit_status or is_explained or overall is None:
+        return ""
+    return say("conclusion.after-change", words=overall.words, reason=overall.reason)
 
 
 def _clauses(*clauses: str) -> str:

@@ -38,6 +38,7 @@ EVIDENCE_NOUNS = {
 }
 KEY = re.compile(r"[a-z-]+\.[a-z0-9-]+")
 PROSE = re.compile(r"[A-Za-z]+ [a-z]+")
+HARMS = ["replaces", *(effect for effect in Effect if effect.is_harmful)]
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
     "broker-status.": ["hung", "unreachable", "fenced", "down", "unknown"],
@@ -45,12 +46,14 @@ COMPUTED = {
     "difference.": ["added", "removed", "recreated", "changed"],
     "effect.": [*Effect],
     "environment.": [*ENVIRONMENTS, AUTO],
+    "harm.": HARMS,
     "hidden-settings.": [platform.name for platform in all_platforms() if platform.hides_settings],
     "lost.": ["broker", "host", "rack"],
     "lost-any.": ["broker", "host", "rack"],
     "lost-more.": ["broker", "host", "rack"],
     "lost-other.": ["broker", "host", "rack"],
     "notice.": [*NOTICE_KINDS],
+    "possible-harm.": HARMS,
     "explain.first-": ["storage", "quorum", "authentication"],
     "remedy.": ["heal", "lower-min-isr", "spread", "raise-replication", "add-brokers", "add-rack"],
     "signal.": [name.replace(" ", "-") for name in REQUIRED_SIGNALS],

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TextIO
 
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import PLAIN, Style, _conclusion, _outline, _state
+from kafkalint.reporters import FAILED, PLAIN, Style, _conclusion, _outline, _state
+from kafkalint.reporters._attention import Level, attention
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters.markdown import comment, summary
 from kafkalint.reporters.markdown.escaping import escaped, escaped_notice, escaped_prose
@@ -23,9 +24,14 @@ _SHOWN_NOTICES: tuple[NoticeKind, ...] = (
     "suppression",
     "compared",
 )
-_RESULTS = {0: "✅ kafkalint: passed", 1: "❌ kafkalint: failed"}
+_FAILED = "❌ kafkalint: failed"
 _INCOMPLETE = "❌ kafkalint: failed, the check is incomplete"
-_UNCHECKED = "⚠️ kafkalint: this change was not fully checked"
+_HEADINGS: Mapping[Level, str] = {
+    "harm": "⚠️ kafkalint: {reason}",
+    "unchecked": "⚠️ kafkalint: this change was not fully checked",
+    "note": "ℹ️ kafkalint: passed, with {reason}",
+    "none": "✅ kafkalint: passed",
+}
 _NOT_FOUND = "No Kafka cluster was found in the checked paths, before or after this change."
 
 
@@ -70,17 +76,18 @@ def _result(report: Report, style: Style) -> Iterator[str]:
     if not (report.affected or report.incomplete or report.has_unchecked_edits):
         yield f"\n{_unaffected(report)}"
     yield from _total(report, style)
-    conclusion = _conclusion.verdict(report)
-    if conclusion and report.affected and not report.incomplete:
-        yield f"\nAfter this change: {conclusion.words} · {escaped(conclusion.reason)}"
+    if readiness := _conclusion.required_readiness(report, style):
+        yield f"\nThe check requires readiness; {escaped(readiness)}."
     if reason := _conclusion.passing_reason(report, style):
         yield f"\nThe check {escaped(reason)}."
 
 
 def _heading(report: Report, style: Style) -> str:
-    heading = _RESULTS.get(style.exit_status, _INCOMPLETE)
-    if style.exit_status == 0 and (report.has_unchecked_edits or report.incomplete):
-        heading = _UNCHECKED
+    if style.exit_status:
+        heading = _FAILED if style.exit_status == FAILED else _INCOMPLETE
+    else:
+        needed = attention(report)
+        heading = _HEADINGS[needed.level].format(reason=escaped(needed.reason))
     if deployments := report.unchecked_deployments:
         return f"{heading} ({say('conclusion.not-checked', count=len(deployments))})"
     return heading
