@@ -29,7 +29,7 @@ _IGNORED_FIELDS = frozenset(
     | {"provisioned", "stacks", "infrastructure", "configured_settings", "replaced"}
     | {"surroundings", "compose_options", "manifests_digest"}
     # These contain line numbers, and the caveats of commands depend on the edited settings.
-    | {"caveats", "commands", "unknown_cluster_reason"}
+    | {"caveats", "commands", "unknown_cluster_reason", "dropped_reason", "spread_constraints"}
 )
 """Fields excluded from the comparison: locations, defaults, unused values and parents."""
 

@@ -96,11 +96,13 @@ class ZonePlacement(Record):
         is_spread: Whether a required constraint spreads the pods evenly over zones.
         allowed: The only zones in which the pods can run; absent if they can run in any.
         rack_label: The label of the Kubernetes node that each pod takes as its `broker.rack`.
+        spread_constraints: The constraints and anti-affinity terms that make `is_spread` true.
     """
 
     is_spread: Value[bool] = absent()
     allowed: Value[tuple[str, ...]] = absent()
     rack_label: Value[str] = absent()
+    spread_constraints: tuple[Field, ...] = ()
 
 
 class Machine(Record):
@@ -471,6 +473,7 @@ class Alert(Observer):
     system: AlertSystem = "prometheus"
     metric: Value[str] = absent()
     reported_as: Value[str] = absent()  # the exporter's name for the metric, if different
+    dropped_reason: Reason = NO_REASON  # why the JMX exporter may omit the metric
     namespace: Value[str] = absent()
     dimensions: dict[str, Value[str]] = field(default_factory=dict)
     unknown_dimensions_reason: Reason = NO_REASON  # why there may be others

@@ -1,4 +1,4 @@
-"""The tables in `schemas/data/keys`, which account for every key of a release or a service.
+"""The tables in `schemas/data/keys`, which account for every key of a resource or a service.
 
 A table lists dotted paths, in which `*` matches any text and lists add no level:
 

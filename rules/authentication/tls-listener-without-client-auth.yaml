@@ -50,6 +50,13 @@ fix:
     - >-
       To move to a new listener, `kafkalint explain no-client-authentication PATH` prints every step.
   platforms:
+    strimzi between-nodes:
+      summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
+      new: Do not add the annotation strimzi.io/internal-cluster-security
+      short: Remove the annotation strimzi.io/internal-cluster-security (needs downtime)
+      note: >-
+        The operator rejects this change while the cluster runs. Follow "Changing the internal
+        cluster security configuration" in Strimzi's documentation.
     strimzi with-secure-listener:
       summary: >-
         Move the clients to listener {listener.secure_alternative.shown_name}, then remove
@@ -192,6 +199,13 @@ ko:
         새 리스너로 옮기는 모든 단계는 `kafkalint explain
         no-client-authentication PATH` 명령이 출력합니다.
     platforms:
+      strimzi between-nodes:
+        summary: Kafka 리소스에서 strimzi.io/internal-cluster-security 어노테이션을 제거합니다
+        new: strimzi.io/internal-cluster-security 어노테이션을 추가하지 않습니다
+        short: strimzi.io/internal-cluster-security 어노테이션을 제거합니다 (중단 시간 필요)
+        note: >-
+          클러스터가 실행 중이면 오퍼레이터가 이 변경을 거부합니다. Strimzi 문서의 "Changing the internal
+          cluster security configuration" 절차를 따르십시오.
       strimzi with-secure-listener:
         summary: >-
           클라이언트를 {listener.secure_alternative.shown_name} 리스너로 옮긴 뒤 {listener.shown_name} 리스너를 제거합니다

@@ -79,6 +79,7 @@ evidence:
   two-safe-zones: 가용 영역 2곳, 1곳 장애 시에도 유지됨
   spread-over-zones: rack 인식과 가용 영역 필수 분산
   spread-not-required: 브로커를 서로 다른 가용 영역에 두는 필수 조건이 없음
+  spread-over-both-roles: "{path}:{line}의 분산 조건이 브로커와 컨트롤러를 함께 셈"
   rack-may-differ: broker.rack이 각 파드의 가용 영역인지 알 수 없음
   racks-share-machine: "같은 주소에 바인딩하지만 rack이 서로 다름: {names}"
   rack-is-no-zone: rack 기준 레이블({label})이 가용 영역이 아닐 수 있음
@@ -93,6 +94,8 @@ evidence:
   authenticated: 클라이언트({methods})와 브로커 간 연결에 필수
   authenticated-except: 클라이언트({methods})와 브로커 간 연결에 필수 ({exempt} 제외)
   authorizer: 인가자가 기본적으로 거부함
+  other-authorizer: 사용자 정의 인가자가 기본적으로 접근을 허용할 수 있음
+  other-authorizer-at: "{path}:{line}의 인가자가 기본적으로 접근을 허용할 수 있음"
   iam-only: IAM이 모든 클라이언트를 인가함
   default-hidden: Kafka가 allow.everyone.if.no.acl.found의 값을 숨김
   on-disk: "머신의 디스크에 저장: {paths}"
@@ -138,6 +141,9 @@ hints:
   add-brokers: 브로커를 복제 계수 이상으로 실행
   rack-per-machine: broker.rack을 각 브로커 머신의 가용 영역으로 설정
   spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
+  spread-by-role: 그 조건의 `matchLabelKeys`에 strimzi.io/broker-role 추가
+  spread-brokers: 그 조건의 `labelSelector`에서 브로커만 선택
+  authorizer: 기본적으로 거부하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   alerts: ".kafkalint.yaml에 `alerts: [DIR]` 또는 `{declaration}` 설정"
   alert-chain: 알람이 동작하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   against: --against PATH 추가 또는 .kafkalint.yaml에 `{declaration}` 설정

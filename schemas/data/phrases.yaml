@@ -2584,6 +2584,9 @@ volume.external:
 volume.missing:
   en: the volume {name} is not described here
   ko: "{name} 볼륨이 여기에 정의되어 있지 않음"
+volume.static:
+  en: its claim may bind a larger static volume; see {path}:{line}
+  ko: 클레임이 더 큰 정적 볼륨에 바인딩될 수 있음 ({path}:{line} 참고)
 volume.templated:
   en: a template decides about the volume
   ko: 템플릿이 볼륨을 정함
@@ -2751,6 +2754,21 @@ monitoring.may-collect:
 monitoring.not-emitted:
   en: no exporter of this cluster in these files reports {metric}
   ko: 이 파일들에 {metric} 메트릭을 보고하는 이 클러스터의 익스포터가 없음
+monitoring.other-labels:
+  en: the selector at {path}:{line} does not match the pods of {name}
+  ko: "{path}:{line}의 셀렉터가 {name} 파드와 일치하지 않음"
+monitoring.filtered:
+  en: "`{name}` at {path}:{line} may drop {metric}"
+  ko: "{path}:{line}의 `{name}` 설정이 {metric} 메트릭을 버릴 수 있음"
+monitoring.invalid-filter:
+  en: Kafka Exporter may reject the regular expression at {path}:{line}
+  ko: Kafka Exporter가 {path}:{line}의 정규식을 거부할 수 있음
+monitoring.only-jmx-port:
+  en: Prometheus cannot read the JMX port at {path}:{line} without an exporter
+  ko: 익스포터가 없으면 Prometheus가 {path}:{line}의 JMX 포트를 읽을 수 없음
+monitoring.other-programs:
+  en: the scrape jobs at {path}:{line} are for other programs than the brokers
+  ko: "{path}:{line}의 수집 작업은 브로커가 아닌 프로그램을 수집함"
 monitoring.dropped:
   en: the relabeling at {path}:{line} may drop {metric}
   ko: "{path}:{line}의 relabeling이 {metric} 메트릭을 버릴 수 있음"

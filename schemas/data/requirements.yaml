@@ -138,8 +138,8 @@ requirements:
     guide: ["6"]
     why: Without authorization, every client that can connect can read, write and delete all topics.
     met: >-
-      An authorizer is enabled and denies by default, or the platform always authorizes (MSK with
-      IAM only, MSK Serverless, Confluent Cloud).
+      The authorizer of Kafka, Confluent or Keycloak is enabled and denies by default, or the
+      platform always authorizes (MSK with IAM only, MSK Serverless, Confluent Cloud).
     not-met: >-
       A node has no working authorizer;
       allow.everyone.if.no.acl.found is true (the default of MSK); all users may read and write all
@@ -217,6 +217,7 @@ evidence:
   two-safe-zones: brokers in 2 zones; either can fail
   spread-over-zones: rack awareness and a required spread over zones
   spread-not-required: nothing requires the brokers to run in different zones
+  spread-over-both-roles: the spread at {path}:{line} counts brokers and controllers together
   rack-may-differ: nothing shows that broker.rack is the zone of each pod
   racks-share-machine: "{names} bind to one address, but have different racks"
   rack-is-no-zone: racks follow the label {label}, which may not be a zone
@@ -234,6 +235,8 @@ evidence:
   authenticated-except: required for clients ({methods}) and between brokers, except on {exempt}
 
   authorizer: the authorizer denies by default
+  other-authorizer: a custom authorizer may allow access by default
+  other-authorizer-at: the authorizer at {path}:{line} may allow access by default
   iam-only: IAM authorizes all clients
   default-hidden: Kafka hides the value of allow.everyone.if.no.acl.found
 
@@ -285,6 +288,9 @@ hints:
   add-brokers: run at least as many brokers as replicas
   rack-per-machine: set broker.rack to the zone of each broker's machine
   spread: require a spread over zones, or run `kafkalint live`
+  spread-by-role: add strimzi.io/broker-role to the `matchLabelKeys` of that constraint
+  spread-brokers: select only the brokers in the `labelSelector` of that constraint
+  authorizer: verify that it denies by default, then set `{declaration}` in .kafkalint.yaml
   alerts: "set `alerts: [DIR]` or `{declaration}` in .kafkalint.yaml"
   alert-chain: verify that the alerts can fire, then set `{declaration}` in .kafkalint.yaml
   against: add --against PATH, or set `{declaration}` in .kafkalint.yaml

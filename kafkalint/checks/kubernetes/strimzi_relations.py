@@ -9,6 +9,7 @@ from kafkalint.model.kubernetes.objects import Field, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi import (
     CLUSTER_LABEL,
+    ENTITY_OPERATORS,
     NEARBY_DISTANCE,
     USE_CONNECTORS,
     DescribedKafka,
@@ -23,7 +24,6 @@ from kafkalint.model.kubernetes.strimzi import (
 from kafkalint.syntax.placeholders import may_be_same_name, placeholder
 from kafkalint.syntax.tree_node import Scalar
 
-_OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
 _LISTENER_AUTHENTICATION = {"tls": "tls", "tls-external": "tls", "scram-sha-512": "scram-sha-512"}
 _BUNDLED_PACKAGES = ("org.apache.kafka.", "io.strimzi.")
 _PROVIDER_REFERENCE = regex(r"\$\{(file|directory|env|secrets|configmaps):(?![-=?+])[^{}]+\}")
@@ -78,7 +78,9 @@ def _unowned(resource: UnownedResource) -> Problems:
         if resource.get("metadata", "labels", CLUSTER_LABEL).is_absent:
             yield _wrong_label(resource, "Kafka", resource.cluster_name)
     elif label == kafka.name:
-        operator = root(kafka).get("spec", "entityOperator", _OPERATORS.get(manifest.kind, ""))
+        operator = root(kafka).get(
+            "spec", "entityOperator", ENTITY_OPERATORS.get(manifest.kind, "")
+        )
         if operator.get("watchedNamespace").is_absent:
             origins = [resource.get("metadata", "namespace").place]
             yield Problem(
@@ -97,7 +99,7 @@ def _unowned(resource: UnownedResource) -> Problems:
 
 
 def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Problems:
-    operator = _OPERATORS.get(resource.manifest.kind)
+    operator = ENTITY_OPERATORS.get(resource.manifest.kind)
     # A distant resource may be for a cluster of the same name that is defined elsewhere.
     if operator is None or distance(resource.manifest, cluster.resource) > NEARBY_DISTANCE:
         return

@@ -129,7 +129,7 @@ def _zookeeper(resource: StrimziKafka) -> Problems:
     operator = resource.operator
     zookeeper = cluster.spec.get("zookeeper")
     replicas = cluster.kafka.get("replicas")
-    if not zookeeper.is_known or replicas.is_absent:
+    if not zookeeper.is_known or replicas.is_absent or cluster.has_leftover_zookeeper:
         return
     version = cluster.kafka.get("version").text()
     is_kraft_only = operator.pins and operator.needs_node_pools
@@ -153,7 +153,8 @@ def _kraft(cluster: DescribedKafka) -> Problems:
     # KRaft is opt-in up to Strimzi 0.47 (KafkaAssemblyOperator.reconcile).
     is_opt_in = version.is_known and cluster.operator.is_at_most("0.47")
     missing = tuple(key for key in (KRAFT, NODE_POOLS) if _is_disabled(cluster, key))
-    if is_opt_in and missing and cluster.spec.get("zookeeper").is_absent:
+    lacks_zookeeper = cluster.spec.get("zookeeper").is_absent or cluster.has_leftover_zookeeper
+    if is_opt_in and missing and lacks_zookeeper:
         origins = [root(cluster.resource).place]
         yield Problem("kraft-not-enabled", origins, version=version, annotations=missing)
 
@@ -167,7 +168,7 @@ def _node_pools(cluster: DescribedKafka) -> Problems:
 
 
 def _roles(cluster: DescribedKafka) -> Problems:
-    uses_zookeeper = cluster.spec.get("zookeeper").is_known and _is_disabled(cluster, KRAFT)
+    uses_zookeeper = not cluster.is_kraft and _is_disabled(cluster, KRAFT)
     # If a pool is in another file, more pools may be in files that are not checked.
     pool_files = {pool.field.place.path for pool in cluster.pools}
     has_all_pools = pool_files == {cluster.resource.root.path}

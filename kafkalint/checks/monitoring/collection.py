@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.clients import bootstrap_failure
@@ -15,6 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Value,
     absent,
+    all_of,
     all_origins,
     any_of,
     collect,
@@ -36,6 +37,8 @@ from kafkalint.model.facts.monitoring import (
     watches,
 )
 from kafkalint.model.facts.nodes import anchors_of, broker_count, brokers
+from kafkalint.model.kubernetes.selectors import selects
+from kafkalint.model.kubernetes.strimzi import described_kafka
 from kafkalint.syntax.placeholders import literal, may_be_same_name, placeholder
 
 REPLICA_SIGNALS = ("under-replicated partitions", "partitions below min.insync.replicas")
@@ -167,11 +170,42 @@ def are_pods_scraped(cluster: Cluster, exporter: str) -> Value[bool]:
         return known(True)
     candidates = [target for target in targets if may_scrape(target, component)]
     if candidates:
-        return any_of(map(_scrapes_metrics_port, candidates))
+        pods = strimzi_pods(cluster, component)
+        return all_of(_is_pod_scraped(labels, candidates) for labels in pods)
     for target in targets:
         if target.resource and target.resource.is_kustomized:
             return unknown(phrase("monitoring.other-pods"), target.anchor)
     return known(False, *anchors_of(targets))
+
+
+def strimzi_pods(cluster: Cluster, component: str) -> list[Mapping[str, str]]:
+    """Return the pod labels of each pool of brokers ("kafka"), or of "kafka-exporter"."""
+    if component == "kafka":
+        return [node.pod_labels for node in brokers(cluster) if node.replicas.or_else(1) > 0]
+    kafka = described_kafka(cluster)
+    if kafka is None:
+        return []
+    template = kafka.spec.get("kafkaExporter", "template", "pod")
+    return [kafka.pod_labels(component, template, pool_labels={})]
+
+
+def may_select(target: ScrapeTarget, pod_labels: Mapping[str, str]) -> bool:
+    """Return false if the target is a PodMonitor whose selector rejects these labels."""
+    if target.monitor != "PodMonitor" or target.resource is None:
+        return True
+    return not selects(target.resource.spec.get("selector"), pod_labels).is_false
+
+
+def _is_pod_scraped(labels: Mapping[str, str], targets: Sequence[ScrapeTarget]) -> Value[bool]:
+    selecting = [target for target in targets if may_select(target, labels)]
+    if selecting:
+        return any_of(map(_scrapes_metrics_port, selecting))
+    # An installer or a webhook can add the label, so this is not proven.
+    monitor = targets[0]
+    origin = monitor.resource.spec.get("selector").place if monitor.resource else monitor.anchor
+    pods = labels.get("strimzi.io/pool-name") or labels.get("strimzi.io/name", "Kafka")
+    reason = phrase("monitoring.other-labels", path=origin.path, line=origin.line, name=pods)
+    return unknown(reason, origin)
 
 
 def _scrapes_metrics_port(target: ScrapeTarget) -> Value[bool]:

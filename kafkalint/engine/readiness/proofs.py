@@ -298,12 +298,23 @@ def _prove_scheduled_zones(cluster: Cluster) -> Assessment | None:
         return None
     nodes.process_count(movable).need()
     if not racks.are_spread(movable):
-        return _unknown("spread-not-required", hint="spread")
+        return _without_spread(cluster, movable)
 
     for broker in brokers(cluster):
         if not racks.reads_rack_from_zone(broker):
             return _unknown("rack-may-differ", hint="declare")
     return _met("spread-over-zones")
+
+
+def _without_spread(cluster: Cluster, movable: Iterable[Node]) -> Assessment:
+    """Return why the brokers are not known to be spread over zones."""
+    for broker in movable:
+        if origin := racks.spread_over_both_roles(broker):
+            hint = "spread-by-role" if cluster.platform == "strimzi" else "spread-brokers"
+            return _unknown("spread-over-both-roles", hint=hint, path=origin.path, line=origin.line)
+        if broker.zone_placement.is_spread.is_unknown:
+            return _unresolved(cluster, broker.zone_placement.is_spread.reason)
+    return _unknown("spread-not-required", hint="spread")
 
 
 def _has_fixed_zone(broker: Node) -> bool:
@@ -499,7 +510,22 @@ def _prove_acls(cluster: Cluster) -> Assessment:
     _need_all(conditions)
     if cluster.running and cluster.gaps.unknown_acls_reason:
         raise Undecided(cluster.gaps.unknown_acls_reason)
-    return _met("authorizer")
+    return _with_unknown_authorizer(cluster) or _met("authorizer")
+
+
+def _with_unknown_authorizer(cluster: Cluster) -> Assessment | None:
+    """Return the status if a node's authorizer may allow access by default, or else None."""
+    for node in nodes.kafka_nodes(cluster):
+        class_name = authorization.authorizer(node)
+        if class_name.or_else("") in ("", *authorization.DENYING_AUTHORIZERS):
+            continue
+        origin = class_name.origins[0] if class_name.origins else node.anchor
+        if not origin.line:
+            return _unknown("other-authorizer", hint="authorizer")
+        return _unknown(
+            "other-authorizer-at", hint="authorizer", path=origin.path, line=origin.line
+        )
+    return None
 
 
 def _hidden_default_hint(cluster: Cluster) -> str:

@@ -71,6 +71,8 @@ PRODUCTION = "production"
 """The tag of a variant for the environments in which all requirements apply."""
 WITH_SECURE_LISTENER = "with-secure-listener"
 """The tag of a variant for listeners whose clients can move to one that is already secure."""
+BETWEEN_NODES = "between-nodes"
+"""The tag of a variant for listeners that no client uses."""
 _CHARTS = (charts.BITNAMI, charts.CONFLUENT)
 _WITHOUT_POOLS = "without-node-pools"
 PLATFORM_TAGS = frozenset(
@@ -83,6 +85,7 @@ PLATFORM_TAGS = frozenset(
         _WITHOUT_POOLS,
         PRODUCTION,
         WITH_SECURE_LISTENER,
+        BETWEEN_NODES,
     }
 )
 RELEASE_BOUND = regex(r"<(\d{1,4}(?:\.\d{1,4}){0,2})")
@@ -570,6 +573,12 @@ def has_tag(cluster: Cluster, tag: str) -> bool:
         return chart.newest < charts.parts(bound[1])
     operator = operator_of(cluster)
     return operator is not None and operator.is_before(bound[1])
+
+
+def are_between_nodes(scopes: Sequence[Environment]) -> bool:
+    """Return whether the subjects of a finding are all listeners that no client uses."""
+    subjects = [scope.get("listener") for scope in scopes]
+    return all(isinstance(subject, Listener) and subject.is_client.is_false for subject in subjects)
 
 
 def has_secure_alternatives(scopes: Sequence[Environment]) -> bool:

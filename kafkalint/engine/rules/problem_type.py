@@ -253,6 +253,8 @@ class ProblemType:
                 return is_production
             if tag == fix_template.WITH_SECURE_LISTENER:
                 return fix_template.has_secure_alternatives(scopes)
+            if tag == fix_template.BETWEEN_NODES:
+                return fix_template.are_between_nodes(scopes)
             return fix_template.has_tag(cluster, tag)
 
         def applies(selector: str) -> bool:

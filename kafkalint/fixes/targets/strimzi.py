@@ -12,7 +12,12 @@ from typing import Any
 
 import yaml
 
-from kafkalint.checks.monitoring.collection import has_strimzi_port, may_scrape
+from kafkalint.checks.monitoring.collection import (
+    has_strimzi_port,
+    may_scrape,
+    may_select,
+    strimzi_pods,
+)
 from kafkalint.checks.monitoring.controllers import unscraped_controllers
 from kafkalint.checks.monitoring.selection import required_labels
 from kafkalint.core.hosts import is_zone_label
@@ -25,7 +30,7 @@ from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Alert, Cluster, Node
-from kafkalint.model.facts.availability.racks import possible_zones
+from kafkalint.model.facts.availability.racks import possible_zones, spread_over_both_roles
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.disk_capacity import needed_bytes
@@ -165,7 +170,7 @@ def _zones(deployment: _Deployment) -> None:
         deployment.ask("zones")
     for pool, node in deployment.pools():
         spreads = []
-        if not _is_pinned(node) and not node.zone_placement.is_spread.or_else(True):
+        if not _is_pinned(node) and _lacks_zone_spread(deployment, pool, node):
             spreads.append("zone_spread")
             deployment.ask("zones")
         shares_zone = pool.replicas.or_else(0) > (1 if _is_pinned(node) else 3)
@@ -178,6 +183,12 @@ def _zones(deployment: _Deployment) -> None:
         deployment.ask("third_zone", zones=", ".join(zones))
 
 
+def _lacks_zone_spread(deployment: _Deployment, pool: Pool, node: Node) -> bool:
+    if node.zone_placement.is_spread.is_false or spread_over_both_roles(node):
+        return True
+    return node.software == "kafka" and deployment.described.may_hide_pod_template(pool)
+
+
 def _is_pinned(node: Node) -> bool:
     allowed = node.zone_placement.allowed
     return not allowed.is_absent and len(allowed.or_else(())) < 3
@@ -188,10 +199,8 @@ def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: 
     shared = deployment.spec.get(software)
     operator = deployment.described.operator
     owner = shared if pool.field.get("template").is_absent else pool.field
-    pod = owner.get("template", "pod")
-    shared_pod = shared.get("template", "pod")
-    if pod.is_absent and shared_pod.is_filled and not operator.is_at_most("0.48"):
-        pod = shared_pod  # Since 0.49, a pool inherits each key that its template omits.
+    pod = deployment.described.pod_template(pool, software)
+    if pod.is_filled and owner.get("template", "pod").is_absent:
         deployment.manifests.set(owner, ("template", "pod"), _data_of(pod.node))
     # Kubernetes allows one constraint for each of these pairs.
     pairs = [
@@ -201,8 +210,11 @@ def _spread(deployment: _Deployment, pool: Pool, software: Software, fragments: 
     for fragment in fragments:
         template = deployment.target(fragment, software=software)["spec"][software]["template"]
         (constraint,) = template["pod"]["topologySpreadConstraints"]
-        if len({other.roles.or_else(None) for other in deployment.described.pools}) < 2:
+        roles = {other.roles.or_else(None) for other in deployment.described.pools}
+        if len(roles) < 2:
             del constraint["matchLabelKeys"]
+        elif {("controller",), ("broker", "controller")} <= roles:
+            constraint["matchLabelKeys"].append("strimzi.io/broker-role")
         if operator.is_at_most("0.30"):  # Its CRD lacks the field.
             constraint.pop("minDomains", None)
         pair = constraint["topologyKey"], constraint["whenUnsatisfiable"]
@@ -439,10 +451,12 @@ def _resource(api_version: str, kind: str, name: str) -> dict[str, Any]:
 
 
 def _is_scraped(cluster: Cluster, component: str) -> bool:
-    return any(
-        has_strimzi_port(target) and may_scrape(target, component) and not target.is_omitted
-        for target in cluster.monitoring.scrape_targets
-    )
+    for target in cluster.monitoring.scrape_targets:
+        if target.is_omitted or not has_strimzi_port(target) or not may_scrape(target, component):
+            continue
+        if any(may_select(target, labels) for labels in strimzi_pods(cluster, component)):
+            return True
+    return False
 
 
 def _step(write: Callable[[_Deployment], None], *requirements: RequirementId) -> TargetStep:

@@ -43,6 +43,21 @@ ACL = "kafka.security.authorizer.AclAuthorizer"
 SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
 ANONYMOUS = "User:ANONYMOUS"
 PLATFORM_AUTHORIZER = "the platform's own"
+KEYCLOAK = "io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer"
+DENYING_AUTHORIZERS = (
+    STANDARD,
+    ACL,
+    SIMPLE,
+    PLATFORM_AUTHORIZER,
+    KEYCLOAK,
+    "io.strimzi.kafka.oauth.server.authorizer.KeycloakRBACAuthorizer",
+    "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer",
+)
+"""The authorizers that deny by default.
+
+Keycloak's deny what no grant allows, or delegate it to Kafka's (strimzi-kafka-oauth, README.md and
+KeycloakRBACAuthorizer).
+"""
 # Distinguished names contain commas too, so only a comma before a type such as "User:" separates.
 _PRINCIPAL_SEPARATOR = regex(r"(?:,\s*[A-Z][a-z]+| User):(?=\S)")
 ALLOW_EVERYONE_KEY = "allow.everyone.if.no.acl.found"

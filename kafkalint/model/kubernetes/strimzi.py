@@ -10,9 +10,9 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import Value, collect, unknown
 from kafkalint.knowledge.strimzi_operator import Operator
-from kafkalint.model import DeclaredResource
+from kafkalint.model import Cluster, DeclaredResource
 from kafkalint.model.inputs import Unit
-from kafkalint.model.kinds import StorageKind
+from kafkalint.model.kinds import Software, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.syntax.placeholders import FROM_RELEASE, may_be_same_name, placeholder
@@ -28,6 +28,8 @@ Our choice: it includes a `topics/` subdirectory, but not a sibling environment'
 """
 _POOL = "KafkaNodePool"
 _LABELLED = (_POOL, "KafkaTopic", "KafkaUser")
+ENTITY_OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
+"""The field of `spec.entityOperator` for the operator that applies each kind."""
 
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"
@@ -98,7 +100,7 @@ class StrimziIndex:
         for member in self.unowned():
             if member.kind != kind or not placeholder(member.labels.get(CLUSTER_LABEL, "")):
                 continue
-            if share_namespace(member, kafka) and distance(member, kafka) <= NEARBY_DISTANCE:
+            if _may_watch(kafka, member) and distance(member, kafka) <= NEARBY_DISTANCE:
                 possible.append(member)
         return possible
 
@@ -160,13 +162,22 @@ def _owners(
     named = [
         kafka
         for kafka in clusters
-        if share_namespace(resource, kafka)
+        if _may_watch(kafka, resource)
         and share_environment(resource, kafka)
         and (label == kafka.name or _may_name(label, kafka.name, distance(resource, kafka)))
     ]
     named = [kafka for kafka in named if kafka.name == label] or named
     nearest = min((distance(resource, kafka) for kafka in named), default=0)
     return [kafka for kafka in named if distance(resource, kafka) == nearest]
+
+
+def _may_watch(kafka: KubernetesObject, member: KubernetesObject) -> bool:
+    """Return whether a resource may be in the namespace of a `Kafka`, or in one that it watches."""
+    if share_namespace(member, kafka):
+        return True
+    operator = ENTITY_OPERATORS.get(member.kind, "")
+    watched = kafka.root.word("spec", "entityOperator", operator, "watchedNamespace")
+    return watched == member.namespace or bool(placeholder(watched))
 
 
 def share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:
@@ -230,6 +241,12 @@ def shared_depth(one: KubernetesObject, other: KubernetesObject) -> int:
 @lru_cache(maxsize=4096)
 def _shared_depth(*directories: str) -> int:
     return common_prefix(directories).count("/")
+
+
+def inherited_labels(resource: KubernetesObject) -> dict[str, str]:
+    """Return the labels that pods get from a resource (STRIMZI_LABELS_EXCLUSION_PATTERN)."""
+    excluded = ("app.kubernetes.io/", "kustomize.toolkit.fluxcd.io")
+    return {key: text for key, text in resource.labels.items() if not key.startswith(excluded)}
 
 
 def volumes(storage: Field) -> list[Field]:
@@ -299,9 +316,60 @@ class DescribedKafka(NamedTuple):
     @property
     def is_kraft(self) -> bool:
         """Whether the cluster runs in KRaft mode."""
-        has_zookeeper = self.spec.get("zookeeper").is_known
+        has_zookeeper = self.spec.get("zookeeper").is_known and not self.has_leftover_zookeeper
         is_switched = self.resource.annotations.get(KRAFT) == "enabled"
         return self.resource.version == "v1" or not has_zookeeper or is_switched
+
+    @property
+    def has_leftover_zookeeper(self) -> bool:
+        """Whether it has `spec.zookeeper` beside controllers, under a KRaft-only operator."""
+        if not self.spec.get("zookeeper").is_known or not self.operator.needs_node_pools:
+            return False
+        if self.resource.annotations.get(KRAFT) in ("migration", "rollback"):
+            return False
+        return any("controller" in pool.roles.or_else(()) for pool in self.pools)
+
+    def pod_template(self, pool: Pool, software: Software = "kafka") -> Field:
+        """Return the `template.pod` that applies to a pool.
+
+        Up to Strimzi 0.48, a pool's `template` replaces that of the `Kafka`. Since 0.49, it
+        replaces only the keys that it has (KafkaPool.processTemplate).
+        """
+        template = pool.field.get("template")
+        shared = self.spec.get(software, "template", "pod")
+        override = template if self.operator.is_at_most("0.48") else template.get("pod")
+        if override.is_absent and not shared.is_absent:
+            return shared
+        return template.get("pod")
+
+    def may_hide_pod_template(self, pool: Pool) -> bool:
+        """Return whether only some of the possible operators apply a pool's `pod_template`."""
+        template = pool.field.get("template")
+        if template.is_absent or self.operator.is_at_least("0.49"):
+            return False
+        return template.get("pod").is_absent and self.pod_template(pool).is_filled
+
+    def pod_labels(
+        self, component: str, template: Field, pool_labels: dict[str, str]
+    ) -> dict[str, str]:
+        """Return the labels of the pods of "kafka", "zookeeper" or "kafka-exporter".
+
+        `template` is their `template.pod`. Source: Labels.generateDefaultLabels, Strimzi 1.2.
+        """
+        name = self.resource.name
+        return {
+            **inherited_labels(self.resource),
+            **pool_labels,
+            **{key: field.word for key, field in template.get("metadata", "labels").entries()},
+            "app.kubernetes.io/name": component,
+            "app.kubernetes.io/instance": name,
+            "app.kubernetes.io/managed-by": "strimzi-cluster-operator",
+            "app.kubernetes.io/part-of": f"strimzi-{name}",
+            "strimzi.io/cluster": name,
+            "strimzi.io/component-type": component,
+            "strimzi.io/kind": "Kafka",
+            "strimzi.io/name": f"{name}-{component}",
+        }
 
     @property
     def has_inline_brokers(self) -> bool:
@@ -382,6 +450,14 @@ class NotReadyStatus(DeclaredResource):
     """
 
     condition: Field
+
+
+def described_kafka(cluster: Cluster) -> DescribedKafka | None:
+    """Return the `Kafka` resource of a cluster, or None if it has none in these files."""
+    for resource in cluster.resources:
+        if isinstance(resource, StrimziKafka):
+            return resource.kafka
+    return None
 
 
 def not_ready_condition(resource: KubernetesObject) -> Field | None:

@@ -458,6 +458,7 @@ def _pod_node(
         replicas=replicas,
         separation=bitnami_pods.separation(values, role),
         zone_placement=bitnami_pods.zone_placement(values, role),
+        pod_labels=bitnami_pods.pod_labels(values, role),
         pod=Pod(
             workload=known("StatefulSet", values.place),
             evictable=_evictable(values, f"{role}pdb", replicas),

@@ -110,9 +110,10 @@ def _storage(
 def zone_placement(values: ChartValues, role: str) -> ZonePlacement:
     """Return the constraints on the zones of a role's pods."""
     pod = _pod(values, role)
-    placement = node_parts.zone_placement(pod, _labels(values, role), _rack_label(values))
+    placement = node_parts.zone_placement(pod, pod_labels(values, role), _rack_label(values))
     if _preset_separates_zones(values, pod):
-        return replace(placement, is_spread=known(True, pod.get("topologyKey").place))
+        is_spread = known(True, pod.get("topologyKey").place)
+        return replace(placement, is_spread=is_spread, spread_constraints=())
     return placement
 
 
@@ -130,7 +131,7 @@ def separation(values: ChartValues, role: str) -> Value[Separation]:
     """Return the anti-affinity of a role's pods: "required", "preferred" or "none"."""
     preset = values.text(f"{role}podAntiAffinityPreset")
     pod = _pod(values, role)
-    configured = node_parts.separation(pod, _labels(values, role))
+    configured = node_parts.separation(pod, pod_labels(values, role))
     if configured.is_unknown or configured.data != "none":
         return configured
     for constraint in (pod.get("affinity"), pod.get("topologySpreadConstraints")):
@@ -143,7 +144,7 @@ def _pod(values: ChartValues, role: str) -> Field:
     return values.field(role.removesuffix(".")) if role else values.root
 
 
-def _labels(values: ChartValues, role: str) -> dict[str, str]:
+def pod_labels(values: ChartValues, role: str) -> dict[str, str]:
     """Return the labels of a role's pods, with placeholders for those that are unknown."""
     # The alias of a dependency becomes the name of its chart.
     chart_name = "kafka" if values.key in ("", "kafka") else "{{ .Chart.Name }}"

@@ -26,9 +26,10 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.container import Definition, flatten
+from kafkalint.model.inputs import Caveat
 from kafkalint.model.kinds import DefinitionKind, Separation, StorageKind
 from kafkalint.model.kubernetes import selectors
-from kafkalint.model.kubernetes.objects import Field, KubernetesObject
+from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.scalar import whole_number
@@ -39,6 +40,8 @@ T = TypeVar("T")
 
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 ZONE_LABEL = "topology.kubernetes.io/zone"
+STORAGE_KINDS = ("PersistentVolume", "StorageClass")
+_REVISION_LABELS = ("controller-revision-hash", "pod-template-hash")
 _HOST_LABEL = "kubernetes.io/hostname"
 _NO_LABEL: Value[str] = absent()
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -142,6 +145,34 @@ def _directory(node: Node, spec: DirectorySpec) -> Directory:
         is_deleted_with_cluster=spec.is_deleted_with_cluster,
         total=spec.size,
     )
+
+
+def claim_capacity(
+    request: Field, storage_class: Field, resources: Iterable[KubernetesObject]
+) -> Value[int]:
+    """Return the bytes that a claim requests; unknown if it may bind a larger static volume.
+
+    A claim gets the whole volume (Kubernetes documentation, "Persistent Volumes", Binding).
+    """
+    size = request.quantity()
+    capacities = []
+    static_classes = []
+    for resource in resources:
+        if resource.kind == "PersistentVolume":
+            spec = root(resource).get("spec")
+            if spec.get("storageClassName").word == storage_class.word:
+                capacities.append(spec.get("capacity", "storage"))
+        elif resource.kind == "StorageClass" and resource.name == storage_class.word:
+            provisioner = root(resource).get("provisioner")
+            if provisioner.word == "kubernetes.io/no-provisioner":
+                static_classes.append(provisioner)
+
+    for field in capacities or static_classes:
+        capacity = field.quantity()
+        if size.is_known and (not capacity.is_known or capacity.data > size.data):
+            reason = phrase("volume.static", path=field.place.path, line=field.place.line)
+            return unknown(reason, request.place)
+    return size
 
 
 def protocol(tls: bool, sasl: bool) -> str:
@@ -310,15 +341,22 @@ def zone_placement(
 ) -> ZonePlacement:
     """Return the constraints of a pod's spec on the zones of pods with these `labels`."""
     spreading = []
+    even_spreads = []
     for strength, constraint, selector in _constraints(pod):
         if strength != "required" or not is_zone_label(constraint.get("topologyKey").word):
             continue
         if selectors.selects(selector, labels).or_else(False):
-            spreading.append(_spreads_evenly(constraint))
-    return ZonePlacement(any_of(spreading), _allowed_zones(pod), rack_label)
+            is_even = _spreads_evenly(constraint, labels)
+            spreading.append(is_even)
+            if is_even.is_true:
+                even_spreads.append(constraint)
+    return ZonePlacement(any_of(spreading), _allowed_zones(pod), rack_label, tuple(even_spreads))
 
 
-def _spreads_evenly(constraint: Field) -> Value[bool]:
+def _spreads_evenly(constraint: Field, labels: Mapping[str, str]) -> Value[bool]:
+    for key in constraint.get("matchLabelKeys").items():
+        if key.word not in (*labels, *_REVISION_LABELS):  # Each pod may have its own value.
+            return unknown(Caveat("matchLabelKeys", key.place).reason, key.place)
     policy = constraint.get("whenUnsatisfiable")
     if policy.reason:
         return unknown(policy.reason, policy.place)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.syntax.manifest_files import is_named_manifest
@@ -12,14 +13,17 @@ _API = b"kafka.strimzi.io/"  # the slash excludes the large CRD files
 
 _ADDRESS = b"-kafka-bootstrap"  # the Service that clients connect to
 _OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
+_STATIC_STORAGE = regex(rb"kind\"?: *[\"']?PersistentVolume\b|kubernetes\.io/no-provisioner")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file may define or refer to Strimzi resources."""
+    """Return whether the file may define or refer to Strimzi resources, or hold their volumes."""
     if path.endswith(".tf"):
         return b"helm_release" in content and _OPERATOR[0] in content
+    if not is_named_manifest(path):
+        return False
     marks = (_API, _ADDRESS, *_OPERATOR)
-    return is_named_manifest(path) and any(mark in content for mark in marks)
+    return any(mark in content for mark in marks) or _STATIC_STORAGE.search(content) is not None
 
 
 read = reader(f"{__name__}.resources", lambda file: "kafka.strimzi.io" in file.text.plain)

@@ -7,12 +7,12 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 from ipaddress import IPv4Network
 from operator import eq
+from typing import Literal
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import (
     Origin,
-    Provenance,
     Value,
     absent,
     all_of,
@@ -26,6 +26,7 @@ from kafkalint.core.values import (
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.container import Definition
+from kafkalint.model.facts import authorization
 from kafkalint.model.kinds import Separation, Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -33,6 +34,7 @@ from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
     Pool,
     StrimziListener,
+    inherited_labels,
     volumes,
 )
 from kafkalint.readers.kubernetes import node_parts
@@ -54,11 +56,9 @@ _ZOOKEEPER_SETTINGS = {
 Source: ZookeeperConfiguration and zookeeper_config_generator.sh in Strimzi 0.45.
 """
 
-_STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-_ZOOKEEPER_AUTHORIZER = "kafka.security.authorizer.AclAuthorizer"
 _AUTHORIZERS = {
     "opa": "org.openpolicyagent.kafka.OpaAuthorizer",
-    "keycloak": "io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer",
+    "keycloak": authorization.KEYCLOAK,
 }
 _REPORTER = "io.strimzi.kafka.metrics.prometheus.ServerKafkaMetricsReporter"
 _AGENT = "-javaagent:/opt/kafka/libs/jmx_prometheus_javaagent.jar"
@@ -79,7 +79,7 @@ _PRIVATE_RANGES = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")
 _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (9094, True)}
 """The port and default TLS setting of each fixed listener in v1beta1."""
 
-_SECURITY = "strimzi.io/internal-cluster-security"
+INTERNAL_SECURITY = "strimzi.io/internal-cluster-security"
 _OPERATOR_TLS_REASON = phrase("operator.strimzi-certificates")
 _SET_BY_STRIMZI = phrase("platform.sets", source="Strimzi")
 _TOKEN_HANDLER = "oauthbearer.sasl.server.callback.handler.class"
@@ -97,12 +97,17 @@ def read_pool(owner: KubernetesObject) -> Pool:
     elif not roles.is_absent:
         names = collect(literal(item.text()) for item in roles.items())
         value = names.map(lambda texts: tuple(sorted(texts))).at((roles.place,))
-    labels = {**owner.labels, "strimzi.io/pool-name": owner.name}
+    labels = {**inherited_labels(owner), "strimzi.io/pool-name": owner.name}
     return Pool(f"pool {owner.name}", spec, value, labels)
 
 
-def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node]:
-    """Yield one node for all replicas of each broker or controller pool."""
+def kafka_nodes(
+    cluster: DescribedKafka, pools: Sequence[Pool], storage_resources: Sequence[KubernetesObject]
+) -> Iterator[Node]:
+    """Yield one node for all replicas of each broker or controller pool.
+
+    `storage_resources` are the persistent volumes and storage classes in the files.
+    """
     kafka = cluster.kafka
     config = cluster.kafka.get("config")
     settings = _settings_of(cluster)
@@ -113,13 +118,12 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             settings = {**settings, "process.roles": roles}
         resources = _inherited_field(pool, kafka, "resources")
         role_names = pool.roles.or_else(()) or ("broker",)
-        pod_template = _inherited_field(pool, kafka, "template").get("pod")
         origin = pool.place.place
         yield node_parts.node(
             pool.name,
             origin,
             _node_listeners(cluster.listeners, role_names, cluster.resource, origin),
-            _directories("kafka", pool.field.get("storage")),
+            _directories("kafka", pool.field.get("storage"), storage_resources),
             definition=partial(_definition, cluster, kafka, pool.field),
             settings=settings,
             incomplete_reason=phrase("template.adds-settings") if config.is_open else NO_REASON,
@@ -133,7 +137,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             reserves_memory=node_parts.reserves_memory(resources),
             separation=_separation(pool, cluster),
             zone_placement=_zone_placement(pool, cluster),
-            pod_labels=_pod_labels(pool, cluster, "kafka", pod_template),
+            pod_labels=_pod_labels(pool, cluster, "kafka"),
             settings_anchor=_settings_anchor(kafka),
             switched_off=_removed_settings(kafka),
             files=tuple(dict.fromkeys((pool.field.place.path, kafka.place.path))),
@@ -201,36 +205,21 @@ def zookeeper_node(cluster: DescribedKafka) -> Node:
     )
 
 
-def _pod_labels(
-    pool: Pool, cluster: DescribedKafka, software: Software, template: Field
-) -> dict[str, str]:
-    name = cluster.resource.name
-    roles = pool.roles.or_else(()) or ("broker",)
-    role_labels = {
-        f"strimzi.io/{role}-role": str(role in roles).lower() for role in ("broker", "controller")
-    }
-    if pool.roles.is_unknown:
-        role_labels = dict.fromkeys(role_labels, "${role}")
-    return {
-        **cluster.resource.labels,
-        **pool.labels,
-        **{key: field.word for key, field in template.get("metadata", "labels").entries()},
-        "app.kubernetes.io/name": software,
-        "app.kubernetes.io/instance": name,
-        "app.kubernetes.io/managed-by": "strimzi-cluster-operator",
-        "strimzi.io/cluster": name,
-        "strimzi.io/component-type": software,
-        "strimzi.io/kind": "Kafka",
-        "strimzi.io/name": f"{name}-{software}",
-        **(role_labels if software == "kafka" else {}),
-    }
+def _pod_labels(pool: Pool, cluster: DescribedKafka, software: Software) -> dict[str, str]:
+    labels = cluster.pod_labels(software, cluster.pod_template(pool, software), pool.labels)
+    if software == "kafka":
+        roles = pool.roles.or_else(()) or ("broker",)
+        for role in ("broker", "controller"):
+            has_role = "${role}" if pool.roles.is_unknown else str(role in roles).lower()
+            labels[f"strimzi.io/{role}-role"] = has_role
+    return labels
 
 
 def _zone_placement(
     pool: Pool, cluster: DescribedKafka, software: Software = "kafka"
 ) -> ZonePlacement:
-    template = _inherited_field(pool, cluster.spec.get(software), "template").get("pod")
-    labels = _pod_labels(pool, cluster, software, template)
+    template = cluster.pod_template(pool, software)
+    labels = _pod_labels(pool, cluster, software)
     if pool.replicas.or_else(0) < 3:  # spread among themselves, they cannot fill three zones
         labels.pop("strimzi.io/pool-name", None)
     rack_label = cluster.spec.get(software, "rack", "topologyKey").text()
@@ -240,13 +229,11 @@ def _zone_placement(
 def _separation(
     pool: Pool, cluster: DescribedKafka, software: Software = "kafka"
 ) -> Value[Separation]:
-    """Return the anti-affinity from the pool's pod template, or else that of the `Kafka`."""
+    template = cluster.pod_template(pool, software)
+    separation = node_parts.separation(template, _pod_labels(pool, cluster, software))
+    if separation.is_unknown or separation.data != "none":
+        return separation
     rack = cluster.kafka.get("rack")
-    for owner in (pool.field, cluster.spec.get(software)):
-        template = owner.get("template", "pod")
-        value = node_parts.separation(template, _pod_labels(pool, cluster, software, template))
-        if value.is_unknown or value.data != "none":
-            return value
     has_racks = software == "kafka" and not rack.is_absent
     # Up to 0.48, `rack` adds a preferred anti-affinity over zones.
     if has_racks and not cluster.operator.is_at_least("0.49"):
@@ -254,7 +241,9 @@ def _separation(
     return known("none", pool.place.place)
 
 
-def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
+def _directories(
+    software: Software, storage: Field, storage_resources: Sequence[KubernetesObject] = ()
+) -> Iterator[DirectorySpec]:
     """Yield one data directory for each volume."""
     if not storage.is_known:
         reason = storage.reason or phrase("volume.storage-missing")
@@ -276,18 +265,20 @@ def _directories(software: Software, storage: Field) -> Iterator[DirectorySpec]:
             f"/var/lib/{software}/data{number}{directory}",
             volume.place,
             kept_by,
-            _capacity(volume),
+            _capacity(volume, storage_resources),
             volume.get("class").text(),
             is_deleted_with_cluster=is_deleted,
         )
 
 
-def _capacity(volume: Field) -> Value[int]:
+def _capacity(volume: Field, storage_resources: Sequence[KubernetesObject]) -> Value[int]:
     """Return the bytes that a volume holds. Strimzi ignores the `size` of an ephemeral one."""
     kind = volume.get("type").text()
     if kind.is_unknown:
         return unknown(kind.reason, *kind.origins)
-    return volume.get("sizeLimit" if kind.or_else(None) == "ephemeral" else "size").quantity()
+    if kind.or_else(None) == "ephemeral":
+        return volume.get("sizeLimit").quantity()
+    return node_parts.claim_capacity(volume.get("size"), volume.get("class"), storage_resources)
 
 
 # Settings.
@@ -311,9 +302,10 @@ def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
         for key, value in kafka.get("config").texts().items()
         if strimzi_operator.ignores(key, cluster.operator.releases, names) is False
     }
+    settings.update(_internal_listener_settings(cluster.resource))
     settings.update(_listener_settings(cluster.listeners))
     field = kafka.get("authorization")
-    default = _STANDARD_AUTHORIZER if cluster.is_kraft else _ZOOKEEPER_AUTHORIZER
+    default = authorization.STANDARD if cluster.is_kraft else authorization.ACL
     settings |= node_parts.authorization(
         field, lambda kind: _AUTHORIZERS.get(kind, default), user="User:"
     )
@@ -465,22 +457,35 @@ def _node_listeners(
         )
 
 
-def _internal_protocol(kafka: KubernetesObject) -> Value[str]:
-    """Return the protocol between nodes: SSL unless an annotation overrides it."""
-    origin = root(kafka).get("metadata", "annotations", _SECURITY).place
-    annotation = kafka.annotations.get(_SECURITY)
+def internal_security(
+    kafka: KubernetesObject, layer: Literal["encryption", "authentication"]
+) -> Value[str]:
+    """Return the type of a layer of security between nodes, such as "none"; "" for mutual TLS.
+
+    Source: KafkaClusterSecurityContext, Strimzi 1.3.
+    """
+    origin = root(kafka).get("metadata", "annotations", INTERNAL_SECURITY).place
+    annotation = kafka.annotations.get(INTERNAL_SECURITY)
     if annotation is None:
-        return supplied("SSL", origin, _OPERATOR_TLS_REASON)
+        return supplied("", origin, _OPERATOR_TLS_REASON)
     try:
-        security = json.loads(annotation)
-        encryption = security.get("encryption", {}).get("type")
-        authentication = security.get("authentication", {}).get("type")
+        kind = json.loads(annotation).get(layer, {}).get("type", "")
     except (ValueError, AttributeError, RecursionError):
-        return unknown(phrase("operator.invalid-security-json", name=_SECURITY), origin)
-    protocol = node_parts.protocol(
-        tls=encryption != "none", sasl=authentication == "service-account"
-    )
-    return known(protocol, origin)
+        return unknown(phrase("operator.invalid-security-json", name=INTERNAL_SECURITY), origin)
+    return literal(known(str(kind), origin))
+
+
+def _internal_protocol(kafka: KubernetesObject) -> Value[str]:
+    tls = internal_security(kafka, "encryption").map(lambda kind: kind != "none")
+    sasl = internal_security(kafka, "authentication").map(lambda kind: kind == "service-account")
+    return derive(node_parts.protocol, tls, sasl)
+
+
+def _internal_listener_settings(kafka: KubernetesObject) -> Iterator[tuple[str, Value[str]]]:
+    authentication = internal_security(kafka, "authentication")
+    client_auth = authentication.map(lambda kind: "none" if kind == "none" else "required")
+    for name in ("replication-9091", "controlplane-9090"):
+        yield f"listener.name.{name}.ssl.client.auth", client_auth
 
 
 def _uses_sasl(listener: StrimziListener) -> Value[bool]:
@@ -496,9 +501,6 @@ def _uses_sasl(listener: StrimziListener) -> Value[bool]:
 
 def _listener_settings(listeners: list[StrimziListener]) -> Iterator[tuple[str, Value[str]]]:
     """Yield the per-listener Kafka settings that the operator generates."""
-    for name in ("replication-9091", "controlplane-9090"):
-        required = Value("required", (), Provenance.PLATFORM, _OPERATOR_TLS_REASON)
-        yield f"listener.name.{name}.ssl.client.auth", required
     for listener in listeners:
         prefix = f"listener.name.{listener.identifier.lower()}."
         kind = listener.authentication

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, phrase
@@ -21,7 +22,6 @@ from kafkalint.model import (
     Unit,
 )
 from kafkalint.model.cluster import TOPIC_ATTRIBUTES, Surroundings
-from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes import objects as fields
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -46,9 +46,11 @@ from kafkalint.readers.containers.deployments import client_only_cluster
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.helm import helmfile_environment
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes.node_parts import STORAGE_KINDS
 from kafkalint.readers.kubernetes.objects import read_operator_resources
 from kafkalint.readers.strimzi import clients as strimzi_clients
 from kafkalint.readers.strimzi import operator_releases
+from kafkalint.readers.strimzi.caveats import cluster_caveats, member_caveats
 from kafkalint.readers.strimzi.clients import (
     WORKLOAD_KINDS,
     KafkaClient,
@@ -97,7 +99,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def _read_scopes(
     files: Sequence[SourceFile], workspace: Workspace, reading: Reading
 ) -> Iterator[_Scope]:
-    kinds = ("ConfigMap", *WORKLOAD_KINDS, *operator_releases.KINDS)
+    kinds = ("ConfigMap", *STORAGE_KINDS, *WORKLOAD_KINDS, *operator_releases.KINDS)
     for key, scope_files in _by_scope(files).items():
         manifests = [file for file in scope_files if not file.path.endswith(".tf")]
         by_directory = read_operator_resources(manifests, workspace, reading, GROUP, kinds)
@@ -221,6 +223,7 @@ def _external_cluster(
         gaps=Gaps(
             unknown_nodes_reason=phrase("operator.kafka-missing", name=name),
             unknown_acls_reason=_MORE_ACLS,
+            caveats=tuple(chain.from_iterable(map(member_caveats, members))),
         ),
         files=_files(members),
         acls=tuple(_user_acls(users)),
@@ -283,7 +286,7 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
         platform="strimzi",
         source=Source(deployed_name=resource.deployed_name),
         nodes=(
-            *kafka_nodes(described, pools or inline_pools),
+            *kafka_nodes(described, pools or inline_pools, list(index.of_kind(*STORAGE_KINDS))),
             *(() if described.is_kraft else (zookeeper_node(described),)),
         ),
         declared_topics=tuple(
@@ -307,26 +310,19 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
     )
 
 
-def _cluster_label(member: KubernetesObject) -> Field:
-    return root(member).get("metadata", "labels", CLUSTER_LABEL)
-
-
 def _possible_pool(resource: KubernetesObject) -> Pool:
     """Return a pool that may belong to another cluster, so that its size proves nothing."""
     pool = read_pool(resource)
-    return pool._replace(field=pool.field._replace(reason=_cluster_label(resource).reason))
+    label = root(resource).get("metadata", "labels", CLUSTER_LABEL)
+    return pool._replace(field=pool.field._replace(reason=label.reason))
 
 
 def _gaps(kafka: DescribedKafka, index: StrimziIndex) -> Gaps:
     has_nodes = kafka.pools or kafka.has_inline_brokers
-    caveats = [
-        Caveat(CLUSTER_LABEL, _cluster_label(topic).place, ("replication", "min-isr"))
-        for topic in index.possible_members(kafka.resource, "KafkaTopic")
-    ]
     return Gaps(
         unknown_nodes_reason=NO_REASON if has_nodes else phrase("operator.pools-missing"),
         unknown_acls_reason=_MORE_ACLS,
-        caveats=tuple(caveats),
+        caveats=tuple(cluster_caveats(kafka, index)),
     )
 
 

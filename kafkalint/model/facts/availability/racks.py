@@ -10,6 +10,7 @@ from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_local, is_zone_label
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (
+    Origin,
     Undecided,
     Value,
     absent,
@@ -26,12 +27,15 @@ from kafkalint.model.facts.nodes import (
     anchors_of,
     brokers,
     copies,
+    dedicated_controllers,
     described_process_count,
     is_fully_described,
     proven_broker_count,
     shown_broker_count,
 )
 from kafkalint.model.facts.settings import effective
+from kafkalint.model.kubernetes.objects import Field
+from kafkalint.model.kubernetes.selectors import selects
 from kafkalint.syntax.placeholders import placeholder
 
 REQUIRED_ZONES = 3
@@ -246,13 +250,40 @@ def are_spread(nodes: Sequence[Node]) -> bool:
     if described_process_count(nodes) < REQUIRED_ZONES:
         return False
     for node in nodes:
-        if not node.zone_placement.is_spread.is_true:
+        if not node.zone_placement.is_spread.is_true or spread_over_both_roles(node):
             return False
         allowed = allowed_zones(node)
         has_enough_zones = allowed.is_absent or len(allowed.or_else(())) >= REQUIRED_ZONES
         if not has_enough_zones:
             return False
     return True
+
+
+def spread_over_both_roles(node: Node) -> Origin | None:
+    """Return the location of its spread if that counts brokers and dedicated controllers together.
+
+    Two brokers in one zone and two controllers in another can satisfy such a spread.
+    """
+    constraints = node.zone_placement.spread_constraints
+    if not constraints or node.software != "kafka":
+        return None
+    controllers = dedicated_controllers(node.cluster)
+    others = brokers(node.cluster) if node in controllers else controllers
+    for constraint in constraints:
+        if not any(_counts_together(constraint, node, other) for other in others):
+            return None
+    return constraints[0].place
+
+
+def _counts_together(constraint: Field, node: Node, other: Node) -> bool:
+    is_anti_affinity = constraint.get("maxSkew").is_absent  # It allows one pod in each zone.
+    if is_anti_affinity or other.replicas.or_else(None) == 0:
+        return False
+    for key in constraint.get("matchLabelKeys").items():
+        label = node.pod_labels.get(key.word)
+        if label is not None and other.pod_labels.get(key.word) != label:
+            return False
+    return not selects(constraint.get("labelSelector"), other.pod_labels).is_false
 
 
 def reads_rack_from_zone(node: Node) -> bool:

@@ -35,7 +35,6 @@ _UNDEFINED_KEYS = frozenset({*brokers.SHARED, *platform("msk").keys})
 _OF_LISTENER = regex(r"listener\.name\.(?P<listener>[^.]+)\.(?P<key>.+)")
 _NUMBER = regex(r"-?\d{1,19}")
 _WILDCARDS = ("", "0.0.0.0", "[::]")
-_AUTHORIZERS = (authorization.STANDARD, authorization.ACL, authorization.SIMPLE)
 _KEYWORDS = frozenset(
     {
         *("true", "false", "broker", "controller", "none", "requested", "required"),
@@ -141,7 +140,7 @@ class _Aliases:
         if key == "super.users":
             return ";".join(map(self._principal, text.split(";")))
         if key == "authorizer.class.name":
-            return text if text in _AUTHORIZERS else "hidden.Authorizer"
+            return text if text in authorization.DENYING_AUTHORIZERS else "hidden.Authorizer"
         if key == "broker.rack":
             return "hidden"
         items = [self._item(key, item.strip()) for item in split_list(text)]

@@ -23,6 +23,7 @@ from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.containers.command_lines import is_property_file
 from kafkalint.readers.containers.written_files import command_source
+from kafkalint.readers.kubernetes.node_parts import claim_capacity
 from kafkalint.readers.kubernetes.workloads import pod_environment
 from kafkalint.readers.kubernetes.workloads.pods import DataEntry, Pod, Resources, command_words
 from kafkalint.readers.scripts.evaluation import Evaluator
@@ -199,12 +200,13 @@ def _unknown_volume(reason: Reason, origin: Origin) -> _Volume:
 
 
 def _claimed_volume(name: str, template: Field, pod: Pod, resources: Resources) -> _Volume:
-    claim = template.get("spec")
+    storage_class = template.get("spec", "storageClassName")
+    request = template.get("spec", "resources", "requests", "storage")
     return _Volume(
         "volume",
         known(f"{name}-{pod.name}", template.place),
-        file_server=resources.storage_file_server(claim.get("storageClassName").text()),
-        size=claim.get("resources", "requests", "storage").quantity(),
+        file_server=resources.storage_file_server(storage_class.text()),
+        size=claim_capacity(request, storage_class, resources.objects),
     )
 
 

@@ -1,0 +1,69 @@
+"""The fields of Strimzi's resources that are not evaluated, and may break a requirement."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.model.inputs import Caveat
+from kafkalint.model.kubernetes.objects import KubernetesObject, root
+from kafkalint.model.kubernetes.strimzi import (
+    CLUSTER_LABEL,
+    NODE_POOLS,
+    DescribedKafka,
+    StrimziIndex,
+)
+from kafkalint.readers.key_tables import key_table
+from kafkalint.readers.strimzi.node_pools import INTERNAL_SECURITY, internal_security
+from kafkalint.syntax.placeholders import MORE_ENTRIES
+
+_REQUIREMENTS_BY_KIND: Mapping[str, tuple[RequirementId, ...]] = {
+    "KafkaTopic": ("replication", "min-isr"),
+    "KafkaUser": ("acls",),
+}
+_ANNOTATIONS = "metadata.annotations."
+
+
+def cluster_caveats(kafka: DescribedKafka, index: StrimziIndex) -> Iterator[Caveat]:
+    """Yield the caveats of a `Kafka`, and of its node pools, topics and users."""
+    may_ignore_pools = kafka.pools and not kafka.operator.is_at_least("0.48")
+    for caveat in _open_fields(kafka.resource):
+        if caveat.name != NODE_POOLS or may_ignore_pools:
+            yield caveat
+
+    authentication = internal_security(kafka.resource, "authentication")
+    if authentication.or_else("none") == "none":
+        # The operator then makes ANONYMOUS a super user (KafkaBrokerConfigurationBuilder, 1.3).
+        yield Caveat(INTERNAL_SECURITY, authentication.origins[0], ("acls",))
+
+    for pool in kafka.pools:
+        yield from _open_fields(pool.field.owner)
+        if kafka.may_hide_pod_template(pool):
+            yield Caveat("spec.template", pool.field.get("template").place, ("zones",))
+    for kind in _REQUIREMENTS_BY_KIND:
+        for member in index.members(kafka.resource, kind):
+            yield from member_caveats(member)
+    for topic in index.possible_members(kafka.resource, "KafkaTopic"):
+        label = root(topic).get("metadata", "labels", CLUSTER_LABEL)
+        yield Caveat(CLUSTER_LABEL, label.place, _REQUIREMENTS_BY_KIND[topic.kind])
+
+
+def member_caveats(member: KubernetesObject) -> Iterator[Caveat]:
+    """Yield the caveats of a `KafkaTopic` or a `KafkaUser`.
+
+    They fail no pull request, because pausing or releasing one changes nothing in Kafka.
+    """
+    requirements = _REQUIREMENTS_BY_KIND[member.kind]
+    for caveat in _open_fields(member):
+        yield replace(caveat, requirements=requirements, blocks_pull_request=False)
+
+
+def _open_fields(resource: KubernetesObject) -> Iterator[Caveat]:
+    for caveat in key_table("strimzi").caveats(resource.root):
+        if caveat.name.endswith(MORE_ENTRIES):
+            continue  # The fields that a template may add are already unknown.
+        if caveat.name.startswith(f"{_ANNOTATIONS}strimzi.io/"):
+            yield replace(caveat, name=caveat.name.removeprefix(_ANNOTATIONS))
+        elif not caveat.name.startswith("metadata."):
+            yield caveat

@@ -1,0 +1,182 @@
+"""The statuses that follow from the fields of Strimzi's resources."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from ready_clusters import open_requirements
+from ready_strimzi import member, open_with, resource
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import run
+from kafkalint.model.facts.authorization import KEYCLOAK, STANDARD
+
+pytestmark = pytest.mark.usefixtures("tree")
+
+SPREAD = "spec.template.pod.topologySpreadConstraints.0"
+ZONES_UNKNOWN = {"zones": "unknown"}
+V1BETA2 = {"apiVersion": "kafka.strimzi.io/v1beta2"}
+ANNOTATIONS = {"strimzi.io/kraft": "enabled", "strimzi.io/node-pools": "enabled"}
+
+
+def fixes_of(rule: str) -> list[str]:
+    findings = audit_paths(["."], Options()).findings
+    return [str(finding.fix) for finding in findings if finding.rule.id == rule]
+
+
+def pool(name: str, roles: str, changes: dict[str, object] | None = None) -> dict[str, Any]:
+    identity = {"metadata.name": name, "spec.roles": roles.split()}
+    return resource("KafkaNodePool", {**identity, **(changes or {})})
+
+
+@pytest.mark.parametrize(
+    ("authorization", "expected"),
+    [
+        ({"type": "custom", "authorizerClass": "com.example.Auditor"}, {"acls": "unknown"}),
+        ({"type": "opa", "url": "http://opa:8181"}, {"acls": "unknown"}),
+        ({"type": "custom", "authorizerClass": STANDARD}, {}),
+        ({"type": "custom", "authorizerClass": KEYCLOAK}, {}),
+        ({"type": "keycloak", "clientId": "kafka"}, {}),
+    ],
+)
+def test_only_known_authorizers_deny_by_default(authorization: object, expected: object) -> None:
+    kafka = resource("Kafka", {**V1BETA2, "spec.kafka.authorization": authorization})
+    assert open_with(kafka) == expected
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({}, {"authentication": "not-met"}),
+        ({"sasl": False}, {"authentication": "not-met"}),
+        ({"sasl": True}, {}),
+        ({"listenerConfig": {"ssl.client.auth": "required"}}, {}),
+    ],
+)
+def test_custom_authentication_needs_sasl_or_certificates(
+    options: dict[str, object], expected: object
+) -> None:
+    custom = {"type": "custom", **options}
+    kafka = resource("Kafka", {"spec.kafka.listeners.0.authentication": custom})
+    assert open_with(kafka) == expected
+
+
+def test_internal_tls_without_authentication_is_fixed_in_the_annotation() -> None:
+    security = json.dumps({"authentication": {"type": "none"}})
+    annotations = {"strimzi.io/internal-cluster-security": security}
+    kafka = resource("Kafka", {"metadata.annotations": annotations})
+    assert open_with(kafka) == {"authentication": "not-met", "acls": "unknown"}
+    fixes = fixes_of("tls-listener-without-client-auth")
+    assert fixes and all("Remove the annotation" in fix for fix in fixes)
+
+
+@pytest.mark.parametrize(
+    ("operator", "namespace", "status"),
+    [
+        ("topicOperator", "shop", "not-met"),
+        ("topicOperator", "billing", None),
+        ("userOperator", "shop", None),
+    ],
+)
+def test_topic_counts_in_the_watched_namespace(operator: str, namespace: str, status: str) -> None:
+    kafka = resource("Kafka", {f"spec.entityOperator.{operator}.watchedNamespace": namespace})
+    topic = member("KafkaTopic", {"replicas": 1}, namespace="shop")
+    assert open_with(kafka, topic).get("replication") == status
+
+
+@pytest.mark.parametrize("roles", ["broker", "broker controller"])
+def test_spread_must_not_count_dedicated_controllers(
+    roles: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    controllers = pool("voters", "controller")
+    assert open_with(pool("data", roles), controllers) == ZONES_UNKNOWN
+    run(["check", "--format", "json"])
+    assert "add strimzi.io/broker-role to the `matchLabelKeys`" in capsys.readouterr().out
+    by_role = pool("data", roles, {f"{SPREAD}.matchLabelKeys": ["strimzi.io/broker-role"]})
+    assert open_with(by_role, controllers) == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("roles", ["broker", "broker controller"])
+@pytest.mark.parametrize("changes", [{}, {"spec.template": None}])
+def test_fix_spreads_separate_pools_by_role(roles: str, changes: dict[str, object]) -> None:
+    voters = pool(
+        "voters", "controller", {**changes, "spec.replicas": 3 if roles == "broker" else 2}
+    )
+    assert open_with(pool("data", roles, changes), voters) == ZONES_UNKNOWN
+    run(["fix", "--new", "--write"])
+    assert run(["check", "--require-ready"]) == 0
+
+
+def test_spread_within_pools_of_one_pod_proves_nothing() -> None:
+    changes = {"spec.replicas": 1, f"{SPREAD}.matchLabelKeys": ["strimzi.io/pool-name"]}
+    assert open_with(*(pool(name, "broker controller", changes) for name in "abc")) == ZONES_UNKNOWN
+
+
+def with_shared_spread(version: str, pool_template: object) -> dict[str, str]:
+    changes = {
+        **V1BETA2,
+        "metadata.annotations": ANNOTATIONS,
+        "spec.kafka.version": version,
+        "spec.kafka.template": resource("KafkaNodePool")["spec"]["template"],
+    }
+    nodes = resource("KafkaNodePool", {**V1BETA2, "spec.template": pool_template})
+    return open_with(resource("Kafka", changes), nodes)
+
+
+@pytest.mark.parametrize(
+    ("version", "pool_template", "expected"),
+    [
+        ("3.9.0", None, {}),
+        ("3.9.0", {"podSet": {}}, ZONES_UNKNOWN),
+        ("4.1.0", {"podSet": {}}, ZONES_UNKNOWN),  # Strimzi 0.48 replaces, and 0.49 merges.
+        ("4.2.0", {"podSet": {}}, {}),
+        ("4.2.0", {"pod": {"priorityClassName": "high"}}, ZONES_UNKNOWN),
+    ],
+)
+def test_template_of_a_pool_overrides_that_of_the_kafka(
+    version: str, pool_template: object, expected: object
+) -> None:
+    assert with_shared_spread(version, pool_template) == expected
+
+
+@pytest.mark.slow
+def test_fix_copies_a_template_that_the_operator_may_not_merge() -> None:
+    with_shared_spread("4.1.0", {"podSet": {}})
+    run(["fix", "--new", "--write"])
+    assert open_requirements() == {}
+
+
+@pytest.mark.parametrize(("version", "is_refused"), [("4.1.1", False), ("3.8.0", True)])
+def test_operator_without_zookeeper_ignores_its_section(version: str, is_refused: bool) -> None:
+    zookeeper = {"replicas": 1, "storage": {"type": "ephemeral"}}
+    changes = {**V1BETA2, "spec.kafka.version": version, "spec.zookeeper": zookeeper}
+    statuses = open_with(resource("Kafka", changes), resource("KafkaNodePool", {**V1BETA2}))
+    assert ("quorum" in statuses) is is_refused
+    assert bool(fixes_of("strimzi-resource-refused")) is is_refused
+
+
+def volume(storage_class: str, size: str) -> dict[str, object]:
+    spec = {"storageClassName": storage_class, "capacity": {"storage": size}}
+    return {"kind": "PersistentVolume", "spec": spec}
+
+
+@pytest.mark.parametrize(
+    ("storage", "is_too_small"),
+    [
+        (volume("nvme", "2Ti"), False),
+        (volume("nvme", "200Gi"), True),
+        (volume("archive", "2Ti"), True),
+        ({"kind": "StorageClass", "provisioner": "kubernetes.io/no-provisioner"}, False),
+    ],
+)
+def test_claim_may_bind_a_larger_volume(storage: dict[str, object], is_too_small: bool) -> None:
+    header = {"apiVersion": "v1", "metadata": {"name": "nvme"}}
+    Path("disks.yaml").write_text(yaml.safe_dump(header | storage))
+    topic = member("KafkaTopic", {"partitions": 30, "config": {"retention.bytes": 10**10}})
+    open_with(resource("KafkaNodePool", {"spec.storage.class": "nvme"}), topic)
+    assert bool(fixes_of("retention-exceeds-capacity")) is is_too_small

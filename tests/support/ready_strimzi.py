@@ -1,0 +1,41 @@
+"""Edits of the Strimzi example, which meets all nine requirements."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import yaml
+from ready_clusters import example, open_requirements
+
+
+def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, Any]:
+    """Return a resource of the example with values set by dotted path; None removes a key."""
+    documents = yaml.safe_load_all("---\n".join(example("strimzi").values()))
+    document: dict[str, Any] = next(item for item in documents if item["kind"] == kind)
+    for path, value in (changes or {}).items():
+        *parents, key = path.split(".")
+        parent: Any = document
+        for name in parents:
+            parent = parent[int(name)] if name.isdigit() else parent.setdefault(name, {})
+        if value is None:
+            del parent[key]
+        else:
+            parent[key] = value
+    return document
+
+
+def member(kind: str, spec: dict[str, object], **metadata: object) -> dict[str, Any]:
+    """Return a topic or a user of the example's cluster."""
+    defaults = {"name": "orders", "labels": {"strimzi.io/cluster": "events"}}
+    header = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind}
+    return {**header, "metadata": defaults | metadata, "spec": spec}
+
+
+def open_with(*resources: dict[str, Any]) -> dict[str, str]:
+    """Write the example with `resources` in place of those of their kinds; return what is open."""
+    replaced = {document["kind"] for document in resources}
+    kinds = ("Kafka", "KafkaNodePool", "ConfigMap", "PodMonitor", "PrometheusRule")
+    documents = [*resources, *(resource(kind) for kind in kinds if kind not in replaced)]
+    Path("kafka.yaml").write_text(yaml.safe_dump_all(documents, sort_keys=False))
+    return open_requirements()
