@@ -8,7 +8,7 @@ what keeps `text length x choices` below a fixed budget.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -82,6 +82,34 @@ def matches_whole(pattern: str, text: str) -> bool | None:
 
     Its top-level alternatives are tried in turn, so that a long list of them stays within bounds.
     """
+    return _matches_alternative(pattern, text, re.Pattern.fullmatch)
+
+
+def matches_part(pattern: str, text: str) -> bool | None:
+    """Return whether a pattern matches a part of the text; None if that could take too long."""
+    if not is_re2(pattern):
+        return None
+    result = _matches_alternative(pattern, text, re.Pattern.search)
+    return matches(pattern, text) if result is None else result
+
+
+def is_re2(pattern: str) -> bool:
+    """Return whether a pattern is in the subset of RE2 that this module knows, however slow."""
+    pieces = list(_PIECE.finditer(pattern))
+    if len(pattern) > MAX_TEXT or "".join(piece[0] for piece in pieces) != pattern:
+        return False
+    if any(_SET_OPERATION.search(piece["set"] or "") for piece in pieces):
+        return False
+    try:
+        re.compile(pattern)
+    except (re.error, RecursionError):
+        return False
+    return True
+
+
+def _matches_alternative(
+    pattern: str, text: str, match: Callable[[re.Pattern[str], str], re.Match[str] | None]
+) -> bool | None:
     result: bool | None = False
     for alternative in _alternatives(pattern):
         try:
@@ -91,7 +119,7 @@ def matches_whole(pattern: str, text: str) -> bool | None:
             continue
         if len(text) > compiled.longest:
             result = None
-        elif compiled.regex.fullmatch(text):
+        elif match(compiled.regex, text):
             return True
     return result
 
@@ -113,16 +141,20 @@ def _alternatives(pattern: str) -> Iterator[str]:
 def matches(pattern: str, text: str) -> bool | None:
     """Return whether a possibly slow pattern matches; None if no cheap test decides it.
 
-    It cannot match if the text lacks a required character, and it does if it matches without
-    backtracking.
+    It cannot match if the text lacks the required characters in their order, and it does if it
+    matches without backtracking.
     """
     pieces = list(_PIECE.finditer(pattern))
     if "".join([piece[0] for piece in pieces]) != pattern or len(text) > MAX_TEXT:
         return None
     if any(piece["or"] for piece in pieces):
         return None
-    if not all(re.search(character, text, re.ASCII) for character in _required(pieces)):
-        return False
+    position = 0
+    for character in reversed(list(_required(pieces))):
+        found = re.compile(character, re.ASCII).search(text, position)
+        if found is None:
+            return False
+        position = found.end()
     without_backtracking = "".join(map(_possessive, pieces))
     return True if re.search(without_backtracking, text, re.ASCII) else None
 
@@ -132,7 +164,7 @@ def _possessive(piece: re.Match[str]) -> str:
 
 
 def _required(pieces: list[re.Match[str]]) -> Iterator[str]:
-    """Yield the characters and sets that every match of a pattern contains."""
+    """Yield the characters and sets that every match of a pattern contains, from its end."""
     optional = 0
     around: list[bool] = []
     is_optional = False

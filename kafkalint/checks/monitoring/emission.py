@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from kafkalint.checks.monitoring.collection import are_pods_scraped
 from kafkalint.checks.monitoring.controllers import gets_controller_metric
+from kafkalint.checks.monitoring.lag_filters import passes_lag_filters
 from kafkalint.core import bounded_patterns
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
@@ -18,9 +19,12 @@ from kafkalint.knowledge.signals import DATADOG_BROKER_CHECK, DATADOG_CONSUMER_C
 from kafkalint.model import Alert, Cluster, platform_of
 from kafkalint.model.cluster import MetricFilter, ScrapeTarget
 from kafkalint.model.facts.monitoring import (
+    bare_jmx_port,
     exporter_of,
     exposes_metrics,
+    has_prometheus_reporter,
     is_collecting,
+    is_other_program,
     publisher_of,
     signals,
 )
@@ -45,9 +49,54 @@ def gets_data(alert: Alert) -> Value[bool]:
     is_scraped = all_of([are_pods_scraped(alert.cluster, exporter), gets_controller_metric(alert)])
     if is_scraped.is_false or _lacks_chart_monitor(alert, exporter):
         return unknown(phrase("monitoring.not-scraped", metric=metric), alert.anchor)
-    return all_of(
-        [is_emitted, is_scraped, _has_chart_name(alert, exporter), _passes_filters(alert, exporter)]
+    conditions = [
+        is_emitted,
+        is_scraped,
+        _has_chart_name(alert, exporter),
+        _passes_filters(alert, exporter),
+    ]
+    if exporter == "kafka_exporter":
+        conditions.append(passes_lag_filters(alert))
+    if exporter == "jmx" and alert.cluster.managed is None:
+        conditions += [_passes_jmx_rules(alert), _collects_brokers(alert.cluster)]
+    return all_of(conditions)
+
+
+def _passes_jmx_rules(alert: Alert) -> Value[bool]:
+    cluster = alert.cluster
+    ignores_rules = cluster.monitoring.jmx_sample or any(
+        map(has_prometheus_reporter, cluster.nodes)
     )
+    if alert.dropped_reason and not ignores_rules:
+        return unknown(alert.dropped_reason, alert.anchor)
+    return known(True)
+
+
+def _collects_brokers(cluster: Cluster) -> Value[bool]:
+    """Return an unknown value if Prometheus scrapes only other programs, or lacks an exporter."""
+    if any(service.role == "collector" for service in cluster.related_services):
+        return known(True)
+    targets = cluster.monitoring.scrape_targets
+    if targets and all(map(is_other_program, targets)):
+        origin = targets[0].anchor
+        reason = phrase("monitoring.other-programs", path=origin.path, line=origin.line)
+        return unknown(reason, origin)
+
+    for broker in brokers(cluster):
+        port = bare_jmx_port(broker)
+        if port.is_known and not _may_export_jmx_port(cluster, port.data):
+            origin = port.origins[0]
+            reason = phrase("monitoring.only-jmx-port", path=origin.path, line=origin.line)
+            return unknown(reason, origin)
+    return known(True)
+
+
+def _may_export_jmx_port(cluster: Cluster, port: int) -> bool:
+    if not runs_exporter(cluster, "jmx").is_false:
+        return True
+    # A machine can run an exporter that only its scrape job shows.
+    targets = cluster.monitoring.scrape_targets if platform_of(cluster).runs_on_hosts else ()
+    return any(target.port != port and not is_other_program(target) for target in targets)
 
 
 def _passes_filters(alert: Alert, exporter: str) -> Value[bool]:

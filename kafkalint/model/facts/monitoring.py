@@ -10,6 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_of, any_of, known, unknown
+from kafkalint.knowledge import images
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.signals import is_about_kafka
 from kafkalint.model import Alert, Cluster, Node, RelatedService, ScrapeTarget, platform_of
@@ -35,6 +36,7 @@ _AGENT = regex(
     r"-javaagent:\S*(?:jmx|prometheus|jolokia|otel|opentelemetry|newrelic|dd-java|datadog)", re.I
 )
 _NODE_EXPORTER = "node_exporter"
+_REPORTER_KEYS = ("metric.reporters", "kafka.metrics.reporters")
 _JMX_PORT = regex(r"-Dcom\.sun\.management\.jmxremote\.port=(\d{1,9})")
 
 
@@ -47,10 +49,28 @@ def exposes_metrics(node: Node) -> Value[bool]:
             return known(True, *option.origins)
         if "${" in text:
             return unknown(phrase("monitoring.options-unresolved"), *option.origins)
-    for key in ("metric.reporters", "kafka.metrics.reporters"):
+    for key in _REPORTER_KEYS:
         if is_set(node, key):
             return known(True, *node.settings[key].origins)
     return _exposes_metrics_elsewhere(node)
+
+
+def has_prometheus_reporter(node: Node) -> bool:
+    """Return whether one of its metrics reporters is for Prometheus."""
+    reporters = (node.settings.get(key, absent()).or_else("") for key in _REPORTER_KEYS)
+    return any("prometheus" in classes.lower() for classes in reporters)
+
+
+def bare_jmx_port(node: Node) -> Value[int]:
+    """Return its remote JMX port; absent if it has none, or also a way to serve Prometheus."""
+    port: Value[int] = absent()
+    for option in node.jvm_options:
+        text = option.known_part or ""
+        if _AGENT.search(text) or has_prometheus_reporter(node):
+            return absent()
+        if match := _JMX_PORT.search(text):
+            port = known(int(match[1]), *option.origins, node.anchor)
+    return port
 
 
 def _exposes_metrics_elsewhere(node: Node) -> Value[bool]:
@@ -175,6 +195,21 @@ def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
     if not names:
         return unknown(phrase("monitoring.prometheus-missing"), cluster.anchor)
     return known(frozenset(names), *(target.anchor for target in cluster.monitoring.scrape_targets))
+
+
+def is_other_program(target: ScrapeTarget) -> bool:
+    """Return whether its address is that of a program without the brokers' JMX metrics."""
+    member = target.cluster.member(target.host)
+    if not target.host or isinstance(member, Node):
+        return False
+    if exporter := _exporter_at(target.cluster, target) or kafka_signals.exporter_called(
+        target.name
+    ):
+        return exporter != "jmx"
+    program = member or images.recognise(target.host.partition(".")[0])
+    if program is not None:
+        return program.role not in ("broker", "exporter", "collector")
+    return target.port == _PROMETHEUS_PORT or _UNRELATED_HOST.search(target.host) is not None
 
 
 def may_be_member(target: ScrapeTarget) -> bool:

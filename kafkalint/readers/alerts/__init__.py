@@ -64,7 +64,8 @@ def _may_define_routes(content: bytes) -> bool:
 
 
 def _may_configure_jmx_exporter(content: bytes) -> bool:
-    return b"rules:" in content and b"pattern" in content and b"kafka." in content
+    has_patterns = b"rules:" in content and b"pattern" in content
+    return (has_patterns or b"ObjectNames:" in content) and b"kafka." in content
 
 
 read = reader("kafkalint.readers.alerts.alerting_rules")

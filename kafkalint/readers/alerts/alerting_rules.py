@@ -25,6 +25,7 @@ from kafkalint.readers.alerts import (
     UNIT_ENDINGS,
     collectors,
     has_rules,
+    jmx_exporter,
     metric_sources,
     operator_resources,
 )
@@ -41,7 +42,7 @@ _PLACEHOLDER_ADDRESS = "<example@email.com>"
 
 _EMBEDDED_FILE_KEY = regex(
     r"(?m)^[ \t]*(?:- )?(?:alert|receivers|pattern|job_name|prometheusSpec"
-    r"|kafka_connect_str|kafkametrics)\s*:"
+    r"|(?:include|exclude|whitelist|blacklist)ObjectNames|kafka_connect_str|kafkametrics)\s*:"
 )
 _TEMPLATE_LINE = regex(r"(?m)^[ \t]*\{[{%]")
 _LEVELS = 4
@@ -115,7 +116,8 @@ def _linked_alerts(
     alerts: Iterable[Alert], nodes: Sequence[tree_node.Mapping], routes: Sequence[_Routes]
 ) -> list[Alert]:
     """Apply the nearest JMX exporter rules among `nodes`, and the nearest routes, to each alert."""
-    exporters = [node for node in nodes if metric_sources.is_exporter(node)]
+    exporters = [node for node in nodes if jmx_exporter.is_exporter(node)]
+    filters = [node for node in nodes if jmx_exporter.filters_mbeans(node)]
     recorded_metrics = frozenset(name.text for node in nodes if (name := node.scalar("record")))
     alerts_by_path: dict[str, list[Alert]] = {}
     for alert in alerts:
@@ -123,10 +125,12 @@ def _linked_alerts(
 
     linked: list[Alert] = []
     for path, file_alerts in alerts_by_path.items():
-        with_names = metric_sources.with_exported_names(
+        with_names = jmx_exporter.with_exported_names(
             file_alerts, _closest(path, exporters), recorded_metrics
         )
-        linked.extend(_routed(with_names, _closest(path, routes)))
+        nearest_filters = _closest(path, exporters) or _closest(path, filters)
+        for alert in _routed(with_names, _closest(path, routes)):
+            linked.append(jmx_exporter.with_dropped_reason(alert, nearest_filters))
     return linked
 
 

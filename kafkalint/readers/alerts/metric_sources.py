@@ -1,23 +1,17 @@
-"""Scrape targets, and the names that JMX exporter rules give to Kafka metrics."""
+"""The targets of Prometheus's scrape jobs and monitors."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from functools import cache
 from typing import Literal
 
-from kafkalint.core import bounded_patterns
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
-from kafkalint.knowledge import signals
-from kafkalint.knowledge.signals import MBean
-from kafkalint.model import Alert, ScrapeTarget
+from kafkalint.model import ScrapeTarget
 from kafkalint.model.cluster import MetricFilter
 from kafkalint.syntax.placeholders import literal, placeholder
-from kafkalint.syntax.scalar import boolean
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
 _MonitorKind = Literal["PodMonitor", "ServiceMonitor"]
@@ -25,7 +19,12 @@ _MonitorKind = Literal["PodMonitor", "ServiceMonitor"]
 _MONITOR_KINDS: tuple[_MonitorKind, ...] = ("PodMonitor", "ServiceMonitor")
 _PORTS = ("port", "targetPort", "portNumber")
 
-_GROUP = regex(r"\$(\d)")
+_KAFKA_PODS = regex(
+    r"(?i)strimzi|9404|tcp-prometheus|kafka(?![-_]?[a-z])"
+    r"|kafka[-_](?:bootstrap|broker|cluster|exporter|jmx|metrics)"
+)
+"""Matches a name or a port of Strimzi's pods, but not another program such as kafka-ui."""
+_DOMAIN = regex(r"\.[^:]*")
 
 
 def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
@@ -79,8 +78,27 @@ def _may_find_kafka_pods(job: Mapping) -> bool:
         return True
     if roles and roles <= {"node", "ingress"}:
         return False
-    text = " ".join(node.text for node in job.all() if isinstance(node, Scalar)).lower()
-    return "kafka" in text or "strimzi" in text
+    texts = _selecting_texts(job) or _texts(job)
+    return any(map(_KAFKA_PODS.search, texts))
+
+
+def _selecting_texts(job: Mapping) -> list[str]:
+    """Return a job's addresses, and the labels and names that it keeps, without namespaces."""
+    texts = []
+    for group in job.sequence("static_configs") or ():
+        texts += [_DOMAIN.sub("", address) for address in _texts(group.get("targets"))]
+    for step in job.sequence("relabel_configs") or ():
+        labels = _texts(step.get("source_labels"))
+        is_by_name = any("_label_" in label or label.endswith("_name") for label in labels)
+        if step.word("action").lower() == "keep" and is_by_name:
+            texts += _texts(step)
+    return texts
+
+
+def _texts(node: Node | None) -> list[str]:
+    if node is None:
+        return []
+    return [child.text for child in node.all() if isinstance(child, Scalar)]
 
 
 def _metric_filters(steps: Iterable[Node]) -> Iterator[MetricFilter]:
@@ -195,89 +213,3 @@ def _target(name: Scalar, address: Value[str]) -> ScrapeTarget:
 def _is_relabelled(job: Mapping) -> bool:
     steps = job.sequence("relabel_configs") or ()
     return any(step.word("target_label") == "__address__" for step in steps)
-
-
-def is_exporter(node: Mapping) -> bool:
-    """Return whether the mapping is a JMX exporter configuration with Kafka rules."""
-    rules = node.sequence("rules")
-    patterns = [rule.scalar("pattern") for rule in rules or () if isinstance(rule, Mapping)]
-    return any(pattern is not None and "kafka" in pattern.text for pattern in patterns)
-
-
-def with_exported_names(
-    alerts: Sequence[Alert], exporters: Iterable[Mapping], recorded: frozenset[str]
-) -> list[Alert]:
-    """Return the alerts, with `reported_as` set where a metric is exported under another name.
-
-    One correct metric per rule suffices, as the rest may target other exporters. `recorded`
-    holds the names that recording rules define.
-    """
-
-    @cache
-    def names_of(mbean: MBean) -> list[str]:
-        return [name for exporter in exporters if (name := _metric_name(exporter, mbean))]
-
-    exported_names = [_exported_names(alert, names_of) for alert in alerts]
-    correct_rules = set()
-    for alert, names in zip(alerts, exported_names, strict=True):
-        if not names or _selector(alert) in names or alert.metric.or_else("") in recorded:
-            correct_rules.add(alert.anchor)
-
-    result = []
-    for alert, names in zip(alerts, exported_names, strict=True):
-        if alert.anchor not in correct_rules:
-            alert = replace(alert, reported_as=known(names[0], *alert.metric.origins))
-        result.append(alert)
-    return result
-
-
-def _exported_names(alert: Alert, names_of: Callable[[MBean], list[str]]) -> list[str]:
-    """Return the names that the exporters give to the MBean that an alert watches."""
-    metric = alert.metric.or_else("")
-    if name_label := alert.dimensions.get("name"):
-        metric += name_label.or_else("")
-    if signals.exporter_of(metric) != "jmx":
-        return []
-
-    normalized = signals.plain(metric)
-    for mbean in signals.mbeans():
-        if mbean.name.lower() in normalized:
-            return names_of(mbean)
-    return []
-
-
-def _selector(alert: Alert) -> str:
-    """Return the metric of an alert in the form of `_metric_name`."""
-    suffix = "{name}" if "name" in alert.dimensions else ""
-    return alert.metric.or_else("") + suffix
-
-
-def _metric_name(exporter: Mapping, mbean: MBean) -> str:
-    """Return an MBean's metric name, or "". A {name} suffix marks the name as a label.
-
-    The first rule that matches an MBean sets the name. If that rule has no name, it is derived from
-    the MBean (github.com/prometheus/jmx_exporter).
-    """
-    text = f"kafka.{mbean.domain}<type={mbean.kind}, name={mbean.name}><>{mbean.attribute}: 0"
-    lowercase_option = exporter.scalar("lowercaseOutputName")
-    for rule in exporter.sequence("rules") or ():
-        pattern = rule.scalar("pattern") if isinstance(rule, Mapping) else None
-        try:
-            match = bounded_patterns.compile_bounded(pattern.text if pattern else "").regex.search(
-                text
-            )
-        except bounded_patterns.PatternError:
-            return ""
-        if match is not None and isinstance(rule, Mapping):
-            name = rule.scalar("name")
-            default = f"kafka_{mbean.domain}_{mbean.kind}_{mbean.attribute}{{name}}"
-            metric = _substitute_groups(name.text, match) if name else default
-            return metric.lower() if lowercase_option and boolean(lowercase_option) else metric
-    return ""
-
-
-def _substitute_groups(name: str, match: re.Match[str]) -> str:
-    groups = match.groups(default="")
-    return _GROUP.sub(
-        lambda group: groups[int(group[1]) - 1] if 0 < int(group[1]) <= len(groups) else "", name
-    )

@@ -1,0 +1,131 @@
+"""Monitoring is unknown if an exporter, a selector or a job may leave out an alert's metric."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from directories import write
+from monitored_strimzi import KAFKA, RULES, monitoring
+from ready_clusters import example
+from ready_strimzi import open_with, resource
+
+from kafkalint.cli import run
+
+pytestmark = pytest.mark.usefixtures("tree")
+
+ALL_GAUGES = "- pattern: kafka.(\\w+)<type=(.+), name=(.+)><>Value\n  name: kafka_$1_$2_$3\n"
+WITH_LABELS = "- pattern: kafka.(\\w+)<type=(.+), name=(.+), (.+)=(.+)><>Value\n"
+SERVER_GAUGES = ALL_GAUGES.replace("\\w+", "server")
+
+
+@pytest.mark.parametrize(
+    ("rules", "option", "expected"),
+    [
+        (WITH_LABELS + ALL_GAUGES, "", "met"),
+        (WITH_LABELS + SERVER_GAUGES, "", "unknown: `rules` at kafka.yaml:"),
+        ("- pattern: java.lang<type=(.+)>", "", "unknown: `rules`"),
+        (ALL_GAUGES, "includeObjectNames: ['kafka.*:*']", "met"),
+        (ALL_GAUGES, "includeObjectNames: ['kafka.server:*']", "unknown: `includeObjectNames`"),
+        (ALL_GAUGES, "whitelistObjectNames: ['kafka.*:type=*']", "unknown: `whitelist"),
+        (ALL_GAUGES, "excludeObjectNames: ['kafka.server:type=Fetch,*']", "met"),
+        (ALL_GAUGES, "excludeObjectNames: ['*:name=Offline*,type=*']", "unknown: `exclude"),
+    ],
+)
+def test_jmx_exporter_must_report_the_metric(rules: str, option: str, expected: str) -> None:
+    configuration = f"lowercaseOutputName: true\n{option}\nrules:\n{rules}\n"
+    open_with(resource("ConfigMap", {"data": {"config.yaml": configuration}}))
+    assert monitoring().startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("exporter", "selector", "is_met"),
+    [
+        ({"groupRegex": "^(shop-.*|billing-.*|mail-.*|audit-.*)$"}, "", True),
+        ({"groupRegex": "(?i)shop"}, "", True),
+        ({"groupRegex": "^shop"}, 'consumergroup=~"shop-.*|shopping"', True),
+        ({"groupRegex": "^shop"}, 'consumergroup="billing"', False),
+        ({"topicRegex": "^shop"}, 'consumergroup="billing"', True),
+        ({"topicRegex": "^(?!__).*"}, "", False),
+        ({"topicRegex": "*"}, "", False),
+        ({"topicRegex": "^$"}, "", False),
+        ({"topicRegex": ".*", "topicExcludeRegex": "^$"}, 'topic="orders"', True),
+        ({"topicExcludeRegex": "^__"}, "", True),
+        ({"topicExcludeRegex": "order"}, 'topic="orders"', False),
+        ({"groupExcludeRegex": ".+"}, "", False),
+    ],
+)
+def test_lag_exporter_must_report_what_is_selected(
+    exporter: object, selector: str, is_met: bool
+) -> None:
+    expression = f"kafka_consumergroup_lag{{{selector}}} > 100"
+    rules = resource("PrometheusRule", {"spec.groups.0.rules.2.expr": expression})
+    statuses = open_with(resource("Kafka", {"spec.kafkaExporter": exporter}), rules)
+    assert statuses == ({} if is_met else {"monitoring": "unknown"})
+
+
+@pytest.mark.parametrize(
+    ("kind", "path", "expected"),
+    [
+        ("Kafka", "metadata.labels", "met"),
+        ("Kafka", "spec.kafkaExporter.template.pod.metadata.labels", "the pods of nodes"),
+        ("KafkaNodePool", "spec.template.pod.metadata.labels", "the pods of events-kafka-exporter"),
+    ],
+)
+def test_pods_need_the_label_that_their_monitor_selects(
+    kind: str, path: str, expected: str
+) -> None:
+    monitor = resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
+    open_with(resource(kind, {path: {"scrape": "yes"}}), monitor)
+    assert monitoring().endswith(expected)
+
+
+@pytest.mark.slow
+def test_fix_adds_a_monitor_that_selects_the_pods() -> None:
+    open_with(resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}}))
+    run(["fix", "--select", "monitoring", "--write"])
+    assert monitoring() == "met"
+
+
+@pytest.mark.parametrize(
+    "job",
+    [
+        "static_configs: [{targets: ['kafka-console.kafka.svc:8080']}]",
+        "kubernetes_sd_configs: [{role: pod}], relabel_configs: "
+        "[{action: keep, source_labels: [__meta_kubernetes_pod_label_app], regex: kafka-ui}]",
+    ],
+)
+def test_job_for_a_console_scrapes_no_pod_of_strimzi(job: str) -> None:
+    jobs = f"scrape_configs: [{{job_name: kafka, {job}}}]"
+    write(Path(), {"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
+    assert monitoring().startswith("unknown: nothing shows that the scrape job")
+
+
+def test_job_for_a_console_scrapes_no_machine() -> None:
+    targets = "[{targets: ['akhq.example.com:8080', 'localhost:9308']}]"
+    jobs = f"scrape_configs: [{{job_name: kafka, static_configs: {targets}}}]"
+    write(Path(), {**example("vms"), "prometheus.yml": jobs})
+    assert monitoring().startswith("unknown: the scrape jobs at prometheus.yml:1")
+
+
+@pytest.mark.parametrize(
+    ("service", "expected"),
+    [
+        ("", "unknown: Prometheus cannot read the JMX port at compose.yaml:7"),
+        ("jmx: {image: bitnami/jmx-exporter}", "met"),
+    ],
+)
+def test_jmx_port_needs_an_exporter(service: str, expected: str) -> None:
+    compose = f"""\
+services:
+  kafka:
+    image: confluentinc/cp-kafka:7.9.0
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+      KAFKA_JMX_PORT: 9101
+  lag: {{image: danielqsj/kafka-exporter, command: "--kafka.server=kafka:9092"}}
+  {service}
+"""
+    write(Path(), {"compose.yaml": compose, "alerts.yml": example("vms")["alerts.yml"]})
+    assert monitoring().startswith(expected)
