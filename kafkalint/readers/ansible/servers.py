@@ -323,6 +323,7 @@ def _cluster(
         declared_topics=topics,
         gaps=Gaps(
             unknown_nodes_reason=_unknown_nodes_reason([file for _, file in servers]),
+            has_all_brokers=_has_all_brokers(servers),
             commands=host_files.command_effects(kafka_files),
         ),
         files=tuple(dict.fromkeys((site.inventory.path, *templates, *site.files, *other_paths))),
@@ -347,6 +348,17 @@ def _nodes(site: Site, servers: Iterable[_HostedServer], host_files: HostFiles) 
         machine = literal(known(host, origin))
         nodes.append(replace(node, host=machine, replicas=absent(origin), files=files))
     return nodes
+
+
+def _has_all_brokers(servers: Sequence[_HostedServer]) -> bool:
+    """Return whether an inventory lists the brokers, even if their quorum is set up elsewhere."""
+    brokers = [file for _, file in servers if _kind(file) == "broker"]
+    for file in brokers:
+        roles = file.settings.get("process.roles", absent())
+        if not roles.is_absent and roles.or_else("") != "broker":
+            return False  # The missing voters may be brokers too.
+    # A lone host may stand for any machine, as localhost does with ansible-pull.
+    return len(brokers) > 1
 
 
 def _unknown_nodes_reason(files: Sequence[PropertyFile]) -> Reason:
