@@ -19,6 +19,7 @@ from kafkalint.workspace.environment_files import (
     environment_of,
     environment_word,
     is_for_ci,
+    name_words,
 )
 
 _STRICTEST_FIRST: tuple[EnvironmentName, ...] = ("production", "test", "development")
@@ -131,6 +132,8 @@ def _named_environments(cluster: Cluster) -> Iterator[Environment]:
         yield Environment(name, phrase("detection.name", word=word))
     if _is_ci_deployment(cluster):
         yield Environment("development", phrase("detection.path", word="ci"))
+    if _is_vagrant_inventory(cluster):
+        yield Environment("development", phrase("detection.path", word="vagrant"))
     for path in dict.fromkeys(_defining_files(cluster)):
         word = environment_word(posixpath.basename(path))
         if environment_of(word) == "production":
@@ -159,6 +162,13 @@ def _is_ci_deployment(cluster: Cluster) -> bool:
     return cluster.source.reader in ("compose", "helm") and is_file and is_for_ci(path)
 
 
+def _is_vagrant_inventory(cluster: Cluster) -> bool:
+    if cluster.source.reader != "ansible" or cluster.unit is None:
+        return False
+    # The unit of a file with a generic name, such as `hosts`, is named after its directory.
+    return "vagrant" in name_words(cluster.unit.name)
+
+
 def _defining_files(cluster: Cluster) -> Iterator[str]:
     """Yield the entry point and the files that configure nodes.
 
@@ -174,7 +184,9 @@ def _defining_files(cluster: Cluster) -> Iterator[str]:
 def _compose_in_production(cluster: Cluster) -> Iterator[Environment]:
     """Yield the evidence that containers run on servers rather than on a developer's machine."""
     if cluster.platform == "swarm":
-        yield Environment("production", phrase("detection.swarm"))
+        path = cluster.unit.path if cluster.unit else cluster.path
+        if name_words(path).isdisjoint(("dev", "develop", "development")):
+            yield Environment("production", phrase("detection.swarm"))
     elif platform_of(cluster).runs_on_hosts and cluster.source.reader == "compose":
         yield Environment("production", phrase("detection.ansible"))
     elif platform_of(cluster).is_single_host:

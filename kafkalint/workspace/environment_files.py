@@ -99,10 +99,15 @@ def is_for_ci(path: str, chart: str | None = None) -> bool:
 
     Other directories called `ci` often hold what a pipeline deploys to production.
     """
-    directory, name = posixpath.split(path)
+    directory = posixpath.dirname(path)
     if chart is not None and directory == posixpath.normpath(posixpath.join(chart, "ci")):
         return True
-    return "ci" in map(str.lower, _WORDS.findall(name))
+    return "ci" in name_words(path)
+
+
+def name_words(path: str) -> set[str]:
+    """Return the words of the last name in a path, in lower case."""
+    return {word.lower() for word in _WORDS.findall(posixpath.basename(path))}
 
 
 def candidate_files(directory: str, listed: _List, directories: _List) -> Iterator[str]:

@@ -330,3 +330,27 @@ def test_values_file_can_supply_the_name() -> None:
     write(Path(), {**CHART, "templates/kafka.yaml": template, "values-eu.yaml": "name: qa\n"})
     clusters, _, _ = read_clusters(["."], Options())
     assert {cluster.name: alone(cluster).name for cluster in clusters}["qa"] == "test"
+
+
+@pytest.mark.parametrize(
+    ("reader", "path", "expected"),
+    [
+        ("ansible", "inventories/vagrant", "development"),
+        ("ansible", "hosts-vagrant.ini", "development"),
+        ("ansible", "vagrant/inventories/berlin", "production"),
+        ("ansible", "prod/vagrant", "production"),
+        ("compose", "stack.dev.yml", "development"),
+        ("compose", "dev/stack.yml", "production"),
+        ("compose", "prod/stack.dev.yml", "production"),
+    ],
+)
+def test_name_of_an_inventory_or_a_swarm_file(reader: str, path: str, expected: str) -> None:
+    cluster = Cluster(
+        "kafka",
+        Origin(path),
+        id=path,
+        platform="swarm" if reader == "compose" else "vm",
+        source=Source(reader=reader),
+        unit=Unit(path, path, (path,)),
+    )
+    assert alone(cluster).name == expected
