@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, combinations
+from posixpath import basename
 from typing import TypeVar
 
 from kafkalint.core.hosts import DOCKER_HOST
@@ -29,6 +30,7 @@ from kafkalint.readers.assembly.identity import (
     external_ensemble_reason,
     listener_addresses,
 )
+from kafkalint.workspace.environment_files import environment_word
 
 T = TypeVar("T")
 
@@ -50,6 +52,7 @@ def assemble(
     # Merge the files of one directory first, then those in sibling directories (one per host).
     joined = _join_nodes(joined, levels=1)
     joined = _join_nodes(joined, levels=2)
+    joined = _join_variants(joined)
     joined = _join_ensembles(joined)
     if kafka_version is not None:
         joined = [_with_version(cluster, kafka_version) for cluster in joined]
@@ -82,6 +85,19 @@ def _directory(cluster: Cluster, levels: int = 1) -> str:
     """Return the directory `levels` above the cluster's first file."""
     path = cluster.files[0] if cluster.files else ""
     return "/".join(path.split("/")[:-levels])
+
+
+def _join_variants(clusters: Iterable[Cluster]) -> list[Cluster]:
+    """Merge nodes that have one file for each environment, and so repeat their IDs."""
+    variants: dict[str, list[Cluster]] = {}
+    for cluster in clusters:
+        file_name = basename(cluster.unit.path) if cluster.unit else ""
+        variants.setdefault(environment_word(file_name), []).append(cluster)
+    result = variants.pop("", [])
+    for parts in variants.values():
+        joined = _join_nodes(_join_voters(parts), levels=1)
+        result += _join_nodes(joined, levels=2)
+    return sorted(result, key=_by_id)
 
 
 def _join_voters(clusters: Iterable[Cluster]) -> list[Cluster]:

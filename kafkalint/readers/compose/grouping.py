@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import product
 from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
@@ -30,6 +31,8 @@ _OVERRIDE = (
     "docker-compose.override.yaml",
 )
 _STARTED_BY = ("image", "build", "extends", "provider")
+_RESOURCE_SECTIONS = ("volumes", "networks", "secrets", "configs")
+_RESOURCE_NAME = regex(r"\w[\w.-]+")
 _CONTENT = regex(r"(?m)^[ \t]*(?!---)[^#\s]")
 _WORD = regex(r"[a-z0-9]+")
 
@@ -44,7 +47,7 @@ class Stack(NamedTuple):
 
     Attributes:
         layers: The paths and documents, base first.
-        overlay: The last file, if its base is also audited separately.
+        overlay: The last file, if it is one of the variants of its base.
         touched: The services that the overlay changes, or None to audit all services.
         own_directories: Whether paths are relative to each file, as for separately started files
             that connect to each other.
@@ -78,6 +81,11 @@ def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
 
     remaining = {path: root for path, root in roots.items() if path not in covered_paths}
     context_paths = {file.path for file in files if not file.named}
+    completed = list(_completed_stacks(remaining, files, documents))
+    for stack in completed:
+        for path, _ in stack.layers:
+            remaining.pop(path, None)
+    result += completed
     result += _conventional_stacks(remaining, context_paths, documents)
 
     order = {path: number for number, path in enumerate(roots)}
@@ -90,6 +98,50 @@ def _parse_candidates(files: Iterable[SourceFile], documents: Documents) -> dict
         if may_run_kafka(file.text) and (root := documents.add(file.text)):
             roots[file.path] = root
     return roots
+
+
+def _completed_stacks(
+    roots: dict[str, Mapping], files: Sequence[SourceFile], documents: Documents
+) -> Iterator[Stack]:
+    """Yield each base that Docker rejects on its own, with each overlay that completes it."""
+    named = {file.path: file for file in files if file.named}
+    for path, root in roots.items():
+        if _incomplete_services(root) or not _undeclared([(path, root)]):
+            continue
+        base = _with_override(path, root, documents)
+        missing = _undeclared(base)
+        if not missing:
+            continue
+        for sibling in sorted(named.keys() & documents.beside(path)):
+            overlay = documents.add(named[sibling].text)
+            if overlay is None or missing & _undeclared([*base, (sibling, overlay)]):
+                continue
+            if _base_of(sibling, overlay, documents) == (path, root):
+                yield Stack([*base, (sibling, overlay)], overlay=sibling)
+
+
+def _undeclared(layers: Layers) -> set[tuple[str, str]]:
+    """Return the section and name of each resource that services use and no layer declares."""
+    used: set[tuple[str, str]] = set()
+    declared = {("networks", "default")}
+    for (_, root), section in product(layers, _RESOURCE_SECTIONS):
+        if "include" in root:
+            return set()
+        declared.update((section, entry.key.text) for entry in root.mapping(section) or ())
+        for service in _services(root):
+            used.update((section, name) for name in _resource_names(service, section))
+    return used - declared
+
+
+def _resource_names(service: MappingEntry, section: str) -> list[str]:
+    """Return the names in a section of a service, without paths and variables."""
+    names = [entry.key.text for entry in service.value.mapping(section) or ()]
+    for item in service.value.sequence(section) or ():
+        if isinstance(item, Scalar):
+            names.append(item.text.partition(":")[0])
+        elif item.word("type") != "bind":
+            names.append(item.word("source"))
+    return [name for name in names if _RESOURCE_NAME.fullmatch(name)]
 
 
 def _conventional_stacks(
