@@ -499,6 +499,7 @@ class Alert(Observer):
     stack: StackState | None = None
     cluster_address: str = ""
     selects_by_arn: bool = False  # it has the cluster's ARN in place of the name
+    region: Value[str] = absent()  # of a CloudWatch alarm
 
     def shares_stack_with(self, cluster: Cluster) -> bool:
         """Return whether one evaluation of a stack declares both it and the cluster."""
@@ -666,6 +667,7 @@ class Provisioned(Record):
     module: ModuleRelease | None = None
     fingerprints: Mapping[str, Fingerprint] = field(default_factory=dict)
     dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    region: Value[str] = absent()
 
     @property
     def behaviours(self) -> list[UpdateBehaviour]:

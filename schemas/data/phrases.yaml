@@ -2709,6 +2709,12 @@ monitoring.only-alerts:
 monitoring.other-label:
   en: its alerts select {label} {selected}, not {actual}
   ko: 알람이 선택하는 {label} 값은 {selected}이지만 실제 값은 {actual}임
+monitoring.other-region:
+  en: the alarm at {path}:{line} may be in another region than the cluster
+  ko: "{path}:{line}의 알람이 클러스터와 다른 리전에 있을 수 있음"
+monitoring.shared-name:
+  en: the alarm at {path}:{line} may share its name with another, and CloudWatch keeps only one
+  ko: "{path}:{line}의 알람은 다른 알람과 이름이 같아 CloudWatch에 하나만 남을 수 있음"
 monitoring.open-monitoring-off:
   en: its alerts need open monitoring, which is off
   ko: 알람에 필요한 오픈 모니터링이 꺼져 있음

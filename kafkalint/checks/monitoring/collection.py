@@ -64,6 +64,7 @@ def broker_coverage(alert: Alert) -> Problems:
     cluster = alert.cluster
     if alert not in _replica_alerts(cluster):
         return
+    yield from _doubtful_coverage(cluster)
     watched = _watched_count(cluster)
     if watched.is_absent:
         return
@@ -79,6 +80,20 @@ def broker_coverage(alert: Alert) -> Problems:
     else:
         origins = alert.metric.origins
         yield Problem("brokers-unwatched", origins, watched=watched.data, total=total.data)
+
+
+@once
+def _doubtful_coverage(cluster: Cluster) -> list[Value[bool]]:
+    """Return an unknown value for each alert that may not apply, if the rest miss a broker."""
+    alerts = _replica_alerts(cluster)
+    certain = [_watched_brokers(alert) for alert in alerts if not alert.unknown_cluster_reason]
+    if not certain or not all(selection.is_known for selection in certain):
+        return []
+    watched = set[str]().union(*(selection.data for selection in certain))
+    if len(watched) >= broker_count(cluster).or_else(0):
+        return []
+    doubtful = (alert for alert in alerts if alert.unknown_cluster_reason)
+    return [unknown(alert.unknown_cluster_reason, alert.anchor) for alert in doubtful]
 
 
 @once

@@ -24,6 +24,26 @@ _ARN = regex(r"arn:[^/]*:cluster/([^/]+)/.*")
 
 def selects(alert: Alert, cluster: Cluster) -> Value[bool]:
     """Return whether an alert selects a cluster; absent if it would accept any cluster."""
+    selected = _selects_by_metric(alert, cluster)
+    if not selected.is_false and _may_be_in_other_region(alert, cluster):
+        anchor = alert.anchor
+        return unknown(phrase("monitoring.other-region", path=anchor.path, line=anchor.line))
+    return selected
+
+
+def _may_be_in_other_region(alert: Alert, cluster: Cluster) -> bool:
+    """Compare the regions, because CloudWatch has a cluster's metrics only in its own."""
+    if alert.system != "cloudwatch" or not alert.metric.is_known or cluster.provisioned is None:
+        return False
+    region = cluster.provisioned.region
+    if region.is_known and alert.region.is_known:
+        return region.data != alert.region.data
+    if not alert.shares_stack_with(cluster):
+        return False  # Unresolved inputs are comparable only within a stack.
+    return region.known_part != alert.region.known_part or region.reason != alert.region.reason
+
+
+def _selects_by_metric(alert: Alert, cluster: Cluster) -> Value[bool]:
     publisher = publisher_of(alert)
     if publisher and cluster.nodes and cluster.platform not in publisher.platforms:
         return known(False)

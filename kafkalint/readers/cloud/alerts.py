@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kafkalint.core.phrases import Reason
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge import signals
@@ -34,6 +34,7 @@ _ARN_ATTRIBUTES = ("", ".id", ".arn")
 def read(stack: Stack) -> Iterator[Alert]:
     """Yield the alerts of a stack that may be about Kafka."""
     clusters = list(stack.of_type(*cluster_types()))
+    overwritten = cloudwatch_alarms.overwritten(stack)
     for resource in stack.of_type(cloudwatch_alarms.TYPE, DATADOG_TYPE, _DATADOG_JSON_TYPE):
         if resource.type == cloudwatch_alarms.TYPE:
             alerts = cloudwatch_alarms.read(stack, resource)
@@ -46,6 +47,10 @@ def read(stack: Stack) -> Iterator[Alert]:
                 continue
             if resource.uncertain and not alert.enabled.is_false:
                 alert = replace(alert, enabled=unknown(resource.uncertain, resource.anchor))
+            if resource.address in overwritten:
+                anchor = resource.anchor
+                reason = phrase("monitoring.shared-name", path=anchor.path, line=anchor.line)
+                alert = replace(alert, unknown_cluster_reason=reason)
             yield _with_reference(replace(alert, stack=stack.state), clusters)
 
 

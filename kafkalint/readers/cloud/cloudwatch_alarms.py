@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from dataclasses import replace
 
 from kafkalint.core.errors import SyntaxProblem
@@ -12,7 +12,7 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Alert
 from kafkalint.readers.alerts import metric_alerts
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import boolean, decimal, integer, items, text
+from kafkalint.readers.cloud.typed_arguments import boolean, decimal, integer, items, region, text
 from kafkalint.syntax import metrics_insights
 from kafkalint.syntax.placeholders import literal
 
@@ -41,6 +41,21 @@ def read(stack: Stack, resource: Resource) -> Iterator[Alert]:
             yield alert
 
 
+def overwritten(stack: Stack) -> set[str]:
+    """Return the addresses of the alarms that may share a name; CloudWatch keeps only one."""
+    groups: dict[Hashable, set[str]] = {}
+    for resource in stack.of_type(TYPE):
+        name = text(resource.value("alarm_name"))
+        if resource.uncertain or not name.known_part:
+            continue
+        # Another provider block may be for another account.
+        provider = resource.destination.get("provider.region", absent())
+        location = region(resource)
+        key = name.known_part, name.reason, location.known_part, location.reason, provider.origins
+        groups.setdefault(key, set()).add(resource.address)
+    return set().union(*(addresses for addresses in groups.values() if len(addresses) > 1))
+
+
 def _alarm(stack: Stack, resource: Resource) -> Alert:
     """Return the parts of an alarm that all its metrics share."""
     enabled = boolean(resource.value("actions_enabled"))
@@ -58,6 +73,7 @@ def _alarm(stack: Stack, resource: Resource) -> Alert:
         actions=_alarm_actions(resource.value("alarm_actions")),
         enabled=known(True, resource.anchor) if enabled.is_absent else enabled,
         part_of=_composite(stack, resource),
+        region=region(resource),
     )
 
 

@@ -10,7 +10,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.quoting import split_value
 from kafkalint.core.unknown_reasons import because
-from kafkalint.core.values import Origin, Provenance, Value, known, quotable, unknown
+from kafkalint.core.values import Origin, Provenance, Value, absent, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText, format_scalar
 from kafkalint.readers.cloud.resource import Reference, Resource, walk_values
@@ -263,3 +263,14 @@ def document(node: Node | None, text: Value[object], line: int = 0) -> Value[Any
             return unknown(text.reason, *origins)
         data = scalar.data(node)
     return Value(data, origins, sensitive=text.sensitive)
+
+
+def region(resource: Resource) -> Value[str]:
+    """Return the region that a resource or its provider sets; absent if neither does."""
+    if "region" in resource.arguments and resource.has("region"):
+        return text(resource.value("region"))
+    # Pulumi's explicit provider is not evaluated, and ignores the region of the stack.
+    for path in ("provider", "provider.region"):
+        if path in resource.destination:
+            return text(resource.destination[path])
+    return absent()

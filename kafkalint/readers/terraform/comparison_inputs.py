@@ -12,6 +12,7 @@ from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.platforms import cluster_types
+from kafkalint.readers.cloud import cloudwatch_alarms
 from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import bodies, remote_modules
@@ -35,8 +36,8 @@ _PASSES_ON = regex(r'(?:var|local)\.[\w-]++|variable "?[\w-]++"?')
 
 
 def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
-    """Return the region of a cluster or a machine, and the location of its state, by path."""
-    if resource.labels[0] not in cluster_types() | MACHINE_TYPES:
+    """Return the region of a cluster, machine or alarm, and the location of its state."""
+    if resource.labels[0] not in cluster_types() | MACHINE_TYPES | {cloudwatch_alarms.TYPE}:
         return {}
     selected = resource.body.expression("provider")
     name = selected.source if selected else resource.labels[0].partition("_")[0]

@@ -24,6 +24,7 @@ from kafkalint.readers.cloud.typed_arguments import (
     paths,
     read_json,
     read_settings,
+    region,
     text,
 )
 from kafkalint.readers.connector_topics import connector_topics
@@ -256,6 +257,7 @@ def provisioned(resource: Resource) -> Provisioned:
         frozenset(name for name, value in guards if value.or_else(False) is True),
         tuple(path.replace(".0", "") for path in _PATH.findall(ignored)),
         resource.module,
+        region=region(resource),
     )
 
 
