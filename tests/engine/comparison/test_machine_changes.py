@@ -18,6 +18,12 @@ resource "aws_volume_attachment" "data" {
   instance_id = aws_instance.node[count.index].id
 }
 """
+UNKNOWN_OWNER = """
+variable "owner" {}
+resource "aws_volume_attachment" "data" {
+  instance_id = var.owner
+}
+"""
 
 
 def moved(files: dict[str, str]) -> dict[str, str]:
@@ -48,7 +54,9 @@ def test_moved_block_keeps_the_machines(check: Check) -> None:
     assert check(terraform(), renamed(block)).effects == []
 
 
-@pytest.mark.parametrize(("rest", "is_possible"), [("", False), (VOLUME, True)])
+@pytest.mark.parametrize(
+    ("rest", "is_possible"), [("", False), (VOLUME, True), (UNKNOWN_OWNER, True)]
+)
 def test_separate_volume_makes_the_loss_possible(
     check: Check, capsys: pytest.CaptureFixture[str], rest: str, is_possible: bool
 ) -> None:

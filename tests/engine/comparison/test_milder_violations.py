@@ -29,6 +29,18 @@ kind: KafkaTopic
 metadata: {{name: {topic}, labels: {{strimzi.io/cluster: shop}}}}
 spec: {{partitions: 3, replicas: {declared}, config: {{min.insync.replicas: {min_isr}}}}}
 """
+CONTAINER = """\
+services:
+  kafka:
+    image: confluentinc/cp-kafka:7.6.1
+    ports: ["{address}:9092:9092"]
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: zk.internal:2181
+      KAFKA_ADVERTISED_LISTENERS: APPS://shop.internal:9092,PEERS://kafka:9094
+      KAFKA_INTER_BROKER_LISTENER_NAME: PEERS
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: APPS:SASL_PLAINTEXT,PEERS:SSL
+      KAFKA_SASL_ENABLED_MECHANISMS: {mechanism}
+"""
 SOUND = {"peers": "SASL_SSL", "default": 3, "offsets": 3, "declared": 3, "min_isr": 2}
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -87,3 +99,15 @@ def test_replacing_a_suppressed_violation_is_an_improvement_too() -> None:
     base = audit("# kafkalint: ignore-file[replication] until March\n", default=1)
     assert base.suppressed
     assert not new_violations(base, audit(default=2))
+
+
+def audit_container(mechanism: str, address: str) -> Report:
+    Path("compose.yml").write_text(CONTAINER.format(mechanism=mechanism, address=address))
+    return audit_paths(["."], Options("production"))
+
+
+@pytest.mark.parametrize(("address", "is_new"), [("0.0.0.0", True), ("127.0.0.1", False)])
+def test_milder_violation_is_new_if_its_listener_becomes_public(address: str, is_new: bool) -> None:
+    base = audit_container("PLAIN", "127.0.0.1")
+    head = audit_container("SCRAM-SHA-512", address)
+    assert ("sasl-over-plaintext" in new_violations(base, head)) is is_new
