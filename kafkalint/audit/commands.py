@@ -26,6 +26,7 @@ from kafkalint.readers.commands import (
     ADMIN_TOOLS,
     SERVER,
     SERVER_FILES,
+    STORAGE_TOOL,
     TOPIC_TASK,
     broker_setup,
     caveats,
@@ -199,7 +200,7 @@ def _keywords(clusters: Iterable[Cluster]) -> re.Pattern[str]:
         names.update(map(basename, caveats.broker_files(cluster)))
     any_name = "|".join(map(re.escape, sorted(names)))
     file_edit = rf"(?s:\A(?=.*(?:{any_name}))(?=.*(?:{_EDITOR_OR_REDIRECTION})))"
-    programs = [*ADMIN_TOOLS, SERVER, TOPIC_TASK.pattern, "kafka update-"]
+    programs = [*ADMIN_TOOLS, SERVER, STORAGE_TOOL, TOPIC_TASK.pattern, "kafka update-"]
     return re.compile("|".join([*programs, _RESOURCE_EDIT, file_edit]))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin
@@ -32,6 +32,8 @@ class CommandEffect:
         copied_file: The file with which it replaces those.
         may_add_host: Whether it appends a line that, in an Ansible inventory, only adds a host.
         edited_resource: The resource that it changes.
+        starts_quorum: Whether it formats each node that runs it as the only voter of a quorum.
+        runner: Identifies the container or host that starts that quorum; "" if it is unknown.
     """
 
     program: str
@@ -45,6 +47,12 @@ class CommandEffect:
     copied_file: str = ""
     may_add_host: bool = False
     edited_resource: ResourceName | None = None
+    starts_quorum: bool = False
+    runner: str = ""
+
+    def run_by(self, runner: str) -> CommandEffect:
+        """Return the effect on one container or host. Most effects are the same on all."""
+        return replace(self, runner=runner) if self.starts_quorum else self
 
 
 @dataclass(frozen=True)

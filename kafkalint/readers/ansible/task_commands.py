@@ -9,7 +9,7 @@ from dataclasses import replace
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.readers.ansible.tasks import Step, Tasks, words
+from kafkalint.readers.ansible.tasks import TRUE_WORDS, Step, Tasks, words
 from kafkalint.readers.ansible.variables import Variables
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.interface import read_or_none
@@ -47,6 +47,7 @@ def task_scripts(step: Step, variables: Variables, tasks: Tasks) -> Iterator[Scr
     if node is None:
         return
     text = _command_text(node)
+    runs_once = step.task.word("run_once").lower() in TRUE_WORDS
     for local, is_certain in step.passes(variables):
         scripts = []
         with suppress(InputError), variables.bound(local):
@@ -54,7 +55,9 @@ def task_scripts(step: Step, variables: Variables, tasks: Tasks) -> Iterator[Scr
         if scripts and step.action == "script":
             scripts = _local_scripts(step, scripts[0], tasks)
         for script in scripts:
-            yield replace(script, is_certain=is_certain and script.is_certain)
+            yield replace(
+                script, is_certain=is_certain and script.is_certain, is_on_one_host=runs_once
+            )
 
 
 def _command_text(node: Node) -> Text:

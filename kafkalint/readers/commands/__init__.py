@@ -22,6 +22,7 @@ from __future__ import annotations
 from kafkalint.core.regex import regex
 
 SERVER = "kafka-server-start"
+STORAGE_TOOL = "kafka-storage"
 ADMIN_TOOLS = ("kafka-topics", "kafka-configs", "kafka-acls")
 TOPIC_MODULES = ("kafka_topic", "kafka_topics", "kafka_lib")
 """The modules with which Ansible manages topics."""
@@ -30,7 +31,7 @@ SERVER_FILES = ("server.properties", "broker.properties", "controller.properties
 """The names of the files in Kafka's distribution."""
 
 _KEYWORDS = (b"--override", b".properties", b"sed -", b"yq ", b"kubectl", b"oc ", b"kafka update-")
-_ADMIN_TOOL = regex("|".join((*ADMIN_TOOLS, TOPIC_TASK.pattern)).encode())
+_ADMIN_TOOL = regex("|".join((*ADMIN_TOOLS, STORAGE_TOOL, TOPIC_TASK.pattern)).encode())
 
 # Nothing in a script says what it is for, so these are conventional names.
 _NOT_DEPLOYED = frozenset(

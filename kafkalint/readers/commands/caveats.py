@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core.regex import regex
@@ -11,9 +11,11 @@ from kafkalint.core.values import all_origins
 from kafkalint.model import Cluster
 from kafkalint.model.commands import CommandEffect, ResourceName
 from kafkalint.model.facts import once
+from kafkalint.model.facts.nodes import controllers, process_count
+from kafkalint.model.facts.quorum import has_static_voters
 from kafkalint.model.facts.topics import common_broker_value, replication_factor, topics_by_name
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.commands import SERVER_FILES
+from kafkalint.readers.commands import SERVER_FILES, STORAGE_TOOL
 from kafkalint.readers.commands.invocations import is_resolved
 from kafkalint.readers.commands.topics import MIN_ISR
 
@@ -36,16 +38,38 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
     for effect in effects:
         public_operations |= effect.public_operations
     is_open = public_operations >= {"read", "write"}
+    is_split = _may_split_quorum(effects, cluster)
 
     for effect, is_own in effects.items():
         broken = {*effect.breaks, *_broken_durability(effect, cluster)}
         if is_open and effect.public_operations:
             broken.add("acls")
+        if is_split and effect.starts_quorum:
+            name = f"{effect.program} format --standalone"
+            yield Caveat(name, effect.origin, ("quorum",), blocks_pull_request=is_own)
         if edits(effect, cluster):
             broken.update(_broken_by_edit(effect))
         if broken:
             requirements = tuple(name for name in REQUIREMENT_IDS if name in broken)
             yield Caveat(effect.program, effect.origin, requirements, blocks_pull_request=is_own)
+
+
+def _may_split_quorum(effects: Collection[CommandEffect], cluster: Cluster) -> bool:
+    """Return whether several controllers may each be formatted as the only voter."""
+    formats = [effect for effect in effects if effect.program == STORAGE_TOOL]
+    runners = {effect.runner for effect in formats if effect.starts_quorum}
+    if not runners:
+        return False
+    members = controllers(cluster)
+    if process_count(members).or_else(1) <= 1:
+        return False
+    if known_runners := runners - {""}:
+        is_replicated = len(members) == 1
+        return is_replicated or len(known_runners) > 1
+    if cluster.managed or any(map(has_static_voters, members)):
+        return False
+    # Any node may run the command, unless there is another one for the nodes that join.
+    return all(effect.starts_quorum for effect in formats)
 
 
 def _broken_durability(effect: CommandEffect, cluster: Cluster) -> tuple[RequirementId, ...]:

@@ -9,7 +9,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import Origin
 from kafkalint.model.commands import CommandEffect, ResourceName
-from kafkalint.readers.commands import SERVER, topics
+from kafkalint.readers.commands import SERVER, STORAGE_TOOL, topics
 from kafkalint.readers.commands.invocations import Invocation, Script, is_resolved
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
@@ -25,6 +25,8 @@ _IMAGE_KEY = regex(r"\W*(?:image|tag):")
 _IMAGE_ASSIGNMENT = regex(r"[\w.-]*\.(?:image|tag) *=[^|]*")
 _NAMED_WRITERS = ("echo", "printf", "cat", "sed", "awk", "envsubst", "grep", "yq")
 """Programs that reports name for a redirection. Any other first word could be a secret."""
+_SELECTS_NODE = regex(r"\s(?:[=!]?=|=~|-eq|-ne|-[gl][et])\s|\bcase\s|--no-initial-controllers")
+"""A comparison, or a branch for the other nodes. A test for a file is the same on every node."""
 
 _KUBECTL_EDITS = ("patch", "edit", "scale", "set")
 _KUBECTL_VALUE_OPTIONS = frozenset(
@@ -53,6 +55,8 @@ def script_effects(script: Script) -> Iterator[CommandEffect]:
 def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
     """Return the effect of a call, or None if it cannot affect a cluster."""
     effect = CommandEffect(invocation.program, origin)
+    if invocation.program == STORAGE_TOOL and "format" in invocation.arguments:
+        return replace(effect, starts_quorum=_starts_quorum(invocation))
     if invocation.program == "kafka-acls":
         return _with_acls(effect, invocation)
     if invocation.program == "kafka-topics" or topics.topic_name(invocation):
@@ -64,6 +68,11 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
     if invocation.program == "aws" and not set(_MSK_EDITS).isdisjoint(invocation.arguments):
         return replace(effect, program="aws kafka", edited_resource=ResourceName("msk"))
     return _with_file_edit(effect, invocation)
+
+
+def _starts_quorum(invocation: Invocation) -> bool:
+    is_standalone = not {"--standalone", "-s"}.isdisjoint(invocation.arguments)
+    return is_standalone and not _SELECTS_NODE.search(invocation.branches)
 
 
 def _with_acls(effect: CommandEffect, invocation: Invocation) -> CommandEffect:

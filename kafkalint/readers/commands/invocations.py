@@ -6,12 +6,12 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from itertools import islice, product
+from itertools import islice, pairwise, product
 from posixpath import basename
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value
-from kafkalint.readers.commands import ADMIN_TOOLS, SERVER
+from kafkalint.readers.commands import ADMIN_TOOLS, SERVER, STORAGE_TOOL
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Lines, Text
@@ -50,6 +50,7 @@ class Invocation:
         start: Its offset in the script.
         end: The offset after its command.
         appends: Whether it keeps the text that its `outputs` have.
+        branches: For a conditional `kafka-storage`, the text of the conditionals around it.
     """
 
     program: str
@@ -58,6 +59,7 @@ class Invocation:
     start: int
     end: int
     appends: bool = False
+    branches: str = ""
 
     def values(self, option: str) -> list[str]:
         """Return the value of each `--option value` and `--option=value`."""
@@ -87,6 +89,7 @@ class Script:
         is_certain: False if they run under an undecided condition of a task or a template.
         rendered: The definitions of the template variables in `text`, by offset.
         source_origin: Locates a range of rendered text in its template.
+        is_on_one_host: Whether one host runs them for all the hosts of a play.
     """
 
     text: Text
@@ -94,6 +97,7 @@ class Script:
     is_certain: bool = True
     rendered: Mapping[int, tuple[Origin, ...]] = field(default_factory=dict)
     source_origin: Callable[[int, int], Origin] | None = None
+    is_on_one_host: bool = False
 
     @cached_property
     def invocations(self) -> tuple[Invocation, ...]:
@@ -149,11 +153,23 @@ def _invocations(script: str, variables: _Variables, depth: int = 0) -> Iterator
             words = _words(command.raw_words, binding)
             if not words:
                 continue
-            yield _invocation(command, words, _words(command.outputs, binding))
+            invocation = _invocation(command, words, _words(command.outputs, binding))
+            yield _with_branches(invocation, command, script)
             if depth == _MAX_NESTING:
                 continue
             for nested in _invocations(_quoted_script(words), {}, depth + 1):
-                yield replace(nested, start=command.start, end=command.end)
+                located = replace(nested, start=command.start, end=command.end)
+                yield _with_branches(located, command, script)
+
+
+def _with_branches(invocation: Invocation, command: shell.Command, script: str) -> Invocation:
+    """Add the text from the previous unconditional command, which may be a test, to the next."""
+    if invocation.program != STORAGE_TOOL or not command.is_conditional:
+        return invocation
+    offsets = [other.start for other in shell.commands(script) if not other.is_conditional]
+    start = max((offset for offset in offsets if offset < command.start), default=0)
+    end = min((offset for offset in offsets if offset > command.start), default=len(script))
+    return replace(invocation, branches=script[start:end][:_MAX_EXPANDED_LENGTH])
 
 
 def _invocation(command: shell.Command, words: Sequence[str], outputs: Sequence[str]) -> Invocation:
@@ -178,6 +194,8 @@ def _program_name(word: str) -> str:
 def _program_index(names: Sequence[str]) -> int:
     if names[0] in PRINTERS:
         return 0
+    if (STORAGE_TOOL, "format") in pairwise(names):  # Volumes often have the tool's name.
+        return names.index(STORAGE_TOOL)
     for programs in _PROGRAMS_BY_PRIORITY:
         for index, name in enumerate(names):
             if name in programs:

@@ -229,7 +229,8 @@ def _commands(
                 for other in network.find(address, member)
             }
             if not target_names or target_names & names:
-                yield command
+                runner = f"{member.described.anchor.path}#{member.name}"
+                yield replace(command, effect=command.effect.run_by(runner))
 
 
 def _metadata(group: Group) -> dict[str, Value[str]]:

@@ -11,7 +11,7 @@ from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.commands import SERVER, may_have_commands, topics
+from kafkalint.readers.commands import SERVER, STORAGE_TOOL, may_have_commands, topics
 from kafkalint.readers.commands.effects import effect_of, has_unresolved_key
 from kafkalint.readers.commands.invocations import Invocation, Script
 from kafkalint.readers.containers.roles import DescribedContainer
@@ -74,7 +74,7 @@ def unknown_edit(origin: Origin, commands: Iterable[ContainerCommand]) -> Contai
     for command in commands:
         location = command.effect.origin
         is_on_line = (location.path, location.line) == (origin.path, origin.line)
-        if is_on_line and command.effect.program != SERVER:
+        if is_on_line and command.effect.program not in (SERVER, STORAGE_TOOL):
             effect = command.effect
     return ContainerCommand(replace(effect, breaks=REQUIREMENT_IDS), None, "")
 

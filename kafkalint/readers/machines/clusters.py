@@ -125,7 +125,11 @@ def _cluster(
         reasons |= instance.user_data.reasons
 
     scripts = frozenset[str]().union(*(instance.user_data.files for instance in group))
-    commands = (effect for instance in group for effect in instance.setup.commands)
+    commands = (
+        effect.run_by(instance.resource.address)
+        for instance in group
+        for effect in instance.setup.commands
+    )
     created = (topic for instance in group for topic in instance.setup.topics)
     missing_nodes = other_nodes or _missing_nodes_reason(nodes)
     return Cluster(

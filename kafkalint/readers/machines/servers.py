@@ -17,7 +17,7 @@ from kafkalint.knowledge.jaas import logins_from_options
 from kafkalint.model import Node, Topic
 from kafkalint.model.commands import CommandEffect
 from kafkalint.readers import systemd
-from kafkalint.readers.commands import ADMIN_TOOLS, SERVER_FILES, topics
+from kafkalint.readers.commands import ADMIN_TOOLS, SERVER_FILES, STORAGE_TOOL, topics
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import PRINTERS, Script
 from kafkalint.readers.commands.overrides import STARTS_KAFKA
@@ -191,7 +191,8 @@ def _effects(script: ScriptSource, files: FileTable) -> Iterator[CommandEffect]:
     written = [file.as_source() for _, file in files.items() if "kafka-" in file.text]
     for source in (script, *written):
         for effect in script_effects(_as_script(source)):
-            yield effect if effect.program in ADMIN_TOOLS else CommandEffect("", effect.origin)
+            is_tool = effect.program in (*ADMIN_TOOLS, STORAGE_TOOL)
+            yield effect if is_tool else CommandEffect("", effect.origin)
 
 
 def _node(start: ServerStart, name: str, files: FileTable) -> Node:

@@ -18,9 +18,12 @@ from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.container import Definition, PortProbe
 from kafkalint.model.kinds import SOFTWARE, DefinitionKind
 from kafkalint.model.kubernetes.objects import Field, root
+from kafkalint.readers.commands import STORAGE_TOOL, embedded
+from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.containers import command_lines, exports, members, roles
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.containers.jobs import ContainerCommand
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.kubernetes import node_parts
@@ -52,6 +55,7 @@ _SINGLE_VALUE = regex(r"""(?<!OPTS)(?<!ARGS)(?<!OVERRIDES)="?\$\((?:cat |< ?)[\w
 """The text of a file as the value of one variable or setting, other than a list of options."""
 _LINKS = frozenset({"zookeeper.connect", *QUORUM_KEYS})
 """Settings that determine which cluster a node belongs to."""
+_STORAGE_TOOL = regex(STORAGE_TOOL)
 _PORT_VARIABLE = "KAFKA_PORT"
 _MAX_CONTAINERS = 20
 """Maximum containers audited per pod."""
@@ -93,6 +97,17 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         yield _member(container, pod, resources, has_several_servers=server_count > 1)
 
 
+def _initial_formats(pod: Pod) -> Iterator[ContainerCommand]:
+    """Yield the commands with which the init containers start a quorum."""
+    containers = pod.workload.pod.get("initContainers").node
+    if containers is None:
+        return
+    for script in embedded.document_scripts(containers, _STORAGE_TOOL):
+        for effect in script_effects(script):
+            if effect.starts_quorum:
+                yield ContainerCommand(effect, None, "")
+
+
 def _member(
     related: _RelatedContainer, pod: Pod, resources: Resources, *, has_several_servers: bool
 ) -> ContainerMember:
@@ -127,6 +142,7 @@ def _member(
     )
     return member._replace(
         node=node,
+        commands=(*member.commands, *_initial_formats(pod)),
         workload=f"{workload.resource.kind} {workload.resource.name}",
         incomplete=NO_REASON if _LINKS & node.settings.keys() else described.missing,
         metadata=_metadata(member, pod),

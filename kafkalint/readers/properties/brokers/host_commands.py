@@ -66,6 +66,8 @@ class HostCommands:
                 elif self.file_name in map(basename, effect.edited_files):
                     # Only this host knows the name under which the file is installed.
                     effect = replace(effect, edited_files=SERVER_FILES)
+                elif script.is_on_one_host:
+                    effect = replace(effect, starts_quorum=False)
                 yield effect
 
     def _starts(self) -> Iterator[tuple[Script, Invocation]]:

@@ -30,6 +30,7 @@ from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.commands import (
     ADMIN_TOOLS,
     SERVER,
+    STORAGE_TOOL,
     broker_setup,
     embedded,
     is_illustration,
@@ -208,8 +209,10 @@ class HostFiles:
         from counting as loose commands.
         """
         effects: list[CommandEffect] = []
-        for broker in brokers:
-            effects += self.commands(broker).effects()
+        for number, broker in enumerate(brokers):
+            # A broker may share its host, and so its commands, with a controller.
+            runner = "" if broker.text("process.roles") == "broker" else str(number)
+            effects += [effect.run_by(runner) for effect in self.commands(broker).effects()]
             unit_lines = [
                 line.value.origins[0]
                 for line in self.unit(broker).lines
@@ -239,7 +242,7 @@ class HostFiles:
 
     def _script(self, broker: PropertyFile, name: str) -> Script | None:
         """Return the script that a host has under a file name, except Kafka's own."""
-        if name.removesuffix(".sh") in (SERVER, *ADMIN_TOOLS):
+        if name.removesuffix(".sh") in (SERVER, STORAGE_TOOL, *ADMIN_TOOLS):
             return None
         if broker.service_files is not None:
             return broker.installed_scripts.get(name)
