@@ -25,8 +25,11 @@ _IMAGE_KEY = regex(r"\W*(?:image|tag):")
 _IMAGE_ASSIGNMENT = regex(r"[\w.-]*\.(?:image|tag) *=[^|]*")
 _NAMED_WRITERS = ("echo", "printf", "cat", "sed", "awk", "envsubst", "grep", "yq")
 """Programs that reports name for a redirection. Any other first word could be a secret."""
-_SELECTS_NODE = regex(r"\s(?:[=!]?=|=~|-eq|-ne|-[gl][et])\s|\bcase\s|--no-initial-controllers")
-"""A comparison, or a branch for the other nodes. A test for a file is the same on every node."""
+_COMPARISON = regex(r"(?<!\S)\S++\s(?:[=!]?=|=~|-eq|-ne|-[gl][et])\s\S+|\bcase\s\S+")
+_NODE_IDENTITY = regex(
+    r"(?i)host|pod|node|ordinal|index|first|(?<![a-z])(?:id|ip)(?![a-z])|\A[\"']?(?:[\w.-]*-)?\d+\b"
+)
+"""A variable that identifies a node, or the pod's name or ordinal that has replaced it."""
 
 _KUBECTL_EDITS = ("patch", "edit", "scale", "set")
 _KUBECTL_VALUE_OPTIONS = frozenset(
@@ -72,7 +75,15 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
 
 def _starts_quorum(invocation: Invocation) -> bool:
     is_standalone = not {"--standalone", "-s"}.isdisjoint(invocation.arguments)
-    return is_standalone and not _SELECTS_NODE.search(invocation.branches)
+    return is_standalone and not _selects_node(invocation.branches)
+
+
+def _selects_node(branches: str) -> bool:
+    """Return whether conditions distinguish the nodes. A test for a file is the same on all."""
+    comparisons = _COMPARISON.findall(branches)
+    if not comparisons:
+        return "--no-initial-controllers" in branches
+    return any(map(_NODE_IDENTITY.search, comparisons))
 
 
 def _with_acls(effect: CommandEffect, invocation: Invocation) -> CommandEffect:

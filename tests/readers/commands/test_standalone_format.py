@@ -70,8 +70,12 @@ def user_data(command):
 @pytest.mark.parametrize("deployment", [compose, stateful_set, init_container, ansible, user_data])
 @pytest.mark.parametrize(
     ("command", "status"),
-    [(ALONE, SPLIT), (f'if [ "$HOSTNAME" = bus-0 ]; then {ALONE}; fi', "met")],
-    ids=["all", "first"],
+    [
+        (ALONE, SPLIT),
+        (f'if [ "$HOSTNAME" = bus-0 ]; then {ALONE}; fi', "met"),
+        (f'if [ "$DEBUG" != on ]; then {ALONE}; fi', SPLIT),
+    ],
+    ids=["all", "first", "same-condition"],
 )
 def test_command_that_all_controllers_share(deployment, command, status):
     assert statuses_of(deployment(command))["quorum"] == status
