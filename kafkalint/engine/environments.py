@@ -165,8 +165,8 @@ def _is_ci_deployment(cluster: Cluster) -> bool:
 def _is_vagrant_inventory(cluster: Cluster) -> bool:
     if cluster.source.reader != "ansible" or cluster.unit is None:
         return False
-    # The unit of a file with a generic name, such as `hosts`, is named after its directory.
-    return "vagrant" in name_words(cluster.unit.name)
+    inventory = cluster.unit.path
+    return "vagrant" in name_words(inventory) | name_words(posixpath.dirname(inventory))
 
 
 def _defining_files(cluster: Cluster) -> Iterator[str]:

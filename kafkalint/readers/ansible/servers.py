@@ -11,6 +11,7 @@ from typing import Literal, NamedTuple
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.graphs import connected_components
+from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
@@ -357,8 +358,8 @@ def _has_all_brokers(servers: Sequence[_HostedServer]) -> bool:
         roles = file.settings.get("process.roles", absent())
         if not roles.is_absent and roles.or_else("") != "broker":
             return False  # The missing voters may be brokers too.
-    # A lone host may stand for any machine, as localhost does with ansible-pull.
-    return len(brokers) > 1
+    # With ansible-pull, localhost stands for any number of machines.
+    return bool(brokers) and not any(is_loopback(server.host) for server in servers)
 
 
 def _unknown_nodes_reason(files: Sequence[PropertyFile]) -> Reason:

@@ -21,7 +21,7 @@ def project(hosts, settings):
 
 
 @pytest.mark.parametrize("settings", [ZOOKEEPER, f"process.roles=broker\n{VOTERS}"])
-@pytest.mark.parametrize(("hosts", "is_met"), [(2, False), (3, True)])
+@pytest.mark.parametrize(("hosts", "is_met"), [(1, False), (2, False), (3, True)])
 def test_three_replicas_need_three_hosts(settings, hosts, is_met):
     statuses = statuses_of(project(hosts, settings))
     assert (statuses["replication"] == "met") is is_met
