@@ -717,6 +717,7 @@ examples:
       metadata: {name: orders}
       spec:
         kafka:
+          version: 3.8.0
           listeners: [{name: tls, port: 9093, type: internal, tls: true}]
         zookeeper: {replicas: 3, storage: {type: ephemeral}}
       ---

@@ -28,6 +28,7 @@ spec:
             maxSkew: 1
             whenUnsatisfiable: DoNotSchedule
             labelSelector: {matchLabels: {strimzi.io/name: logs-kafka}}
+            matchLabelKeys: [strimzi.io/broker-role]
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool

@@ -9,6 +9,7 @@ import pytest
 from directories import write
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.model.facts.authorization import ACL
 
 BROKER = "zookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlisteners=PLAINTEXT://:9092\n"
 CHART = {
@@ -88,9 +89,9 @@ def compose(script: str) -> dict[str, str]:
         (". /vault/env; start-kafka.sh", "unknown"),
         ("kafka-server-start.sh config/server.properties", "not-met"),
         ("/tune.sh; kafka-server-start.sh config/server.properties", "unknown"),
-        ("export KAFKA_AUTHORIZER_CLASS_NAME=a.B; start-kafka.sh", "met"),
-        ("[ -f /on ] && export KAFKA_AUTHORIZER_CLASS_NAME=a.B; start-kafka.sh", "unknown"),
-        ("if on; then export KAFKA_AUTHORIZER_CLASS_NAME=a.B; fi; start-kafka.sh", "unknown"),
+        (f"export KAFKA_AUTHORIZER_CLASS_NAME={ACL}; start-kafka.sh", "met"),
+        (f"[ -f /on ] && export KAFKA_AUTHORIZER_CLASS_NAME={ACL}; start-kafka.sh", "unknown"),
+        (f"if on; then export KAFKA_AUTHORIZER_CLASS_NAME={ACL}; fi; start-kafka.sh", "unknown"),
     ],
 )
 def test_start_command(script: str, status: str) -> None:

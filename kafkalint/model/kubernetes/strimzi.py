@@ -322,8 +322,9 @@ class DescribedKafka(NamedTuple):
 
     @property
     def has_leftover_zookeeper(self) -> bool:
-        """Whether it has `spec.zookeeper` beside controllers, under a KRaft-only operator."""
-        if not self.spec.get("zookeeper").is_known or not self.operator.needs_node_pools:
+        """Whether it has `spec.zookeeper` beside controllers, and the operator may ignore it."""
+        may_ignore = self.operator.needs_node_pools or not self.operator.is_before("0.48")
+        if not self.spec.get("zookeeper").is_known or not may_ignore:
             return False
         if self.resource.annotations.get(KRAFT) in ("migration", "rollback"):
             return False
