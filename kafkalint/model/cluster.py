@@ -525,6 +525,7 @@ class ScrapeTarget(Observer):
     """
 
     address: Value[str] = absent()
+    job: str = ""  # the name of its scrape job
     monitor: str = ""
     labels: dict[str, str] = field(default_factory=dict)
     namespaces: tuple[str, ...] = ()  # those that a monitor searches; none if it may be any

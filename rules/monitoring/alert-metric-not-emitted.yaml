@@ -334,7 +334,7 @@ examples:
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
         count               = 3
-        alarm_name          = "UnderReplicatedPartitions"
+        alarm_name          = "UnderReplicatedPartitions-${count.index + 1}"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
         dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }
@@ -408,7 +408,7 @@ examples:
       }
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
         count               = 3
-        alarm_name          = "UnderReplicatedPartitions"
+        alarm_name          = "UnderReplicatedPartitions-${count.index + 1}"
         namespace           = "AWS/Kafka"
         metric_name         = "UnderReplicatedPartitions"
         dimensions          = { "Cluster Name" = "orders", "Broker ID" = count.index + 1 }

@@ -42,7 +42,8 @@ def test_jmx_exporter_must_report_the_metric(rules: str, option: str, expected: 
     ("exporter", "selector", "is_met"),
     [
         ({"groupRegex": "^(shop-.*|billing-.*|mail-.*|audit-.*)$"}, "", True),
-        ({"groupRegex": "(?i)shop"}, "", True),
+        ({"groupRegex": "(?i)shop"}, 'consumergroup="Shop"', True),
+        ({"groupRegex": "^shop-(eu|us)$"}, 'consumergroup=~"shop-(eu|us)"', True),
         ({"groupRegex": "^shop"}, 'consumergroup=~"shop-.*|shopping"', True),
         ({"groupRegex": "^shop"}, 'consumergroup="billing"', False),
         ({"topicRegex": "^shop"}, 'consumergroup="billing"', True),
@@ -91,6 +92,7 @@ def test_fix_adds_a_monitor_that_selects_the_pods() -> None:
     "job",
     [
         "static_configs: [{targets: ['kafka-console.kafka.svc:8080']}]",
+        "static_configs: [{targets: ['strimzi-cluster-operator:8080']}]",
         "kubernetes_sd_configs: [{role: pod}], relabel_configs: "
         "[{action: keep, source_labels: [__meta_kubernetes_pod_label_app], regex: kafka-ui}]",
     ],
@@ -129,3 +131,17 @@ services:
 """
     write(Path(), {"compose.yaml": compose, "alerts.yml": example("vms")["alerts.yml"]})
     assert monitoring().startswith(expected)
+
+
+def test_rules_for_connect_do_not_stand_in_for_those_of_the_brokers() -> None:
+    connect = "rules:\n- pattern: kafka.(.+)<type=(.+), a=(.+), b=(.+)><>(.+-total|.+-avg)\n"
+    brokers = f"lowercaseOutputName: true\nrules:\n{SERVER_GAUGES}"
+    open_with(resource("ConfigMap", {"data": {"connect.yaml": connect, "config.yaml": brokers}}))
+    assert monitoring().startswith("unknown: `rules`")
+
+
+def test_user_data_must_not_filter_out_the_controller() -> None:
+    files = example("ec2")
+    script = files["user-data.sh.tftpl"].replace("kafka.controller:*", "java.lang:*")
+    write(Path(), {**files, "user-data.sh.tftpl": script})
+    assert monitoring().startswith("unknown: `includeObjectNames` at user-data.sh.tftpl:")

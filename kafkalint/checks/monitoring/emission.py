@@ -94,6 +94,8 @@ def _collects_brokers(cluster: Cluster) -> Value[bool]:
 def _may_export_jmx_port(cluster: Cluster, port: int) -> bool:
     if not runs_exporter(cluster, "jmx").is_false:
         return True
+    if any(broker.is_started_by_script for broker in brokers(cluster)):
+        return False
     # A machine can run an exporter that only its scrape job shows.
     targets = cluster.monitoring.scrape_targets if platform_of(cluster).runs_on_hosts else ()
     return any(target.port != port and not is_other_program(target) for target in targets)

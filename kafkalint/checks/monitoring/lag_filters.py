@@ -63,9 +63,15 @@ def _may_omit(pattern: str, selector: Value[str], *, keeps: bool) -> bool:
         return keeps == (pattern == "^$")
     if selector.is_unknown:
         return True
-    if selector.or_else(".*") in (".*", ".+"):
+    selected = selector.or_else(".*")
+    if pattern.startswith(_IGNORE_CASE):
+        pattern = pattern.removeprefix(_IGNORE_CASE).lower()
+        selected = selected.lower()
+    if selected in (".*", ".+"):
         return not keeps and bounded_patterns.matches_part(pattern, _ANY_NAME) is True
-    for alternative in selector.data.strip("^()$").split("|"):
+    if selected.strip("^$") == pattern.strip("^$"):
+        return not keeps
+    for alternative in selected.strip("^()$").split("|"):
         name = alternative.replace(".*", _ANY_NAME).replace(".+", _ANY_NAME).replace("\\", "")
         if bounded_patterns.matches_part(pattern, name) is not keeps:
             return True

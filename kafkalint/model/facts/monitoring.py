@@ -198,7 +198,10 @@ def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
 
 
 def is_other_program(target: ScrapeTarget) -> bool:
-    """Return whether its address is that of a program without the brokers' JMX metrics."""
+    """Return whether its job or its address names a program without the brokers' JMX metrics."""
+    named = images.recognise(target.job)
+    if "console" in target.job.lower() or (named is not None and named.role == "ui"):
+        return True
     member = target.cluster.member(target.host)
     if not target.host or isinstance(member, Node):
         return False

@@ -118,6 +118,7 @@ def _linked_alerts(
     """Apply the nearest JMX exporter rules among `nodes`, and the nearest routes, to each alert."""
     exporters = [node for node in nodes if jmx_exporter.is_exporter(node)]
     filters = [node for node in nodes if jmx_exporter.filters_mbeans(node)]
+    broker_filters = list(filter(jmx_exporter.is_for_brokers, exporters))
     recorded_metrics = frozenset(name.text for node in nodes if (name := node.scalar("record")))
     alerts_by_path: dict[str, list[Alert]] = {}
     for alert in alerts:
@@ -128,7 +129,7 @@ def _linked_alerts(
         with_names = jmx_exporter.with_exported_names(
             file_alerts, _closest(path, exporters), recorded_metrics
         )
-        nearest_filters = _closest(path, exporters) or _closest(path, filters)
+        nearest_filters = _closest(path, broker_filters) or _closest(path, filters)
         for alert in _routed(with_names, _closest(path, routes)):
             linked.append(jmx_exporter.with_dropped_reason(alert, nearest_filters))
     return linked

@@ -120,9 +120,15 @@ def _rule_input(mbean: MBean, attribute: str) -> str:
 
 def filters_mbeans(node: Mapping) -> bool:
     """Return whether the mapping configures what a JMX exporter reports, for any program."""
-    if any(key in node for key in (*_INCLUDE_KEYS, *_EXCLUDE_KEYS)):
+    if is_exporter(node) or any(key in node for key in (*_INCLUDE_KEYS, *_EXCLUDE_KEYS)):
         return True
     return any("<" in rule.word("pattern") for rule in node.sequence("rules") or ())
+
+
+def is_for_brokers(exporter: Mapping) -> bool:
+    """Return whether it has a rule for a broker's MBean, unlike the configuration of Connect."""
+    rules = exporter.sequence("rules") or ()
+    return any(_matches(rule, mbean) for rule in rules for mbean in signals.mbeans())
 
 
 def with_dropped_reason(alert: Alert, exporters: Sequence[Mapping]) -> Alert:
@@ -130,7 +136,7 @@ def with_dropped_reason(alert: Alert, exporters: Sequence[Mapping]) -> Alert:
     mbean = _watched_mbean(alert)
     if mbean is None or not exporters:
         return alert
-    keys = [_dropping_key(exporter, mbean) for exporter in exporters]
+    keys = [dropping_key(exporter, mbean) for exporter in exporters]
     if not all(keys):
         return alert
     origin = exporters[0].entries[keys[0]].origin
@@ -144,7 +150,7 @@ def with_dropped_reason(alert: Alert, exporters: Sequence[Mapping]) -> Alert:
     return replace(alert, dropped_reason=reason)
 
 
-def _dropping_key(exporter: Mapping, mbean: MBean) -> str:
+def dropping_key(exporter: Mapping, mbean: MBean) -> str:
     """Return the key of the configuration that leaves out an MBean, or ""."""
     for key in (*_INCLUDE_KEYS, *_EXCLUDE_KEYS):
         names = [item.text for item in exporter.sequence(key) or () if isinstance(item, Scalar)]
@@ -152,7 +158,7 @@ def _dropping_key(exporter: Mapping, mbean: MBean) -> str:
         if names and is_listed == (key in _EXCLUDE_KEYS):
             return key
     rules = exporter.sequence("rules")
-    if rules is not None and not any(_may_match(rule, mbean) for rule in rules):
+    if rules is not None and all(_matches(rule, mbean) is False for rule in rules):
         return "rules"
     return ""
 
@@ -169,7 +175,7 @@ def _matches_object_name(pattern: str, mbean: MBean) -> bool:
     return all(any(fnmatchcase(actual, item) for actual in properties) for item in wanted)
 
 
-def _may_match(rule: Node, mbean: MBean) -> bool:
+def _matches(rule: Node, mbean: MBean) -> bool | None:
     is_snake_case = rule.word("attrNameSnakeCase") == "true"
     text = _rule_input(mbean, mbean.attribute.lower() if is_snake_case else mbean.attribute)
-    return bounded_patterns.matches_part(rule.word("pattern"), text) is not False
+    return bounded_patterns.matches_part(rule.word("pattern"), text)

@@ -20,7 +20,7 @@ _MONITOR_KINDS: tuple[_MonitorKind, ...] = ("PodMonitor", "ServiceMonitor")
 _PORTS = ("port", "targetPort", "portNumber")
 
 _KAFKA_PODS = regex(
-    r"(?i)strimzi|9404|tcp-prometheus|kafka(?![-_]?[a-z])"
+    r"(?i)strimzi_io_(?:broker|cluster|pool)|9404|tcp-prometheus|kafka(?![-_]?[a-z])"
     r"|kafka[-_](?:bootstrap|broker|cluster|exporter|jmx|metrics)"
 )
 """Matches a name or a port of Strimzi's pods, but not another program such as kafka-ui."""
@@ -42,6 +42,7 @@ def scrape_targets(node: Mapping) -> Iterator[ScrapeTarget]:
         for target in _job_targets(node):
             yield replace(
                 target,
+                job=node.word("job_name"),
                 metric_filters=filters,
                 may_find_kafka_pods=may_find_pods,
                 namespaces=namespaces,

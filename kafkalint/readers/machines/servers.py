@@ -9,14 +9,16 @@ from posixpath import basename, join
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Value
+from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.knowledge.images.jvm import start_script_options
 from kafkalint.knowledge.jaas import logins_from_options
+from kafkalint.knowledge.signals import MBean
 from kafkalint.model import Node, Topic
 from kafkalint.model.commands import CommandEffect
 from kafkalint.readers import systemd
+from kafkalint.readers.alerts import jmx_exporter
 from kafkalint.readers.commands import ADMIN_TOOLS, SERVER_FILES, STORAGE_TOOL, topics
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import PRINTERS, Script
@@ -36,12 +38,17 @@ from kafkalint.readers.scripts.settings import (
 )
 from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.readers.scripts.words import is_known
-from kafkalint.syntax import shell
+from kafkalint.syntax import shell, yaml
 from kafkalint.syntax.text import Text
 
 _LOCAL_DISKS = ("/mnt", "/media")
 """Where cloud-init and Amazon Linux mount instance store volumes."""
 _TEMPORARY_DIRECTORIES = ("/tmp", "/run", "/dev/shm")
+_JMX_EXPORTER = regex(r"-javaagent:[^\s=]+=\S*\d:(?P<path>/\S+)")
+_REQUIRED_MBEANS = {
+    "broker": MBean("server", "ReplicaManager", "UnderReplicatedPartitions"),
+    "controller": MBean("controller", "KafkaController", "OfflinePartitionsCount"),
+}
 _BROKER_HINT = regex(r"kafka-server-start|server\.properties|KAFKA_")
 
 
@@ -156,8 +163,22 @@ def _setup(boot: Boot, script: ScriptSource, name: str, anchor: Origin) -> Setup
         mount_points=_with_links([*_LOCAL_DISKS, *boot.mount_points], boot.files),
         temporary_paths=_with_links(boot.memory_paths, boot.files, _TEMPORARY_DIRECTORIES),
         topics=topics.merged(declared),
-        commands=tuple(_effects(script, boot.files)),
+        commands=(*_effects(script, boot.files), *_metric_filters(nodes, boot.files)),
     )
+
+
+def _metric_filters(nodes: Sequence[Node], files: FileTable) -> Iterator[CommandEffect]:
+    """Yield the settings of the nodes' JMX exporters that drop a metric which alerts need."""
+    for node in nodes:
+        agent = _JMX_EXPORTER.search(" ".join(option.or_else("") for option in node.jvm_options))
+        exporter = yaml.mapping(files.read(agent["path"]).as_text()) if agent else None
+        if exporter is None or node.software != "kafka":
+            continue
+        roles = node.settings.get("process.roles", absent()).or_else("broker,controller")
+        for role, mbean in _REQUIRED_MBEANS.items():
+            key = jmx_exporter.dropping_key(exporter, mbean)
+            if key and role in roles:
+                yield CommandEffect(key, exporter.entries[key].origin, breaks=("monitoring",))
 
 
 def _node_names(machine: str, kinds: Sequence[str]) -> list[str]:
