@@ -180,3 +180,68 @@ def test_claim_may_bind_a_larger_volume(storage: dict[str, object], is_too_small
     topic = member("KafkaTopic", {"partitions": 30, "config": {"retention.bytes": 10**10}})
     open_with(resource("KafkaNodePool", {"spec.storage.class": "nvme"}), topic)
     assert bool(fixes_of("retention-exceeds-capacity")) is is_too_small
+
+
+@pytest.mark.parametrize(("zones", "expected"), [("abc", {}), ("aab", {"zones": "not-met"})])
+def test_pools_that_are_pinned_to_zones(zones: str, expected: object) -> None:
+    pools = []
+    for number, zone in enumerate(zones):
+        condition = {"key": "topology.kubernetes.io/zone", "operator": "In", "values": [zone]}
+        terms = {"nodeSelectorTerms": [{"matchExpressions": [condition]}]}
+        affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+        changes = {"spec.replicas": 1, "spec.template.pod": {"affinity": affinity}}
+        pools.append(pool(f"pool-{number}", "broker controller", changes))
+    assert open_with(*pools) == expected
+
+
+def test_generated_settings_follow_the_mode_and_the_listeners() -> None:
+    open_with(pool("nodes", "${ROLE}"))
+    (cluster,) = audit_paths(["."], Options()).clusters
+    (node,) = cluster.nodes
+    assert node.settings["listener.name.tls-9093.sasl.enabled.mechanisms"].data == "SCRAM-SHA-512"
+    assert "zookeeper.ssl.client.enable" not in node.settings
+    assert node.pod_labels["strimzi.io/broker-role"] not in ("true", "false")
+
+
+def connect(name: str, group: str) -> dict[str, Any]:
+    spec = {"bootstrapServers": "events-kafka-bootstrap:9093", "groupId": group, "replicas": 2}
+    annotations = {"strimzi.io/use-connector-resources": "true"}
+    return member("KafkaConnect", spec, name=name, annotations=annotations)
+
+
+def test_connector_in_another_file_creates_topics_through_its_worker() -> None:
+    config = {
+        "topic.creation.default.replication.factor": 1,
+        "topic.creation.default.partitions": 3,
+    }
+    spec: dict[str, object] = {
+        "class": "io.debezium.connector.mysql.MySqlConnector",
+        "config": config,
+    }
+    connector = member("KafkaConnector", spec, labels={"strimzi.io/cluster": "capture"})
+    Path("connector.yaml").write_text(yaml.safe_dump(connector))
+    assert open_with(connect("capture", "capture"))["replication"] == "not-met"
+    codes = {finding.problem.code for finding in audit_paths(["."], Options()).findings}
+    assert "plugin-missing" in codes
+
+
+@pytest.mark.parametrize(("group", "peers"), [("capture", ["capture"]), ("export", [])])
+def test_connect_clusters_with_one_group_are_peers(group: str, peers: list[str]) -> None:
+    open_with(connect("capture", "capture"), connect("export", group))
+    (cluster,) = audit_paths(["."], Options()).clusters
+    assert [name for service in cluster.related_services for name in service.group_peers] == peers
+
+
+@pytest.mark.parametrize(("release", "expected"), [("0.48.0", ZONES_UNKNOWN), ("0.50.0", {})])
+def test_operator_outside_a_chart_decides_how_templates_merge(
+    release: str, expected: object
+) -> None:
+    with_shared_spread("4.1.0", {"podSet": {}})
+    source = {"chart": "strimzi-kafka-operator", "targetRevision": release}
+    header = {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application"}
+    application = {**header, "metadata": {"name": "strimzi"}, "spec": {"source": source}}
+    Path("operator.yaml").write_text(yaml.safe_dump(application))
+    Path("events/templates").mkdir(parents=True)
+    Path("events/Chart.yaml").write_text("apiVersion: v2\nname: events\nversion: 1.0.0\n")
+    Path("kafka.yaml").rename("events/templates/kafka.yaml")
+    assert open_requirements() == expected
