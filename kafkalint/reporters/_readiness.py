@@ -286,10 +286,12 @@ def member_counts(cluster: Cluster) -> list[str]:
     if brokers and brokers == controllers:
         groups = {"combined-node": brokers}
     counts = {role: roles.process_count(nodes).or_else(0) for role, nodes in groups.items()}
+    votes = quorum.quorum(cluster)
+    if cluster.running and not cluster.running.has_quorum and counts.get("controller"):
+        counts["controller"] = votes.size.or_else(0) if votes else 0  # some may not have answered
     if len(brokers) == 1 and not roles.shown_broker_count(cluster).is_known:
         counts = {}  # one file may describe one node of many
     if zookeepers := roles.zookeepers(cluster):  # one file can describe all servers
-        votes = quorum.quorum(cluster)
         listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
         counts["zookeeper-server"] = max(listed, roles.process_count(zookeepers).or_else(0))
     return [say(f"count.{role}", count=count) for role, count in counts.items() if count]

@@ -17,6 +17,7 @@ from kafkalint.model.facts.nodes import is_zookeeper_mode
 from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
+from kafkalint.reporters import _readiness
 
 NOW = 1_700_000_060_000
 SETTINGS = {
@@ -103,6 +104,74 @@ def test_denied_quorum_request_proves_no_outage() -> None:
 def test_connections_that_time_out_prove_no_outage() -> None:
     dropped = [replace(refusal, kind="timeout") for refusal in REFUSED]
     assert status(replace(CLUSTER, refusals=(*dropped, failure("timeout")))) is Status.UNKNOWN
+
+
+TIMEOUTS = (
+    failure("timeout"),
+    seen.Refusal("ListPartitionReassignments", "cluster", "timeout", ""),
+)
+ALL_SERVERS = "kafka-1:9093,kafka-2:9093,kafka-3:9093"
+
+
+def dynamic(servers: str, answering: int, roles: str = "broker,controller") -> seen.Snapshot:
+    """Return three brokers with a dynamic quorum, of which only the first ones are up."""
+    settings = {"process.roles": roles, "controller.quorum.bootstrap.servers": servers}
+    configs = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
+    brokers = tuple(
+        seen.Broker(number, f"kafka-{number}", configs=configs if number <= answering else None)
+        for number in (1, 2, 3)
+    )
+    refusals = (*REFUSED[answering - 1 :], failure("timeout"))
+    return replace(CLUSTER, brokers=brokers, refusals=refusals)
+
+
+@pytest.mark.parametrize(
+    "servers", [ALL_SERVERS, "10.0.0.1:9093,10.0.0.2:9093,10.0.0.3:9093", "lb:1,lb:2,lb:3"]
+)
+def test_bootstrap_servers_identify_the_voters_that_are_down(servers: str) -> None:
+    lost = dynamic(servers, answering=1)
+
+    assert any("2 of 3 voters down" in finding.message for finding in report(lost).findings)
+    assert _readiness.member_counts(model.cluster(lost)) == ["3 combined nodes"]
+
+
+@pytest.mark.parametrize(
+    "snapshot",
+    [
+        dynamic("controllers:9093", answering=1),
+        dynamic("kafka-1:9093,kafka-2:9093", answering=1),
+        dynamic("kafka-1:9093,controller-4:9093,controller-5:9093", answering=1),
+        dynamic(ALL_SERVERS, answering=1, roles="broker"),
+    ],
+    ids=["load balancer", "partial", "mixed", "dedicated on the same hosts"],
+)
+def test_ambiguous_bootstrap_servers_leave_the_voters_unknown(snapshot: seen.Snapshot) -> None:
+    assert status(snapshot) is Status.UNKNOWN
+    assert _readiness.member_counts(model.cluster(snapshot)) == ["3 brokers"]
+
+
+@pytest.mark.parametrize(
+    "snapshot",
+    [
+        replace(CLUSTER, brokers=(FIRST, replace(SECOND, configs=CONFIGS), THIRD)),
+        replace(CLUSTER, brokers=(FIRST,), topics=(), controllers=seen.Controllers({2: CONFIGS})),
+        dynamic(ALL_SERVERS, answering=2),
+        dynamic("controllers:9093", answering=2),
+    ],
+    ids=["static", "dedicated", "dynamic", "load balancer"],
+)
+def test_timeouts_prove_nothing_while_a_majority_answers(snapshot: seen.Snapshot) -> None:
+    cluster = model.cluster(replace(snapshot, refusals=TIMEOUTS))
+
+    assert current_state(cluster).controllers.has_active is None
+    assert stopping.evaluate(cluster, ["1"]).unknown
+
+
+@pytest.mark.parametrize("snapshot", [CLUSTER, dynamic(ALL_SERVERS, answering=1)])
+def test_two_frozen_voters_lose_the_quorum(snapshot: seen.Snapshot) -> None:
+    frozen = [replace(refusal, kind="timeout") for refusal in REFUSED]
+
+    assert status(replace(snapshot, refusals=(*frozen, *TIMEOUTS))) is Status.NOT_MET
 
 
 def later(described: seen.Quorum, seconds: int) -> seen.Quorum:

@@ -8,10 +8,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from kafkalint.model import addresses
 from kafkalint.model.facts.availability.failure_formulas import quorum_continues
 from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
 from kafkalint.model.facts.quorum import VOTER
-from kafkalint.readers.live.snapshot import Quorum, Snapshot, broker_setting, uses_zookeeper
+from kafkalint.readers.live.snapshot import Broker, Quorum, Snapshot, broker_setting, uses_zookeeper
+
+_MIN_COMPLETE_BOOTSTRAP_SERVERS = 3
+"""A shorter list is often a load balancer, or only the first controllers."""
 
 
 @dataclass(frozen=True)
@@ -51,7 +55,9 @@ def assess(snapshot: Snapshot) -> Liveness:
         has_no_leader = quorum.leader == -1
     elif is_unanswered:
         down = suspects & voters
-        has_no_leader = _failed(snapshot, "ListPartitionReassignments", "timeout")
+        # Brokers forward requests to a frozen leader even after the others have replaced it.
+        has_timed_out = _failed(snapshot, "ListPartitionReassignments", "timeout")
+        has_no_leader = has_timed_out and not _majority_answers(snapshot, voters)
     else:  # ZooKeeper mode, or a denied request
         return Liveness(frozenset(), is_quorum_lost=False, is_metadata_stale=False)
 
@@ -61,6 +67,25 @@ def assess(snapshot: Snapshot) -> Liveness:
         down |= refusing
     unfenced_down = down & serving
     return Liveness(unfenced_down, is_lost, is_lost or is_unanswered or bool(unfenced_down))
+
+
+def _majority_answers(snapshot: Snapshot, voters: set[int]) -> bool:
+    """Return whether most voters reported their settings. If unknown, any unread node may vote."""
+    answering = {broker.id for broker in _combined_nodes(snapshot)}
+    if snapshot.controllers is not None:
+        answering.update(snapshot.controllers.configs)
+    candidates = voters or answering | _unread_broker_ids(snapshot)
+    return bool(answering) and quorum_continues(len(candidates), len(candidates - answering))
+
+
+def _combined_nodes(snapshot: Snapshot) -> list[Broker]:
+    brokers = snapshot.brokers or ()
+    return [broker for broker in brokers if "controller" in broker_setting(broker, "process.roles")]
+
+
+def _unread_broker_ids(snapshot: Snapshot) -> set[int]:
+    unread = {broker.id for broker in snapshot.brokers or () if broker.configs is None}
+    return unread | _fenced_brokers(snapshot)
 
 
 def _is_zookeeper_silent(snapshot: Snapshot) -> bool:
@@ -130,7 +155,29 @@ def voter_ids(snapshot: Snapshot) -> set[int]:
     """Return the voters that the quorum reports, or else those in a broker's settings."""
     if snapshot.quorum is not None:
         return {member.id for member in snapshot.quorum.voters}
-    return set(listed_voters(snapshot))
+    return set(listed_voters(snapshot)) or _bootstrap_voters(snapshot)
+
+
+def _bootstrap_voters(snapshot: Snapshot) -> set[int]:
+    """Return the combined nodes that controller.quorum.bootstrap.servers lists, if that is clear.
+
+    The list has no IDs and may be partial, so it counts only with one entry for each broker that
+    may be a controller.
+    """
+    combined = _combined_nodes(snapshot)
+    if not combined:
+        return set()
+    servers = set(addresses.voters(broker_setting(combined[0], addresses.BOOTSTRAP_SERVERS_KEY)))
+    if len(servers) < _MIN_COMPLETE_BOOTSTRAP_SERVERS:
+        return set()
+
+    hosts = {server.host for server in servers}
+    unlisted = {broker.id for broker in snapshot.brokers or () if broker.host.lower() not in hosts}
+    confirmed = {broker.id for broker in combined}
+    candidates = confirmed | _unread_broker_ids(snapshot)
+    if confirmed.isdisjoint(unlisted):  # Clients and controllers use the same host names.
+        candidates -= unlisted
+    return candidates if len(candidates) == len(servers) else set()
 
 
 def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
