@@ -13,7 +13,7 @@ from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes
 from kafkalint.model.facts.availability.running_losses import Loss, losses
-from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.health.partition_state import broker_id, stale_metadata_reason
 from kafkalint.model.facts.nodes import brokers, serving_brokers
 from kafkalint.reporters._language import listed, localize, say
 
@@ -97,13 +97,19 @@ def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> _Effect:
     """Return the worst effect that follows from the replicas of a running cluster."""
     if any(loss.quorum.is_false for loss in group):
         return Status.NOT_MET, say("loss.quorum")
+    doubts = [loss.quorum.reason for loss in group if loss.quorum.is_unknown]
+    if any(doubt.find("quorum.doubtful-voter") for doubt in doubts):
+        return Status.NOT_MET, say("loss.quorum-needs-missing-voter")
     if harmful := [loss for loss in group if not loss.is_harmless]:
         worst = max(harmful, key=lambda loss: (loss.offline, loss.refusing))
-        return Status.NOT_MET, _affected_partitions(worst)
+        effect = _affected_partitions(worst)
+        if doubts and stale_metadata_reason(cluster):
+            effect = say("loss.maybe-quorum", effect=effect)
+        return Status.NOT_MET, effect
     serving = {broker_id(node) for node in serving_brokers(cluster)}
     if any(serving.issubset(loss.brokers) for loss in group):  # even without partitions
         return Status.NOT_MET, say("loss.cluster-stops")
-    is_unclear = any(loss.uncounted or loss.quorum.is_unknown for loss in group)
+    is_unclear = bool(doubts) or any(loss.uncounted for loss in group)
     if not group or is_unclear or cluster.gaps.unknown_topics_reason:
         return Status.UNKNOWN, say("status.unknown")
     return Status.MET, say("loss.harmless")

@@ -1578,6 +1578,12 @@ loss.writes-stop:
 loss.not-durable:
   en: acknowledged writes can be lost
   ko: 성공으로 응답한 메시지가 유실될 수 있습니다
+loss.quorum-needs-missing-voter:
+  en: the quorum is lost unless a missing voter returns
+  ko: 빠진 투표자가 복귀하지 않으면 쿼럼이 깨집니다
+loss.maybe-quorum:
+  en: "{effect}; the quorum may be lost"
+  ko: "{effect}; 쿼럼이 깨질 수 있습니다"
 loss.quorum-unproven:
   en: the quorum requirement is not shown to be met
   ko: quorum 요구 사항의 충족이 확인되지 않음

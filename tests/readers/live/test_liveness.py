@@ -17,7 +17,7 @@ from kafkalint.model.facts.nodes import is_zookeeper_mode
 from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
-from kafkalint.reporters import _readiness
+from kafkalint.reporters import _losses, _readiness
 
 NOW = 1_700_000_060_000
 SETTINGS = {
@@ -172,6 +172,23 @@ def test_two_frozen_voters_lose_the_quorum(snapshot: seen.Snapshot) -> None:
     frozen = [replace(refusal, kind="timeout") for refusal in REFUSED]
 
     assert status(replace(snapshot, refusals=(*frozen, *TIMEOUTS))) is Status.NOT_MET
+
+
+@pytest.mark.parametrize(
+    ("snapshot", "expected"),
+    [
+        (replace(CLUSTER, quorum=quorum(0, 0, 4), refusals=()), "unless a missing voter returns"),
+        (dynamic(ALL_SERVERS, answering=2), "the quorum may be lost"),
+    ],
+)
+def test_next_loss_includes_a_doubtful_quorum(snapshot: seen.Snapshot, expected: str) -> None:
+    cluster = model.cluster(snapshot)
+    (checklist,) = report(snapshot).checklists.values()
+
+    _, _, effect = _losses.summary(cluster, checklist)[0]
+
+    assert expected in effect
+    assert any("quorum" in reason for reason in stopping.evaluate(cluster, ["1"]).unknown)
 
 
 def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
