@@ -19,6 +19,7 @@ from kafkalint.engine.requirements import Verdict
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of
+from kafkalint.model.facts.health.running_cluster import has_outage
 from kafkalint.reporters import NextCommand, _entries, _readiness
 
 _PLAN_DIRECTORY = "kafka-plan"
@@ -224,7 +225,11 @@ def _shares_files_with_unaffected(report: Report) -> bool:
     return any(not covered_files.isdisjoint(cluster.files) for cluster in unaffected)
 
 
-def _for_running_cluster(run: Run, cluster: Cluster, violations: Sequence[Finding]) -> NextCommand:
+def _for_running_cluster(
+    run: Run, cluster: Cluster, violations: Sequence[Finding]
+) -> NextCommand | None:
+    if has_outage(cluster):
+        return None  # The fixes of its findings come first.
     if _can_plan(cluster):
         return NextCommand(phrase("next.plan"), _plan_invocation(run, cluster).command_line("plan"))
     return _documentation(_worst_requirement(violations))

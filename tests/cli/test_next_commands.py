@@ -10,11 +10,12 @@ from unittest.mock import Mock
 
 import pytest
 from directories import commit, git
+from msgspec.structs import replace
 from transcripts import output_of
 
 from kafkalint.cli import run
 from kafkalint.fixes import rounds
-from kafkalint.readers.live.snapshot import to_json
+from kafkalint.readers.live.snapshot import Refusal, to_json
 from tests.reporters import running
 
 Tree = Callable[[Mapping[str, str]], Path]
@@ -312,6 +313,17 @@ def test_running_cluster_offers_a_plan_with_its_connection(tree: Tree) -> None:
 
     assert command == "kafkalint plan --from-snapshot cluster.json --out kafka-plan"
     assert run(shlex.split(command)[1:]) == 0
+
+
+@pytest.mark.parametrize(
+    ("call", "scope"), [("Connect", "broker 1"), ("DescribeQuorum", "cluster")]
+)
+def test_no_plan_is_offered_during_an_outage(tree: Tree, call: str, scope: str) -> None:
+    timeout = Refusal(call, scope, "timeout", "no answer")
+    snapshot = replace(running.snapshot(), quorum=None, refusals=(timeout,))
+    tree({"cluster.json": to_json(snapshot).decode()})
+
+    assert offered("live --from-snapshot cluster.json --no-probe") == []
 
 
 def test_fix_names_new_for_what_it_leaves_to_the_user(tree: Tree) -> None:

@@ -228,6 +228,16 @@ def broker_status(node: Node) -> BrokerStatus:
     return "fenced" if can_fence and is_fenced(node) else "down"
 
 
+def has_outage(cluster: Cluster) -> bool:
+    """Return whether the quorum does not respond, or a broker with replicas is down or hangs."""
+    if has_active_controller(cluster).is_false or stale_metadata_reason(cluster):
+        return True
+    failed = (
+        node for node in brokers(cluster) if broker_status(node) in ("down", "fenced", "hung")
+    )
+    return any(unneeded_id(node).is_absent for node in failed)
+
+
 @fact
 def replica_count(node: Node) -> Value[int]:
     """Return the number of replicas assigned to it."""
