@@ -303,7 +303,7 @@ class ConsumerGroup(Part):
     """
 
     state: Value[str] = absent()  # "stable", "empty", "dead"…
-    protocol: Value[str] = absent()  # "consumer", "classic", "share"
+    protocol: Value[str] = absent()  # "consumer", "classic", "streams"
     members: Value[int] = absent()
     lag: dict[str, Value[int]] = field(default_factory=dict)
     written: dict[str, Value[int]] = field(default_factory=dict)

@@ -191,6 +191,13 @@ def test_next_loss_includes_a_doubtful_quorum(snapshot: seen.Snapshot, expected:
     assert any("quorum" in reason for reason in stopping.evaluate(cluster, ["1"]).unknown)
 
 
+def test_share_group_leaves_the_lag_complete() -> None:
+    workers = seen.Group("workers", type="share", protocol_type="share")
+    cluster = model.cluster(replace(CLUSTER, groups=(workers,), refusals=()))
+
+    assert "lag" not in current_state(cluster).incomplete
+
+
 def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
     """The quorum as its leader would describe it if every fetch had been that much later."""
     voters = [

@@ -192,7 +192,9 @@ def groups(snapshot: Snapshot) -> tuple[ConsumerGroup, ...]:
 
 
 def _is_consumer_group(group: Group) -> bool:
-    return group.protocol_type in ("", "consumer", "share", "streams") or bool(group.offsets)
+    if group.type == "share":  # It commits no offsets.
+        return False
+    return group.protocol_type in ("", "consumer", "streams") or bool(group.offsets)
 
 
 def _group(group: Group) -> ConsumerGroup:
