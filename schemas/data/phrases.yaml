@@ -1210,6 +1210,9 @@ unknown.caveat:
 unknown.not-set-here:
   en: "{key} is not set here: {reason}"
   ko: "{key} 설정이 여기에 없음: {reason}"
+unknown.setting-not-read:
+  en: "{key} could not be read: {reason}"
+  ko: "{key} 설정을 읽지 못함: {reason}"
 unknown.not-in-outputs:
   en: the outputs do not show it
   ko: 출력 값에 나타나지 않습니다
@@ -3830,8 +3833,8 @@ live.settings:
   en: its settings were not read
   ko: 설정을 읽지 못함
 live.not-serving:
-  en: it is not serving requests, so its settings cannot be read
-  ko: 요청을 처리하지 않아 설정을 읽을 수 없음
+  en: broker {id} does not answer, so its settings cannot be read
+  ko: 브로커 {id}의 응답이 없어 설정을 읽을 수 없음
 live.shared-address:
   en: several brokers have this address, as behind a load balancer
   ko: 로드 밸런서 뒤에 있는 것처럼 여러 브로커의 주소가 같음

@@ -12,7 +12,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, unknown
 from kafkalint.engine.expression import operations
 from kafkalint.engine.rules import vocabulary
-from kafkalint.model import FieldGroup
+from kafkalint.model import FieldGroup, Node, Topic
 from kafkalint.model.facts import settings, topics
 
 Getter = Callable[[Any], Any]
@@ -85,6 +85,8 @@ def is_set(entity: Any, key: str) -> Any:
     if key in entity.settings:
         return bool(settings.is_set(entity, key))
     incomplete_reason: Reason = getattr(entity, "incomplete_reason", NO_REASON)
+    if incomplete_reason and isinstance(entity, Node | Topic):
+        return unknown(settings.unread_reason(entity, key), entity.anchor)
     if incomplete_reason:
         return unknown(
             phrase("unknown.not-set-here", key=key, reason=incomplete_reason), entity.anchor

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.unknown_reasons import is_about, not_set_here
+from kafkalint.core.unknown_reasons import is_about
 from kafkalint.core.values import (
     Provenance,
     Undecided,
@@ -19,6 +19,7 @@ from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Managed, Node, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.settings import unread_reason
 from kafkalint.model.kinds import AuthenticationKind
 
 _EVERYONE = "allow.everyone.if.no.acl.found"
@@ -118,7 +119,7 @@ def inherits_unclean_election(cluster: Cluster) -> Value[bool]:
     for node in brokers(cluster)[:1]:
         value = node.settings.get(_UNCLEAN_ELECTION)
         if value is None and node.incomplete_reason:
-            reason = not_set_here(_UNCLEAN_ELECTION, node.incomplete_reason)
+            reason = unread_reason(node, _UNCLEAN_ELECTION)
             raise Undecided(reason, node.anchor)
         if value is None:
             break

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Any, overload
 
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
 from kafkalint.knowledge import images
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.definitions.typed_keys import BooleanKey, IntegerKey, ListKey, TextKey
 from kafkalint.knowledge.images import naming
-from kafkalint.model import Listener, Node
+from kafkalint.model import Listener, Node, Topic
 from kafkalint.syntax.placeholders import no_value, placeholder
 
 SYNONYMS = {"node.id": "broker.id", "broker.id": "node.id"}
@@ -69,12 +70,20 @@ def unset_location(node: Node, key: str) -> Origin:
     return node.switched_off.get(key) or node.settings_anchor or node.anchor
 
 
+def unread_reason(owner: Node | Topic, key: str) -> Reason:
+    """Return why a key that is missing from incomplete settings is unknown."""
+    state = owner.is_up if isinstance(owner, Node) else owner.placement
+    if state.is_absent:  # Only a running cluster reports a state.
+        return not_set_here(key, owner.incomplete_reason)
+    return phrase("unknown.setting-not-read", key=key, reason=owner.incomplete_reason)
+
+
 def text_of(node: Node, key: str) -> Value[str]:
     """Return a setting that Kafka's ConfigDef does not have, as text; absent if it is not set."""
     value = node.settings.get(key)
     if value is None:
         is_open = node.incomplete_reason and (node.open_keys is None or key in node.open_keys)
-        reason = not_set_here(key, node.incomplete_reason)
+        reason = unread_reason(node, key)
         return unknown(reason, node.anchor) if is_open else absent(node.anchor)
     gap = placeholder(value.or_else(""))
     if gap:

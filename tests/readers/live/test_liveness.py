@@ -14,6 +14,7 @@ from kafkalint.engine.requirements import Status
 from kafkalint.model.facts.availability import stopping
 from kafkalint.model.facts.health.running_cluster import current_state
 from kafkalint.model.facts.nodes import is_zookeeper_mode
+from kafkalint.model.facts.settings import text_of
 from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
@@ -196,6 +197,14 @@ def test_share_group_leaves_the_lag_complete() -> None:
     cluster = model.cluster(replace(CLUSTER, groups=(workers,), refusals=()))
 
     assert "lag" not in current_state(cluster).incomplete
+
+
+def test_settings_of_a_silent_broker_are_unread_rather_than_unset() -> None:
+    cluster = model.cluster(replace(CLUSTER, brokers=(FIRST, replace(SECOND, fenced=True), THIRD)))
+    _, fenced, refusing = cluster.nodes
+
+    assert str(fenced.incomplete_reason).startswith("broker 2 does not answer")
+    assert str(text_of(refusing, "super.users").reason) == "super.users could not be read: refused"
 
 
 def later(described: seen.Quorum, seconds: int) -> seen.Quorum:

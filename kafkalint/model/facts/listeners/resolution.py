@@ -19,7 +19,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.unknown_reasons import invalid_value, not_set_here
+from kafkalint.core.unknown_reasons import invalid_value
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.knowledge import versions
@@ -28,7 +28,7 @@ from kafkalint.model.cluster import Listener
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.nodes import is_broker, is_controller, is_kraft, roles
 from kafkalint.model.facts.releases import exact_release
-from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.settings import effective, is_set, unread_reason
 from kafkalint.syntax.placeholders import literal, no_value, partition, placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 
@@ -150,7 +150,7 @@ def listeners_setting(node: Node) -> Value[str]:
     if explicit is not None:
         return explicit
     if node.incomplete_reason:
-        return unknown(not_set_here("listeners", node.incomplete_reason), node.anchor)
+        return unknown(unread_reason(node, "listeners"), node.anchor)
     legacy = _legacy_listener(node, ("host.name",), ("port",))
     if legacy is not None:
         return legacy
@@ -210,7 +210,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
     )
     if advertised is None:
         if node.incomplete_reason:
-            reason = not_set_here("advertised.listeners", node.incomplete_reason)
+            reason = unread_reason(node, "advertised.listeners")
             return unknown(reason, node.anchor), unknown(reason, node.anchor)
         return _part(point.host, bound), _port(point.port, bound)
     if advertised.is_unknown:
@@ -431,7 +431,7 @@ def protocol_map(node: Node) -> Value[dict[str, str]]:
     value = node.settings.get(PROTOCOL_MAP)
     if value is None:
         if node.incomplete_reason:
-            return unknown(not_set_here(PROTOCOL_MAP, node.incomplete_reason), node.anchor)
+            return unknown(unread_reason(node, PROTOCOL_MAP), node.anchor)
         return absent(node.anchor)
     return value.map(_parse_protocol_map)
 
@@ -536,10 +536,7 @@ def advertised_setting(node: Node) -> Value[str]:
     if value is not None and (value.is_unknown or value.data.strip()):
         return value
     if node.incomplete_reason:
-        return unknown(
-            phrase("unknown.not-set-here", key=ADVERTISED, reason=node.incomplete_reason),
-            node.anchor,
-        )
+        return unknown(unread_reason(node, ADVERTISED), node.anchor)
     return absent(node.anchor)
 
 

@@ -145,7 +145,7 @@ def _broker_without_configs(
     reason = reason or running_state.refusal(snapshot, "DescribeConfigs", name)
     reason = reason or phrase("live.settings")
     if broker.fenced:
-        reason = phrase("live.not-serving")
+        reason = phrase("live.not-serving", id=broker.id)
     node = Node(
         name,
         logical_origin(name),
