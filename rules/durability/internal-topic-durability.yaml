@@ -23,7 +23,10 @@ why: >-
   can stop the clients that depend on them, and a lost disk can lose that state.
 problems:
   replicas-low:
-    message: "{topic.name} {has|have} {replicas} {replica|replicas}."
+    message:
+      - when: cluster.has_state && !topic.is_placed
+        text: Kafka creates {topic.name} with {replicas} {replica|replicas} on first use.
+      - "{topic.name} {has|have} {replicas} {replica|replicas}."
     fix:
       summary: Use replication factor 3 for {topic.name}, on at least three brokers
       short:
@@ -50,8 +53,10 @@ problems:
           during the copy.
       platforms:
         live:
-          summary: >-
-            Raise the replication factor to 3 with the steps from `kafkalint plan --out DIR`
+          summary:
+            - when: "!topic.is_placed"
+              text: Set {topic.replication_key}=3 on every broker, with at least 3 brokers
+            - Raise the replication factor to 3 with the steps from `kafkalint plan --out DIR`
   min-isr-low:
     title: Internal topic acknowledges writes on one replica
     message: "{topic.min_isr_key} is {min_isr} for {topic.name}."
@@ -76,7 +81,9 @@ ko:
     디스크 장애 시 그 상태도 잃을 수 있습니다.
   problems:
     replicas-low:
-      message: "{topic.name}의 복제본이 {replicas}개입니다."
+      message:
+        - "{topic.name} 토픽은 처음 사용할 때 복제본 {replicas}개로 생성됩니다."
+        - "{topic.name}의 복제본이 {replicas}개입니다."
       fix:
         summary: 브로커 세 대 이상에서 {topic.name}의 복제 계수를 3으로 설정합니다
         short:
@@ -90,8 +97,10 @@ ko:
             높이십시오. 그러지 않으면 복사 중에 acks=all 쓰기가 실패합니다.
         platforms:
           live:
-            summary: >-
-              `kafkalint plan --out DIR`의 절차에 따라 복제 계수를 3으로 높입니다
+            summary:
+              - 브로커가 3대 이상일 때 모든 브로커에 {topic.replication_key}=3을 설정합니다
+              - >-
+                `kafkalint plan --out DIR`의 절차에 따라 복제 계수를 3으로 높입니다
     min-isr-low:
       title: 내부 토픽이 복제본 하나만으로 쓰기를 승인합니다
       message: "{topic.name}의 {topic.min_isr_key} 값이 {min_isr}입니다."

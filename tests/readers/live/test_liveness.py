@@ -207,6 +207,17 @@ def test_settings_of_a_silent_broker_are_unread_rather_than_unset() -> None:
     assert str(text_of(refusing, "super.users").reason) == "super.users could not be read: refused"
 
 
+def test_internal_topic_that_does_not_exist_is_fixed_by_its_setting() -> None:
+    key = "transaction.state.log.replication.factor"
+    broker = replace(FIRST, configs={**CONFIGS, key: seen.Config("1", "STATIC_BROKER_CONFIG")})
+    findings = report(seen.Snapshot(complete=True, brokers=(broker,), topics=())).findings
+
+    (finding,) = (found for found in findings if found.rule.id == "internal-topic-durability")
+
+    assert finding.message == "Kafka creates __transaction_state with 1 replica on first use."
+    assert finding.short_fix.startswith(f"Set {key}=3")
+
+
 def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
     """The quorum as its leader would describe it if every fetch had been that much later."""
     voters = [
