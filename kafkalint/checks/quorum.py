@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.health import is_only_broker, observers
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
@@ -582,7 +583,17 @@ def minimum_size(quorum: Quorum) -> Problems:
     if quorum.size.need() >= _MIN_VOTERS:
         return
     code = "zookeeper" if quorum.kind == "zookeeper" else "controllers"
+    if quorum.size.data + _addable_voter_count(quorum.cluster) >= _MIN_VOTERS:
+        code = "observers"
     yield Problem(code, quorum.size.origins, count=quorum.size)
+
+
+def _addable_voter_count(cluster: Cluster) -> int:
+    """Count the controllers that run as observers of a dynamic quorum."""
+    feature = cluster.running.features.get("kraft.version") if cluster.running else None
+    if feature is None or not feature.finalized:
+        return 0
+    return sum(is_only_broker(member).is_false for member in observers(cluster))
 
 
 @check

@@ -5,8 +5,8 @@ severity: {production: medium, test: low, development: low}
 for: observer
 require: observer.is_only_broker
 message: >-
-  {observer.name:Controller|Controllers} {observer.name} {is|are} an observer of the quorum, not a
-  voter.
+  {observer.name:Controller|Controllers} {observer.name} {observes|observe} the quorum without a
+  vote.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft_reconfig

@@ -91,6 +91,21 @@ problems:
             Do not change the controllers of a running cluster this way: new, empty controllers
             could elect a leader without your topics. Create a new cluster, and copy the topics with
             MirrorMaker 2.
+  observers:
+    title: Running controllers have not been added as voters
+    message: The controller quorum has {count} {voter|voters}, but needs 3.
+    fix:
+      summary: Add the observing controllers as voters with the steps from `kafkalint plan --out DIR`
+      stages:
+        - text: >-
+            Wait until this shows no lag for a controller:
+          code: >-
+            kafka-metadata-quorum.sh {cluster.describe_options} describe --replication
+        - text: >-
+            Run this on its host, where server.properties is its configuration:
+          code: >-
+            {cluster.add_controller_command}
+      note: Add one controller at a time.
   zookeeper:
     title: ZooKeeper ensemble has fewer than three servers
     message: The ZooKeeper ensemble has {count} {server|servers}, but needs 3.
@@ -182,6 +197,16 @@ ko:
             note: >-
               운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
+    observers:
+      title: 실행 중인 컨트롤러가 투표자로 추가되지 않았습니다
+      message: 컨트롤러 쿼럼의 투표자가 {count}대뿐이며 3대가 필요합니다.
+      fix:
+        summary: >-
+          `kafkalint plan --out DIR`의 절차에 따라 옵저버인 컨트롤러를 투표자로 추가합니다
+        stages:
+          - "이 명령의 결과에서 컨트롤러의 지연이 없어질 때까지 기다립니다:"
+          - "그 컨트롤러의 호스트에서 실행하며, server.properties는 그 설정 파일입니다:"
+        note: 컨트롤러는 한 번에 하나씩 추가하십시오.
     zookeeper:
       title: ZooKeeper 앙상블의 서버가 3대 미만입니다
       message: ZooKeeper 서버가 {count}대뿐이며 3대가 필요합니다.
@@ -286,3 +311,24 @@ examples:
           image: confluentinc/cp-zookeeper:7.9.0
           command: bash -c "ZOOKEEPER_SERVER_ID=1 ZOOKEEPER_SERVERS=`cat /run/servers` /etc/confluent/docker/run"
           environment: {ZOOKEEPER_CLIENT_PORT: 2181}
+  - bad: snapshot.yaml
+    name: the missing voters already run as observers
+    finds: ["controller quorum [observers]"]
+    text: |
+      brokers: [{id: 1, host: kafka-1}]
+      features: {kraft.version: {finalized: 1}}
+      quorum: {leader: 101, epoch: 1, high_watermark: 9, voters: [{id: 101}], observers: [{id: 102}, {id: 103}]}
+  - bad: snapshot.yaml
+    name: a broker cannot become a voter
+    finds: ["controller quorum [controllers]"]
+    text: |
+      brokers: [{id: 1, host: kafka-1}]
+      features: {kraft.version: {finalized: 1}}
+      quorum: {leader: 101, epoch: 1, high_watermark: 9, voters: [{id: 101}], observers: [{id: 1}, {id: 103}]}
+  - bad: snapshot.yaml
+    name: a static quorum cannot add voters
+    finds: ["controller quorum [controllers]"]
+    text: |
+      brokers: [{id: 1, host: kafka-1}]
+      features: {kraft.version: {finalized: 0}}
+      quorum: {leader: 101, epoch: 1, high_watermark: 9, voters: [{id: 101}], observers: [{id: 102}, {id: 103}]}
