@@ -81,9 +81,10 @@ def add_controller_command(cluster: Cluster) -> str:
     if not file:
         return f"kafka-metadata-quorum.sh {_options(cluster, 'server.properties')} add-controller"
     merged = "add-controller.properties"
-    sources = visible(shell_words.join(["server.properties", file]))
-    # Unlike cat, awk ends the last line of the first file. The result has passwords.
-    merge = f"(umask 077; awk 1 {sources} > {merged})"
+    # The node's own credentials can conflict with the client's, such as the password of its
+    # truststore with a PEM file. The result has passwords.
+    node_settings = "grep -Ev '^ *(ssl|sasl)[.]' server.properties"
+    merge = visible(f"(umask 077; {node_settings} | cat - {shell_words.quote(file)} > {merged})")
     add = f"kafka-metadata-quorum.sh {_options(cluster, merged)} add-controller"
     return f"{merge}\n{add}\nrm {merged}"
 
