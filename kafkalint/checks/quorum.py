@@ -20,7 +20,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value, absent, all_of, all_origins, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import RANDOM_ID
-from kafkalint.model import Cluster, Container, Node, Quorum, Voter
+from kafkalint.model import Cluster, Container, Member, Node, Quorum, Voter
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, Address
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once, subject
@@ -31,6 +31,7 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     votes_by_zone,
 )
 from kafkalint.model.facts.availability.racks import zone_count
+from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum
 from kafkalint.model.facts.listeners.client_connections import container_names, service_defect
 from kafkalint.model.facts.listeners.container_ports import has_own_network
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
@@ -583,17 +584,16 @@ def minimum_size(quorum: Quorum) -> Problems:
     if quorum.size.need() >= _MIN_VOTERS:
         return
     code = "zookeeper" if quorum.kind == "zookeeper" else "controllers"
-    if quorum.size.data + _addable_voter_count(quorum.cluster) >= _MIN_VOTERS:
+    if quorum.size.data + len(addable_voters(quorum.cluster)) >= _MIN_VOTERS:
         code = "observers"
     yield Problem(code, quorum.size.origins, count=quorum.size)
 
 
-def _addable_voter_count(cluster: Cluster) -> int:
-    """Count the controllers that run as observers of a dynamic quorum."""
-    feature = cluster.running.features.get("kraft.version") if cluster.running else None
-    if feature is None or not feature.finalized:
-        return 0
-    return sum(is_only_broker(member).is_false for member in observers(cluster))
+def addable_voters(cluster: Cluster) -> list[Member]:
+    """Return the controllers that run as observers of a dynamic quorum."""
+    if not has_dynamic_quorum(cluster):
+        return []
+    return [member for member in observers(cluster) if is_only_broker(member).is_false]
 
 
 @check

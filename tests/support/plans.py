@@ -20,5 +20,15 @@ def assignment(directory: Path, kind: str = "reassign") -> Assignment:
 
 def scripts(directory: Path, *labels: str) -> list[str]:
     """Return the README's shell blocks with these labels, in order."""
-    pattern = rf"\*\*(?:{'|'.join(labels)}):\*\*[^\n]*\n\n```sh\n(.*?)\n```\n"
-    return re.findall(pattern, (directory / "README.md").read_text("utf-8"), re.DOTALL)
+    readme = (directory / "README.md").read_text("utf-8")
+    return [script for label, script in labelled_scripts(readme) if label in labels]
+
+
+def labelled_scripts(text: str) -> list[tuple[str, str]]:
+    """Return the label and the commands of each shell block."""
+    return re.findall(r"\*\*([\w ]+):\*\*[^\n]*\n\n```sh\n(.*?)\n```\n", text, re.DOTALL)
+
+
+def steps(directory: Path) -> list[str]:
+    """Return the numbered steps of the README, without their numbers."""
+    return re.split(r"(?m)^## \d+\. ", (directory / "README.md").read_text("utf-8"))[1:]

@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
+from kafkalint.checks.quorum import addable_voters
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.errors import UsageError
@@ -21,13 +22,21 @@ from kafkalint.fixes.plan.placement import RESERVED_DISK_PERCENT, Move
 from kafkalint.fixes.plan.procedure import Plan
 from kafkalint.model import Cluster, Partition, Running
 from kafkalint.model.facts.availability.racks import zone
+from kafkalint.model.facts.availability.stopping import restart_order
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.health.running_cluster import broker_load, count_partitions, unneeded_id
+from kafkalint.model.facts.health.running_cluster import (
+    broker_load,
+    count_partitions,
+    has_dynamic_quorum,
+    has_outage,
+    unneeded_id,
+)
 from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.tool_options import (
     ALTER_BROKER_SETTINGS,
     ALTER_CLUSTER,
+    add_controller_command,
     alter_topic_settings,
     bootstrap_argument,
     client_file,
@@ -113,6 +122,11 @@ def _readme(
         procedures=procedures,
         copies=COPIES,
         uses_zookeeper=is_zookeeper_mode(plan.cluster).is_true,
+        has_dynamic_quorum=has_dynamic_quorum(plan.cluster),
+        has_outage=has_outage(plan.cluster),
+        observers=addable_voters(plan.cluster),
+        add_controller=add_controller_command(plan.cluster),
+        restart_order=[broker_id(node) for node in restart_order(plan.cluster)],
         marker=_MARKER,
         next_step=partial(next, itertools.count(1)),
         throttle=throttle,

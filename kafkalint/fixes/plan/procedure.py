@@ -10,7 +10,6 @@ from typing import Literal, NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
-from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.fixes.plan.placement import REPLICATION_FACTOR, Move, Placement, place
@@ -46,7 +45,6 @@ _MANUAL_REQUIREMENTS: tuple[RequirementId, ...] = (
     "monitoring",
     "storage",
 )
-_TOPIC_EVIDENCE = ("replicas-together", "zone-stops-writes")
 _UNCLEAN_RULE = "unclean-leader-election-enabled"
 _ZONE_PROBLEMS = ("cannot-lose-one-zone/writes-stop", "topic-replicas-not-rack-spread")
 _REPLICATION_PROBLEMS = (
@@ -227,9 +225,11 @@ def _keeping_higher_min_isr(topic: TopicPlan, new_default: int) -> TopicPlan:
 
 
 def _with_dynamic_min_isr(steps: _DurabilitySteps, cluster: Cluster) -> _DurabilitySteps:
-    """Change the default min ISR by a command, if no other default has to change."""
+    """Change the default min ISR by a command, if no restart would apply it."""
     # Before Kafka 3.7, a higher default stops writes to new topics that have too few replicas.
-    if list(steps.manual_defaults) != [MIN_ISR]:
+    is_only_default = list(steps.manual_defaults) == [MIN_ISR]
+    ignores_files = MIN_ISR in steps.manual_defaults and uses_eligible_replicas(cluster)
+    if not (is_only_default or ignores_files):
         return steps
     old = _dynamic_default(cluster, MIN_ISR)
     if old is None:
@@ -242,7 +242,8 @@ def _with_dynamic_min_isr(steps: _DurabilitySteps, cluster: Cluster) -> _Durabil
         follows_default = topic.during == inherited and topic.after == new
         topics.append(replace(topic, after=inherited) if follows_default else topic)
     change = SettingChange(MIN_ISR, old, new)
-    return replace(steps, topics=topics, manual_defaults={}, dynamic_defaults=(change,))
+    in_files = {} if is_only_default else steps.manual_defaults
+    return replace(steps, topics=topics, manual_defaults=in_files, dynamic_defaults=(change,))
 
 
 class _ElectionSteps(NamedTuple):
@@ -286,11 +287,18 @@ def _unmet_requirements(
     for name, result in checklist.items():
         if name not in _MANUAL_REQUIREMENTS or result.status is not Status.NOT_MET:
             continue
-        if result.evidence in (*_TOPIC_EVIDENCE, "quorum-lost"):
-            continue
-        rules = requirements.load()[name].rules
-        unmet[name] = [finding for finding in findings if finding.rule.id in rules]
+        violations = [finding for finding in findings if name in finding.requirements]
+        manual = [finding for finding in violations if _needs_manual_step(finding, name)]
+        if manual or not violations:  # Its findings may be suppressed.
+            unmet[name] = manual
     return unmet
+
+
+def _needs_manual_step(finding: Finding, name: RequirementId) -> bool:
+    """Return false for an outage, and for what the steps of other requirements resolve."""
+    if name == "zones":
+        return "quorum" not in finding.requirements and not finding.matches(_ZONE_PROBLEMS)
+    return finding.rule.id != "no-active-controller"
 
 
 class _Coverage:

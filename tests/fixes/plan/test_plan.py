@@ -353,3 +353,54 @@ def test_titles_are_distinct_and_the_bootstrap_list_appears_once() -> None:
     assert len(titles) == len({*titles}) > 5
     assert plans.scripts(OUT, "Set up") == ["BOOTSTRAP=k1:9092,k2:9092"]
     assert not re.search(r'--bootstrap-server (?!"\$BOOTSTRAP")', readme)
+
+
+def titles(cluster: Json) -> list[str]:
+    plan(cluster)
+    return [step.partition("\n")[0].removesuffix(" (manual)") for step in plans.steps(OUT)]
+
+
+@pytest.mark.parametrize(("brokers", "placement"), [(3, []), (4, ["Place the replicas by rack"])])
+def test_one_restart_follows_the_copies(brokers: int, placement: list[str]) -> None:
+    cluster = snapshot([None] * brokers, topic("t", [1]), min_isr=1, rf=1)
+    cluster["features"] = {"eligible.leader.replicas.version": {"finalized": 1}}
+    cluster["brokers"][0]["log_dirs"] = [{"path": "/tmp/kafka-logs"}]
+    assert titles(cluster) == [
+        "Copy replicas, batch 1 of 1",
+        "Wait until all replicas are in sync",
+        "Set min ISR to 2 by default",
+        "Restart each node once: storage, zones, topic defaults",
+        *placement,
+        "Secure the cluster",
+    ]
+
+
+def test_replicas_in_one_rack_need_no_restart() -> None:
+    steps = titles(snapshot("aaabc", topic("t", [1, 2, 3])))
+    assert "Copy replicas, batch 1 of 1" in steps
+    assert not [title for title in steps if title.startswith("Restart")]
+
+
+@pytest.mark.parametrize(
+    ("level", "observers", "position", "advice"),
+    [
+        (1, [102, 103], 0, "of controller 102, and then of 103"),
+        (1, [102], 0, "First start 1 more controller."),
+        (0, [], 1, "plan a maintenance window"),
+    ],
+)
+def test_voters_come_first_unless_they_need_restarts(
+    level: int, observers: list[int], position: int, advice: str
+) -> None:
+    cluster = snapshot("abc", topic("t", [1, 2]))
+    members = {"voters": [{"id": 101}], "observers": [{"id": number} for number in observers]}
+    cluster["quorum"] = {"leader": 101, "epoch": 1, "high_watermark": 9, **members}
+    cluster["features"] = {"kraft.version": {"finalized": level}}
+    plan(cluster)
+    assert advice in plans.steps(OUT)[position]
+
+
+def test_no_node_is_restarted_during_an_outage() -> None:
+    cluster = snapshot([None] * 3, topic("t", [1, 2, 3], isr=[1, 2]))
+    cluster["brokers"][2]["fenced"] = True
+    assert titles(cluster) == ["End the outage", "Secure the cluster"]

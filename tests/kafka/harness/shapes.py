@@ -44,6 +44,18 @@ def kraft(
     own_settings: Mapping[int, Settings] = MappingProxyType({}),
 ) -> Iterator[Cluster]:
     """Nodes without security, as `places` says; `settings` hold for all, the others by id."""
+    nodes = kraft_nodes(directory, places, settings, own_settings)
+    with running(Cluster(kafka, nodes)) as cluster:
+        yield cluster
+
+
+def kraft_nodes(
+    directory: Path,
+    places: Sequence[Place],
+    settings: Settings = NOTHING,
+    own_settings: Mapping[int, Settings] = MappingProxyType({}),
+) -> list[Node]:
+    """Return the nodes that `kraft` starts."""
     controllers = {place.id: free_port() for place in places if "controller" in place.roles}
     voters = ",".join(f"{number}@{LOOPBACK}:{port}" for number, port in controllers.items())
     replicas = str(min(3, sum("broker" in place.roles for place in places)))
@@ -71,8 +83,7 @@ def kraft(
         nodes.append(
             Node(place.id, own, directory / f"node-{place.id}", port, java_options=options)
         )
-    with running(Cluster(kafka, nodes)) as cluster:
-        yield cluster
+    return nodes
 
 
 @contextmanager

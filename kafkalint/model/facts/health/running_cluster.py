@@ -130,8 +130,16 @@ def uses_eligible_replicas(cluster: Cluster) -> bool:
 
     Kafka then keeps one min.insync.replicas for all brokers itself and refuses to delete it.
     """
-    features = cluster.running.features if cluster.running else {}
-    feature = features.get("eligible.leader.replicas.version")
+    return _has_feature(cluster, "eligible.leader.replicas.version")
+
+
+def has_dynamic_quorum(cluster: Cluster) -> bool:
+    """Return whether voters can be added to a running cluster without a restart (KIP-853)."""
+    return _has_feature(cluster, "kraft.version")
+
+
+def _has_feature(cluster: Cluster, name: str) -> bool:
+    feature = cluster.running.features.get(name) if cluster.running else None
     return feature is not None and bool(feature.finalized)
 
 
