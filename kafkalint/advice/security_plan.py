@@ -483,9 +483,27 @@ class SecurityPlan:
         return f"{self.acl_command} \\\n  --remove --force {_EVERYONE}"
 
     @property
+    def list_acls_command(self) -> str:
+        """The command that lists all ACLs."""
+        return f"{self.acl_command} \\\n  --list"
+
+    @property
     def acl_command(self) -> str:
         """kafka-acls with the options to connect as a super user."""
         return f"{self.tool('kafka-acls')} \\\n  {self.connection_argument}"
+
+    @property
+    def replication_check(self) -> str:
+        """The command that lists the under-replicated partitions through a secure listener."""
+        options = "--describe --under-replicated-partitions"
+        return f"{self.tool('kafka-topics')} \\\n  {self.connection_argument} \\\n  {options}"
+
+    @property
+    def old_connections_command(self) -> str:
+        """The command that lists the connections to the listeners that clients leave."""
+        ports = {move.old.port.map(str).or_else("<port>") for move in self._broker_moves()}
+        condition = " or ".join(f"sport = :{port}" for port in sorted(ports))
+        return f"ss -Htn state established '( {condition} )'"
 
     def tool(self, name: str) -> str:
         """Return the command that runs a Kafka tool where the administrator's credentials are."""

@@ -264,9 +264,12 @@ runbook:
         Replace every value in angle brackets. Use long random passwords of letters and digits, and
         keep them out of version control and the shell history.
       - >-
-        For a rolling restart, run `kafkalint check` on the edited files, then restart one node at a
-        time, controllers first. Wait each time until the node has rejoined and no partition is
-        under-replicated. Clients are interrupted if a partition or the quorum cannot spare a node.
+        For a rolling restart, run `kafkalint check` on the edited files. It fails until the last
+        step, but must report nothing that does not work as written. Then restart one node at a time,
+        each when `kafkalint can-stop ID --wait 600 --bootstrap HOST:PORT` allows it. Use the address
+        that the clients use at that time, and add `--command-config FILE` with an administrator's
+        settings if it needs credentials. If a partition or the quorum cannot spare a node, first
+        add replicas and voters, or plan downtime.
       - when: has(node.container)
         text: >-
           New settings recreate the container. Make sure first that its data is on a persistent
@@ -280,6 +283,8 @@ runbook:
         text: >-
           Settings are shown for each pod. Where pods share a template, keep the variables from
           which it builds host names.
+      - when: "!plan.adds_scram && !plan.issues_client_certificates"
+        text: Save a super user's client settings for the secure listener as tls/admin.properties.
   - title: Create the certificates and passwords
     when: size(plan.file_commands) > 0
     note:
@@ -295,6 +300,7 @@ runbook:
       - >-
         Mount the directory of each node at {change.files.directory}, or copy its files there and
         make them readable only by the user that runs Kafka.
+      - Verify that the user that runs Kafka can read every file in {change.files.directory}.
   - title: Create the SCRAM users
     when: plan.adds_scram
     note:
@@ -304,7 +310,12 @@ runbook:
         code: "{plan.user_commands}"
       - when: "!node.is_kraft"
         text: ZooKeeper stores the credentials and ACLs, so let only the brokers reach it.
+      - text: Verify that this lists every user.
+        code: |
+          kafka-configs.sh {plan.current_connection_argument} \
+            --describe --entity-type users
   - title: Add secure listeners beside the current ones
+    restarts: true
     when: size(plan.new_ports) > 0 || change.is_adding
     note:
       - text: >-
@@ -327,7 +338,11 @@ runbook:
           subject as its principal.
         settings: super.users={plan.super_users}
       - &restart Do a rolling restart.
+      - &verify
+        text: Verify that this connects through the secure listener, and prints no partition.
+        code: "{plan.replication_check}"
   - title: Move the traffic between the nodes
+    restarts: true
     when: size(change.switch_settings) > 0
     note:
       - text: Make the nodes connect to the new listeners.
@@ -342,6 +357,7 @@ runbook:
           Bitnami image may reject two controller listeners.
       - when: "!change.needs_downtime"
         text: *restart
+      - *verify
   - title: Move the clients
     when: size(plan.client_addresses) > 0
     note:
@@ -376,13 +392,21 @@ runbook:
           sasl.username=<user>
           sasl.password=<user-password>
           ssl.ca.location=tls/ca.crt
+      - text: >-
+          Verify on each broker that this lists no connection to the old listeners. The last column
+          is the client's address. Repeat it while occasional clients, such as nightly jobs, run.
+        code: "{plan.old_connections_command}"
+      - when: has(node.container)
+        text: >-
+          Run it in the container's network namespace, or watch connection-count for each listener in
+          kafka.server:type=socket-server-metrics.
   - title: Remove the old listeners
+    restarts: true
     when: size(change.removal_settings) > 0
     note:
       - text: >-
-          Wait until connection-count in kafka.server:type=socket-server-metrics stays at 0 for
-          {plan.old_listeners}. Then set the following, delete the settings of the old listeners,
-          and close their ports.
+          When nothing connects to {plan.old_listeners} any more, set the following, delete the
+          settings of the old listeners, and close their ports.
         settings: "{change.removal_settings}"
       - when: node.is_kraft && size(plan.client_addresses) > 0 && !plan.uses_client_certificates
         text: >-
@@ -390,7 +414,9 @@ runbook:
           none. Make your provisioning format new storage with `kafka-storage.sh format
           --ignore-formatted --add-scram` for kafka-node and kafka-admin.
       - *restart
+      - *verify
   - title: Enable the authorizer
+    restarts: true
     when: "!node.has_authorizer"
     note:
       - when: "!is_known(node.has_authorizer)"
@@ -406,17 +432,18 @@ runbook:
         inter-broker and controller listeners, or the nodes lock each other out. A principal is the
         SASL user name, or the full subject of the certificate, after any principal mapping rules.
       - *restart
+      - text: Verify that this succeeds. It fails without an authorizer.
+        code: &list-acls "{plan.list_acls_command}"
   - title: Check the super users
     when: node.has_authorizer && node.allows_everyone && size(plan.new_ports) == 0
     note:
       - *principals
       - text: If one is missing, add it and do a rolling restart.
         settings: super.users={plan.final_super_users}
+      - *verify
   - title: Create the ACLs
     when: "!node.has_authorizer || node.allows_everyone"
     note:
-      - when: "!plan.adds_scram && !plan.issues_client_certificates"
-        text: Save the client settings of a super user as tls/admin.properties.
       - >-
         Set the logger kafka.authorizer.logger to DEBUG for a while to see which principal uses
         which resource. The first ACL of a resource denies all other clients, so create all of its
@@ -433,7 +460,10 @@ runbook:
           Remove the temporary ACLs. If a client is denied, adding them again restores its access at
           once.
         code: "{plan.revoke_everyone_command}"
+      - text: Verify that this lists the topics and groups of every application.
+        code: *list-acls
   - title: Deny everything else
+    restarts: true
     when: "!node.has_authorizer || node.allows_everyone || node.has_anonymous_super_user"
     note:
       - text: When every client has its ACLs, deny access without one.
@@ -445,6 +475,7 @@ runbook:
       - when: node.has_authorizer
         text: *principals
       - *restart
+      - *verify
       - "`kafkalint check` now shows TLS, authentication and ACLs as met."
 ko:
   title: 리스너가 클라이언트를 인증하지 않습니다
@@ -597,15 +628,19 @@ ko:
           꺾쇠괄호 안의 값은 모두 바꾸십시오. 비밀번호는 영문자와 숫자로 길고 무작위하게 만들고, 버전 관리와 셸 기록에
           남기지 마십시오.
         - >-
-          롤링 재시작은 수정한 파일을 `kafkalint check`로 검사한 뒤 컨트롤러부터 노드를 한 대씩 재시작하는
-          것입니다. 매번 노드가 다시 참여하고 복제 지연 파티션이 없어질 때까지 기다립니다. 파티션이나 쿼럼에 여유
-          노드가 없으면 클라이언트가 중단됩니다.
+          롤링 재시작 전에는 수정한 파일을 `kafkalint check`로 검사합니다. 마지막 단계까지는 검사에 실패하지만, 작성된
+          대로 동작하지 않는 설정은 없어야 합니다. 그런 다음
+          `kafkalint can-stop ID --wait 600 --bootstrap HOST:PORT` 명령이 허용할 때마다 노드를 한 대씩
+          재시작합니다. 그 시점에 클라이언트가 쓰는 주소를 사용하고, 인증이 필요하면 관리자 설정을
+          `--command-config FILE`로 지정합니다. 파티션이나 쿼럼에 여유 노드가 없으면 먼저 복제본과 투표자를
+          추가하거나 중단 시간을 계획하십시오.
         - >-
           설정을 바꾸면 컨테이너가 다시 만들어집니다. 먼저 데이터가 영구 볼륨에 있는지 확인하십시오. 그렇지 않으면
           데이터가 사라집니다.
         - 클러스터 전체를 중지하는 단계가 하나 있습니다. 점검 시간을 계획하십시오.
         - 노드는 다음 명령으로 재시작합니다.
         - 설정은 파드별로 표시됩니다. 파드들이 템플릿을 공유한다면 호스트 이름을 만드는 변수를 그대로 유지하십시오.
+        - 보안 리스너에 접속할 슈퍼 유저의 클라이언트 설정을 tls/admin.properties로 저장합니다.
     - title: 인증서와 비밀번호 생성
       note:
         - >-
@@ -617,12 +652,14 @@ ko:
         - >-
           각 노드의 디렉터리를 {change.files.directory}에 마운트하거나, 파일을 그곳에 복사하고
           Kafka를 실행하는 사용자만 읽을 수 있게 합니다.
+        - Kafka를 실행하는 사용자가 {change.files.directory}의 모든 파일을 읽을 수 있는지 확인합니다.
     - title: SCRAM 사용자 생성
       note:
         - >-
           브로커용, 관리자용, 그리고 애플리케이션별 사용자를 만듭니다. 같은 이름의 사용자가 이미 있으면
           비밀번호가 바뀝니다.
         - 인증 정보와 ACL은 ZooKeeper에 저장되므로 브로커만 ZooKeeper에 접속할 수 있게 하십시오.
+        - 이 명령이 모든 사용자를 출력하는지 확인합니다.
     - title: 기존 리스너 옆에 보안 리스너 추가
       note:
         - >-
@@ -639,6 +676,7 @@ ko:
           노드가 새 principal을 사용하기 전에 슈퍼 유저로 지정합니다. 인증서의 principal은 전체
           subject입니다.
         - &ko-restart 롤링 재시작을 합니다.
+        - &ko-verify 이 명령이 보안 리스너로 접속하고 파티션을 출력하지 않는지 확인합니다.
     - title: 노드 간 통신 전환
       note:
         - 노드가 새 리스너로 접속하도록 설정합니다.
@@ -649,6 +687,7 @@ ko:
           모든 노드를 중지한 뒤 새 설정으로 시작합니다. Bitnami 이미지는 컨트롤러 리스너 두 개를 거부할 수 있어
           중단 시간이 필요합니다.
         - *ko-restart
+        - *ko-verify
     - title: 클라이언트 전환
       note:
         - >-
@@ -661,17 +700,23 @@ ko:
           인증서를 설정합니다.
         - 다음 명령은 인증서와 {change.files.directory}용 client.properties를 만듭니다.
         - "같은 변경에서 클라이언트마다 인증 정보와 브로커 CA의 인증서를 설정합니다. SCRAM 리스너의 경우:"
+        - >-
+          각 브로커에서 이 명령이 기존 리스너의 연결을 출력하지 않는지 확인합니다. 마지막 열이 클라이언트 주소입니다.
+          야간 작업처럼 가끔 접속하는 클라이언트가 실행될 때에도 확인하십시오.
+        - >-
+          컨테이너의 네트워크 네임스페이스에서 실행하거나, kafka.server:type=socket-server-metrics에서 리스너별
+          connection-count를 확인합니다.
     - title: 기존 리스너 제거
       note:
         - >-
-          기존 리스너({plan.old_listeners})에서
-          kafka.server:type=socket-server-metrics의 connection-count가 0으로
-          유지될 때까지 기다립니다. 그런 다음 아래와 같이 설정하고 기존 리스너의 설정을 지운 뒤 포트를 닫습니다.
+          기존 리스너({plan.old_listeners})에 연결이 없어지면 아래와 같이 설정하고 기존 리스너의 설정을 지운 뒤
+          포트를 닫습니다.
         - >-
           SCRAM 사용자는 데이터와 함께 저장되므로 빈 스토리지로 시작한 클러스터에는 사용자가 없습니다.
           새 스토리지를 `kafka-storage.sh format --ignore-formatted
           --add-scram`으로 포맷해 kafka-node와 kafka-admin을 만들도록 하십시오.
         - *ko-restart
+        - *ko-verify
     - title: 인가자 활성화
       note:
         - 파일만으로는 인가자가 있는지 알 수 없습니다. 이미 있다면 이 단계를 건너뛰십시오.
@@ -681,13 +726,14 @@ ko:
           principal이 모두 있어야 합니다. 그렇지 않으면 노드가 서로를 차단합니다. principal은 SASL
           사용자 이름 또는 인증서의 전체 subject에 매핑 규칙을 적용한 값입니다.
         - *ko-restart
+        - 이 명령이 성공하는지 확인합니다. 인가자가 없으면 실패합니다.
     - title: 슈퍼 유저 확인
       note:
         - *ko-principals
         - 빠진 principal이 있으면 추가하고 롤링 재시작을 합니다.
+        - *ko-verify
     - title: ACL 생성
       note:
-        - 슈퍼 유저의 클라이언트 설정을 tls/admin.properties로 저장합니다.
         - >-
           kafka.authorizer.logger 로거를 한동안 DEBUG로 설정해 어떤 principal이 어떤
           리소스를 쓰는지 확인합니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는 모두 거부되므로 그 리소스의 ACL은
@@ -697,6 +743,7 @@ ko:
           애플리케이션마다 필요한 토픽과 그룹을 허용합니다. 필요 없는 역할은 뺍니다. 트랜잭션 프로듀서에는
           --transactional-id를, Kafka 2.8 이전에는 --idempotent를 추가합니다.
         - 임시 ACL을 제거합니다. 거부되는 클라이언트가 있으면 임시 ACL을 다시 추가해 즉시 복구할 수 있습니다.
+        - 이 명령이 모든 애플리케이션의 토픽과 그룹을 출력하는지 확인합니다.
     - title: 그 밖의 접근 거부
       note:
         - 모든 클라이언트에 ACL이 생기면 ACL이 없는 접근을 거부합니다.
@@ -705,6 +752,7 @@ ko:
           명시한 값은 브로커가 숨기므로 `kafkalint live`로 확인할 수 없습니다.
         - *ko-principals
         - *ko-restart
+        - *ko-verify
         - 이제 `kafkalint check`에서 TLS, 인증, ACL이 충족으로 표시됩니다.
 examples:
   - bad: compose

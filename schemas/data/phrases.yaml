@@ -1970,6 +1970,12 @@ explain.final-state:
 explain.first-storage:
   en: "First make the storage persistent, because restarting a node can delete its data:"
   ko: "노드를 재시작하면 데이터가 삭제될 수 있으므로 먼저 스토리지를 영구 스토리지로 바꾸십시오:"
+explain.restarts:
+  en: "Restarts of each node, rolling unless the step needs downtime: {restarts}"
+  ko: "노드별 재시작 (중단이 필요한 단계 외에는 롤링 재시작): {restarts}회"
+explain.restart-step:
+  en: "step {number}: {title}"
+  ko: "{number}단계: {title}"
 explain.first-quorum:
   en: "First add the missing nodes, because three replicas need three brokers:"
   ko: "복제본 3개에는 브로커 3대가 필요하므로 먼저 부족한 노드를 추가하십시오:"

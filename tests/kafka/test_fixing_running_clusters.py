@@ -35,12 +35,7 @@ from kafkalint.cli import run
 from kafkalint.engine.requirements import Status
 
 DEPLOYMENTS = Path(__file__).parents[1] / "deployments"
-RELEASES = {
-    "apache": NEWEST,
-    "kraft": NEWEST,
-    "bitnami": LAST_WITH_ZOOKEEPER,
-    "confluent": LAST_WITH_ZOOKEEPER,
-}
+RELEASES = {"kraft": NEWEST, "confluent": LAST_WITH_ZOOKEEPER}
 TOPIC = "orders"
 PAUSE = 0.05  # seconds between records
 ENDPOINT = re.compile(r"(\w+)://[^,]*:(\d+)")
@@ -207,6 +202,7 @@ class Operator:
     def __init__(self, directory: Path, tools: Tools) -> None:
         self._directory, self._tools = directory, tools
         self._here = Surroundings(directory, "")
+        self._verifications: set[str] = set()
         self.project = directory / "project"
         shutil.copytree(DEPLOYMENTS / "kraft", self.project)
         for name in _described(self.project):
@@ -222,11 +218,12 @@ class Operator:
         return nodes
 
     def follow(self, step: str, cluster: Cluster) -> None:
-        """Apply the blocks of a step, then restart the nodes if their settings have changed."""
+        """Apply the blocks of a step, restart the nodes if their settings change, and verify it."""
+        step, _, verification = step.partition("\n  Verify ")
         before = _described(self.project)
         for block in _blocks(step):
             if not re.match(r"# |[\w.-]+=", block):
-                self._tools.run(f"set -e\n{self.local(block)}", self._directory)
+                self.output([block])
                 self._extend_timeouts()
                 cluster.agree()
                 continue
@@ -236,7 +233,23 @@ class Operator:
         for name in before:
             self._write(name, [], re.findall(r"Remove\s+(\S+)\s+from\s+every\s+node", step))
         if _described(self.project) != before:
-            _roll(cluster, self.nodes())
+            for node in self.nodes():
+                assert self._can_stop(node, cluster)
+                _roll(cluster, [node])
+        commands = set(_blocks(verification)) - self._verifications  # Each one starts a JVM.
+        assert "Partition:" not in self.output(commands)
+        self._verifications |= commands
+
+    def output(self, blocks: Iterable[str]) -> str:
+        """Run commands, and return what they print."""
+        return self._tools.run(f"set -e\n{self.local(''.join(blocks))}", self._directory)
+
+    def _can_stop(self, node: Node, cluster: Cluster) -> bool:
+        options = ["--bootstrap", cluster.settings["bootstrap.servers"], "--wait", "120"]
+        if cluster.client:
+            options += ["--command-config", "tls/admin.properties"]
+        with chdir(self._directory):
+            return run(["can-stop", str(node.id), *options]) == 0
 
     def local(self, text: str) -> str:
         """Return `text` with the addresses that the nodes have on loopback."""

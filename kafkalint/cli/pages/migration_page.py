@@ -102,6 +102,11 @@ def runbook_lines(
     steps: Sequence[runbook.RunbookStep], report: Report, paint: Paint
 ) -> Iterator[str]:
     """Yield the numbered steps of a runbook, without the secrets of `report`."""
+    restarts = {number: step.title for number, step in enumerate(steps, 1) if step.restarts}
+    if restarts:
+        yield from ("", *paint.wrap(say("explain.restarts", restarts=len(restarts)), 0))
+    for number, title in restarts.items():
+        yield from paint.wrap(say("explain.restart-step", number=number, title=title), 2)
     for number, step in enumerate(steps, 1):
         yield from ("", paint(f"{number}. {step.title}", "bold"))
         for paragraph in step.paragraphs:

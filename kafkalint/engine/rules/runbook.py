@@ -26,11 +26,13 @@ class RunbookStep:
 
     Attributes:
         stops: Whether it only asks for the input that the other steps need.
+        restarts: Whether it restarts the nodes.
     """
 
     title: str
     paragraphs: tuple[str, ...]
     stops: bool
+    restarts: bool
 
 
 def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[RunbookStep]:
@@ -53,7 +55,8 @@ def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[Runboo
                 paragraphs.append(prerequisite)
                 prerequisite = ""
             stops = step["stop"].text == "true"
-            yield RunbookStep(step["title"].text, tuple(paragraphs), stops)
+            restarts = step["restarts"].text == "true"
+            yield RunbookStep(step["title"].text, tuple(paragraphs), stops=stops, restarts=restarts)
             if stops:
                 return
 
