@@ -5,13 +5,13 @@ from __future__ import annotations
 import contextlib
 import re
 import tempfile
-import zlib
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 
 import pytest
 from directories import write
+from rewording import reword
 
 from kafkalint import audit
 from kafkalint.audit.examples import audit_example
@@ -71,19 +71,6 @@ PROJECTS = {
 }
 
 
-def reword(patch: pytest.MonkeyPatch) -> None:
-    """Replace the text of every reason, with or without a key, by a number of its own."""
-    render = Reason.render
-
-    def nonsense(reason: Reason, language: str = "en") -> str:
-        text = render(reason, language)
-        if not text or reason.key.startswith("list."):  # Lists are part of the names of subjects.
-            return text
-        return f"xyzzy{zlib.crc32(text.encode())}"
-
-    patch.setattr(Reason, "render", nonsense)
-
-
 def results(report: Report) -> dict[str, object]:
     statuses = []
     for cluster in report.clusters:
@@ -141,9 +128,11 @@ def test_decisions_that_need_a_reason_have_the_same_results(name: str) -> None:
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("rule", catalogue.built_in(), ids=lambda rule: rule.id)
-def test_rule_examples_have_the_same_results(rule: Rule) -> None:
+def test_undecided_examples_have_the_same_results(rule: Rule) -> None:
+    """The test of the rules' own wording also rewords the reasons of the bad examples."""
     for example in rule.examples:
-        assert_independent_of_wording(partial(audit_with_rule, example, rule))
+        if example.verdict == "undecided":
+            assert_independent_of_wording(partial(audit_with_rule, example, rule))
 
 
 def test_cluster_that_is_switched_off_still_counts_as_removed(

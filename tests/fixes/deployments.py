@@ -71,12 +71,15 @@ def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
             codes = {place.code for place in examples.expected(rule, example)}
             fixes = [fix for code in codes for fix in rule.problem(code).fixes.values()]
             if any(fix.entries for fix in fixes) and examples.SNAPSHOT not in example.files:
-                for name, files in variants(rule, example):
+                for name, files in variants(example, number):
                     yield Deployment(rule, example, files, f"{rule.id}-{number}-{name}")
 
 
-def variants(rule: Rule, example: Example) -> Iterator[tuple[str, Files]]:
-    """The example as it is, and one server.properties as Compose writes its settings."""
+def variants(example: Example, turn: int) -> Iterator[tuple[str, Files]]:
+    """Yield the example as it is, and one server.properties as the variables of each image.
+
+    Edits of a notation do not depend on the image, so `turn` rotates the notations over the images.
+    """
     files = {path: examples.without_markers(text)[0] for path, text in example.files.items()}
     yield AS_WRITTEN, files
     if list(files) != ["server.properties"]:
@@ -86,7 +89,7 @@ def variants(rule: Rule, example: Example) -> Iterator[tuple[str, Files]]:
         for entry in properties.read(Text("server.properties", files["server.properties"]))
     }
     yield "with CRLF", {"server.properties": files["server.properties"].replace("\n", "\r\n")}
-    for image, version in IMAGES.items():
+    for index, (image, version) in enumerate(IMAGES.items(), turn):
         family = images.recognise(image.partition(":")[0])
         assert family is not None
         variables = {
@@ -94,18 +97,19 @@ def variants(rule: Rule, example: Example) -> Iterator[tuple[str, Files]]:
             for key, value in settings.items()
         }
         if "" not in variables:
-            yield f"{image}, map", {"compose.yml": compose(image, _map(variables))}
-            yield f"{image}, list", {"compose.yml": compose(image, _list(variables))}
-            yield (
-                f"{image}, env file",
-                {
-                    "compose.yml": compose(image, "    env_file: kafka.env\n"),
-                    "kafka.env": "".join(
-                        f"{key}={value}\n" if "$" not in value else f"{key}='{value}'\n"
-                        for key, value in variables.items()
-                    ),
-                },
-            )
+            notations = list(_notations(image, variables))
+            yield notations[index % len(notations)]
+
+
+def _notations(image: str, variables: Mapping[str, str]) -> Iterator[tuple[str, Files]]:
+    yield f"{image}, map", {"compose.yml": compose(image, _map(variables))}
+    yield f"{image}, list", {"compose.yml": compose(image, _list(variables))}
+    lines = (
+        f"{key}='{value}'\n" if "$" in value else f"{key}={value}\n"
+        for key, value in variables.items()
+    )
+    project = compose(image, "    env_file: kafka.env\n")
+    yield f"{image}, env file", {"compose.yml": project, "kafka.env": "".join(lines)}
 
 
 def compose(image: str, environment: str) -> str:

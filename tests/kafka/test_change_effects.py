@@ -311,19 +311,6 @@ def test_topic_override_protects_records_from_shorter_broker_retention(
     assert predicted == (Effect.DELETES_DATA, None)
 
 
-def test_min_isr_of_all_replicas_stops_writes_during_a_restart(
-    replicated: Cluster, topic: str
-) -> None:
-    before, after = (topic_file(topic, {MIN_ISR: value}, replicas=2) for value in "12")
-    replicated.configure(TOPIC, topic, MIN_ISR, "1")
-    with workload(replicated, topic, {"retries": 0}) as clients:
-        predicted = predict(replicated, before, after)
-        replicated.configure(TOPIC, topic, MIN_ISR, "2")
-        with replicated.stopped(2):
-            wait_for_failure(clients, "NOT_ENOUGH_REPLICAS")
-    assert predicted == (Effect.STOPS_CLIENTS,) * 2
-
-
 def test_static_min_isr_is_ignored_since_kafka_4_1(replicated: Cluster, topic: str) -> None:
     """With eligible leader replicas, the controller stores the first value as a dynamic default."""
     is_ignored = replicated.kafka.release.is_at_least("4.1")

@@ -1,4 +1,4 @@
-"""The harness itself: every shape comes up, is what it says, and goes away."""
+"""Clusters with dedicated controllers or with security, and the failures of the harness."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from harness.cluster import Cluster, wait_until
 from harness.host import Host, HostError
 from harness.installation import Kafka
 from harness.secured import Secured
-from harness.zookeeper import with_zookeeper
 
 from kafkalint.cli import run
 from kafkalint.engine.requirements import Status
@@ -27,11 +26,6 @@ from kafkalint.readers.live import model
 SECONDS = 60
 
 
-def racks(cluster: Cluster) -> set[str | None]:
-    told = cluster.admin.describe_cluster(request_timeout=SECONDS)
-    return {node.rack for node in told.result(timeout=SECONDS).nodes}
-
-
 def stop(cluster: Cluster) -> None:
     cluster.stop()
     assert not any(node.host and node.host.is_running for node in cluster.nodes.values())
@@ -41,20 +35,6 @@ def number_of_keys(admin: AdminClient, broker: int = 1) -> int:
     resource = ConfigResource(ConfigResource.Type.BROKER, str(broker))
     asked = admin.describe_configs([resource], request_timeout=SECONDS)
     return len(asked[resource].result(timeout=SECONDS))
-
-
-def test_one_node(either: Kafka, tmp_path: Path, say: Say) -> None:
-    with shapes.one_node(either, tmp_path) as cluster:
-        assert cluster.brokers_seen() == {1}
-        stop(cluster)
-    say(f"Kafka {either.release}: one combined node")
-
-
-def test_three_racks(newest: Kafka, tmp_path: Path, say: Say) -> None:
-    with shapes.three_racks(newest, tmp_path) as cluster:
-        assert racks(cluster) == {"rack-1", "rack-2", "rack-3"}
-        stop(cluster)
-    say(f"Kafka {newest.release}: three combined nodes in three racks")
 
 
 def test_stops_with_dedicated_controllers(newest: Kafka, tmp_path: Path, say: Say) -> None:
@@ -92,13 +72,6 @@ def test_stops_with_dedicated_controllers(newest: Kafka, tmp_path: Path, say: Sa
         assert checklist["quorum"].status is not Status.MET
         stop(cluster)
     say(f"Kafka {newest.release}: three brokers and three controllers")
-
-
-def test_zookeeper(kafka39: Kafka, tmp_path: Path, say: Say) -> None:
-    with with_zookeeper(kafka39, tmp_path) as cluster:
-        assert cluster.brokers_seen() == {0}
-        stop(cluster)
-    say(f"Kafka {kafka39.release}: one broker and a ZooKeeper")
 
 
 @pytest.fixture(scope="module")

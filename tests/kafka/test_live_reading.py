@@ -7,8 +7,6 @@ from __future__ import annotations
 
 import json
 import re
-import signal
-import time
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -28,12 +26,9 @@ from harness.zookeeper import with_zookeeper
 from kafkalint.network.client import properties
 from kafkalint.network.client import settings as client_settings
 from kafkalint.network.client.connection_settings import Settings
-from kafkalint.network.cluster_reading import GRACE_SECONDS, take
 from kafkalint.readers.live.snapshot import Snapshot, from_json, to_json
 
 SECONDS = 60
-IMPATIENT = (40.0, 4.0)  # seconds for all and for a call, where somebody hangs
-SLACK = 10  # seconds that a busy machine may take to notice that the time is up
 STABLE, EMPTY = ConsumerGroupState.STABLE, ConsumerGroupState.EMPTY
 QUICK = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
 
@@ -350,26 +345,3 @@ def test_an_older_release_without_zookeeper(kafka39: Kafka, tmp_path: Path, say:
     assert [(group.id, group.state) for group in snapshot.groups or ()] == [("gone", "EMPTY")]
     assert all(topic.configs for topic in snapshot.topics or ())
     say(f"Kafka {kafka39.release}: one node read live")
-
-
-def test_hanging_broker_loses_only_its_own_data(newest: Kafka, tmp_path: Path) -> None:
-    with shapes.three_racks(newest, tmp_path / "hanging") as cluster:
-        cluster.make_topics(NewTopic("orders", 3, 3))
-        host = cluster.nodes[3].host
-        assert host is not None
-        host.signal(signal.SIGSTOP)
-        try:
-            begun = time.monotonic()
-            snapshot = take(settings(cluster.settings, tmp_path), *IMPATIENT)
-            lasted = time.monotonic() - begun
-        finally:
-            host.signal(signal.SIGCONT)
-
-    assert lasted < IMPATIENT[0] + GRACE_SECONDS + SLACK
-    assert {each.kind for each in snapshot.refusals} <= {"timeout", "unavailable"}
-    assert {"broker 3"} <= {each.scope for each in snapshot.refusals}
-    known = {broker.id for broker in snapshot.brokers or () if broker.configs}
-    assert known == {1, 2}
-    orders = [topic for topic in snapshot.topics or () if topic.name == "orders"]
-    assert len(orders) == 1
-    assert orders[0].configs

@@ -1,15 +1,15 @@
-"""Three ZooKeeper servers and three brokers with RF 2: the plan, and then failures."""
+"""Three ZooKeeper servers and three brokers with RF 2: the plan, and then failures, in order."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import plans
+import pytest
 from confluent_kafka.admin import NewTopic
 from harness.cluster import Cluster, wait_until
 from harness.host import Host
@@ -28,14 +28,15 @@ SETTINGS = {
     "num.io.threads": "8",
 }
 DURABILITY = ("replication", "min-isr")
+Deployment = tuple[Cluster, list[Host]]
 Json = dict[str, Any]
 
 
-@contextmanager
-def deployment(kafka: Kafka, directory: Path) -> Iterator[tuple[Cluster, list[Host]]]:
+@pytest.fixture(scope="module")
+def deployment(kafka39: Kafka, directory: Path) -> Iterator[Deployment]:
     with (
-        ensemble(kafka, directory / "zookeeper") as servers,
-        brokers_of(",".join(servers), kafka, directory, 3, SETTINGS) as cluster,
+        ensemble(kafka39, directory / "zookeeper") as servers,
+        brokers_of(",".join(servers), kafka39, directory, 3, SETTINGS) as cluster,
     ):
         cluster.make_topics(NewTopic("orders", 3, 2))
         yield cluster, list(servers.values())
@@ -58,41 +59,45 @@ def rows(report: Json) -> dict[str, Json]:
     return {row["id"]: row for row in cluster["requirements"]}
 
 
-def test_live_and_check_agree_after_the_plan(kafka39: Kafka, tools: Tools, tmp_path: Path) -> None:
+def test_live_and_check_agree_after_the_plan(
+    deployment: Deployment, tools: Tools, tmp_path: Path
+) -> None:
     out = tmp_path / "plan"
-    with deployment(kafka39, tmp_path) as (cluster, _):
-        with workload(cluster, "orders"):  # It creates __consumer_offsets.
-            cluster.settle()
-        connection = ["--no-config", "--timeout=120", f"--bootstrap={cluster.bootstrap_servers}"]
-        assert run(["plan", *connection, f"--out={out}"]) == 0
+    cluster, _ = deployment
+    with workload(cluster, "orders"):  # It creates __consumer_offsets.
+        cluster.settle()
+    connection = ["--no-config", "--timeout=120", f"--bootstrap={cluster.bootstrap_servers}"]
+    assert run(["plan", *connection, f"--out={out}"]) == 0
 
-        [setup] = plans.scripts(out, "Set up")
-        for script in plans.scripts(out, "Run", "Verify"):
-            tools.run(f"set -eu\n{setup}\n{script}", out)
-        [settings] = re.findall(r"```properties\n(.*?)```", (out / "README.md").read_text(), re.S)
-        for node in cluster.nodes.values():
-            node.properties.update(line.split("=") for line in settings.splitlines())
-            cluster.restart(node.id)
-            cluster.settle()
+    [setup] = plans.scripts(out, "Set up")
+    for script in plans.scripts(out, "Run", "Verify"):
+        tools.run(f"set -eu\n{setup}\n{script}", out)
+    [settings] = re.findall(r"```properties\n(.*?)```", (out / "README.md").read_text(), re.S)
+    for node in cluster.nodes.values():
+        node.properties.update(line.split("=") for line in settings.splitlines())
+        cluster.restart(node.id)
+        cluster.settle()
 
-        running = rows(live(tmp_path, cluster))
-        files = rows(audit(tmp_path, "check", *(str(node.file) for node in cluster.nodes.values())))
+    running = rows(live(tmp_path, cluster))
+    files = rows(audit(tmp_path, "check", *(str(node.file) for node in cluster.nodes.values())))
 
     assert [running[name]["status"] for name in DURABILITY] == ["met", "met"]
     assert [files[name]["status"] for name in DURABILITY] == ["met", "met"]
 
 
 def test_dead_broker_hides_neither_zookeeper_nor_the_release(
-    kafka39: Kafka, tmp_path: Path
+    deployment: Deployment, tmp_path: Path
 ) -> None:
-    with deployment(kafka39, tmp_path) as (cluster, _):
-        host = cluster.nodes[2].host
-        assert host is not None
-        host.kill()
-        wait_until(lambda: cluster.brokers_seen() == {0, 1}, "the session of broker 2 expires")
-        cluster.agree()
+    cluster, _ = deployment
+    host = cluster.nodes[2].host
+    assert host is not None
+    host.kill()
+    wait_until(lambda: cluster.brokers_seen() == {0, 1}, "the session of broker 2 expires")
+    cluster.agree()
 
-        report = live(tmp_path, cluster)
+    report = live(tmp_path, cluster)
+    cluster.start_nodes([2])
+    cluster.settle()
 
     assert rows(report)["quorum"]["evidence"] == "2 of 3 brokers up, 3 ZooKeeper servers"
     assert report["clusters"][0]["kafka_version"] == "3.9"
@@ -101,14 +106,14 @@ def test_dead_broker_hides_neither_zookeeper_nor_the_release(
 
 
 def test_quorum_is_unknown_once_zookeeper_loses_its_majority(
-    kafka39: Kafka, tmp_path: Path
+    deployment: Deployment, tmp_path: Path
 ) -> None:
-    with deployment(kafka39, tmp_path) as (cluster, servers):
-        assert rows(live(tmp_path, cluster))["quorum"]["status"] == "met"
-        for server in servers[:2]:
-            server.kill()
+    cluster, servers = deployment
+    assert rows(live(tmp_path, cluster))["quorum"]["status"] == "met"
+    for server in servers[:2]:
+        server.kill()
 
-        report = live(tmp_path, cluster, seconds=60)
+    report = live(tmp_path, cluster, seconds=60)
 
     quorum = rows(report)["quorum"]
     assert quorum["status"] == "unknown"

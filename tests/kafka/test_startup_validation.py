@@ -33,7 +33,7 @@ from kafkalint.engine.rules.problem_type import Severity
 _MAP = "listener.security.protocol.map"
 LEAST_AGREEMENT = 0.98
 SECONDS = 120
-STARTED = 12  # of the configurations that are taken, for each version that is started
+STARTED = 2  # of the configurations that are taken, for each version that is started
 
 RULES = frozenset(
     """

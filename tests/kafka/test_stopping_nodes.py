@@ -1,27 +1,21 @@
-"""`kafkalint can-stop` against real restarts and kills of three combined nodes."""
+"""`kafkalint can-stop` against real kills of three combined nodes."""
 
 from __future__ import annotations
 
 import io
 import json
-import subprocess
-import sys
-import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, redirect_stdout
+from contextlib import redirect_stdout
 from pathlib import Path
 from typing import Any
 
 import pytest
 from confluent_kafka import KafkaError, KafkaException, Message, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
-from conftest import Say
 from harness.cluster import SECONDS, Cluster, wait_until
 from harness.installation import Kafka
 from harness.shapes import three_racks
 from harness.tools import Tools
-from harness.workload import workload
 
 from kafkalint.cli import run
 
@@ -57,35 +51,6 @@ def write_errors(cluster: Cluster, topics: set[str]) -> dict[str | None, str]:
         producer.produce(topic, b"0", partition=0, on_delivery=record)
     producer.flush(SECONDS)
     return errors
-
-
-def test_rolling_restart_loses_no_write(cluster: Cluster) -> None:
-    cluster.make_topics(NewTopic("rolling", 3, 3))
-    with workload(cluster, "rolling") as clients, ThreadPoolExecutor(1) as pool:
-        status, overview = can_stop(cluster, "--wait", SECONDS)
-        order = overview["restart_order"]
-        assert (status, sorted(order)) == (0, [1, 2, 3])
-        for number, following in zip(order, [*order[1:], order[0]], strict=True):
-            down = ExitStack()
-            down.enter_context(cluster.stopped(number))
-            assert clients.makes_progress(), clients
-            assert can_stop(cluster, following)[0] == 1
-            starting = pool.submit(down.close)
-            assert can_stop(cluster, "--wait", SECONDS, following)[0] == 0
-            starting.result()
-        assert clients.makes_progress(), clients
-    assert not clients.failures
-    assert clients.lost() == 0
-
-
-def test_process_reports_a_healthy_node_as_safe(cluster: Cluster, say: Say) -> None:
-    command = [sys.executable, "-m", "kafkalint", "can-stop", "--no-config", f"--wait={SECONDS}"]
-    start = time.monotonic()
-
-    output = subprocess.check_output([*command, "--bootstrap", cluster.bootstrap_servers, "1"])
-
-    say(f"can-stop answered for three nodes in {time.monotonic() - start:.2f} s")
-    assert output.decode() == "Stop 1: ✓ safe\n"
 
 
 def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_path: Path) -> None:

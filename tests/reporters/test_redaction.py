@@ -258,7 +258,8 @@ def test_malformed_private_key_is_fully_redacted(first: str, later: str, kind: s
     report = audited(**({"server_properties": text} if kind == "file" else files))
 
     assert report.clusters
-    assert not [line for line in lines if line[:20] in everything(report)]
+    printed = everything(report)
+    assert not [line for line in lines if line[:20] in printed]
 
 
 @pytest.mark.conformance

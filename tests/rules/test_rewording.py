@@ -1,4 +1,4 @@
-"""No behaviour depends on the words of a rule file."""
+"""No behaviour depends on the words of a rule file, or of the reasons in its findings."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 import yaml
+from rewording import reword
 from test_rule_wording import TEXT_KEYS
 
 from kafkalint.audit import examples
@@ -53,7 +54,9 @@ def test_nonsense_texts_give_the_same_findings_severities_and_edits(
         (tmp_path / code).mkdir()
         monkeypatch.chdir(tmp_path / code)
 
-        actual = examples.audit_example(example, [reworded], edits=True)
+        with monkeypatch.context() as patch:
+            reword(patch)
+            actual = examples.audit_example(example, [reworded], edits=True)
 
         assert all(re.match("Xyzzy", finding.message) for finding in actual.findings)
         assert behaviour(actual) == behaviour(examples.audit_example(example, [rule], edits=True))
