@@ -216,8 +216,9 @@ def trial(
 ) -> Iterator[Trial]:
     release: Release = request.param
     kafka = kafka_of(release)
-    own = directory / str(release)
-    own.mkdir()
+    # An audit looks for service files in the parents, which must not hold other tests' files.
+    own = directory / str(release) / "hosts/broker/kafka"
+    own.mkdir(parents=True)
     with closing(Trial(kafka, own, rules)) as trial:
         yield trial
     say(str(trial))

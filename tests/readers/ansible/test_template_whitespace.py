@@ -150,7 +150,7 @@ def test_ansible_writes_the_settings_of_the_samples() -> None:
     write(directory, {"site.yml": play})
 
     subprocess.run(
-        ["ansible-playbook", "--extra-vars=ansible_pipelining=true", "site.yml"],
+        ["ansible-playbook", "site.yml"],
         env=os.environ | {"ANSIBLE_HOME": str(directory / ".ansible"), "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL,
         capture_output=True,

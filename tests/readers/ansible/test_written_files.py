@@ -137,7 +137,7 @@ def test_ansible_writes_the_settings_of_the_edits() -> None:
     write(Path(), {"site.yml": play})
 
     subprocess.run(
-        ["ansible-playbook", "--extra-vars=ansible_pipelining=true", "site.yml"],
+        ["ansible-playbook", "site.yml"],
         env=os.environ | {"ANSIBLE_HOME": str(Path.cwd() / ".ansible"), "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL,
         capture_output=True,
