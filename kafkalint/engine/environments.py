@@ -190,17 +190,22 @@ def _compose_in_production(cluster: Cluster) -> Iterator[Environment]:
     elif platform_of(cluster).runs_on_hosts and cluster.source.reader == "compose":
         yield Environment("production", phrase("detection.ansible"))
     elif platform_of(cluster).is_single_host:
-        containers = [node.container for node in cluster.nodes if node.container]
-        names = {
-            name.lower()
-            for container in containers
-            for name in (*container.names, *(container.resolves or ()))
-        }
-        for broker in brokers(cluster):
-            for listener in advertised_listeners(broker):
-                host = listener.advertised_host
-                if host.is_known and not is_local(host.data) and host.data.lower() not in names:
-                    origin = next(iter(host.origins), None)
-                    yield Environment(
-                        "production", phrase("detection.advertised", host=host.data), origin
-                    )
+        yield from _remote_addresses(cluster)
+
+
+def _remote_addresses(cluster: Cluster) -> Iterator[Environment]:
+    """Yield the advertised hosts that are neither local nor the name of a container."""
+    containers = [node.container for node in cluster.nodes if node.container]
+    names = {
+        name.lower()
+        for container in containers
+        for name in (*container.names, *(container.resolves or ()))
+    }
+    for broker in brokers(cluster):
+        for listener in advertised_listeners(broker):
+            host = listener.advertised_host
+            if host.is_known and not is_local(host.data) and host.data.lower() not in names:
+                origin = next(iter(host.origins), None)
+                yield Environment(
+                    "production", phrase("detection.advertised", host=host.data), origin
+                )

@@ -100,16 +100,20 @@ def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> _Effect:
     doubts = [loss.quorum.reason for loss in group if loss.quorum.is_unknown]
     if any(doubt.find("quorum.doubtful-voter") for doubt in doubts):
         return Status.NOT_MET, say("loss.quorum-needs-missing-voter")
+    return _partition_effect(cluster, group, may_lose_quorum=bool(doubts))
+
+
+def _partition_effect(cluster: Cluster, group: Sequence[Loss], *, may_lose_quorum: bool) -> _Effect:
     if harmful := [loss for loss in group if not loss.is_harmless]:
         worst = max(harmful, key=lambda loss: (loss.offline, loss.refusing))
         effect = _affected_partitions(worst)
-        if doubts and stale_metadata_reason(cluster):
+        if may_lose_quorum and stale_metadata_reason(cluster):
             effect = say("loss.maybe-quorum", effect=effect)
         return Status.NOT_MET, effect
     serving = {broker_id(node) for node in serving_brokers(cluster)}
     if any(serving.issubset(loss.brokers) for loss in group):  # even without partitions
         return Status.NOT_MET, say("loss.cluster-stops")
-    is_unclear = bool(doubts) or any(loss.uncounted for loss in group)
+    is_unclear = may_lose_quorum or any(loss.uncounted for loss in group)
     if not group or is_unclear or cluster.gaps.unknown_topics_reason:
         return Status.UNKNOWN, say("status.unknown")
     return Status.MET, say("loss.harmless")

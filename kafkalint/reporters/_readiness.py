@@ -276,6 +276,15 @@ def cluster_details(cluster: Cluster) -> list[str]:
     return [time, *map(visible, running.bootstrap[:1]), *kafka, *member_counts(cluster)]
 
 
+def _zookeeper_count(cluster: Cluster) -> int:
+    zookeepers = roles.zookeepers(cluster)
+    if not zookeepers:
+        return 0
+    votes = quorum.quorum(cluster)  # One file can describe all servers.
+    listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
+    return max(listed, roles.process_count(zookeepers).or_else(0))
+
+
 def member_counts(cluster: Cluster) -> list[str]:
     """Return the known numbers of processes by role: "3 brokers", "5 controllers"."""
     brokers = roles.brokers(cluster)
@@ -291,9 +300,7 @@ def member_counts(cluster: Cluster) -> list[str]:
         counts["controller"] = votes.size.or_else(0) if votes else 0  # some may not have answered
     if len(brokers) == 1 and not roles.shown_broker_count(cluster).is_known:
         counts = {}  # one file may describe one node of many
-    if zookeepers := roles.zookeepers(cluster):  # one file can describe all servers
-        listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
-        counts["zookeeper-server"] = max(listed, roles.process_count(zookeepers).or_else(0))
+    counts["zookeeper-server"] = _zookeeper_count(cluster)
     return [say(f"count.{role}", count=count) for role, count in counts.items() if count]
 
 
