@@ -238,14 +238,19 @@ def misplaced(text: str) -> Iterator[str]:
     These are private key lines without continuation backslashes, and passwords after a typo. Line
     breaks may be escaped, as in a quoted YAML string.
     """
-    for variant in {text, _ESCAPED_BREAK.sub("\n", text)}:
-        yield from _misplaced(variant)
+    if "PRIVATE KEY" in text:
+        for variant in _with_unescaped_breaks(text):
+            for block in _KEY_BLOCK.findall(variant):
+                yield from _BASE64.findall(block)
+    for variant in _with_unescaped_breaks(_near_secret_words(text)):
+        yield from _misplaced_passwords(variant)
 
 
-def _misplaced(text: str) -> Iterator[str]:
-    for block in _KEY_BLOCK.findall(text):
-        yield from _BASE64.findall(block)
-    text = _near_secret_words(text)
+def _with_unescaped_breaks(text: str) -> set[str]:
+    return {text, _ESCAPED_BREAK.sub("\n", text)}
+
+
+def _misplaced_passwords(text: str) -> Iterator[str]:
     yield from _GLUED.findall(text)
     yield from _TRAILING_SECRET.findall(text)
     yield from _DOLLAR.findall(text)
