@@ -66,6 +66,8 @@ def claims(path: str, content: bytes) -> bool:
         return True
     content = b"\n" + content.removeprefix(codecs.BOM_UTF8)
     has_sections = b"services" in content or b"include" in content
+    if has_sections and b"\napiVersion:" in content and not _has_compose_document(content):
+        return False  # Kubernetes manifests, which can be large
     if has_sections and _begins_a_section(content):
         return True
     if b"docker_container:" in content:  # a task of Ansible
@@ -82,12 +84,16 @@ def may_run_kafka(text: Text) -> bool:
     Any build, variable, escape or include counts, even if Kafka is never named.
     """
     content = b"\n" + _TEMPLATE_HEADER.sub(b"", text.plain.encode(errors="replace"))
-    documents = _DOCUMENT_START.split(content.replace(b"\r", b"\n"))
-    if WORKFLOWS not in text.path and not any(map(_may_have_services, documents)):
+    if WORKFLOWS not in text.path and not _has_compose_document(content):
         return False
     # A Dockerfile, a variable or an escape may bring any of the words.
     words = (*_KAFKA_HINTS, "build", "$", "\\")
     return has_keyword(text.content, words) or _INCLUDE.search(content) is not None
+
+
+def _has_compose_document(content: bytes) -> bool:
+    documents = _DOCUMENT_START.split(content.replace(b"\r", b"\n"))
+    return any(map(_may_have_services, documents))
 
 
 def _may_have_services(document: bytes) -> bool:
