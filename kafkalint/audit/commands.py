@@ -6,7 +6,6 @@ by directory, unless its script sets up a broker of its own. It never creates a 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
@@ -16,6 +15,7 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.reading import ClustersByUnit
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.commands import CommandEffect, DeployedEffect
@@ -42,8 +42,15 @@ from kafkalint.readers.unsupported_formats import sets_up_machine
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
-_EDITOR_OR_REDIRECTION = rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']"
-_RESOURCE_EDIT = r"(?:kubectl|oc |KUBECTL)(?:.|\\\n){0,200}?\b(?:patch|edit|scale|set)\s"
+_EDITOR_OR_REDIRECTION = regex(rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']")
+_KAFKA_COMMAND = regex(
+    "|".join((*ADMIN_TOOLS, SERVER, STORAGE_TOOL, TOPIC_TASK.pattern, "kafka update-"))
+)
+_EDIT_VERB = r"(?:.|\\\n){0,200}?\b(?:patch|edit|scale|set)\s"
+# A pattern that starts with a literal is searched many times as fast as an alternation.
+_RESOURCE_EDITS = tuple(
+    regex(program + _EDIT_VERB) for program in ("kubectl", "KUBECTL", r"oc(?<!\woc) ")
+)
 
 
 def with_commands(
@@ -59,7 +66,7 @@ def with_commands(
     commands = _Commands(clusters)
     for parts in by_unit:
         commands.add_deployed(parts.reading.commands)
-        for file in parts.command_files(commands.keywords):
+        for file in parts.command_files(commands.is_relevant):
             with crashes.contained(notices, "reading its commands", file.path):
                 commands.add_file(file, parts.files)
                 commands.add_deployed(_task_effects(file, parts.files))
@@ -77,7 +84,7 @@ class _Commands:
     """The commands of each cluster."""
 
     def __init__(self, clusters: Sequence[Cluster]) -> None:
-        self.keywords = _keywords(clusters)
+        self._file_names = _broker_file_names(clusters)
         self._clusters = tuple(clusters)
         self._own_files = cache(_own_files)
         self._owners = cache(self._find_owners)
@@ -89,13 +96,20 @@ class _Commands:
             self._effects[cluster] = dict.fromkeys(cluster.gaps.commands, True)
             self._deployed_lines.update(_lines(cluster.gaps.commands))
 
+    def is_relevant(self, text: str) -> bool:
+        """Return whether a text may have a command that concerns one of the clusters."""
+        if any(pattern.search(text) for pattern in (_KAFKA_COMMAND, *_RESOURCE_EDITS)):
+            return True
+        names_broker_file = any(name in text for name in self._file_names)
+        return names_broker_file and _EDITOR_OR_REDIRECTION.search(text) is not None
+
     def add_file(self, file: SourceFile, workspace: Workspace) -> None:
         """Assign the commands of a file, except those that a reader has assigned."""
         candidates = self._candidates(file)
         if broker_setup.has_own_broker(file.text):
             candidates = self._holders(file.path, candidates)
         edited: set[str] = set()
-        for script in embedded.scripts(file.text, self.keywords):
+        for script in embedded.scripts(file.text, self.is_relevant):
             for effect in script_effects(script):
                 if not effect.copied_file:
                     edited.update(map(basename, effect.edited_files))
@@ -139,7 +153,7 @@ class _Commands:
 
     def add_jobs(self, file: SourceFile) -> None:
         """Assign the topics of Kubernetes jobs to the clusters to which they connect."""
-        for script in _job_scripts(file, self.keywords):
+        for script in _job_scripts(file, self.is_relevant):
             for invocation in script.invocations:
                 topic = topics.topic_of(invocation, partial(script.located, invocation))
                 if topic is None or (topic.anchor.path, topic.anchor.line) in self._deployed_lines:
@@ -193,15 +207,11 @@ class _Commands:
         ]
 
 
-def _keywords(clusters: Iterable[Cluster]) -> re.Pattern[str]:
-    """Return a pattern that every script matches if it can concern one of the clusters."""
+def _broker_file_names(clusters: Iterable[Cluster]) -> set[str]:
     names = set(SERVER_FILES)
     for cluster in clusters:
         names.update(map(basename, caveats.broker_files(cluster)))
-    any_name = "|".join(map(re.escape, sorted(names)))
-    file_edit = rf"(?s:\A(?=.*(?:{any_name}))(?=.*(?:{_EDITOR_OR_REDIRECTION})))"
-    programs = [*ADMIN_TOOLS, SERVER, STORAGE_TOOL, TOPIC_TASK.pattern, "kafka update-"]
-    return re.compile("|".join([*programs, _RESOURCE_EDIT, file_edit]))
+    return names
 
 
 def _task_effects(file: SourceFile, workspace: Workspace) -> list[DeployedEffect]:
@@ -224,13 +234,13 @@ def _lines(effects: Iterable[CommandEffect]) -> Iterator[tuple[str, int]]:
             yield effect.origin.path, line
 
 
-def _job_scripts(file: SourceFile, keywords: re.Pattern[str]) -> Iterator[Script]:
+def _job_scripts(file: SourceFile, is_relevant: embedded.ScriptFilter) -> Iterator[Script]:
     content = file.text.content
     if "Job" not in content or not any(tool in content for tool in ADMIN_TOOLS):
         return
     for root in embedded.documents(file.text):
         if root.word("kind") in ("Job", "CronJob") and root.word("spec", "suspend") != "true":
-            yield from embedded.document_scripts(root, keywords)
+            yield from embedded.document_scripts(root, is_relevant)
 
 
 def _own_files(cluster: Cluster) -> set[str]:

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-import re
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -213,18 +212,18 @@ class Parts:
                 distinct[id(file.text)] = file
         return list(distinct.values())
 
-    def command_files(self, keywords: re.Pattern[str]) -> Iterator[SourceFile]:
-        """Yield the files that may hold commands with `keywords`, rendered where that was done."""
+    def command_files(self, is_relevant: Callable[[str], bool]) -> Iterator[SourceFile]:
+        """Yield the files that may hold relevant commands, rendered where that was done."""
         remaining = set(self._command_paths)
         for file in self.files_for_readers():
             remaining.discard(file.path)
             content = file.text.content
-            if may_have_commands(content.encode(errors="replace")) and keywords.search(content):
+            if may_have_commands(content.encode(errors="replace")) and is_relevant(content):
                 yield file
 
         templates = tuple(posixpath.join(chart, "templates/") for chart in self._rendered_charts)
         for path in sorted(remaining):
-            if path.startswith(templates) or not self._has_keywords(path, keywords):
+            if path.startswith(templates) or not self._has_relevant_text(path, is_relevant):
                 continue
             is_ignored = self._options.gitignore and self.files.is_ignored(path)
             if is_ignored or self.files.trust_group(path):
@@ -232,13 +231,13 @@ class Parts:
             if text := read_or_none(self.files, path):
                 yield SourceFile(path, text)
 
-    def _has_keywords(self, path: str, keywords: re.Pattern[str]) -> bool:
+    def _has_relevant_text(self, path: str, is_relevant: Callable[[str], bool]) -> bool:
         """Search a file without recording it as used."""
         try:
             content = as_utf8(self.files.source(path))
         except (InputError, OSError):
             return False
-        return keywords.search(content.decode(errors="replace")) is not None
+        return is_relevant(content.decode(errors="replace"))
 
     def is_context(self, path: str) -> bool:
         """Return whether a reader got a file only because it is next to the unit's paths."""

@@ -51,10 +51,17 @@ def unread_edit(path: str, script: str) -> UnreadInput:
 
 
 def _invocations(text: Text) -> list[Invocation]:
+    """Return the calls in a file, or none if it does not mention a property file."""
+    if ".properties" not in text.plain:
+        return []
     calls: list[Invocation] = []
-    for script in embedded.scripts(text, _RELEVANT):
+    for script in embedded.scripts(text, _is_relevant):
         calls += script.invocations
     return calls
+
+
+def _is_relevant(script: str) -> bool:
+    return _RELEVANT.search(script) is not None
 
 
 def _words(call: Invocation) -> tuple[str, ...]:

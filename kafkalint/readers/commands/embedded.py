@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from posixpath import basename
 
 from kafkalint.core import shell_words
@@ -14,6 +14,9 @@ from kafkalint.readers.commands.invocations import Script
 from kafkalint.syntax import shell, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+
+ScriptFilter = Callable[[str], bool]
+"""Returns whether a text is worth parsing as a script."""
 
 _TEMPLATE_SUFFIX = regex(r"\.(?:j2|tpl|tmpl|tftpl|template|erb|gotmpl)\Z")
 _MAKEFILE = regex(r"(?i)\A(?:(?:gnu)?makefile|justfile)|\.mk\Z")
@@ -39,20 +42,20 @@ _LINE_PREFIX = regex(r"\s*(?:- +)?(?:RUN +|(?P<key>[\w.-]+) *(?:=>?|: ) *[-@+!]*
 _STRING = regex(r"""(?s)(?<!\\)"((?:\\.|[^"\\])*+)"|'([^']*+)'""")
 
 
-def scripts(text: Text, keywords: re.Pattern[str]) -> Iterator[Script]:
-    """Yield the scripts in a file that match `keywords`."""
+def scripts(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
+    """Yield the scripts in a file that pass `is_relevant`."""
     name = _TEMPLATE_SUFFIX.sub("", basename(text.path))
     if name.endswith(_TEXT_SUFFIXES):
         return
     if _MAKEFILE.search(name):
-        yield from _recipes(text, keywords)
+        yield from _recipes(text, is_relevant)
     elif name.endswith((".sh", ".bash")) or text.content.startswith("#!"):
-        yield from _shell_scripts(Script(text), keywords)
+        yield from _shell_scripts(Script(text), is_relevant)
     elif roots := documents(text):
         for root in roots:
-            yield from document_scripts(root, keywords)
+            yield from document_scripts(root, is_relevant)
     else:
-        yield from _line_scripts(text, keywords)
+        yield from _line_scripts(text, is_relevant)
 
 
 def documents(text: Text) -> list[Node]:
@@ -60,40 +63,40 @@ def documents(text: Text) -> list[Node]:
     return yaml.roots(text) if text.path.endswith((".yaml", ".yml", ".json")) else []
 
 
-def _shell_scripts(script: Script, keywords: re.Pattern[str]) -> Iterator[Script]:
+def _shell_scripts(script: Script, is_relevant: ScriptFilter) -> Iterator[Script]:
     if shell.exceeds_limits(script.text.content):
-        yield from _line_scripts(script.text, keywords)
+        yield from _line_scripts(script.text, is_relevant)
     else:
         yield script
 
 
-def document_scripts(root: Node, keywords: re.Pattern[str]) -> Iterator[Script]:
-    """Yield the strings and argument lists of a document that match `keywords`."""
+def document_scripts(root: Node, is_relevant: ScriptFilter) -> Iterator[Script]:
+    """Yield the strings and argument lists of a document that pass `is_relevant`."""
     if "test" not in root.word("metadata", "annotations", "helm.sh/hook"):
-        yield from _node_scripts(root, keywords, {})
+        yield from _node_scripts(root, is_relevant, {})
 
 
 def _node_scripts(
-    node: Node, keywords: re.Pattern[str], environment: dict[str, Value[str]]
+    node: Node, is_relevant: ScriptFilter, environment: dict[str, Value[str]]
 ) -> Iterator[Script]:
-    if isinstance(node, Scalar) and keywords.search(node.text):
+    if isinstance(node, Scalar) and is_relevant(node.text):
         text = node.embedded_text()
         manifests = yaml.mappings(text) if node.text.startswith(("apiVersion:", "---")) else []
         for manifest in manifests:
-            yield from document_scripts(manifest, keywords)
+            yield from document_scripts(manifest, is_relevant)
         if not manifests:
-            yield from _shell_scripts(Script(text, environment), keywords)
+            yield from _shell_scripts(Script(text, environment), is_relevant)
     elif isinstance(node, Sequence):
         for item in node:
-            yield from _node_scripts(item, keywords, environment)
+            yield from _node_scripts(item, is_relevant, environment)
     elif isinstance(node, Mapping):
         environment = environment | _environment(node)
         line = _argument_line(node)
-        if line and keywords.search(line.content):
+        if line and is_relevant(line.content):
             yield Script(line, environment)
         for key, entry in node.entries.items():
             if not _is_prose(key):
-                yield from _node_scripts(entry.value, keywords, environment)
+                yield from _node_scripts(entry.value, is_relevant, environment)
 
 
 def _is_prose(key: str) -> bool:
@@ -140,7 +143,7 @@ def _logical_lines(text: Text) -> Iterator[Text]:
             yield text._replace(content=match[0][:_MAX_LINE], line=number)
 
 
-def _recipes(text: Text, keywords: re.Pattern[str]) -> Iterator[Script]:
+def _recipes(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
     variables: dict[str, str] = {}
 
     def value_of(reference: re.Match[str]) -> str:
@@ -153,15 +156,15 @@ def _recipes(text: Text, keywords: re.Pattern[str]) -> Iterator[Script]:
             variables[assignment[1]] = assignment[2][:_MAX_MAKE_VALUE]
         elif target := _MAKE_TARGET.match(content):
             is_test = is_test_or_documentation(target[1])
-        elif not is_test and keywords.search(content):
+        elif not is_test and is_relevant(content):
             yield Script(line._replace(content=content.lstrip("\t @+-").replace("$$", "$")))
 
 
-def _line_scripts(text: Text, keywords: re.Pattern[str]) -> Iterator[Script]:
+def _line_scripts(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
     """Yield the commands of units, Dockerfiles, provisioners and other formats, line by line."""
     for line in _logical_lines(text):
         prefix = _LINE_PREFIX.match(line.content)
-        if not keywords.search(line.content) or prefix is None or _is_prose(prefix["key"] or ""):
+        if not is_relevant(line.content) or prefix is None or _is_prose(prefix["key"] or ""):
             continue
         command = line.content[prefix.end() :]
         if not command.startswith(('"', "'", "[")):

@@ -1,7 +1,5 @@
 """Commands are found in every format and behind wrappers, but not in comments or messages."""
 
-import re
-
 import pytest
 
 from kafkalint.readers.commands import embedded
@@ -16,7 +14,7 @@ COMMAND = f"kafka-topics {OPTIONS} 1"
 
 def lines_with_one_replica(path, content):
     lines = []
-    for script in embedded.scripts(Text(path, content), re.compile("kafka-topics")):
+    for script in embedded.scripts(Text(path, content), lambda text: "kafka-topics" in text):
         lines += [effect.origin.line for effect in script_effects(script) if effect.replicas == 1]
     return lines
 

@@ -55,7 +55,6 @@ _SINGLE_VALUE = regex(r"""(?<!OPTS)(?<!ARGS)(?<!OVERRIDES)="?\$\((?:cat |< ?)[\w
 """The text of a file as the value of one variable or setting, other than a list of options."""
 _LINKS = frozenset({"zookeeper.connect", *QUORUM_KEYS})
 """Settings that determine which cluster a node belongs to."""
-_STORAGE_TOOL = regex(STORAGE_TOOL)
 _PORT_VARIABLE = "KAFKA_PORT"
 _MAX_CONTAINERS = 20
 """Maximum containers audited per pod."""
@@ -102,7 +101,7 @@ def _initial_formats(pod: Pod) -> Iterator[ContainerCommand]:
     containers = pod.workload.pod.get("initContainers").node
     if containers is None:
         return
-    for script in embedded.document_scripts(containers, _STORAGE_TOOL):
+    for script in embedded.document_scripts(containers, lambda text: STORAGE_TOOL in text):
         for effect in script_effects(script):
             if effect.starts_quorum:
                 yield ContainerCommand(effect, None, "")

@@ -507,7 +507,7 @@ def _editing_script(path: str, workspace: Workspace) -> Text | None:
 
 def _changes_settings(text: Text, name: str) -> bool:
     """Return whether a script writes, filters or overrides the file called `name`."""
-    for script in embedded.scripts(text, re.compile(re.escape(name))):
+    for script in embedded.scripts(text, lambda script: name in script):
         for invocation in script.invocations:
             paths = invocation.outputs
             if invocation.program in ("sed", "tee") or invocation.values("--override"):
