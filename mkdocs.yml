@@ -46,7 +46,7 @@ nav:
       - reference/upgrades.md
       - reference/tested.md
   - Development:
-      - Contributing: development.md
+      - Contributing: CONTRIBUTING.md
       - architecture.md
       - Kafka's settings: kafka-settings.md
       - speed.md

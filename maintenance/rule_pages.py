@@ -17,7 +17,13 @@ from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters._prose import markdown
 
-BESIDE = ("schemas/report.schema.json", "schemas/config.schema.json", "SECURITY.md", "action.yml")
+BESIDE = (
+    "schemas/report.schema.json",
+    "schemas/config.schema.json",
+    "CONTRIBUTING.md",
+    "SECURITY.md",
+    "action.yml",
+)
 """Files of the repository that pages link to."""
 _SYNTAX = {"yml": "yaml", "tf": "hcl"}
 
@@ -35,13 +41,12 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     return files
 
 
-def on_page_markdown(markdown: str, page: Page, config: MkDocsConfig, **_: object) -> str:
-    """Insert CONTRIBUTING.md and the requirements, and point links beside docs/ at this site."""
-    if page.file.src_uri == "development.md":
-        source = Path(config.config_file_path).parent / "CONTRIBUTING.md"
-        markdown = source.read_text(encoding="utf-8").replace("](docs/", "](")
+def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
+    """Insert the requirements, and point links into and out of docs/ at this site."""
+    if page.file.src_uri in BESIDE:
+        markdown = markdown.replace("](docs/", "](")
     for name in BESIDE:
-        markdown = markdown.replace(f"../{name})", f"{name})")
+        markdown = markdown.replace(f"../{name}", name)
     # GitHub renders the Markdown inside this element; Python-Markdown needs the attribute.
     markdown = markdown.replace("<details>", "<details markdown>")
     if page.file.src_uri == "reference/requirements.md":
