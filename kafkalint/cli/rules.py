@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import Literal
 
 import click
+from rich.text import Text
 
 from kafkalint.cli import options
 from kafkalint.cli.arguments import pass_arguments
@@ -21,7 +22,7 @@ from kafkalint.core.environments import (
     without_detection,
 )
 from kafkalint.core.record import Record
-from kafkalint.core.visible import visible
+from kafkalint.engine import requirements
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
@@ -82,7 +83,7 @@ class RulesArguments(Record):
 @options.language_option
 @pass_arguments(RulesArguments)
 def command(ctx: click.Context, args: RulesArguments) -> None:
-    """List all rules with their id, tier, severity and title.
+    """List all rules with their severity and the requirements that they decide.
 
     `kafkalint explain RULE` describes one of them.
     """
@@ -103,20 +104,36 @@ def command(ctx: click.Context, args: RulesArguments) -> None:
 
 
 def lines(rules: Sequence[Rule], environment: EnvironmentName, paint: Paint) -> Iterator[str]:
-    """Yield one line for each rule, below the name of its group."""
-    width = max((len(rule.id) for rule in rules), default=0)
+    """Yield the heading and the title of each rule, below the name of its group."""
+    id_width = max((len(rule.id) for rule in rules), default=0)
     for group, members in groupby(rules, lambda rule: rule.group):
-        yield paint(group, "bold")
+        yield paint(group, "bold underline")
         for rule in members:
-            severity = rule.severity[environment]
-            word = paint(f"{_severity_word(severity):<8}", severity.word if severity else "dim")
             title = rule.problem(language=_language.current()).title
-            tier = paint(rule.tier, "dim") if rule.is_pedantic else f"{rule.tier:<8}"
-            yield f"  {rule.id:<{width}}  {tier}  {word}  {visible(title)}"
+            yield from paint.wrap(_heading(rule, environment, id_width), 2, 4)
+            yield from paint.wrap(title, 4)
         yield ""
-    yield say("rules.total", count=len(rules), environment=environment_name(environment))
+    total = say("rules.total", count=len(rules), environment=environment_name(environment))
+    yield from paint.wrap(total, 0)
     if any(rule.is_pedantic for rule in rules):
-        yield say("rules.pedantic")
+        yield from paint.wrap(say("rules.pedantic"), 0)
+
+
+def _heading(rule: Rule, environment: EnvironmentName, id_width: int) -> Text:
+    severity = rule.severity[environment]
+    heading = Text.assemble(
+        (f"{rule.id:<{id_width}}  ", "bold"),
+        (f"{_severity_word(severity):<8}  ", severity.word if severity else "dim"),
+    )
+    if rule.is_pedantic:
+        heading.append(rule.tier, "dim")
+    elif names := _requirement_ids(rule):
+        heading.append(say("rules.decides", requirements=", ".join(names)))
+    return heading
+
+
+def _requirement_ids(rule: Rule) -> list[str]:
+    return [requirement.id for requirement in requirements.of_rule(rule.id)]
 
 
 def _severity_word(severity: Severity | None) -> str:
@@ -144,6 +161,7 @@ def _as_dict(rule: Rule) -> dict[str, object]:
         "problems": {code: rule.problem(code).title for code in rule.codes},
         "tier": rule.tier,
         "pedantic_problems": [code for code in rule.codes if rule.problem(code).is_pedantic],
+        "requirements": _requirement_ids(rule),
         "for": rule.kind,
         "severity": {name: _severity_word(rule.severity[name]) for name in ENVIRONMENTS},
         "sources": list(sources(rule)),

@@ -2003,12 +2003,15 @@ explain.guide:
 explain.undecided:
   en: "Anything else. The report says how to decide it, and .kafkalint.yaml can declare it:"
   ko: 그 밖의 경우입니다. 확인 방법은 보고서에 표시되며 .kafkalint.yaml에 선언할 수도 있습니다.
+rules.decides:
+  en: decides {requirements}
+  ko: "{requirements} 판정"
 rules.pedantic:
   en: Pedantic rules run with --pedantic, or if they are selected by id.
   ko: pedantic 규칙은 --pedantic을 주거나 id로 선택해야 실행됩니다.
 rules.total:
   en: "{count} rules, with their severity for {environment}"
-  one: "{count} rule, with their severity for {environment}"
+  one: "{count} rule, with its severity for {environment}"
   ko: 규칙 {count}개, {environment} 기준 심각도
 
 # The diagram of the HTML report

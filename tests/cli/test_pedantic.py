@@ -94,9 +94,10 @@ def test_explain_runs_a_pedantic_rule(capsys: Capture) -> None:
 
 
 def test_list_of_rules_shows_the_tier(capsys: Capture) -> None:
-    rows = [line.split()[:2] for line in output(capsys, "rules").splitlines()]
-    assert [RULE, "pedantic"] in rows
-    assert ["unknown-key", "default"] in rows
+    lines = output(capsys, "rules").splitlines()
+    pedantic = [line.split()[0] for line in lines if line.endswith(" pedantic")]
+    assert RULE in pedantic
+    assert "unknown-key" not in pedantic
 
 
 def test_no_requirement_or_default_rule_depends_on_a_pedantic_rule() -> None:
