@@ -55,12 +55,14 @@ class ChecklistRow:
         label: The id of the requirement, "all" or "other".
         sentence: The evidence, or the message of the worst violation.
         hint: How to decide an unknown status that is required; otherwise "".
+        is_other: Whether it stands for the findings that violate no requirement.
     """
 
     label: str
     status: Status
     sentence: str
     hint: str = ""
+    is_other: bool = False
 
 
 @dataclass(frozen=True)
@@ -261,7 +263,7 @@ def checklist(report: Report, cluster: Cluster) -> list[ChecklistRow]:
         sentence = say("checklist.all-unknown", count=len(rows), reason=reasons.pop())
         rows = [ChecklistRow(say("checklist.all"), Status.UNKNOWN, sentence, rows[0].hint)]
     if rows and (sentence := other_findings(report, cluster)):
-        rows.append(ChecklistRow(say("checklist.other"), Status.NOT_MET, sentence))
+        rows.append(ChecklistRow(say("checklist.other"), Status.NOT_MET, sentence, is_other=True))
     return rows
 
 

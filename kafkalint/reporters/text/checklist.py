@@ -16,12 +16,13 @@ _NARROW_INDENT = 4
 _MIN_WIDTH_FOR_TWO_COLUMNS = 60
 
 
-def lines(rows: Sequence[ChecklistRow], paint: Paint) -> Iterator[str]:
+def lines(rows: Sequence[ChecklistRow], paint: Paint, *, is_required: bool) -> Iterator[str]:
     """Yield the mark and the label of each row beside its sentence, and its hint below."""
     has_two_columns = paint.width >= _MIN_WIDTH_FOR_TWO_COLUMNS
     indent = _SENTENCE_INDENT if has_two_columns else _NARROW_INDENT
     for row in rows:
         name = padded(row.label, _LABEL_WIDTH) if has_two_columns else row.label
-        label = Text.assemble((MARKS[row.status], row.status), " ", (name, "bold"), " ")
+        style = row.status if is_required or row.is_other else "dim"
+        label = Text.assemble((MARKS[row.status], style), " ", (name, "bold"), " ")
         yield from paint.wrap(label + paint.text(row.sentence), 0, indent)
         yield from paint.wrap(paint.text(row.hint, "dim"), indent)

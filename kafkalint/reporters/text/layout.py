@@ -126,7 +126,9 @@ class Layout:
         report = self._report
         paint = self._paint
         heading = overview.heading(report, cluster, outline.names[cluster], paint)
-        yield chain(heading, remarks, checklist.lines(_outline.checklist(report, cluster), paint))
+        rows = _outline.checklist(report, cluster)
+        is_required = report.environment_of(cluster).is_production
+        yield chain(heading, remarks, checklist.lines(rows, paint, is_required=is_required))
         exposure = paint.wrap(_outline.exposed_listeners(cluster), 0, 2)
         if self._style.full:
             yield exposure

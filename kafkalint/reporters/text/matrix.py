@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 
 from rich.cells import chop_cells, set_cell_size
 
+from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible_name
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status, Verdict
@@ -14,9 +16,13 @@ from kafkalint.reporters import _readiness
 from kafkalint.reporters._language import say
 from kafkalint.reporters._outline import Outline
 from kafkalint.reporters._readiness import MARKS, VERDICT_MARKS
-from kafkalint.reporters.text.paint import Paint, columns, padded
+from kafkalint.reporters.text.paint import Paint, columns, fitted, padded
 
 _MARK_WIDTH = 2
+_MIN_NAME_WIDTH = 20
+"""In fewer columns, a shortened name is hard to recognize."""
+_OMISSION = "…"
+_ADJACENT_OMISSIONS = regex(f"{_OMISSION}(?:/{_OMISSION})+")
 
 
 def lines(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
@@ -32,12 +38,13 @@ def lines(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
 
 
 def _grid(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
-    """Yield rows that fit the terminal. A name that is too long gets a line of its own."""
+    """Yield rows that fit the terminal. A name that cannot be shortened gets a line of its own."""
     clusters = [cluster for group in outline.matrix for cluster in group.clusters]
     names = {cluster: report.hide(outline.names[cluster]) for cluster in clusters}
     longest = max(map(columns, names.values()))
     headings = _headings(paint.width, longest, has_other=bool(outline.others))
     name_width = min(longest, paint.width - _width(headings))
+    names = _short_names(names, name_width)
     margin = " " * (_MARK_WIDTH + name_width + 1)
     yield margin + paint(" ".join(headings).rstrip(), "dim")
     for group in outline.matrix:
@@ -54,6 +61,43 @@ def _grid(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
             yield margin + cells
         if group.folded:
             yield paint(f"  {say('matrix.folded', count=group.folded)}", "dim")
+
+
+def _short_names(names: Mapping[Cluster, str], width: int) -> dict[Cluster, str]:
+    """Return the names in at most `width` columns, except those that would become ambiguous."""
+    if width < _MIN_NAME_WIDTH:
+        return dict(names)
+    part_counts = Counter[str]()
+    for name in names.values():
+        part_counts.update(set(name.split("/")))
+    shortened = {}
+    for cluster, name in names.items():
+        essential = _without_common_parts(name, part_counts, width)
+        shortened[cluster] = _without_middle(essential, width)
+    uses = Counter(shortened.values())
+    return {
+        cluster: name if uses[name] == 1 else names[cluster] for cluster, name in shortened.items()
+    }
+
+
+def _without_common_parts(path: str, part_counts: Mapping[str, int], width: int) -> str:
+    """Omit directories from a path until it fits, first those that most other paths have too."""
+    parts = path.split("/")
+    *dispensable, _rarest = sorted(range(len(parts)), key=lambda index: -part_counts[parts[index]])
+    for index in dispensable:
+        if columns(path) <= width:
+            break
+        parts[index] = _OMISSION
+        path = _ADJACENT_OMISSIONS.sub(_OMISSION, "/".join(parts))
+    return path
+
+
+def _without_middle(name: str, width: int) -> str:
+    if columns(name) <= width:
+        return name
+    start = fitted(name, width // 2)
+    reversed_end = chop_cells(name[::-1], width - columns(start))[0]
+    return start + reversed_end[::-1]
 
 
 def _headings(width: int, name_width: int, *, has_other: bool) -> list[str]:

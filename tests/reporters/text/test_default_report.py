@@ -420,3 +420,12 @@ def test_missing_field_is_not_shown_at_a_sibling(cli: Cli) -> None:
     text = cli.check({"kafka.yaml": manifest}, "--full", "--select", "no-metrics-pipeline")
     assert "[no-metrics-pipeline]" in text
     assert "| config:" not in text
+
+
+@pytest.mark.parametrize(("environment", "style"), [("production", 31), ("development", 2)])
+def test_unmet_requirement_is_red_only_if_it_is_required(
+    cli: Cli, environment: str, style: int
+) -> None:
+    text = cli.check({"server.properties": BROKER}, "--env", environment, "--color", "always")
+
+    assert f"\x1b[{style}m✗\x1b[0m \x1b[1mtls" in text

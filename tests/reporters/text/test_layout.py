@@ -139,7 +139,6 @@ def test_module_that_nothing_uses_is_marked(checkout: Path) -> None:
     [
         ("eu", 120, "Monitoring"),
         ("eu", 80, "Mon"),
-        ("eu/orders-and-payments", 80, "Mon"),
         ("eu/orders-and-payments", 60, "Mon"),
         ("eu/orders-and-payments/of-the-whole-company", 40, "Mon"),
     ],
@@ -151,6 +150,31 @@ def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> N
     assert lines[0].split()[-2] == heading
     assert max(map(len, lines)) <= width
     assert f"{directory}/compose.yml" in "".join(line.removeprefix("… ") for line in lines)
+
+
+@pytest.mark.parametrize(
+    ("directory", "name"),
+    [
+        ("infrastructure/regions/{}/bus", "…/{}/bus/compose.yml"),
+        ("{}/orders-and-payments", "{}/…/compose.yml"),
+        ("orders-and-payments-of-the-company-{}", "orders-and-…company-{}/…"),
+    ],
+)
+def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> None:
+    files = {f"{directory.format(region)}/compose.yml": SINGLE for region in ("eu", "us")}
+
+    rows = [line for line in matrix(written(files, width=80)) if line.startswith("✗")]
+
+    assert [row.split()[1] for row in rows] == [name.format("eu"), name.format("us")]
+    assert all(row.endswith("✗") for row in rows)
+
+
+def test_names_stay_whole_if_they_would_be_ambiguous() -> None:
+    paths = [f"orders-and-payments-{region}-of-the-company/compose.yml" for region in ("eu", "us")]
+
+    lines = matrix(written(dict.fromkeys(paths, SINGLE), width=80))
+
+    assert all(f"✗ {path}" in lines for path in paths)
 
 
 def test_markdown_has_the_summary_and_then_the_entries() -> None:
