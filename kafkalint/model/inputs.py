@@ -53,6 +53,7 @@ class Unit:
             `environment = "dev"`, or the name of a helmfile environment; "" if there is none.
         uses_defaults: Whether it is a base, module, role or chart that nothing in the repository
             uses. Its users may override the defaults with which it is audited.
+        has_defaults: With `uses_defaults`, whether it has variables with default values.
         inherited: The files of its bases. Its fixes do not edit them, because that would change
             other units, which may not even be part of the audit.
         enabled_by: The variables or values whose defaults disable its cluster. It is audited as if
@@ -69,6 +70,7 @@ class Unit:
     files: tuple[str, ...] = ()
     environment: str = ""
     uses_defaults: bool = False
+    has_defaults: bool = False
     inherited: tuple[str, ...] = ()
     enabled_by: tuple[str, ...] = ()
     entry: str = ""

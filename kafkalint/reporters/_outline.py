@@ -182,28 +182,31 @@ def _by_cluster(
 
 
 def _with_acceptance_note(report: Report, entries: Sequence[Entry]) -> tuple[Entry, ...]:
-    """End the first entry about RF 2 or min ISR 1 with how to accept them."""
+    """End the first entry about RF 2 with how to accept it, if that would remove the entry."""
     if report.affected is not None:  # A pull request cannot change that setting for itself.
         return tuple(entries)
     result = list(entries)
     for index, entry in enumerate(entries):
-        if all(map(_is_allowed_by_guide, entry.findings)):
+        if _is_allowed_by_guide(entry):
             note = _readiness.with_configuration_name(say("checklist.stricter"), report)
             result[index] = replace(entry, note=note)
             break
     return tuple(result)
 
 
-def _is_allowed_by_guide(finding: Finding) -> bool:
-    topics = finding.entities("topic")
-    if finding.requirements != ("min-isr",) or not topics:
-        return False
-    for topic in topics:
-        replicas = replication_factor(topic).or_else(0)
-        has_one_in_sync = min_isr(topic).or_else(0) == _GUIDE_MIN_ISR
-        if not has_one_in_sync and replicas != _GUIDE_REPLICAS:
+def _is_allowed_by_guide(entry: Entry) -> bool:
+    """Return whether an entry is about RF 2, and its topics would meet `min-isr: 1`."""
+    factors = set()
+    for finding in entry.all_findings:
+        topics = finding.entities("topic")
+        if finding.requirements != ("min-isr",) or not topics:
             return False
-    return finding.cluster.configured.required_min_isr > _GUIDE_MIN_ISR
+        for topic in topics:
+            replicas = replication_factor(topic).or_else(0)
+            if min_isr(topic).or_else(_GUIDE_MIN_ISR) >= replicas:
+                return False
+            factors.add(replicas)
+    return _GUIDE_REPLICAS in factors
 
 
 def consequences(entry: Entry) -> list[str]:
@@ -332,7 +335,8 @@ def _chart_source(cluster: Cluster) -> str:
 
 
 def _uses_defaults(cluster: Cluster) -> bool:
-    return cluster.unit is not None and cluster.unit.uses_defaults
+    unit = cluster.unit
+    return unit is not None and unit.uses_defaults and unit.has_defaults
 
 
 def _matrix(report: Report, ranked: Sequence[Cluster]) -> Iterator[MatrixGroup]:

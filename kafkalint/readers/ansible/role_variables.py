@@ -106,7 +106,10 @@ class RoleVariables(Variables):
             return None
         if not self._has_role_files:
             return None
-        return Unit(self._role or "role", self._role or ".", uses_defaults=True)
+        has_defaults = bool(self.workspace.below(_join(self._role, "defaults")))
+        return Unit(
+            self._role or "role", self._role or ".", uses_defaults=True, has_defaults=has_defaults
+        )
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition that applies to all hosts."""

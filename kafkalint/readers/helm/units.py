@@ -489,7 +489,8 @@ class Units:
     def _release(self, directory: str, stack: Sequence[Layer]) -> Release:
         chart = directory or posixpath.basename(local_paths.working_directory())
         files = releases.layer_files(stack, *self._known.files(directory))
-        unit = Unit(chart, directory or ".", files, uses_defaults=True)
+        has_defaults = posixpath.join(directory, "values.yaml") in self._index.below(directory)
+        unit = Unit(chart, directory or ".", files, uses_defaults=True, has_defaults=has_defaults)
         if stack:
             path = stack[-1].name
             unit = Unit(

@@ -191,7 +191,14 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
         return cluster.in_unit(unit)
 
     name = root.directory or cluster.path
-    unit = Unit(name, directory, (), environment, _uses_only_defaults(root), enabled_by=enabled_by)
+    unit = Unit(
+        name,
+        directory,
+        environment=environment,
+        uses_defaults=_uses_only_defaults(root),
+        has_defaults=bool(root.defaults),
+        enabled_by=enabled_by,
+    )
     return replace(cluster, unit=unit)
 
 

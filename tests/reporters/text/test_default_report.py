@@ -262,13 +262,29 @@ def test_requirement_stays_unmet_if_it_is_suppressed_or_not_selected(cli: Cli) -
     assert re.fullmatch(r"✗ acls .+ \(not selected\)", row(text, "acls"))
 
 
-@pytest.mark.parametrize("replicas", [2, 3])
-def test_how_to_accept_min_isr_one_is_said_once(cli: Cli, replicas: int) -> None:
-    settings = BROKER.replace("factor=3", f"factor={replicas}") + "min.insync.replicas=1\n"
-    settings += f"offsets.topic.replication.factor={replicas}\n"
+def replicated_broker(replicas: int, min_isr: int) -> dict[str, str]:
+    settings = BROKER.replace("factor=3", f"factor={replicas}")
+    settings += f"min.insync.replicas={min_isr}\noffsets.topic.replication.factor={replicas}\n"
+    return {"server.properties": settings}
 
-    assert cli.check({"server.properties": settings}).count("`min-isr: 1`") == 1
-    assert row(cli.check({".kafkalint.yaml": "min-isr: 1\n"}), "min-isr").startswith("✓")
+
+def test_how_to_accept_two_replicas_is_said_once_and_works(cli: Cli) -> None:
+    assert cli.check(replicated_broker(2, min_isr=1)).count("`min-isr: 1`") == 1
+
+    accepted = cli.check({".kafkalint.yaml": "min-isr: 1\n"})
+
+    assert row(accepted, "min-isr").startswith("✓")
+    assert "`min-isr: 1`" not in accepted
+
+
+@pytest.mark.parametrize(("replicas", "min_isr"), [(1, 1), (3, 1), (2, 2)])
+def test_other_violations_of_min_isr_get_no_such_offer(
+    cli: Cli, replicas: int, min_isr: int
+) -> None:
+    text = cli.check(replicated_broker(replicas, min_isr))
+
+    assert row(text, "min-isr").startswith("✗")
+    assert "`min-isr: 1`" not in text
 
 
 def test_what_does_not_work_comes_first(cli: Cli) -> None:

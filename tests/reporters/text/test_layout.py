@@ -125,13 +125,24 @@ def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> N
     assert text.endswith("\nNOT READY: 1 of 2 production clusters\n")
 
 
-def test_module_that_nothing_uses_is_marked(checkout: Path) -> None:
+def test_module_that_nothing_uses_is_marked_if_a_default_applies(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/msk", "modules/msk")
+    assert "with the default values" not in written({})
 
-    text = written({})
+    source = Path("modules/msk/main.tf").read_text().replace("nodes = 3", "nodes = var.brokers")
+    text = written({"modules/msk/main.tf": source + 'variable "brokers" { default = 3 }\n'})
 
     assert text.startswith("modules/msk · ")
     assert text.count("with the default values") == 1
+
+
+def test_kustomize_base_has_no_default_values(checkout: Path) -> None:
+    shutil.copytree(checkout / "examples/strimzi", "base")
+
+    text = written({"base/kustomization.yaml": "resources: [kafka.yaml, monitoring.yaml]\n"})
+
+    assert "base · Strimzi" in text
+    assert "with the default values" not in text
 
 
 @pytest.mark.parametrize(
