@@ -160,8 +160,7 @@ class Suppressions:
                 if (path, comment) not in self.usage.comments and all(
                     name.partition("/")[0] in decided() for name in comment.names
                 ):
-                    message = phrase("suppression.unused-comment")
-                    yield Notice("suppression", path, comment.number, message)
+                    yield Notice("suppression", path, comment.number, _unused_message(comment))
 
     def invalid(
         self, paths: Iterable[str], names: Callable[[Iterable[str]], set[str]]
@@ -205,6 +204,14 @@ class Suppressions:
                 for comment in parse_comments(text)
             ]
         return self._files[path]
+
+
+def _unused_message(comment: Comment) -> Reason:
+    if comment.scope == "-file":
+        return phrase("suppression.unused-comment")
+    if comment.scope == "-block":
+        return phrase("suppression.unused-in-block")
+    return phrase("suppression.unused-in-line", line=comment.first)
 
 
 def _misplacement(comment: Comment, path: str, text: str) -> Reason:

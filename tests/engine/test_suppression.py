@@ -281,3 +281,25 @@ suppress:
         result = logs_in_tmp(capsys)
         assert any(each["suppressed"] for each in result["findings"]) is accepted
         assert [(2, f"suppression {notice}")] * bool(notice) == messages(result)
+
+
+def test_comment_above_a_resource_gets_advice_that_makes_it_apply(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    topic = f"""\
+# kafkalint: ignore[{RULE}] load test
+resource "kafka_topic" "load" {{
+  name               = "load"
+  replication_factor = 3
+  config             = {{ "min.insync.replicas" = "3" }}
+}}
+"""
+    tree({"main.tf": topic})
+    ((_, message),) = messages(report(capsys))
+    assert "line 2 has no such finding; use `ignore-block`" in message
+
+    tree({"main.tf": topic.replace("ignore[", "ignore-block[")})
+
+    result = report(capsys)
+    assert reasons(result) == ["load test"]
+    assert messages(result) == []
