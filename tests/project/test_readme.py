@@ -18,12 +18,16 @@ from kafkalint.cli import run
 from kafkalint.engine import requirements
 
 READMES = ("README.md", "README.ko.md")
-PICTURED = "kafkalint check examples/webshop/compose.yml"
-PICTURED_BLOCKS = 7
-"""The picture shows the end of the report, as a terminal does."""
+PICTURED = "kafkalint check infra"
+PICTURED_COLUMNS = 80
+PICTURED_PROBLEMS = {
+    "min.insync.replicas=2": "min.insync.replicas=1\n    allow.everyone.if.no.acl.found=false",
+    "client_authentication {": "client_authentication {\n    unauthenticated = true",
+}
+"""The edits of the MSK example whose report the picture shows."""
 CONFLUENT_CLUSTER = 'resource "confluent_kafka_cluster" "orders" {\n  standard {}\n}\n'
 SVG = """\
-<svg viewBox="0 0 {width} {height}" width="800" xmlns="http://www.w3.org/2000/svg">
+<svg viewBox="0 0 {width} {height}" width="700" xmlns="http://www.w3.org/2000/svg">
 <style>
 .{unique_id}-matrix {{ font: {char_height}px Menlo, Consolas, "DejaVu Sans Mono", monospace; }}
 .{unique_id}-title {{ font: bold 18px sans-serif; }}
@@ -36,21 +40,32 @@ SVG = """\
 """
 
 
+@pytest.mark.usefixtures("tree")
+@pytest.mark.parametrize(("language", "name"), [("en", "report.svg"), ("ko", "report.ko.svg")])
 def test_picture_shows_the_real_report(
+    language: str,
+    name: str,
     checkout: Path,
     update: bool,
     capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.chdir(checkout)
-    monkeypatch.setenv("COLUMNS", "90")
-    run([*PICTURED.split()[1:], "--color", "always"])
-    console = Console(record=True, width=90, file=io.StringIO(), _environ={})
-    last_blocks = capsys.readouterr().out.rstrip().split("\n\n")[-PICTURED_BLOCKS:]
-    console.print(Text.from_ansi("\n\n".join(["…", *last_blocks])))
-    svg = console.export_svg(title=PICTURED, code_format=SVG, unique_id="report")
+    shutil.copytree(checkout / "examples/msk", "infra")
+    cluster = Path("infra/main.tf")
+    for old, new in PICTURED_PROBLEMS.items():
+        cluster.write_text(cluster.read_text().replace(old, new))
+    monkeypatch.setenv("COLUMNS", str(PICTURED_COLUMNS))
+    monkeypatch.setenv("KAFKALINT_LANG", language)
 
-    picture = checkout / "docs/report.svg"
+    run([*PICTURED.split()[1:], "--color", "always"])
+
+    console = Console(record=True, width=PICTURED_COLUMNS, file=io.StringIO(), _environ={})
+    console.print(Text.from_ansi(capsys.readouterr().out.rstrip()))
+    svg = console.export_svg(title=PICTURED, code_format=SVG, unique_id="report")
+    # rich counts a Korean syllable as one column here, which would make them overlap.
+    svg = re.sub(r' textLength="[\d.]+"(?=[^<]*[가-힣])', "", svg)
+
+    picture = checkout / "docs" / name
     if update:
         picture.write_text(svg, encoding="utf-8")
     assert picture.read_text(encoding="utf-8") == svg
