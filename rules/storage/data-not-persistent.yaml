@@ -34,7 +34,7 @@ fix:
     log.dirs: "{directory.kept_path}"
   service:
     volumes: "{directory.new_mount}"
-  effect: restart
+  effect: rolling-restart
   unsafe: true
   note:
     - when: kind == "memory"
@@ -61,8 +61,8 @@ fix:
       summary: Give each pod its own volume with volumeClaimTemplates in a StatefulSet
       short:
         - when: is_known(directory.path) && directory.is_temporary
-          text: Use a StatefulSet with volumeClaimTemplates, and {key} outside /tmp (copy the data first)
-        - Use a StatefulSet with volumeClaimTemplates (copy the data first)
+          text: Use a StatefulSet with volumeClaimTemplates and a subPath, and {key} outside /tmp (copy the data first)
+        - Use a StatefulSet with volumeClaimTemplates and a subPath (copy the data first)
       code: |
         spec:
           template:
@@ -98,8 +98,9 @@ fix:
           text: *note-5-text
     bitnami-kafka <24:
       summary: Enable persistence in the chart's values
-      short: &bitnami-short >-
-        persistence.enabled: true (copy the data first; needs a new StatefulSet)
+      short: >-
+        {directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true
+        (copy the data first; needs a new StatefulSet)
       code: |
         {directory.node.software == "zookeeper" ? "zookeeper:" : ""}
         {directory.node.software == "zookeeper" ? "  " : ""}persistence:
@@ -115,19 +116,19 @@ fix:
     bitnami-kafka:
       summary: Enable persistence in the chart's values
       short: >-
-        {directory.node.software == "zookeeper" ? "zookeeper" : "controller"}.persistence.enabled: true
+        {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true
         (copy the data first; needs a new StatefulSet)
       code: |
-        {directory.node.software == "zookeeper" ? "zookeeper" : "controller"}:
+        {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}:
           persistence:
             enabled: true
       stages: *chart-stages
-      note:
-        - when: directory.node.software == "kafka"
-          text: For dedicated brokers, use broker.persistence.
+      note: []
     cp-helm-charts:
       summary: Enable persistence in the chart's values
-      short: *bitnami-short
+      short: >-
+        persistence.enabled: true for cp-{directory.node.software}
+        (copy the data first; needs a new StatefulSet)
       code: |
         cp-{directory.node.software}:
           persistence:
@@ -209,8 +210,8 @@ ko:
       kubernetes:
         summary: StatefulSet의 volumeClaimTemplates로 파드마다 볼륨을 할당합니다
         short:
-          - volumeClaimTemplates가 있는 StatefulSet을 사용하고 {key} 값을 /tmp 밖의 mountPath로 설정합니다 (먼저 데이터 복사)
-          - volumeClaimTemplates가 있는 StatefulSet을 사용합니다 (먼저 데이터 복사)
+          - volumeClaimTemplates와 subPath가 있는 StatefulSet을 사용하고 {key} 값을 /tmp 밖의 mountPath로 설정합니다 (먼저 데이터 복사)
+          - volumeClaimTemplates와 subPath가 있는 StatefulSet을 사용합니다 (먼저 데이터 복사)
         stages:
           - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
           - 새 매니페스트에서 {key} 값을 mountPath로 설정합니다.
@@ -224,7 +225,9 @@ ko:
           - *ko-note-5
       bitnami-kafka <24:
         summary: 차트의 values에서 persistence를 켭니다
-        short: &ko-bitnami-short "persistence.enabled: true (먼저 데이터 복사, 새 StatefulSet 필요)"
+        short: >-
+          {directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true
+          (먼저 데이터 복사, 새 StatefulSet 필요)
         stages: &ko-chart-stages
           - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
           - >-
@@ -235,14 +238,14 @@ ko:
       bitnami-kafka:
         summary: 차트의 values에서 persistence를 켭니다
         short: >-
-          {directory.node.software == "zookeeper" ? "zookeeper" : "controller"}.persistence.enabled: true
+          {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true
           (먼저 데이터 복사, 새 StatefulSet 필요)
         stages: *ko-chart-stages
-        note:
-          - 전용 브로커에는 broker.persistence를 사용합니다.
       cp-helm-charts:
         summary: 차트의 values에서 persistence를 켭니다
-        short: *ko-bitnami-short
+        short: >-
+          cp-{directory.node.software}에 persistence.enabled: true
+          (먼저 데이터 복사, 새 StatefulSet 필요)
         stages: *ko-chart-stages
       strimzi without-node-pools:
         summary: 새 클러스터에서 persistent-claim 스토리지를 사용합니다

@@ -29,7 +29,7 @@ fix:
     log.dirs: "{directory.kept_path}"
   service:
     volumes: "{directory.new_mount}"
-  effect: restart
+  effect: rolling-restart
   unsafe: true
   note: >-
     The new directory starts empty. Move one node at a time. Stop it, copy its data there, and
@@ -39,7 +39,7 @@ fix:
       summary: Move the data to a persistent directory, such as {directory.usual_path}
       short:
         - when: directory.node.software == "kafka" && size(directory.node.directories) == 1
-          text: Copy the data to a persistent disk, then {assignment}
+          text: Copy the data to a subdirectory of a persistent disk, then {assignment}
           set: {log.dirs: "{directory.usual_path}"}
     strimzi:
       summary:
@@ -51,10 +51,10 @@ fix:
         First copy data that has no other replica out of the pods. Then change one pod at a time,
         and wait each time until it has replicated its data from the others.
     kubernetes, helm, cfk, koperator:
-      summary: Keep the data in a directory on a persistent volume
+      summary: Keep the data in a subdirectory of a persistent volume
       short:
         - *outranked
-        - Use a directory on a persistent volume (copy the data first)
+        - Use a subdirectory of a persistent volume (copy the data first)
       note: *strimzi-note
 ko:
   title: 데이터가 임시 디렉터리에 있습니다
@@ -72,7 +72,7 @@ ko:
       vm, live:
         summary: 데이터를 {directory.usual_path} 같은 영구 디렉터리로 옮깁니다
         short:
-          - 데이터를 영구 디스크로 복사한 뒤 {assignment}
+          - 데이터를 영구 디스크의 하위 디렉터리로 복사한 뒤 {assignment}
       strimzi:
         summary:
           - spec.kafka.storage에 persistent-claim 유형의 볼륨을 지정합니다
@@ -82,10 +82,10 @@ ko:
           먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.
       kubernetes, helm, cfk, koperator:
-        summary: 데이터를 영구 볼륨의 디렉터리에 보관합니다
+        summary: 데이터를 영구 볼륨의 하위 디렉터리에 보관합니다
         short:
           - *ko-outranked
-          - 영구 볼륨의 디렉터리를 사용합니다 (먼저 데이터 복사)
+          - 영구 볼륨의 하위 디렉터리를 사용합니다 (먼저 데이터 복사)
         note: *ko-strimzi-note
 examples:
   - bad: compose

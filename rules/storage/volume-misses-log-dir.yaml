@@ -26,15 +26,20 @@ fix:
   service:
     volumes:
       "{directory.misplaced_mount}": "{directory.mount_target}"
-  effect: restart
+  effect: rolling-restart
   unsafe: true
   note: >-
     Without a copy, the data is lost when the container is recreated. Copy it into the volume
     before the node starts again.
   platforms:
     kubernetes, helm:
-      summary: Back up the data, and then use the same path for the volume's mountPath and the data directory
-      short: [*outranked]
+      summary: Back up the data, and then keep it in a subdirectory of the volume, away from lost+found
+      short:
+        - *outranked
+        - when: has(directory.mount_target)
+          text: "Back up the data, then mountPath: {directory.mount_target} with subPath: logs"
+        - text: Back up the data, then {assignment} (a subdirectory of the volume)
+          set: {log.dirs: "{directory.kept_path}"}
       code: |
         volumeMounts:
           - name: data
@@ -63,8 +68,11 @@ ko:
     note: 복사하지 않으면 컨테이너를 다시 만들 때 데이터가 유실됩니다. 노드를 다시 시작하기 전에 볼륨에 복사해 넣으십시오.
     platforms:
       kubernetes, helm:
-        summary: 데이터를 백업한 뒤 볼륨의 mountPath와 데이터 디렉터리를 같은 경로로 맞춥니다
-        short: [*ko-outranked]
+        summary: 데이터를 백업한 뒤 lost+found가 없는 볼륨의 하위 디렉터리에 보관합니다
+        short:
+          - *ko-outranked
+          - "데이터를 백업한 뒤 mountPath: {directory.mount_target} 및 subPath: logs"
+          - 데이터를 백업한 뒤 {assignment} (볼륨의 하위 디렉터리)
         note: >-
           먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.

@@ -7,8 +7,8 @@ restart:
   en: This takes effect after a restart.
   ko: 재시작한 뒤에 적용됩니다.
 rolling-restart:
-  en: Restart the brokers one at a time, and wait each time until no partition is under-replicated.
-  ko: 브로커를 한 대씩 재시작하고, 매번 복제 지연 파티션이 없어질 때까지 기다립니다.
+  en: Restart the nodes one at a time, and wait each time until no partition is under-replicated.
+  ko: 노드를 한 대씩 재시작하고, 매번 복제 지연 파티션이 없어질 때까지 기다립니다.
 replaces-resource:
   en: "This replaces the resource and deletes its data: copy the data first."
   ko: 리소스가 교체되고 데이터가 삭제됩니다. 먼저 데이터를 복사하십시오.
@@ -22,10 +22,10 @@ compose-restart:
   ko: "`{compose} up -d`로 적용합니다. 이때 컨테이너가 다시 만들어집니다."
 compose-rolling-restart:
   en: >-
-    Recreate the brokers one at a time with `{compose} up -d SERVICE`, and wait each time until
+    Recreate the nodes one at a time with `{compose} up -d SERVICE`, and wait each time until
     no partition is under-replicated.
   ko: >-
-    `{compose} up -d SERVICE`로 브로커를 한 대씩 다시 만들고, 매번 복제 지연 파티션이 없어질
+    `{compose} up -d SERVICE`로 노드를 한 대씩 다시 만들고, 매번 복제 지연 파티션이 없어질
     때까지 기다립니다.
 managed-restart:
   en: "{platform} restarts the brokers one at a time."

@@ -104,7 +104,7 @@ supply:
   inter-broker-listener: |
     Network access between the brokers on listener @{name}. The inter-broker listener was invalid, so they now replicate through this one.
   disk: |
-    A persistent disk at @{paths}, writable by the user that runs the node.
+    A persistent disk for @{paths}, writable by the user that runs the node. Mount it at a parent directory, because Kafka rejects lost+found.
   host-names: |
     The host name of each node, in place of <host> in @{script}.
   certificates: |
@@ -162,7 +162,7 @@ ko:
   zookeeper-servers: "ZooKeeper 서버: @{count}대를 추가하고 `kafkalint fix --new`를 다시 실행합니다."
   inter-broker-listener: >-
     @{name} 리스너를 통한 브로커 간 네트워크 접근. 브로커 간 리스너가 잘못되어 있어 이제 이 리스너로 복제합니다.
-  disk: 노드를 실행하는 사용자가 쓸 수 있는 @{paths} 경로의 영구 디스크.
+  disk: 노드를 실행하는 사용자가 쓸 수 있는 @{paths} 경로의 영구 디스크. Kafka는 lost+found를 거부하므로 상위 디렉터리에 마운트합니다.
   host-names: "@{script}의 <host> 자리에 넣을 각 노드의 호스트 이름."
   certificates: "인증서, 키스토어, 비밀번호 (OpenSSL 3과 keytool 필요):"
   copy: tls/ 아래의 노드별 파일을 해당 노드의 @{directory}에 복사하고 Kafka만 읽을 수 있게 합니다.

@@ -246,15 +246,26 @@ def usual_path(directory: Directory) -> str:
 
 @fact
 def outranked_path(directory: Directory) -> Value[str]:
-    """Return the persistent `log.dir` that Kafka ignores because `log.dirs` is set, if any."""
+    """Return the persistent `log.dir` that Kafka ignores because `log.dirs` is set, if any.
+
+    If that is the root of a pod's volume, the result is a directory in it.
+    """
     node = directory.node
     log_dir = node.settings.get("log.dir")
     if log_dir is None or log_dir.is_default or not log_dir.is_known:
         return absent(node.anchor)
     mount = misplaced_mount(directory).or_else("")
     if directory.purpose == "log" and mount and is_within(log_dir.data, mount):
-        return log_dir
+        return log_dir.map(lambda path: _below_volume_root(path, directory))
     return absent(node.anchor)
+
+
+def _below_volume_root(path: str, directory: Directory) -> str:
+    """Avoid the root of a pod's volume: Kafka fails to start if it finds lost+found there."""
+    mount = misplaced_mount(directory).or_else("")
+    if directory.node.pod is not None and normalize_path(path) == normalize_path(mount):
+        return posixpath.join(path, "kafka-logs")
+    return path
 
 
 @fact
@@ -277,7 +288,9 @@ def kept_path(directory: Directory) -> Value[str]:
     if not is_temporary(directory).or_else(False):
         return absent(node.anchor)
     path = misplaced_mount(directory).or_else("") or _image_data_path(directory, container)
-    return known(path, node.anchor) if path else absent(node.anchor)
+    if not path:
+        return absent(node.anchor)
+    return known(_below_volume_root(path, directory), node.anchor)
 
 
 def _image_data_path(directory: Directory, container: Container) -> str:
