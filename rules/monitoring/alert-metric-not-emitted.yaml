@@ -46,9 +46,15 @@ problems:
       note: CloudWatch charges for the additional metrics.
   dimensions-wrong:
     title: Alarm dimensions do not match the metric
-    message: >-
-      {alert.name:Alarm|Alarms} {alert.name} {has|have} the dimensions [{join(actual, ", ")}], but
-      {alert.metric} has [{join(expected, ", ")}].
+    about-key: true
+    message:
+      - when: size(actual) == 0
+        text: >-
+          {alert.name:Alarm|Alarms} {alert.name} {has|have} no dimensions, but {alert.metric} has
+          [{join(expected, ", ")}].
+      - >-
+        {alert.name:Alarm|Alarms} {alert.name} {has|have} the dimensions [{join(actual, ", ")}], but
+        {alert.metric} has [{join(expected, ", ")}].
     fix: 'Use exactly these dimensions, including the spaces: {join(expected, ", ")}.'
   cluster-name-is-arn:
     title: Alarm has the cluster's ARN in place of its name
@@ -154,9 +160,11 @@ ko:
         note: 추가 메트릭에는 CloudWatch 요금이 부과됩니다.
     dimensions-wrong:
       title: 알람의 차원이 메트릭과 다릅니다
-      message: >-
-        {alert.name} 알람의 차원은 [{join(actual, ", ")}]이지만 {alert.metric} 메트릭의
-        차원은 [{join(expected, ", ")}]입니다.
+      message:
+        - '{alert.name} 알람에는 차원이 없지만 {alert.metric} 메트릭의 차원은 [{join(expected, ", ")}]입니다.'
+        - >-
+          {alert.name} 알람의 차원은 [{join(actual, ", ")}]이지만 {alert.metric} 메트릭의
+          차원은 [{join(expected, ", ")}]입니다.
       fix: '공백까지 정확히 다음 차원을 사용합니다: {join(expected, ", ")}.'
     cluster-name-is-arn:
       title: 알람에 클러스터 이름 대신 ARN이 있습니다

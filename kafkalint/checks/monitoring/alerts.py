@@ -246,9 +246,11 @@ def _dimension_problems(alert: Alert, platform: Platform) -> Problems:
     if alert.unknown_dimensions_reason:
         raise Undecided(alert.unknown_dimensions_reason, *alert.metric.origins)
     closest = min(valid_sets, key=lambda names: len(names.symmetric_difference(actual)))
+    # The names are wrong, so it does not matter where their values come from.
+    entries = [value.origins[0] for value in alert.dimensions.values() if value.origins]
     yield Problem(
         "dimensions-wrong",
-        all_origins([*alert.dimensions.values(), alert.metric]),
+        (*entries, *alert.metric.origins),
         actual=tuple(sorted(actual)),
         expected=tuple(sorted(closest)),
     )
