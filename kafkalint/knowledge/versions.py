@@ -92,6 +92,13 @@ def minor(version: str) -> str:
     return f"{numbers[0]}.{numbers[1]}" if numbers else ""
 
 
+def minor_of(release: Value[str]) -> Value[str]:
+    """Return the minor version of a release; unknown if its text is not a version."""
+    if release.is_known and not minor(release.data):
+        return unknown(phrase("version.invalid", text=release.data or '""'), *release.origins)
+    return release.map(minor)
+
+
 def at_least(version: Value[str], lowest: str) -> Value[bool]:
     """Return whether `version` is `lowest` or newer; unknown where the version is not known."""
     if not version.is_known:

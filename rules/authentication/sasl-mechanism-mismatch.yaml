@@ -29,7 +29,7 @@ problems:
     title: Nodes use a SASL mechanism that is not enabled
     message: >-
       {listener.name:Listener|Listeners} {listener.name} on {listener.node.name}
-      {listener.name:enables|enable} [{listener.mechanisms}], but {item} is {mechanism}.
+      {listener.name:enables|enable} {listener.mechanisms}, but {item} is {mechanism}.
     fix:
       summary: Use the mechanism of the JAAS configuration in both {item} and sasl.enabled.mechanisms
       short: Enable the mechanism of the JAAS configuration, and use it between the nodes
@@ -162,7 +162,7 @@ ko:
       title: 노드가 활성화되지 않은 SASL 메커니즘을 사용합니다
       message: >-
         {listener.node.name}의 {listener.name} 리스너의 메커니즘은
-        [{listener.mechanisms}]이지만 {item} 값은 {mechanism}입니다.
+        {listener.mechanisms}이지만 {item} 값은 {mechanism}입니다.
       fix:
         summary: "{item} 설정과 sasl.enabled.mechanisms 모두에 JAAS 설정의 메커니즘을 사용합니다"
         short: JAAS 설정의 메커니즘을 켜고 노드 간에도 사용합니다

@@ -128,7 +128,7 @@ problems:
       on {listener.node.name} offers {offered}.
     why: *protocol-mismatch-why
     fix:
-      summary: Use a mechanism that the listener offers ({offered}), with its login module
+      summary: Use a mechanism that the listener offers, with its login module
       effect: restart
   credentials-rejected:
     title: Listener rejects the credentials of a client
@@ -259,7 +259,7 @@ ko:
         {related_service.name}에서 {used} 방식으로 인증하지만 {listener.node.name}의
         {listener.name} 리스너는 {offered} 방식만 제공합니다.
       why: *ko-protocol-mismatch-why
-      fix: 리스너가 제공하는 메커니즘({offered})과 그 로그인 모듈을 사용합니다
+      fix: 리스너가 제공하는 메커니즘과 그 로그인 모듈을 사용합니다
     credentials-rejected:
       title: 리스너가 클라이언트의 자격 증명을 거부합니다
       message: >-

@@ -6,8 +6,10 @@ from pathlib import Path
 
 import pytest
 from directories import write
+from empty_values import texts_with_gaps
 
 from kafkalint.audit import Options, audit_paths
+from kafkalint.cli import run
 from kafkalint.reporters import _language
 
 BROKER = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
@@ -121,3 +123,74 @@ def test_korean_has_the_same_wording_and_label() -> None:
     with _language.use_language("ko"):
         (finding,) = _language.localized(report).findings
     assert finding.message == "새 토픽의 복제본이 1개입니다 (Kafka 기본값)."
+
+
+@pytest.mark.slow
+def test_no_text_about_the_deployments_lacks_a_value(
+    checkout: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(checkout / "tests/deployments")
+
+    report = audit_paths(["."], Options("production", pedantic=True))
+
+    assert report.findings
+    assert texts_with_gaps(report) == []
+
+
+def test_empty_value_is_shown_as_quotes() -> None:
+    settings = BROKER + "listeners=SASL_SSL://:9093\nsecurity.inter.broker.protocol=SASL_SSL\n"
+    settings += "sasl.enabled.mechanisms=\nsasl.mechanism.inter.broker.protocol=\n"
+
+    (message,) = messages("sasl-mechanism-mismatch", {"server.properties": settings})
+
+    assert message.endswith('enables "", but sasl.mechanism.inter.broker.protocol is "".')
+
+
+def test_text_that_is_no_version_leaves_no_gap_in_the_heading() -> None:
+    service = (
+        'resource "aiven_kafka" "bus" {\n  kafka_user_config { kafka_version = "latest" }\n}\n'
+    )
+    write(Path(), {"main.tf": service})
+
+    report = audit_paths(["."], Options())
+
+    assert report.clusters
+    assert texts_with_gaps(report) == []
+
+
+def test_element_of_a_supplied_map_is_reported_where_it_is_used(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    topic = 'resource "kafka_topic" "orders" {\n  replication_factor = var.replicas["orders"]\n}\n'
+    write(
+        Path(),
+        {"main.tf": topic + 'variable "replicas" {}\n', "ci.env": "TF_VAR_replicas={orders=1}"},
+    )
+
+    run(["check", "--var-file", "ci.env", "--select", ONE_REPLICA])
+
+    text = capsys.readouterr().out
+    assert "--> main.tf:2 " in text
+    assert " :1" not in text
+
+
+@pytest.mark.parametrize(
+    "dimensions", ['{ "Cluster Name" = aws_msk_cluster.orders.cluster_name }', "{}"]
+)
+def test_wrong_dimensions_are_reported_at_the_alarm(dimensions: str) -> None:
+    alarm = f"""\
+resource "aws_cloudwatch_metric_alarm" "replicas" {{
+  namespace   = "AWS/Kafka"
+  metric_name = "UnderReplicatedPartitions"
+  dimensions  = {dimensions}
+}}
+"""
+    cluster = MSK.replace("  kafka_version", '  cluster_name = "orders"\n  kafka_version')
+    write(Path(), {"main.tf": cluster, "alarms.tf": alarm})
+
+    report = audit_paths(["."], Options(select=("alert-metric-not-emitted",)))
+
+    (finding,) = report.findings
+    assert {location.path for location in finding.locations} == {"alarms.tf"}
+    assert "cluster_name" not in finding.short_fix + finding.fix
+    assert texts_with_gaps(report) == []

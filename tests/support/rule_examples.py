@@ -7,6 +7,8 @@ import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
+from empty_values import texts_with_gaps
+
 from kafkalint import audit
 from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
 from kafkalint.core.errors import raise_all
@@ -124,6 +126,7 @@ def _outcome(rule: Rule, report: Report) -> Outcome:
         for notice in report.notices
         if notice.kind in ("bug", "unreadable")
     ]
+    problems += [f"a value is missing in: {text}" for text in texts_with_gaps(report)]
     if not report.clusters and rule.kind != "removal":
         problems.append("no cluster was found")
     return Outcome(

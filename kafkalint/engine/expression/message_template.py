@@ -33,6 +33,7 @@ _PLACEHOLDER = regex(
     r"((?:[^{}\n\"']|\"[^\"\n]*\"|'[^'\n]*')*|[^{}\n]*)\}"  # braces in quotes
 )
 _HANGUL = regex("[가-힣]")
+_EMPTY = '""'
 _NAMES = ("name", "shown_name", "owner", "service")
 """Fields with the name of something that a user has named."""
 
@@ -82,8 +83,9 @@ def _word_form_errors(
 class Template:
     """A text whose `{expression}` parts are filled in; `${x}` and `{{ x }}` stay as they are.
 
-    In a `message`, names that read as ordinary words are in quotes, and lists are joined with
-    "and". In Korean prose, the names that kafkalint generates are translated. For
+    In a `message`, names that read as ordinary words are in quotes, lists are joined with "and",
+    and an empty value is shown as two quotes.
+    In Korean prose, the names that kafkalint generates are translated. For
     `{has|have}`, see `word_forms`.
     Raises ExpressionError, whose offsets count from the start of the text.
     """
@@ -129,6 +131,8 @@ class Template:
                 self._names[shown] = is_label
             is_literal = before[2].endswith(("=", "[", '"'))
             shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
+            starts_word = before[2][-1:] in ("", " ", "=")
+            shown.is_required = is_message and starts_word and _is_path(expression.tree)
             self._placeholders.append(shown)
             self.pieces += (text[position : match.start()], shown)
             position = match.end()
@@ -232,6 +236,8 @@ class Template:
 
     def _texts(self, placeholder: _Placeholder, column: Sequence[_Items]) -> list[str]:
         texts = dict.fromkeys(text for items in column for text in items if text)
+        if not texts and placeholder.is_required:
+            return [_EMPTY]
         if placeholder not in self._names:
             return list(texts)
         return [quoted_name(text, self._names[placeholder]) for text in texts]
@@ -259,13 +265,14 @@ def _one_per_line(texts: Sequence[str], margin: str) -> str:
 class _Placeholder:
     """An expression whose value is shown, unless it follows from a secret."""
 
-    __slots__ = ("_evidence", "_value", "is_enumerated", "is_inline", "is_name")
+    __slots__ = ("_evidence", "_value", "is_enumerated", "is_inline", "is_name", "is_required")
 
     def __init__(self, expression: Expression) -> None:
         tree = expression.tree
         self._evidence: Callable[[Environment], Evidence] | None = None
         self.is_inline = False  # within a line: a break in its text would pass for advice
         self.is_enumerated = False  # the elements of a list are words of the sentence
+        self.is_required = False  # the sentence has a gap without it
         self.is_name = isinstance(tree, Select) and tree.field in _NAMES
         if isinstance(tree, Name):
             name = tree.name

@@ -338,7 +338,7 @@ def _node_with_version(node: Node, version: str) -> Node:
     origins = node.version.origins or (node.anchor,)
     chosen = Value(version, origins, Provenance.SUPPLIED, phrase("version.from-option"))
     patch_release = chosen if versions.has_patch_level(version) else node.patch_release
-    return replace(node, version=chosen.map(versions.minor), patch_release=patch_release)
+    return replace(node, version=versions.minor_of(chosen), patch_release=patch_release)
 
 
 def with_unique_ids(clusters: Iterable[Cluster]) -> Iterator[Cluster]:

@@ -548,11 +548,13 @@ def _version(values: ChartValues, run: Image) -> Value[str]:
         return run.tag
     if not run.tag.is_default:
         return node_parts.kafka_version(replace(run, repository="bitnami/kafka"))
-    minor = versions.minor(run.tag.or_else(""))
+    minor = versions.minor_of(run.tag)
+    if not minor.is_known:
+        return minor
     return supplied(
-        minor,
+        minor.data,
         run.tag.origins[0],
-        phrase("chart.installs", source=values.chart.title, version=minor),
+        phrase("chart.installs", source=values.chart.title, version=minor.data),
     )
 
 

@@ -134,7 +134,7 @@ def _listener(node: Node, spec: ListenerSpec) -> Listener:
 
 def _directory(node: Node, spec: DirectorySpec) -> Directory:
     return Directory(
-        spec.name,
+        spec.name or "the data directory",
         spec.place,
         node=node,
         purpose="log" if node.software == "kafka" else "snapshot",

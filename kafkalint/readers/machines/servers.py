@@ -245,7 +245,7 @@ def _node(start: ServerStart, name: str, files: FileTable) -> Node:
         command_line_keys=frozenset(overrides),
         scripted_keys=frozenset(overrides),
         replaced=file.replaced,
-        version=release.map(versions.minor),
+        version=versions.minor_of(release),
         patch_release=release,
         jvm_options=jvm_options,
         is_started_by_script=bool(start.unit) or not start.service,

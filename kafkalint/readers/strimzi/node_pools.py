@@ -358,9 +358,7 @@ def _kafka_version(kafka: Field) -> Value[str]:
     release = _patch_release(kafka)
     if release.is_absent:
         return unknown(phrase("version.from-operator"), kafka.place)
-    if release.is_known and not versions.minor(release.data):
-        return unknown(phrase("version.invalid", text=release.data), *release.origins)
-    return release.map(versions.minor)
+    return versions.minor_of(release)
 
 
 # Listeners.

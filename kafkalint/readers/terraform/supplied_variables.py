@@ -186,7 +186,21 @@ def _parse_variable(text: str) -> Any:
         value = evaluate_or_unknown(hcl.read_expression(Text("", text)), Scope())
     except InputError:
         return text
-    return value.data if value.is_known else text
+    return _without_origins(value).data if value.is_known else text
+
+
+def _without_origins(value: Value[Any]) -> Value[Any]:
+    """Return a supplied value without the positions of its elements, which are in no file."""
+    if not value.is_known:
+        return tf.unknown_from(value.reason)
+    data = value.data
+    if isinstance(data, dict):
+        data = {key: _without_origins(element) for key, element in data.items()}
+    elif isinstance(data, tuple):
+        data = tuple(map(_without_origins, data))
+    elif isinstance(data, str):
+        data = str(data)  # A `LocatedText` has the positions of its lines.
+    return Value(data, (), Provenance.SUPPLIED, sensitive=value.sensitive)
 
 
 def variable_sets(

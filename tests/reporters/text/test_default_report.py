@@ -444,4 +444,4 @@ def test_unmet_requirement_is_red_only_if_it_is_required(
 ) -> None:
     text = cli.check({"server.properties": BROKER}, "--env", environment, "--color", "always")
 
-    assert f"\x1b[{style}m✗\x1b[0m \x1b[1mtls" in text
+    assert f"\x1b[{style}m✗\x1b[0m \x1b[1mmin-isr" in text

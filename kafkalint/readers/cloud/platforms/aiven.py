@@ -62,7 +62,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
     version = text(resource.value("kafka_user_config", "kafka_version"))
     node = replace(
         node,
-        version=version.map(versions.minor),
+        version=versions.minor_of(version),
         incomplete_reason=phrase("platform.aiven-defaults"),
         open_keys=platforms.platform(_SERVICE).keys | {_REMOTE},
     )

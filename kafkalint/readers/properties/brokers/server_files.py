@@ -379,7 +379,7 @@ class BrokerFile(Member):
             scripted_keys=frozenset(overrides),
             replaced=replaced,
             switched_off=self.file.switched_off,
-            version=release.map(versions.minor),
+            version=versions.minor_of(release),
             patch_release=release,
             incomplete_reason=self.file.incomplete_reason,
             open_keys=None if self._is_completed_elsewhere else self.file.open_keys,

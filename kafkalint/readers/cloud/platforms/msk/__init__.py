@@ -195,9 +195,7 @@ def _nodes(
     broker_count = brokers.or_else(0)
     zone_names = zones.or_else(())
     release = text(resource.value("kafka_version"))  # "3.7.x.kraft"
-    version = release.map(versions.minor)
-    if release.is_known and not version.data:
-        version = unknown(phrase("version.invalid", text=release.data), *release.origins)
+    version = versions.minor_of(release)
     shared_settings = {**broker_settings.listener_settings(access), **configuration.settings}
     supplied = frozenset((*shared_settings, "broker.rack")) - configuration.custom_settings.keys()
     for index, copies in enumerate(_copies(brokers, broker_count, len(zone_names))):
