@@ -37,6 +37,8 @@ class Release(NamedTuple):
 
     kafka: tuple[str, ...]
     apis: tuple[str, ...]
+    required_patch: Mapping[str, str]
+    """The patch release of the operator that added a Kafka version, where that is recorded."""
 
 
 def _data() -> Mapping[str, Any]:
@@ -47,7 +49,9 @@ def _data() -> Mapping[str, Any]:
 def releases() -> Mapping[str, Release]:
     """Return every release that is known, oldest first."""
     return {
-        name: Release(tuple(release["kafka"]), tuple(release["apis"]))
+        name: Release(
+            tuple(release["kafka"]), tuple(release["apis"]), release.get("required_patch", {})
+        )
         for name, release in _data()["operators"].items()
     }
 

@@ -21,7 +21,7 @@ REJECTIONS = (
     "image-withdrawn",
     "image-refuses-to-start",
 )
-KAFKA_RELEASE = re.compile(r"\b\d\.\d+\.\d+\b")
+KAFKA_RELEASE = re.compile(r"\b[2-9]\.\d+\.\d+\b")
 
 
 def findings(directory: Path, files: dict[str, str], *rules: str) -> list[Finding]:
@@ -147,10 +147,14 @@ class TestVersions:
 
     def test_operator_comes_first_only_if_it_runs_the_present_version(self, tmp_path: Path) -> None:
         assert version_advice(tmp_path, strimzi("1.2", "4.3.1")).startswith(
-            "Upgrade Strimzi to 1.3 first"
+            "Upgrade Strimzi to 1.3.1 first"
         )
         assert findings(tmp_path, strimzi("1.3", "4.3.1"), *REJECTIONS) == []
         assert "in turns" in version_advice(tmp_path, strimzi("1.0", "4.1.1"))
+
+    def test_advice_names_the_operator_patch_that_added_the_version(self, tmp_path: Path) -> None:
+        advice = version_advice(tmp_path, strimzi("1.3", "4.3.1"))
+        assert advice.startswith("Upgrade Strimzi to 1.3.1 if it is older")
 
     def test_operator_beyond_the_data_gets_no_version(self, tmp_path: Path) -> None:
         files = strimzi("1.3", "4.3.1")

@@ -174,7 +174,9 @@ def _strimzi_upgrade(node: Node, operator: Operator, is_wanted: IsWanted) -> Upg
     installed = [name for name in operator.releases if name in known_releases]
     if installed:
         common = _common_kafka_releases(installed)
-        if version := next(filter(is_wanted, common), ""):
+        version = next(filter(is_wanted, common), "")
+        needs_patch = any(version in known_releases[name].required_patch for name in installed)
+        if version and not needs_patch:
             return Upgrade("version", version=version)
 
     present = node.patch_release.or_else("")
@@ -188,7 +190,7 @@ def _strimzi_upgrade(node: Node, operator: Operator, is_wanted: IsWanted) -> Upg
             step = "operator-if-older"
         elif present in release.kafka:
             step = "operator-first"
-        return Upgrade(step, version=version, operator=name)
+        return Upgrade(step, version=version, operator=release.required_patch.get(version, name))
     return Upgrade("unknown")
 
 
