@@ -6,6 +6,8 @@
 Writes the ranges and dates of the records into the table, and lists records that it lacks: whether
 they are about brokers, and what an attacker can do, is for a person to read and add. If a record
 cannot be parsed, or an entry of the table has none, it writes nothing and exits with status 1.
+
+The description of each entry is in schemas/data/phrases.yaml, which this script does not change.
 """
 
 from __future__ import annotations

@@ -21,8 +21,8 @@ class Problem:
             setting or a listener. It is part of the finding's identity, so it must not contain
             counts, line numbers or secrets. Templates can use it as `{item}`.
         values: Variables for the templates and conditions of the rule file: names, numbers, lists,
-            entities and `Value`s, but no phrases. A sensitive `Value` is hidden, and the source of
-            a default `Value` is appended to the message.
+            entities, `Value`s and `Reason`s, but no wording. A sensitive `Value` is hidden, and the
+            source of a default `Value` is appended to the message.
     """
 
     code: str

@@ -14,7 +14,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 
@@ -121,6 +121,12 @@ class Defect(NamedTuple):
     published: str = ""
     before_login: bool = False
     needs: Mapping[str, Any] = MappingProxyType({})
+
+    @property
+    def description(self) -> Reason:
+        """Its effect and its id. One that only settings open is described by its rule instead."""
+        effect = phrase(f"defect.{self.id.lower()}")
+        return phrase("list.with-remark", text=effect, remark=self.id)
 
     def affects(self, version: str) -> bool | None:
         """Return whether a version is affected, or None if only some of its patch releases are."""

@@ -50,8 +50,8 @@ fix:
   unsafe: true
   note:
     - &defects
-      when: size(defects) > 0
-      text: The upgrade fixes {defects}.
+      when: size(defects) > 1
+      text: The present release can {defects}.
     - when: cluster.has_kraft_nodes
       text: When all nodes run the new version, raise metadata.version with `kafka-features.sh upgrade`.
     - when: target != "" && cluster.has_zookeeper_brokers && !at_least(release, '3.9')
@@ -62,7 +62,9 @@ fix:
   platforms:
     msk terraform:
       summary: Set kafka_version to a version that MSK supports ({cluster.offered_versions})
-      note: &msk-note "`aws kafka get-compatible-kafka-versions` lists the versions that this cluster can be upgraded to."
+      note: &msk-note
+        - *defects
+        - "`aws kafka get-compatible-kafka-versions` lists the versions that this cluster can be upgraded to."
     msk cloudformation:
       summary: Set KafkaVersion to a version that MSK supports ({cluster.offered_versions})
       note: *msk-note
@@ -85,7 +87,10 @@ problems:
     title: Kafka release has a bug that loses data or stops clients
     impact: data-loss
     severity: {production: high, test: medium, development: low}
-    message: Kafka {release} is affected by {defects}.
+    message:
+      - when: size(defects) > 1
+        text: Kafka {release} has {size(defects)} known bugs, and can {first_defect}.
+      - Kafka {release} can {first_defect}.
     why: The bug can occur with this cluster's current settings, and only a later release fixes it.
 ko:
   title: 더 이상 수정이 제공되지 않는 Kafka 버전입니다
@@ -108,7 +113,7 @@ ko:
       - Kafka 3.9로 업그레이드하고 metadata.version을 올린 뒤 {target} 버전으로 업그레이드합니다
       - Kafka {target} 버전으로 업그레이드합니다
     note:
-      - &ko-defects 업그레이드하면 {defects} 문제가 해결됩니다.
+      - &ko-defects "현재 릴리스의 알려진 문제는 다음과 같습니다: {defects}."
       - 모든 노드가 새 버전으로 실행되면 `kafka-features.sh upgrade`로 metadata.version을 올립니다.
       - >-
         먼저 {cluster.version_names["3.9"]} 버전으로 업그레이드한 뒤 ZooKeeper에서 KRaft로 마이그레이션합니다.
@@ -117,7 +122,9 @@ ko:
     platforms:
       msk terraform:
         summary: kafka_version을 MSK가 지원하는 버전({cluster.offered_versions})으로 설정합니다
-        note: &ko-msk-note 이 클러스터에서 업그레이드할 수 있는 버전은 `aws kafka get-compatible-kafka-versions`로 확인합니다.
+        note: &ko-msk-note
+          - *ko-defects
+          - 이 클러스터에서 업그레이드할 수 있는 버전은 `aws kafka get-compatible-kafka-versions`로 확인합니다.
       msk cloudformation:
         summary: KafkaVersion을 MSK가 지원하는 버전({cluster.offered_versions})으로 설정합니다
         note: *ko-msk-note
@@ -136,7 +143,9 @@ ko:
       message: Kafka {release} 버전은 더 이상 지원되지 않습니다.
     data-loss-bug:
       title: 데이터 유실이나 클라이언트 중단 버그가 있는 릴리스입니다
-      message: Kafka {release}에 알려진 버그({defects})가 있습니다.
+      message:
+        - Kafka {release}에 {first_defect} 등 버그 {size(defects)}개가 있습니다.
+        - Kafka {release}에 {first_defect} 버그가 있습니다.
       why: 이 클러스터의 현재 설정에서 발생할 수 있는 버그이며, 이후 릴리스에서만 수정되었습니다.
 examples:
   - bad: compose

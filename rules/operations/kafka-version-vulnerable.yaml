@@ -47,20 +47,28 @@ fix:
     image: "{image}"
   effect: rolling-restart
   unsafe: true
+  note:
+    - &defects
+      when: size(defects) > 1
+      text: The present release can {defects}.
   platforms:
     strimzi:
       note:
+        - *defects
         - when: step == "operator-in-turns"
           text: >-
             Before each operator upgrade, move to a Kafka version that both operator releases support.
             Convert resources of older APIs to v1 on Strimzi 0.49 to 0.51.
 problems:
   vulnerable:
-    message: Kafka {release} is affected by {defects}.
+    message:
+      - when: size(defects) > 1
+        text: Kafka {release} has {size(defects)} known vulnerabilities, and can {first_defect}.
+      - Kafka {release} can {first_defect}.
   exposed:
     title: Kafka release is open to a known attack
     severity: {production: high, test: medium, development: off}
-    message: Kafka {release} is affected by {defects}, which can be exploited on a public listener without credentials.
+    message: Anyone who reaches a public listener can make Kafka {release} {first_defect}.
 ko:
   title: 알려진 취약점이 있는 Kafka 릴리스입니다
   fix:
@@ -80,18 +88,23 @@ ko:
       - Kafka 3.9에서 KRaft로 마이그레이션한 뒤 {target} 버전으로 업그레이드합니다
       - Kafka 3.9로 업그레이드하고 metadata.version을 올린 뒤 {target} 버전으로 업그레이드합니다
       - Kafka {target} 버전으로 업그레이드합니다
+    note:
+      - &ko-defects "현재 릴리스의 알려진 문제는 다음과 같습니다: {defects}."
     platforms:
       strimzi:
         note:
+          - *ko-defects
           - >-
             오퍼레이터를 올리기 전에 두 오퍼레이터 릴리스가 모두 지원하는 Kafka 버전으로 옮깁니다. 이전 API의 리소스는
             Strimzi 0.49~0.51에서 v1로 변환합니다.
   problems:
     vulnerable:
-      message: Kafka {release}에 알려진 취약점({defects})이 있습니다.
+      message:
+        - Kafka {release}에 {first_defect} 등 취약점 {size(defects)}개가 있습니다.
+        - Kafka {release}에 {first_defect} 취약점이 있습니다.
     exposed:
       title: Kafka 릴리스가 알려진 공격에 노출되어 있습니다
-      message: Kafka {release}의 {defects} 취약점은 공개 리스너에서 인증 없이 악용할 수 있습니다.
+      message: Kafka {release}의 {first_defect} 취약점은 공개 리스너에서 인증 없이 악용할 수 있습니다.
   why: 공격자가 공개된 취약점으로 브로커를 중단시키거나 권한 없이 데이터를 읽을 수 있습니다.
 examples:
   - bad: compose

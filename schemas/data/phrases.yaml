@@ -2241,6 +2241,57 @@ version.end-of-support-unknown:
   en: the platform's end of support for this version is not known
   ko: 플랫폼이 이 버전을 언제까지 지원하는지 알 수 없음
 
+# What each entry of kafka/faults.json and kafka/vulnerabilities.json does, in our own words.
+# The English completes "Kafka can …", and the Korean is a noun phrase.
+defect.kafka-20732:
+  en: delete tiered records too early after a leader change
+  ko: 리더 변경 후 계층형 스토리지 레코드 조기 삭제
+defect.kafka-15653:
+  en: reject valid compressed records in transactions
+  ko: 트랜잭션의 정상 압축 레코드 거부
+defect.kafka-15552:
+  en: reuse producer IDs after the migration to KRaft
+  ko: KRaft 마이그레이션 후 프로듀서 ID 중복 발급
+defect.kafka-13773:
+  en: leave damaged logs unrepaired after a disk fills up
+  ko: 디스크가 가득 찬 뒤 손상된 로그의 복구 누락
+defect.kafka-13636:
+  en: delete a group's offsets during a rebalance
+  ko: 리밸런스 중 컨슈머 그룹 오프셋 삭제
+defect.kafka-9254:
+  en: drop topic settings when broker defaults change dynamically
+  ko: 브로커 기본값 동적 변경 시 토픽 설정 유실
+defect.kafka-6361:
+  en: leave replicas with different records after rapid leader changes
+  ko: 연속된 리더 변경 후 복제본 간 레코드 불일치
+defect.cve-2026-111115:
+  en: run out of memory on a crafted request header
+  ko: 조작된 요청 헤더로 인한 메모리 고갈
+defect.cve-2026-111108:
+  en: run out of memory on a forged array length
+  ko: 위조된 배열 길이로 인한 메모리 고갈
+defect.cve-2026-112375:
+  en: reveal broker files to any authenticated client
+  ko: 인증된 모든 클라이언트에 브로커 파일 노출
+defect.cve-2026-114349:
+  en: crash or stop compaction on a crafted compressed record
+  ko: 조작된 압축 레코드로 인한 브로커 또는 컴팩션 중단
+defect.cve-2026-111073:
+  en: run out of memory on crafted client metrics
+  ko: 조작된 클라이언트 메트릭으로 인한 메모리 고갈
+defect.cve-2025-27819:
+  en: run code for a client that may alter cluster settings
+  ko: 클러스터 설정 변경 권한을 통한 원격 코드 실행
+defect.cve-2022-34917:
+  en: run out of memory on unauthenticated requests
+  ko: 인증되지 않은 요청으로 인한 메모리 고갈
+defect.cve-2018-17196:
+  en: let producers evade the ACLs for transactions and idempotence
+  ko: 프로듀서의 트랜잭션 및 멱등성 ACL 우회
+defect.cve-2018-1288:
+  en: lose records when a client poses as a replica
+  ko: 복제본으로 위장한 클라이언트로 인한 레코드 유실
+
 # Authentication, authorization and encryption
 security.jaas-unknown:
   en: "the JAAS configuration is not known: {reason}"

@@ -142,6 +142,28 @@ def test_configured_patch_level_decides_vulnerabilities(release: str, expected: 
     assert verdict(check("kafka-version-vulnerable")) == expected
 
 
+@pytest.mark.parametrize("language", ["en", "ko"])
+def test_full_report_describes_every_vulnerability_in_its_language(
+    language: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    deploy("apache/kafka:4.2.1", {})
+
+    run(["check", "--select", "kafka-version-vulnerable", "--full", "--lang", language])
+
+    text = " ".join(capsys.readouterr().out.split())
+    for defect in versions.known_vulnerabilities():
+        assert (defect.description.render(language) in text) == defect.affects("4.2.1")
+
+
+def test_message_describes_one_vulnerability_and_counts_all() -> None:
+    deploy("apache/kafka:4.2.1", {})
+    (finding,) = check("kafka-version-vulnerable")["findings"]
+    assert finding["message"] == (
+        "Kafka 4.2.1 has 5 known vulnerabilities, and can run out of memory on a crafted request "
+        "header (CVE-2026-111115)."
+    )
+
+
 def test_settings_were_generated_from_every_release_that_fixes_a_defect() -> None:
     for defect in (*versions.known_vulnerabilities(), *versions.known_bugs()):
         assert not [release for release in defect.fixed if versions.is_unread_patch(release)]

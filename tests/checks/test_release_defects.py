@@ -1,5 +1,7 @@
 """Which releases of Kafka have a published vulnerability."""
 
+import re
+
 import pytest
 
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
@@ -37,3 +39,9 @@ def test_fault_is_in_the_releases_before_its_fix(
     (fault,) = (each for each in known_bugs() if each.id == ticket)
     assert [fault.affects(version) for version in affected] == [True] * len(affected)
     assert [fault.affects(version) for version in fixed] == [False] * len(fixed)
+
+
+def test_every_defect_has_a_short_description_in_both_languages() -> None:
+    for defect in (*known_bugs(), *known_vulnerabilities()):
+        assert re.fullmatch(rf"[a-z].{{10,70}} \({defect.id}\)", defect.description.render("en"))
+        assert re.fullmatch(rf".{{5,40}}[가-힣] \({defect.id}\)", defect.description.render("ko"))

@@ -26,6 +26,7 @@ from kafkalint.engine.requirements import Status, Verdict
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
+from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.reporters._entries import NOTICE_KINDS
 
@@ -43,6 +44,7 @@ COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
     "broker-status.": ["hung", "unreachable", "fenced", "down", "unknown"],
     "count.": [*EVIDENCE_NOUNS, "combined-node"],
+    "defect.": [defect.id.lower() for defect in (*known_bugs(), *known_vulnerabilities())],
     "difference.": ["added", "removed", "recreated", "changed"],
     "effect.": [*Effect],
     "environment.": [*ENVIRONMENTS, AUTO],

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.versions import Defect, known_bugs, known_vulnerabilities
@@ -67,12 +67,14 @@ def security(cluster: Cluster) -> Problems:
 def _problem(code: str, nodes: Sequence[Node], defects: Sequence[Defect]) -> Problem:
     oldest = nodes[0]
     releases = [_shown_release(node) for node in nodes]
+    descriptions = tuple(defect.description for defect in defects)
     upgrade = upgrade_for(oldest, partial(_is_sound_successor, oldest))
     return Problem(
         code,
         all_origins(releases) or [node.anchor for node in nodes],
         release=releases[0],
-        defects=tuple(defect.id for defect in defects),
+        defects=descriptions,
+        first_defect=descriptions[0] if descriptions else NO_REASON,
         step=upgrade.step,
         product=upgrade.product,
         target=upgrade.version,

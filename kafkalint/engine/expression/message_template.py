@@ -7,7 +7,7 @@ from collections.abc import Callable, Container, Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.core.enumerations import MOST_SHOWN, SHOWN_OF_MANY, enumeration, korean_enumeration
-from kafkalint.core.phrases import phrase
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import quoted_name
 from kafkalint.core.values import HIDDEN, Value
@@ -84,9 +84,8 @@ class Template:
     """A text whose `{expression}` parts are filled in; `${x}` and `{{ x }}` stay as they are.
 
     In a `message`, names that read as ordinary words are in quotes, lists are joined with "and",
-    and an empty value is shown as two quotes.
-    In Korean prose, the names that kafkalint generates are translated. For
-    `{has|have}`, see `word_forms`.
+    and an empty value is shown as two quotes. In Korean prose, the names that kafkalint generates
+    are translated. For `{has|have}`, see `word_forms`.
     Raises ExpressionError, whose offsets count from the start of the text.
     """
 
@@ -118,7 +117,7 @@ class Template:
             match = placeholder.match
             expression = placeholder.expression
             self.expressions.append((expression, match.start(1)))
-            shown = _Placeholder(expression)
+            shown = _Placeholder(expression, language if self._is_korean_prose else "en")
             before = text[: match.start()].rpartition("\n")
             after = text[match.end() :][:1]
             is_alone = not before[2].strip() and after in ("\n", "")
@@ -265,10 +264,19 @@ def _one_per_line(texts: Sequence[str], margin: str) -> str:
 class _Placeholder:
     """An expression whose value is shown, unless it follows from a secret."""
 
-    __slots__ = ("_evidence", "_value", "is_enumerated", "is_inline", "is_name", "is_required")
+    __slots__ = (
+        "_evidence",
+        "_language",
+        "_value",
+        "is_enumerated",
+        "is_inline",
+        "is_name",
+        "is_required",
+    )
 
-    def __init__(self, expression: Expression) -> None:
+    def __init__(self, expression: Expression, language: str) -> None:
         tree = expression.tree
+        self._language = language
         self._evidence: Callable[[Environment], Evidence] | None = None
         self.is_inline = False  # within a line: a break in its text would pass for advice
         self.is_enumerated = False  # the elements of a list are words of the sentence
@@ -302,8 +310,13 @@ class _Placeholder:
         if isinstance(value, Value) and value.is_known and not value.sensitive:
             data = value.data
         if self.is_enumerated and self.is_inline and isinstance(data, tuple | list):
-            return tuple(map(show, data))
-        return (show(value),)
+            return tuple(map(self._shown, data))
+        return (self._shown(value),)
+
+    def _shown(self, value: object) -> str:
+        if isinstance(value, Reason):
+            return value.render(self._language)
+        return show(value)
 
     def _hidden(self, text: str, environment: Environment) -> str:
         """Return the escaped text, or the redaction marker if it derives from a secret."""
