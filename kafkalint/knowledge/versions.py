@@ -121,6 +121,7 @@ class Defect(NamedTuple):
     published: str = ""
     before_login: bool = False
     needs: Mapping[str, Any] = MappingProxyType({})
+    needs_power_loss: bool = False
 
     @property
     def description(self) -> Reason:

@@ -6,6 +6,7 @@ for: cluster
 when: size(cluster.brokers) > 0
 check: operations.kafka_release.support
 about-release: true
+yields-to: [kafka-version-vulnerable]
 references:
   - https://cwiki.apache.org/confluence/display/KAFKA/Time+Based+Release+Plan
   - https://kafka.apache.org/downloads
@@ -81,6 +82,12 @@ fix:
         - when: cluster.has_kraft_nodes
           text: Raise spec.kafka.metadataVersion when all nodes run the new version.
 problems:
+  power-loss-bug:
+    title: Kafka release can lose data after a power loss
+    impact: data-loss
+    severity: {production: medium, test: low, development: off}
+    message: Kafka {release} can {first_defect}.
+    why: The bug needs a host to stop before its writes reach the disk, and only a later release fixes it.
   end-of-support:
     message: Kafka {release} is no longer supported.
   data-loss-bug:
@@ -139,6 +146,10 @@ ko:
             Strimzi 0.49~0.51에서 v1로 변환합니다.
           - 모든 노드가 새 버전으로 실행되면 spec.kafka.metadataVersion을 올립니다.
   problems:
+    power-loss-bug:
+      title: 전원 장애 후 데이터가 유실될 수 있는 릴리스입니다
+      message: Kafka {release}에 {first_defect} 버그가 있습니다.
+      why: 쓰기가 디스크에 반영되기 전에 호스트가 멈추면 발생하는 버그이며, 이후 릴리스에서만 수정되었습니다.
     end-of-support:
       message: Kafka {release} 버전은 더 이상 지원되지 않습니다.
     data-loss-bug:
@@ -181,6 +192,14 @@ examples:
           # finding: data-loss-bug
           image: apache/kafka:4.3.1
           environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER, KAFKA_REMOTE_LOG_STORAGE_SYSTEM_ENABLE: "true"}
+  - bad: compose
+    name: a supported release that does not flush its time index
+    text: |
+      services:
+        kafka:
+          # finding: power-loss-bug
+          image: apache/kafka:4.2.2
+          environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
   - good: compose
     environment: test
     text: |

@@ -2243,6 +2243,9 @@ version.end-of-support-unknown:
 
 # What each entry of kafka/faults.json and kafka/vulnerabilities.json does, in our own words.
 # The English completes "Kafka can …", and the Korean is a noun phrase.
+defect.kafka-20979:
+  en: delete recent records after a power loss
+  ko: 전원 장애 후 최근 레코드 삭제
 defect.kafka-20732:
   en: delete tiered records too early after a leader change
   ko: 리더 변경 후 계층형 스토리지 레코드 조기 삭제

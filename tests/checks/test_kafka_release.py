@@ -39,12 +39,15 @@ def finding(directory: Path, images: list[str], bind: str, is_tiered: bool = Fal
 @pytest.mark.parametrize(
     ("release", "bind", "is_tiered", "code", "severity", "target"),
     [
-        ("4.2.0", "127.0.0.1", False, "vulnerable", "medium", "4.2.2"),
-        ("4.2.0", "0.0.0.0", False, "exposed", "high", "4.2.2"),
+        ("4.2.0", "127.0.0.1", False, "vulnerable", "medium", "4.3.2"),
+        ("4.2.0", "0.0.0.0", False, "exposed", "high", "4.3.2"),
         ("4.2.0", "0.0.0.0", True, "data-loss-bug", "high", "4.3.2"),
+        ("4.2.2", "0.0.0.0", False, "power-loss-bug", "medium", "4.3.2"),
+        ("4.2.2", "0.0.0.0", True, "data-loss-bug", "high", "4.3.2"),
+        ("4.1.2", "127.0.0.1", False, "end-of-support", "medium", "4.3.2"),
         ("4.3.0", "127.0.0.1", False, "vulnerable", "medium", "4.3.2"),
-        ("3.9.1", "127.0.0.1", False, "end-of-support", "medium", "4.2.2"),
-        ("3.9.1", "0.0.0.0", False, "exposed", "high", "4.2.2"),
+        ("3.9.1", "127.0.0.1", False, "end-of-support", "medium", "4.3.2"),
+        ("3.9.1", "0.0.0.0", False, "exposed", "high", "4.3.2"),
     ],
 )
 def test_most_serious_problem_is_reported_with_the_nearest_fix(
@@ -59,7 +62,7 @@ def test_most_serious_problem_is_reported_with_the_nearest_fix(
 @pytest.mark.parametrize(
     ("image", "upgraded"),
     [
-        ("registry:5000/apache/kafka:4.2.0", ["registry:5000/apache/kafka:4.2.2"]),
+        ("registry:5000/apache/kafka:4.2.0", ["registry:5000/apache/kafka:4.3.2"]),
         ("confluentinc/cp-kafka:7.5.0", ["confluentinc/cp-kafka:8.3.0"]),
         ("confluentinc/cp-kafka:7.2.0", []),
     ],
@@ -79,3 +82,8 @@ def test_mixed_releases_get_no_edit_that_could_downgrade_a_node(tmp_path: Path) 
     found = finding(tmp_path, images, "127.0.0.1")
     assert found.message.startswith("Kafka 3.9.1 ")
     assert changes(found) == ()
+
+
+def test_power_loss_bug_does_not_hide_a_vulnerability_of_another_node(tmp_path: Path) -> None:
+    images = [f"apache/kafka:{tag}" for tag in ("4.2.2", "4.2.2", "4.3.1")]
+    assert finding(tmp_path, images, "127.0.0.1").code == "vulnerable"

@@ -509,6 +509,16 @@ def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree)
     assert run([*command, "--since", "HEAD"]) == 0
 
 
+@pytest.mark.parametrize(("base", "expected"), [("4.2.1", 0), ("4.3.2", 1)])
+def test_bug_that_a_vulnerability_hid_is_not_new(tree: Tree, base: str, expected: int) -> None:
+    directory = tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", base)})
+    commit()
+    write(directory, {"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.2.2")})
+    rules = ("--select", "kafka-version-unsupported,kafka-version-vulnerable")
+    command = ["check", "--env", "production", "--fail-on", "medium", *rules]
+    assert run([*command, "--since", "HEAD"]) == expected
+
+
 def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
     internal = opened(STRIMZI).replace("loadbalancer", "internal")
     directory = tree({"deploy/kafka.yaml": internal})

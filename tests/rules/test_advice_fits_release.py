@@ -183,7 +183,8 @@ class TestVersions:
     @pytest.mark.parametrize(
         ("image", "is_kraft", "advice", "tag"),
         [
-            ("apache/kafka:3.9.1", True, "Kafka 4.2.2", "4.2.2"),
+            ("apache/kafka:4.2.2", True, "Kafka 4.3.2", "4.3.2"),
+            ("apache/kafka:3.9.1", True, "Kafka 4.3.2", "4.3.2"),
             ("confluentinc/cp-kafka:7.5.0", True, "Confluent Platform 8.3", "8.3.0"),
             ("confluentinc/cp-server:7.2.0", True, "Confluent Platform 7.9", "7.9.0"),
             ("confluentinc/cp-kafka:6.2.0", False, "Confluent Platform 7.9", "7.9.0"),
@@ -205,7 +206,7 @@ class TestVersions:
     @pytest.mark.parametrize(
         ("old", "advice", "new"),
         [
-            ("kafka_2.13-3.9.1", "Kafka 4.2.2", "kafka_2.13-4.2.2"),
+            ("kafka_2.13-3.9.1", "Kafka 4.3.2", "kafka_2.13-4.3.2"),
             ("confluent-7.4.0", "Confluent Platform 8.3", "confluent-8.3.0"),
         ],
     )

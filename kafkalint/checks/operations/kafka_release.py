@@ -39,13 +39,17 @@ def support(cluster: Cluster) -> Problems:
     unsupported = [node for node in nodes if _is_unsupported(node)]
     # A managed service patches the releases that it still supports.
     unpatched = unsupported if cluster.managed else nodes
-    bugs = {node: _bugs(node) for node in unpatched if not is_confluent_build(node)}
+    bugs = _bugs_of_apache_builds(unpatched)
     affected = [node for node in bugs if bugs[node].or_else(())]
-    if affected:
-        yield _problem("data-loss-bug", affected, bugs[affected[0]].need())
+    at_risk = [node for node in affected if _routine_bugs(node)]
+    if at_risk:
+        yield _problem("data-loss-bug", at_risk, _routine_bugs(at_risk[0]))
     elif unsupported:
         oldest = unsupported[0]
-        yield _problem("end-of-support", unsupported, _vulnerabilities(oldest).or_else(()))
+        defects = _vulnerabilities(oldest).or_else(()) + _bugs(oldest).or_else(())
+        yield _problem("end-of-support", unsupported, defects)
+    elif affected:
+        yield _problem("power-loss-bug", affected, bugs[affected[0]].need())
     else:
         yield from (value for value in bugs.values() if value.is_unknown)
 
@@ -139,6 +143,15 @@ def _exposed_vulnerabilities(node: Node) -> list[Defect]:
 
 def _bugs(node: Node) -> Value[tuple[Defect, ...]]:
     return _affecting(node, _applicable_bugs(node))
+
+
+def _bugs_of_apache_builds(nodes: Sequence[Node]) -> dict[Node, Value[tuple[Defect, ...]]]:
+    return {node: _bugs(node) for node in nodes if not is_confluent_build(node)}
+
+
+def _routine_bugs(node: Node) -> list[Defect]:
+    """Return the bugs of the node's release that occur without a power loss."""
+    return [bug for bug in _bugs(node).or_else(()) if not bug.needs_power_loss]
 
 
 def _applicable_bugs(node: Node) -> tuple[Defect, ...]:

@@ -62,10 +62,12 @@ class FindingMatcher:
         self._comparison = comparison
         self._inherits = inherits
         self._base_severities: dict[_ProblemKey, int] = {}
+        self._base_rules: set[tuple[Cluster, str]] = set()
         self._scaling = cache(partial(Scaling, comparison))
         for finding in _per_cluster(base_findings):
             if inherits and comparison.deployment(finding.cluster).is_about_undeployed(finding):
                 continue  # Deploying it makes the finding new.
+            self._base_rules.add((finding.cluster, finding.rule.id))
             for key in _covered_keys(finding):
                 highest = self._base_severities.get(key, _NOT_FOUND)
                 self._base_severities[key] = max(highest, finding.severity)
@@ -108,6 +110,9 @@ class FindingMatcher:
         is_scaled = self._comparison.is_started_or_stopped(base, head)
         if is_scaled and self._scaling(base, head).explains(finding):
             return True
+        preferred_rules = finding.rule.release_rules_preferred_to(finding.code)
+        if any((base, rule_id) in self._base_rules for rule_id in preferred_rules):
+            return True  # The base's finding was reported in its place.
         return finding.rule.is_about_release and _is_no_worse_release(base, head)
 
     def _bases(self, finding: Finding) -> Sequence[Cluster]:

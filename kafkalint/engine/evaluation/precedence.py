@@ -27,9 +27,13 @@ class Precedence:
             by_entity.setdefault(failure.subject.entity, []).append(failure)
             if failure.rule.is_about_release:
                 release_defects.append(failure)
-        self._worst_release_defect = max(
-            release_defects, key=lambda failure: failure.severity, default=None
-        )
+        self._worst_release_defect = max(release_defects, key=self._release_rank, default=None)
+
+    def _release_rank(self, failure: Failure) -> tuple[Severity, bool]:
+        """Rank by severity, and then a failure that yields to another below the rest."""
+        preferred_rules = failure.rule.release_rules_preferred_to(failure.code)
+        yields = any(rule_id in self._by_rule for rule_id in preferred_rules)
+        return failure.severity, not yields
 
     def is_implied(self, failure: Failure) -> bool:
         """Return whether another failure is reported instead of this one."""

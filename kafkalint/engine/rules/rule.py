@@ -130,6 +130,12 @@ class Rule:
         """Whether its findings are defects of a Kafka release, which an upgrade can inherit."""
         return "about-release" in self._head
 
+    def release_rules_preferred_to(self, code: str) -> tuple[str, ...]:
+        """Return `yields_to` for the mildest code of a rule about releases, otherwise nothing."""
+        if self.is_about_release and code in self.codes[:1]:
+            return self.yields_to
+        return ()
+
     @cached_property
     def is_about_files(self) -> bool:
         """Whether only a deployment's files can show that the rule passes."""
