@@ -86,6 +86,12 @@ def test_backported_setting_exists_from_its_patch_release(image: str, expected: 
     assert verdict(check("key-not-in-version")) == expected
 
 
+def test_upgrade_for_a_newer_setting_skips_releases_that_lose_data() -> None:
+    deploy("apache/kafka:4.2.1", LIMIT)
+    (finding,) = check("key-not-in-version")["findings"]
+    assert "upgrade to Kafka 4.3.2" in finding["fix"]
+
+
 def test_backported_setting_needs_the_nearest_release_and_is_never_removed() -> None:
     deploy("apache/kafka:4.3.1", LIMIT)
     before = Path("compose.yml").read_text()

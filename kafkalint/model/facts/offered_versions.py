@@ -94,9 +94,19 @@ def _apache_upgrade(node: Node, is_wanted: IsWanted) -> Upgrade:
 
 
 def upgrade_to_at_least(node: Node, minimum: str) -> Upgrade:
-    """Return the way to the Kafka release `minimum` or a later one."""
+    """Return the way to the Kafka release `minimum` or a later one, avoiding data-loss bugs."""
     lowest = versions.release_numbers(minimum)
-    return upgrade_for(node, lambda release: versions.release_numbers(release) >= lowest)
+
+    def is_wanted(release: str) -> bool:
+        return versions.release_numbers(release) >= lowest and not _has_unconditional_bug(release)
+
+    return upgrade_for(node, is_wanted)
+
+
+def _has_unconditional_bug(release: str) -> bool:
+    if not versions.has_patch_level(release):
+        return False  # The vendor supplies the fixes.
+    return any(bug.affects(release) for bug in versions.known_bugs() if not bug.needs)
 
 
 def is_confluent_build(node: Node) -> bool:
