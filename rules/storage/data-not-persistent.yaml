@@ -61,7 +61,7 @@ fix:
       summary: Give each pod its own volume with volumeClaimTemplates in a StatefulSet
       short:
         - when: is_known(directory.path) && directory.is_temporary
-          text: Use a StatefulSet with volumeClaimTemplates and a subPath, and {key} outside /tmp (copy the data first)
+          text: Use a StatefulSet with volumeClaimTemplates, a subPath and {key} outside /tmp (copy the data first)
         - Use a StatefulSet with volumeClaimTemplates and a subPath (copy the data first)
       code: |
         spec:

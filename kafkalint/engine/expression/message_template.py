@@ -130,8 +130,8 @@ class Template:
                 self._names[shown] = is_label
             is_literal = before[2].endswith(("=", "[", '"'))
             shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
-            starts_word = before[2][-1:] in ("", " ", "=")
-            shown.is_required = is_message and starts_word and _is_path(expression.tree)
+            is_word = before[2][-1:] in ("", " ", "=") and after not in (":", "/")
+            shown.is_required = is_message and is_word and _is_path(expression.tree)
             self._placeholders.append(shown)
             self.pieces += (text[position : match.start()], shown)
             position = match.end()
