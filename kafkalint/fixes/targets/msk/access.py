@@ -14,9 +14,9 @@ from kafkalint.fixes.editing.draft import Draft
 from kafkalint.fixes.editing.source_text import Replacement, SourceText, indent_of
 from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.targets.msk.configuration import allows_everyone
-from kafkalint.fixes.targets.msk.module import Module, identifier, with_arguments
 from kafkalint.fixes.targets.msk.referrers import address_referrers
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
+from kafkalint.fixes.targets.terraform_module import Module, identifier, with_arguments
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import managed_settings

@@ -9,7 +9,7 @@ from kafkalint.checks.monitoring.alerts import working_alerts
 from kafkalint.checks.msk import has_unwatched_disks
 from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
-from kafkalint.fixes.targets.msk.module import Module, identifier, with_arguments
+from kafkalint.fixes.targets.terraform_module import Module, identifier, with_arguments
 from kafkalint.knowledge.msk_alarms import ALARMS, alarm_resource
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Alert, Cluster, platform_of

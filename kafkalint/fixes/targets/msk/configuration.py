@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent
 from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import SourceText, indent_of
-from kafkalint.fixes.targets.msk.module import Module, with_arguments
+from kafkalint.fixes.targets.terraform_module import Module, with_arguments
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import (

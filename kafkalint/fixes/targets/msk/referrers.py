@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from kafkalint.fixes.editing import hcl_edits
-from kafkalint.fixes.targets.msk.module import Module
+from kafkalint.fixes.targets.terraform_module import Module
 from kafkalint.syntax.hcl import tree
 
 
