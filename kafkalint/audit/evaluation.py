@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from pathlib import PurePath
@@ -19,7 +19,7 @@ from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine import environments, evaluation, readiness, requirements
-from kafkalint.engine.findings import AUTO, Report
+from kafkalint.engine.findings import AUTO, FOR_PRODUCTION, Environment, Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
@@ -160,6 +160,9 @@ def _unredacted_report(
         )
         chosen_environments = choice.by_cluster
         compose_default = choice.compose_default
+    if options.is_new and not _has_production_cluster(options, chosen_environments):
+        options = replace(options, environment="production", environment_chosen_by="--env")
+        chosen_environments = None
 
     suppressions = _load_suppressions(options, files)
     is_in_repository = cache(files.is_in_repository)
@@ -209,6 +212,13 @@ def _unredacted_report(
         is_in_repository=is_in_repository,
         texts=_quotable_texts(clusters, results, options, files),
     )
+
+
+def _has_production_cluster(options: Options, chosen: Mapping[Cluster, Environment] | None) -> bool:
+    if chosen is None:
+        return options.environment in FOR_PRODUCTION
+    production = (cluster for cluster in chosen if chosen[cluster].is_production)
+    return any(cluster.is_kafka and cluster.nodes for cluster in production)
 
 
 def _quotable_texts(

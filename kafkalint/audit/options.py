@@ -69,6 +69,7 @@ class Options(Record):
         contents: Unsaved contents to audit instead of the files at these paths.
         writes: Whether edits will be written, which lifts the limits on verifying them.
         is_new: Whether the clusters do not run yet, so that edits have no effects to review.
+            If none of them is for production, all are audited for production.
         configuration: The parsed `.kafkalint.yaml`.
         progress: Receives a description of each step.
     """

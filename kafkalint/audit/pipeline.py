@@ -219,8 +219,6 @@ def _audit_for_fix(
         writes=True,
         is_new=is_new,
     )
-    if is_new:
-        options = replace(options, environment="production", environment_chosen_by="--env")
     if all_rules:
         options = replace(options, select=(), ignore=())
     return audit_with_sources(paths, options)

@@ -30,6 +30,7 @@ from kafkalint.engine.findings import Finding, Report, Solution
 from kafkalint.engine.requirements import GUIDE, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.editability import has_edit_for_new_cluster
+from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.reporters import NextCommand, Style, _language, _readiness
 from kafkalint.reporters._language import listed, localize, localized, localized_finding, say
@@ -92,9 +93,10 @@ def command(ctx: click.Context, args: FixArguments) -> int:
     at most restart the brokers are made. The diff goes to standard output; effects, warnings and
     manual steps go to standard error.
 
-    --new ends with a list of what you must supply, such as certificates, and of the findings that
-    remain. It changes no Kafka version and no instance size. Do not use it on a cluster that has
-    clients or data. For such a cluster, --select monitoring creates the alerts.
+    --new edits the production clusters, or all clusters if none is for production. It ends with a
+    list of what you must supply, such as certificates, and of the findings that remain. It changes
+    no Kafka version and no instance size. Do not use it on a cluster that has clients or data. For
+    such a cluster, --select monitoring creates the alerts.
 
     Exit status: that of `kafkalint check` for the files as this command leaves them.
     """
@@ -191,6 +193,7 @@ def _new_cluster_summary(fixed: Outcome, invocation: Invocation, paint: Paint) -
     yield from paint.titled(say("fixing.also-fixed"), _rule_list(others, paint))
     report = localized(fixed.left)
     yield from _open_requirements(report, invocation, paint, has_edits=bool(fixed.contents))
+    yield from proposed_edits.skipped_lines(fixed, paint)
     last_steps = [*_unknown_steps(report), *fixed.first_writes, *_finding_steps(fixed)]
     yield from proposed_edits.open_items(fixed, paint, last_steps)
 
@@ -198,7 +201,7 @@ def _new_cluster_summary(fixed: Outcome, invocation: Invocation, paint: Paint) -
 def _unknown_steps(report: Report) -> Iterator[str]:
     """Yield how to decide each requirement that is still unknown."""
     cluster_names = display_names(report.clusters)
-    for cluster in report.kafka_clusters:
+    for cluster in target_clusters(report):
         cluster_name = report.hide(cluster_names[cluster])
         names_by_hint: dict[str, list[str]] = {}
         for row in _readiness.rows(report, cluster):
@@ -236,7 +239,7 @@ def _open_requirements(
     report: Report, invocation: Invocation, paint: Paint, *, has_edits: bool
 ) -> Iterator[str]:
     names = display_names(report.clusters)
-    for cluster in report.kafka_clusters:
+    for cluster in target_clusters(report):
         yield ""
         tally = _readiness.tally(report, cluster)
         if has_edits:

@@ -10,11 +10,13 @@ from dataclasses import replace
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import log
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.engine.cluster_names import display_names
 from kafkalint.fixes.editing.diff import Patch, unified_diff
 from kafkalint.fixes.editing.hcl_edits import keep_alignment
+from kafkalint.fixes.new_cluster import skipped_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from kafkalint.reporters import _language
-from kafkalint.reporters._language import say
+from kafkalint.reporters._language import listed, say
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
 
@@ -34,8 +36,6 @@ def fix_paths(
     from kafkalint.fixes.targets.apply import reach_targets
 
     options = replace(options, writes=True)
-    if options.is_new:
-        options = replace(options, environment="production", environment_chosen_by="--env")
     unfiltered = replace(options, select=(), ignore=())
     is_repetition = is_preview
 
@@ -79,6 +79,18 @@ def unsupported_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
     """Yield the notices about clusters whose target configuration cannot be written."""
     for notice in fixed.unsupported:
         yield from paint.wrap(notice, 0, 2)
+
+
+def skipped_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
+    """Yield the clusters that `fix --new` skips, each with the shared files that it edits."""
+    report = fixed.first
+    names = display_names(report.clusters)
+    lines: list[str] = []
+    for cluster in skipped_clusters(report):
+        lines += paint.wrap(names[cluster], 2, 4)
+        if shared_files := sorted(cluster.used_files.intersection(fixed.contents)):
+            lines += paint.wrap(say("fixing.shared-files", paths=listed(shared_files)), 4)
+    yield from paint.titled(say("fixing.skipped"), lines)
 
 
 def open_items(fixed: Outcome, paint: Paint, last_steps: Sequence[str] = ()) -> Iterator[str]:

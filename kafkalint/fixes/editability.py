@@ -19,7 +19,7 @@ from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding
 from kafkalint.fixes import rounds
 from kafkalint.fixes.changes import changes
-from kafkalint.fixes.new_cluster import NewClusterScope
+from kafkalint.fixes.new_cluster import NewClusterScope, target_clusters
 from kafkalint.fixes.review import guesses
 from kafkalint.fixes.solver import Audit
 
@@ -81,23 +81,22 @@ def _has_edit_for_new_cluster(
     from kafkalint.fixes.targets.apply import has_step_with_edit  # most answers do not need it
 
     check_all: rounds.Check = partial(audit.sources.audit_for_fix, is_new=True, all_rules=True)
-    is_production = all(
-        audit.report.environment_of(cluster).is_production for cluster in audit.report.clusters
-    )
-    if is_production and not (select or ignore):
+    if not (select or ignore):
         check_all = partial(_audit_if_edited, audit)
     return has_step_with_edit(check_all, requirements.selected(select, ignore))
 
 
 def _audit_if_edited(audit: Audit, contents: Mapping[str, bytes], /) -> Audit:
-    """Return the audit of edited files, with the options of `audit` so that the two compare."""
+    """Return the audit of edited files, or `audit` itself if there are none."""
     if not contents:
         return audit
-    return audit.sources.audit_for_fix(contents, is_new=False, all_rules=True)
+    return audit.sources.audit_for_fix(contents, is_new=True, all_rules=True)
 
 
 def _as_fix_sees(audit: Audit, *, is_new: bool) -> Audit:
-    if not audit.sources.suffices_for_fix:
+    has_target = any(cluster.nodes for cluster in target_clusters(audit.report))
+    changes_environment = is_new and not has_target
+    if changes_environment or not audit.sources.suffices_for_fix:
         return audit.sources.audit_for_fix({}, is_new=is_new, all_rules=False)
     # The review of an edit adds its crashes to the notices.
     report = replace(audit.report, notices=[*audit.report.notices])

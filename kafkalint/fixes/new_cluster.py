@@ -1,8 +1,8 @@
-"""The findings whose edits `fix --new` makes."""
+"""The clusters and findings that `fix --new` edits."""
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import dataclass
 
 from kafkalint.engine.findings import Finding, Report
@@ -12,6 +12,27 @@ from kafkalint.fixes.review import image_tag, replaced_tags
 from kafkalint.model import Cluster, Topic
 
 _VERSION_AND_SIZE_ARGUMENTS = ("version", "kafka_version", "instance_type")
+
+
+def target_clusters(report: Report) -> list[Cluster]:
+    """Return the clusters to edit, given an audit with `Options.is_new`."""
+    clusters = report.kafka_clusters
+    return [cluster for cluster in clusters if report.environment_of(cluster).is_production]
+
+
+def skipped_clusters(report: Report) -> list[Cluster]:
+    """Return the clusters that change only through files that they share with a target."""
+    targets = set(target_clusters(report))
+    return [cluster for cluster in report.kafka_clusters if cluster not in targets]
+
+
+def production_findings(findings: Iterable[Finding], report: Report) -> Iterator[Finding]:
+    """Yield the findings of production clusters, each as it applies to such a cluster."""
+    for finding in findings:
+        for cluster in finding.clusters:
+            if report.environment_of(cluster).is_production:
+                yield finding.for_cluster(cluster)
+                break
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from kafkalint.engine.findings import Finding, Report, Solution
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
-from kafkalint.fixes.new_cluster import NewClusterScope
+from kafkalint.fixes.new_cluster import NewClusterScope, production_findings
 from kafkalint.fixes.review import objection_threshold
 from kafkalint.fixes.solver import Audit, EditProver, Plan, Solver, Sources, flatten_edits
 
@@ -123,6 +123,8 @@ class _Fixer:
     def run_round(self, audit: Audit, candidates: Iterable[Finding]) -> bool:
         """Edit the files for some findings of an audit, and return whether any changed."""
         report = audit.report
+        if self._consent.scope is not None:
+            candidates = production_findings(candidates, report)
         wanted = (finding for finding in candidates if not self._consent.skips(finding, report))
         findings = [finding for finding in wanted if self._is_due(finding)]
         findings.sort(key=lambda finding: -finding.severity)

@@ -748,6 +748,12 @@ fixing.unchanged-tally:
 fixing.see:
   en: "see: {command}"
   ko: "참고: {command}"
+fixing.skipped:
+  en: Skipped outside production (`fix --new --env production` includes them)
+  ko: 프로덕션이 아니어서 건너뛴 클러스터 (`fix --new --env production`으로 포함)
+fixing.shared-files:
+  en: It also uses the edited {paths}.
+  ko: 이 클러스터도 수정된 {paths} 파일을 사용합니다.
 fixing.not-written:
   en: Not written
   ko: 작성하지 못한 항목

@@ -250,3 +250,31 @@ def test_korean_changes_the_messages_but_not_the_diff(
     assert diff == english_diff
     assert "발견 항목" in errors
     assert re.findall(r".*\b(?:[Tt]he|is|are|of|with)\b .*", errors) == []
+
+
+@pytest.mark.parametrize("line", ["fix --new --select tls", "explain tls ."])
+def test_compose_beside_production_is_skipped_and_listed(command: Command, line: str) -> None:
+    output = "".join(command(line, {"compose.yml": COMPOSE, "prod/kafka.yaml": STRIMZI}))
+    assert "tls: true" in output
+    assert not re.search(r"(?m)^\+.*KAFKA_", output)
+    if line.startswith("fix"):
+        assert "--env production` includes them)\n  compose.yml\n" in output
+
+
+@pytest.mark.parametrize(
+    ("other", "option"), [("prod", "--env production"), ("prod", "--env test"), ("staging", "")]
+)
+def test_all_clusters_are_edited_if_all_or_none_are_for_production(
+    command: Command, other: str, option: str
+) -> None:
+    files = {"dev/kafka.yaml": STRIMZI, f"{other}/kafka.yaml": STRIMZI}
+    output, errors = command(f"fix --new --write --select storage {option}", files)
+    assert output.splitlines() == [f"fixed {path}" for path in files]
+    assert "Skipped" not in errors
+
+
+def test_check_does_not_offer_it_for_the_edits_of_a_skipped_cluster(command: Command) -> None:
+    files = {"dev/kafka.yaml": STRIMZI, "prod/main.tf": MSK.replace(', "subnet-c"', "")}
+    output, _ = command("check --full --select zones", files)
+    assert "explain zones" in output
+    assert "kafkalint fix --new" not in output

@@ -244,6 +244,7 @@ def _new_cluster_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
             proposed_edits.patch(fixed, path).content.decode(errors="replace").splitlines()[2:]
         ):
             lines.append(paint(line, {"+": "green", "-": "red"}.get(line[:1], "dim")))
+    lines += proposed_edits.skipped_lines(fixed, paint)
     lines += proposed_edits.open_items(fixed, paint)
     if lines:
         yield from _section(say("explain.new"), paint)

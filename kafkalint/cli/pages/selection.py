@@ -19,7 +19,7 @@ from kafkalint.core.closed_sets import parse_member
 from kafkalint.core.errors import UsageError, did_you_mean
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Report
+from kafkalint.engine.findings import AUTO, Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes.editability import has_edit_for_new_cluster
@@ -76,7 +76,11 @@ def _show_target(ctx: click.Context, args: ExplainArguments, rules: Sequence[Rul
     if args.name != requirements.GUIDE:
         ids = (parse_member(args.name, ids),)
     selected = Options(
-        select=(args.name,), rules_dirs=args.rules_dirs, suppressions=False, is_new=True
+        environment=AUTO,
+        select=(args.name,),
+        rules_dirs=args.rules_dirs,
+        suppressions=False,
+        is_new=True,
     )
     audit_options = audit_setup.for_files(ctx, args, selected)
     paths = args.paths or ["."]

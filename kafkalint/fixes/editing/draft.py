@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import count
 from pathlib import PurePosixPath
@@ -32,6 +32,7 @@ class Draft:
             settings that at most restart brokers.
         var_files: The Terraform variable files that the user supplied.
         language: The language of the instructions.
+        skipped: The clusters that get no steps, and must keep working with any shared files.
         contents: The files that this step changed or created.
         instructions: What the user must still supply.
         first_write: How to create a topic and write to it, if the step knows the credentials.
@@ -44,7 +45,10 @@ class Draft:
         is_new: bool,
         var_files: tuple[str, ...] = (),
         language: str = "en",
+        *,
+        skipped: Sequence[Cluster] = (),
     ) -> None:
+        self.skipped = skipped
         self.language = language
         self.var_files = var_files
         self._earlier = earlier

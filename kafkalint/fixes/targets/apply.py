@@ -16,7 +16,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.source_text import SourceText
-from kafkalint.fixes.new_cluster import NewClusterScope
+from kafkalint.fixes.new_cluster import NewClusterScope, skipped_clusters, target_clusters
 from kafkalint.fixes.targets import (
     brokers,
     compose_monitoring,
@@ -104,7 +104,7 @@ def has_step_with_edit(check_all: rounds.Check, requirements: Collection[Require
     if not _steps_for(requirements):
         return False
     writer = _Writer(check_all, {}, is_new=True, is_preview=False, language="en")
-    for cluster in writer.report.kafka_clusters:
+    for cluster in target_clusters(writer.report):
         for step in writer.steps_of(cluster, requirements, rounds.Consent()):
             writer.apply(step, cluster.id)
             if writer.contents:
@@ -200,6 +200,7 @@ class _Writer:
         self.contents = {**contents}
         self.report, sources = check(contents)
         self._initial_report = self.report
+        self._skipped = skipped_clusters(self.report) if is_new else []
         self._var_files = sources.var_files
         self.bugs: list[Notice] = []
         self.unsupported: list[str] = []
@@ -211,8 +212,10 @@ class _Writer:
     def write_targets(
         self, requirements: Collection[RequirementId], consent: rounds.Consent
     ) -> None:
-        """Apply the steps of the requirements to every cluster."""
+        """Apply the steps of the requirements to every cluster that is not skipped."""
         for cluster in self._initial_report.kafka_clusters:
+            if cluster in self._skipped:
+                continue
             for step in self.steps_of(cluster, requirements, consent):
                 with crashes.contained(self.bugs, f"writing {', '.join(step.requirements)}"):
                     self.apply(step, cluster.id)
@@ -245,12 +248,19 @@ class _Writer:
     def _draft(self, cluster: Cluster) -> Draft:
         """Return an empty draft on top of the edits so far."""
         original = partial(self._original, cluster=cluster)
-        return Draft(self.contents, original, self._is_new, self._var_files, self._language)
+        return Draft(
+            self.contents,
+            original,
+            self._is_new,
+            self._var_files,
+            self._language,
+            skipped=self._skipped,
+        )
 
     def first_writes(self) -> tuple[str, ...]:
         """Return how to test the clusters, in general terms if no step gave instructions."""
         general = instruction("general", "first-write")
-        clusters = filter(_has_brokers, self.report.kafka_clusters)
+        clusters = filter(_has_brokers, target_clusters(self.report))
         steps = (self._first_writes.get(cluster.id, general) for cluster in clusters)
         texts = (step.render(self._language) for step in steps)
         return tuple(dict.fromkeys(map(self.report.hide, texts)))
