@@ -13,14 +13,17 @@ from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.knowledge.module_inputs import module_inputs
+from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import without_keys
 from kafkalint.syntax.hcl import tree
 
 _REFERENCE = regex(r"(var|local)\.([\w-]+)")
+_INPUT = regex(r"(?:var|each)\.[\w-]+")
 _ASSIGNED_WORD = regex(r'(?<![A-Za-z])([A-Za-z]+)"?\s*=')
 _MAX_REFERENCES = 10
 """The longest chain of locals and variables that is followed; a cycle would never end."""
+_OPPOSITES = {"true": "false", "false": "true"}
 _PUBLISHED_MODULE = "terraform-aws-modules/msk-kafka-cluster/aws"
 
 
@@ -29,7 +32,7 @@ class Module:
 
     Attributes:
         is_call: Whether a call of the published module declares the cluster, not a resource.
-        caller: The root module, if it calls this one directly.
+        caller: The module that calls this one; None for the root module.
     """
 
     def __init__(self, draft: Draft, directory: str, var_files: Sequence[str]) -> None:
@@ -59,12 +62,30 @@ class Module:
         if source and not source.source.endswith(f'{_PUBLISHED_MODULE}"'):
             raise EditError(f"set the inputs of module {block.labels[0]} manually")
         if not is_root:
-            call = without_keys(cluster.provisioned.address).split(".")[:-2]
-            module.caller = cls(draft, "" if root == "." else root, var_files)
-            module.caller._header = (*call,)
-            if not call or not module.caller.blocks(*call):
-                raise EditError(f"{directory} is called indirectly; fix that directory by itself")
+            root_module = cls(draft, "" if root == "." else root, var_files)
+            call_names = without_keys(cluster.provisioned.address).split(".")[1:-2:2]
+            module.caller = root_module._caller_of(directory, call_names)
         return module
+
+    def _caller_of(self, directory: str, call_names: Sequence[str]) -> Module:
+        """Follow nested calls, and return the module that makes the last. Raises EditError."""
+        if not call_names or not self.blocks("module", call_names[0]):
+            raise EditError(f"{directory} is called indirectly; fix that directory by itself")
+        self._header = ("module", call_names[0])
+        if len(call_names) == 1:
+            return self
+        source = self.cluster.body.expression("source")
+        if source is None or not source.source.startswith('".'):
+            raise EditError(f"set the inputs of module {call_names[0]} manually")
+        path = posixpath.normpath(posixpath.join(self.directory, source.source.strip('"')))
+        called = Module(self.draft, "" if path == "." else path, ())
+        called.caller = self
+        return called._caller_of(directory, call_names[1:])
+
+    @property
+    def root(self) -> Module:
+        """The root module, which may be this one."""
+        return self.caller.root if self.caller else self
 
     @property
     def cluster(self) -> tree.Block:
@@ -167,22 +188,58 @@ class Module:
     def assign(
         self, expression: tree.Expression, value: str, use: tree.Piece | None = None
     ) -> None:
-        """Change a value where it is defined, unless that would change unrelated arguments.
+        """Change a value where it is defined, or the boolean that selects it.
 
         `use` is the interpolation around the expression, which a literal replaces with it.
+
+        Raises:
+            EditError: Only replacing a variable or changing unrelated arguments would set it.
         """
-        for target in self._definitions(expression):
-            if not self._owner(target)._has_one_purpose(target):
-                break
-        else:
-            name = target.source.removeprefix("var.")
-            if variables := self._owner(target).blocks("variable", name):
-                self.add(variables[0], f"default = {value}")
-                return
+        target = self._assignable(expression, value)
+        if switch := _switch_for(target, value):
+            self.assign(*switch)
+            return
+        owner = self._owner(target)
+        variables = owner.blocks("variable", target.source.removeprefix("var."))
+        if variables and self.resolve(target) is target and owner._has_one_purpose(target):
+            self.add(variables[0], f"default = {value}")
+            return
+        if inputs := owner._inputs(target):
+            raise self._manual_step(target, value, inputs)
+
         old = use if use and target is expression else target
         if old.source.startswith('"') and value.isalnum():
             value = f'"{value}"'
         self.draft.replace([hcl_edits.replacement(self.text(old), old.start, old.end, value)])
+
+    def _assignable(self, expression: tree.Expression, value: str) -> tree.Expression:
+        """Return the last definition that can have a value without changing unrelated ones."""
+        definitions = list(self._definitions(expression))
+        if value not in _OPPOSITES:  # A switch is meant to control several arguments.
+            for definition in definitions:
+                if not self._owner(definition)._has_one_purpose(definition):
+                    return definition
+        return definitions[-1]
+
+    def _inputs(self, expression: tree.Expression) -> list[str]:
+        """Return the variables on which an expression depends, also through local values."""
+        references: set[str] = set()
+        pending = [expression]
+        while pending:
+            for piece in hcl_edits.descendants(pending.pop()):
+                if not isinstance(piece, tree.GetAttribute) or piece.source in references:
+                    continue
+                references.add(piece.source)
+                if piece.of.source == "local" and (definition := self._definition(piece)):
+                    pending.append(definition)
+        return sorted(filter(_INPUT.fullmatch, references))
+
+    def _manual_step(self, target: tree.Piece, value: str, inputs: Sequence[str]) -> EditError:
+        location = f"{target.origin.path}:{target.origin.line}"
+        step = instruction(
+            "general", "input", inputs=", ".join(inputs), location=location, value=value
+        )
+        return EditError(step.render(self.draft.language))
 
     def resolve(self, expression: tree.Expression) -> tree.Expression:
         """Return the expression behind any locals and variables."""
@@ -195,7 +252,9 @@ class Module:
                 expression = self._owner(expression)._definition(expression)
 
     def _owner(self, piece: tree.Piece) -> Module:
-        return self.caller if self.caller and piece.origin.path not in self._paths else self
+        if self.caller and piece.origin.path not in self._paths:
+            return self.caller._owner(piece)
+        return self
 
     def _definition(self, expression: tree.Expression) -> tree.Expression | None:
         if isinstance(expression, tree.Template):
@@ -238,6 +297,31 @@ class Module:
         if (path, text.content) not in self._parsed:
             self._parsed[path, text.content] = hcl_edits.parse(text)
         return self._parsed[path, text.content]
+
+
+def _switch_for(expression: tree.Expression, value: str) -> tuple[tree.Expression, str] | None:
+    """Return the condition within an expression, and the boolean with which it yields a value."""
+    if isinstance(expression, tree.Unary) and value in _OPPOSITES:
+        return expression.operand, _OPPOSITES[value]
+    if isinstance(expression, tree.Conditional):
+        for branch, state in ((expression.yes, "true"), (expression.no, "false")):
+            is_switch = isinstance(expression.condition, tree.GetAttribute | tree.Unary)
+            if is_switch and branch.source.strip('"') == value.strip('"'):
+                return expression.condition, state
+    return None
+
+
+def is_shared_with_skipped(cluster: Cluster, draft: Draft) -> bool:
+    """Return whether a skipped cluster comes from another call of the cluster's module."""
+    sharing = (other for other in draft.skipped if other.anchor.path == cluster.anchor.path)
+    return any(_call_path(other) != _call_path(cluster) for other in sharing)
+
+
+def _call_path(cluster: Cluster) -> list[str]:
+    if cluster.provisioned is None:
+        return []
+    calls = without_keys(cluster.provisioned.address).split(".")[:-2]
+    return [cluster.provisioned.stack.path, *calls]
 
 
 def with_arguments(resource: str, arguments: Sequence[str]) -> str:

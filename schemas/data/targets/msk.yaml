@@ -130,6 +130,7 @@ supply:
     The variable msk_alarm_topic_arn: an SNS topic to which the people on call subscribe.
 
         aws sns create-topic --name kafka-alarms
+  alarm_actions: An SNS topic in alarm_actions of each alarm of @{cluster}.
   consumer: >-
     The variables @{prefix}_consumer_group and @{prefix}_consumer_topic for the lag alarm. Adjust
     its threshold, and copy it for each further consumer group and topic.
@@ -166,6 +167,7 @@ ko:
   acls: >-
     @{cluster}에서 SCRAM이나 인증서를 쓰는 클라이언트별 ACL. kafka-cluster:AlterCluster 권한이 있는 IAM
     클라이언트로 만듭니다:
+  alarm_actions: "@{cluster}의 각 알람의 alarm_actions에 지정할 SNS 토픽."
   alarm_topic: "msk_alarm_topic_arn 변수: 온콜 담당자가 구독하는 SNS 토픽."
   consumer: >-
     랙 알람에 쓸 @{prefix}_consumer_group, @{prefix}_consumer_topic 변수. 임계값을 조정하고, 다른 컨슈머

@@ -182,7 +182,7 @@ def _open_port(
                 edits += _extend_range(module, rule, port.range_end)
         elif copy not in seen:
             seen.add(copy)
-            if restricted := _with_client_network(module.caller or module, rule, copy):
+            if restricted := _with_client_network(module.root, rule, copy):
                 edits.append(_insert(module, rule, restricted, port.number, new_names))
     return edits
 

@@ -9,7 +9,12 @@ from kafkalint.checks.monitoring.alerts import working_alerts
 from kafkalint.checks.msk import has_unwatched_disks
 from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
-from kafkalint.fixes.targets.terraform_module import Module, identifier, with_arguments
+from kafkalint.fixes.targets.terraform_module import (
+    Module,
+    identifier,
+    is_shared_with_skipped,
+    with_arguments,
+)
 from kafkalint.knowledge.msk_alarms import ALARMS, alarm_resource
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Alert, Cluster, platform_of
@@ -29,6 +34,9 @@ def add_actions(cluster: Cluster, draft: Draft) -> None:
         if alert.system == "cloudwatch" and not notifies(alert).or_else(True)
     ]
     if not silent:
+        return
+    if is_shared_with_skipped(cluster, draft):  # Its other calls would lack the new variable.
+        draft.ask(instruction("msk", "alarm_actions", cluster=cluster.name))
         return
     module = Module.of(cluster, draft)
     target = fragment("msk", "alarm_actions")
@@ -50,18 +58,48 @@ def add_alarms(cluster: Cluster, draft: Draft) -> None:
     if not signals and not _has_unset_variable(cluster):
         return
     module = Module.of(cluster, draft)
+    if module.caller and is_shared_with_skipped(cluster, draft):
+        _write_beside_call(cluster, module, signals)
+        return
     prefix, key = _prefix_and_key(cluster, module)
     _write(module, prefix, [_resource(module, signal, prefix, key) for signal in signals], "")
-    if caller := module.caller:
-        declared = Module.of(cluster, draft).blocks("variable")
-        ours = (_TOPIC_VARIABLE, f"{prefix}_consumer_group", f"{prefix}_consumer_topic")
-        names = [block.labels[0] for block in declared if block.labels[0] in ours]
-        inputs = [
-            f"{name} = var.{name}" for name in names if name not in caller.cluster.body.attributes
-        ]
+    _pass_variables(Module.of(cluster, draft), prefix)
+
+
+def _pass_variables(module: Module, prefix: str) -> None:
+    """Pass the alarms' variables through every call from the root module."""
+    ours = (_TOPIC_VARIABLE, f"{prefix}_consumer_group", f"{prefix}_consumer_topic")
+    names = [name for name in ours if module.blocks("variable", name)]
+    while caller := module.caller:
+        passed = caller.cluster.body.attributes
+        inputs = [f"{name} = var.{name}" for name in names if name not in passed]
         for line in inputs:
             caller.add(caller.cluster, line)
         _write(caller, prefix, [], "".join(inputs))
+        names = [name for name in names if _is_forwarded(caller, name)]
+        module = caller
+
+
+def _is_forwarded(caller: Module, name: str) -> bool:
+    return caller.cluster.body.attributes[name].value.source == f"var.{name}"
+
+
+def _write_beside_call(cluster: Cluster, module: Module, signals: list[str]) -> None:
+    """Write the alarms to the root module, so that other calls need no new variables."""
+    root = module.root
+    name = cluster.source.deployed_name
+    brokers = managed_settings(cluster).brokers
+    may_be_elsewhere = module.shared_arguments() or "providers" in root.cluster.body.attributes
+    if signals and (not name or brokers.is_unknown or may_be_elsewhere):
+        raise EditError(f"add the alarms for module {root.cluster.labels[0]} manually")
+    prefix = identifier(f"msk_{name}")
+    resources = []
+    for signal in signals:
+        alarm = ALARMS[signal]
+        count = str(brokers.data) if alarm.is_per_broker else ""
+        label = root.free_name(_TYPE, f"{prefix}_{alarm.name}")
+        resources.append(alarm_resource(alarm, f'"{name}"', count, label=label, prefix=prefix))
+    _write(root, prefix, resources, "")
 
 
 def _alerts_in_stack(cluster: Cluster) -> list[Alert]:

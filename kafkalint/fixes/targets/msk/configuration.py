@@ -42,6 +42,11 @@ def ask_for_zones(cluster: Cluster, draft: Draft) -> None:
 def attach(cluster: Cluster, draft: Draft) -> None:
     """Give a cluster without a configuration the module's unused one, or a new one."""
     settings = _durability(cluster) | _authorization(cluster)
+    if any(other.anchor.path == cluster.anchor.path for other in draft.skipped):
+        # MSK's defaults adapt to a smaller cluster that shares the resource; literals would not.
+        settings = {
+            key: new for key, new in settings.items() if _value(cluster, key).or_else("") != new
+        }
     if managed_settings(cluster).configuration.or_else(True) or not settings:
         return
     module = Module.of(cluster, draft)
@@ -197,6 +202,8 @@ def _set_property(module: Module, properties: tree.Expression | None, key: str, 
         if isinstance(piece, tree.Interpolation) and (piece.start, piece.end) == span:
             module.assign(piece.expression, value, piece)
             return True
+    if old.startswith("${"):  # A literal would leave the template's variable without effect.
+        return False
     module.draft.replace([hcl_edits.replacement(text, *span, value)])
     return True
 

@@ -1,0 +1,115 @@
+"""`fix --new` edits the inputs of a Terraform module, and keeps the uses of its variables."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+
+import pytest
+
+from kafkalint.audit import Options
+from kafkalint.cli.proposed_edits import fix_paths
+from kafkalint.engine import requirements
+from kafkalint.engine.requirements import Verdict
+from kafkalint.fixes.rounds import Consent, Outcome
+from tests.fixes.targets.msk_attempts import SUBNETS, cluster
+from tests.support.directories import write
+
+SWITCH = 'var.open ? "TLS_PLAINTEXT" : "TLS"'
+VARIABLE = 'variable "open" { default = true }\n'
+ACCESS = """\
+  client_authentication {
+    unauthenticated = var.open
+    sasl { iam = true }
+  }
+  encryption_info {
+    encryption_in_transit { client_broker = %s }
+  }
+"""
+MODULE = VARIABLE + cluster(ACCESS % SWITCH)
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def call(argument: str, directory: str = "kafka") -> str:
+    return f'module "kafka" {{\n  source = "../{directory}"\n  {argument}\n}}\n'
+
+
+def fix(files: Mapping[str, str], *select: str) -> Outcome:
+    write(Path(), {"kafka/main.tf": MODULE, **files})
+    options = Options(environment="auto", is_new=True, select=select)
+    return fix_paths(["."], options, Consent(unsafe=True), requirements.selected(select, ()))
+
+
+FORWARDING = VARIABLE + call("open = var.open")
+NESTED = {"prod/main.tf": call("open = true", "platform"), "platform/main.tf": FORWARDING}
+
+
+@pytest.mark.parametrize(
+    ("files", "edited"),
+    [
+        ({"prod/main.tf": call("open = true")}, "prod/main.tf"),
+        ({"prod/main.tf": call("")}, "kafka/main.tf"),
+        ({"prod/main.tf": FORWARDING}, "prod/main.tf"),
+        (
+            {"prod/main.tf": FORWARDING, "prod/terraform.tfvars": "open = true\n"},
+            "prod/terraform.tfvars",
+        ),
+        (
+            {
+                "app/main.tf": FORWARDING,
+                "app/prod.tfvars": "open = true\n",
+                "app/dev.tfvars": "open = true\n",
+            },
+            "app/prod.tfvars",
+        ),
+        (NESTED, "prod/main.tf"),
+        ({"prod/main.tf": call("open = true"), "dev/main.tf": call("open = true")}, "prod/main.tf"),
+    ],
+    ids=["call", "default", "root-default", "tfvars", "two-tfvars", "nested", "two-callers"],
+)
+def test_switch_is_turned_off_where_it_is_set(files: dict[str, str], edited: str) -> None:
+    fixed = fix(files, "tls")
+    assert fixed.contents == {edited: Path(edited).read_bytes().replace(b"true", b"false", 1)}
+
+
+def test_negated_switch_is_turned_on() -> None:
+    root = call("open = !var.secure") + 'variable "secure" { default = false }\n'
+    fixed = fix({"prod/main.tf": root}, "tls")
+    assert fixed.contents == {"prod/main.tf": root.replace("false", "true").encode()}
+
+
+@pytest.mark.parametrize(
+    "value", ["upper(var.mode)", "local.mode", 'var.mode == "tls" ? "TLS" : "PLAINTEXT"']
+)
+def test_computed_value_is_a_manual_step_that_names_the_variable(value: str) -> None:
+    declarations = VARIABLE + 'variable "mode" {}\nlocals { mode = upper(var.mode) }\n'
+    module = declarations + cluster(ACCESS % value)
+    fixed = fix({"kafka/main.tf": module, "prod/main.tf": call('mode = "plaintext"')}, "tls")
+    assert not fixed.contents
+    assert "Change var.mode manually" in fixed.obstacles[0]
+
+
+@pytest.mark.slow
+def test_nested_module_becomes_ready() -> None:
+    fixed = fix(NESTED)
+    assert fixed.left.verdict_of(*fixed.left.kafka_clusters) is Verdict.READY
+    for path in NESTED:
+        assert b"= var.msk_alarm_topic_arn" in fixed.contents[path]
+
+
+@pytest.mark.slow
+def test_smaller_development_caller_keeps_working_without_edits() -> None:
+    module = MODULE.replace("= 3", "= length(var.subnets)").replace(SUBNETS, "var.subnets")
+    files = {
+        "kafka/main.tf": module + 'variable "subnets" {}\n',
+        "prod/main.tf": call(f"subnets = {SUBNETS}"),
+        "dev/main.tf": call('subnets = ["subnet-1", "subnet-2"]'),
+    }
+    fixed = fix(files)
+    assert not fixed.obstacles
+    assert fixed.contents.keys() == {"kafka/main.tf", "prod/msk_rides_alarms.tf"}
+    assert set(map(fixed.left.verdict_of, fixed.left.kafka_clusters)) == {Verdict.READY}
