@@ -66,6 +66,10 @@ signals:
       unless sum without (partition) (changes(kafka_burrow_partition_current_offset[15m])) > 0
     opentelemetry: >-
       kafka_consumer_group_lag_sum > 0 unless changes(kafka_consumer_group_offset_sum[15m]) > 0
+    # The Metrics API has no committed offsets, so this finds a lag that never falls.
+    confluent-cloud: >-
+      min_over_time(confluent_kafka_server_consumer_lag_offsets[15m]) > 0
+      unless resets(confluent_kafka_server_consumer_lag_offsets[15m]) > 0
     msk: kafka_consumer_group_ConsumerLagMetrics_Value{name="EstimatedMaxTimeLag"} > 900
   partitions below min.insync.replicas:
     recommended_with: [replicas]

@@ -20,6 +20,7 @@ from kafkalint.fixes.new_cluster import NewClusterScope, skipped_clusters, targe
 from kafkalint.fixes.targets import (
     brokers,
     compose_monitoring,
+    confluent_cloud,
     image_defaults,
     monitoring,
     msk,
@@ -36,6 +37,7 @@ STEPS: tuple[TargetStep, ...] = (
     *image_defaults.STEPS,
     *strimzi.STEPS,
     *msk.STEPS,
+    *confluent_cloud.STEPS,
     *brokers.STEPS,
     *replication.STEPS,
     *scripts.STEPS,
@@ -134,7 +136,7 @@ def _unsupported_notice(
 ) -> Instruction | None:
     """Return which requirements are left to the user and why, or None if all are met."""
     names = [name for name in requirements if checklist[name].status is not Status.MET]
-    if other_monitoring.applies(cluster):
+    if other_monitoring.applies(cluster) or confluent_cloud.applies(cluster):
         names = [name for name in names if name != "monitoring"]
     if not names or not _has_brokers(cluster):
         return None

@@ -31,6 +31,7 @@ from kafkalint.model.facts.monitoring import (
     watched_signals,
 )
 from kafkalint.model.facts.settings import text_of
+from kafkalint.workspace import disk
 
 fragment = partial(targets.fragment, "prometheus")
 instruction = partial(targets.instruction, "prometheus")
@@ -49,6 +50,12 @@ REQUIRED_SIGNALS = ("under-replicated partitions", "offline partitions", "consum
 _EXPORTER_ADDRESS = f"localhost:{LAG_EXPORTER_PORT}"
 """The exporter runs beside Prometheus, so that it outlives any broker and needs no new machine."""
 _UNIT = f"{lag_exporter.NAME}.service"
+
+
+def entry_directory(cluster: Cluster) -> str:
+    """Return the directory of the root module, overlay, chart or file that deploys a cluster."""
+    entry = cluster.entry_point
+    return entry if disk.is_directory(entry) else dirname(entry)
 
 
 def check_alert_system(cluster: Cluster, draft: Draft, directory: str) -> None:

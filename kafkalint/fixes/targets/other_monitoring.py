@@ -11,7 +11,6 @@ from kafkalint.fixes.targets import compose_monitoring, monitoring
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS, missing_alerts, rule_groups
 from kafkalint.model import Cluster, platform_of
 from kafkalint.syntax.manifest_files import is_kustomization
-from kafkalint.workspace import disk
 
 
 def applies(cluster: Cluster) -> bool:
@@ -29,8 +28,7 @@ def _write(cluster: Cluster, draft: Draft) -> None:
         draft.ask(monitoring.instruction("exporter", signals=", ".join(unpublished)))
     if not alerts:
         return
-    entry = cluster.entry_point
-    directory = entry if disk.is_directory(entry) else dirname(entry)
+    directory = monitoring.entry_directory(cluster)
     monitoring.check_alert_system(cluster, draft, directory)
     text = rule_groups(alerts)
     if platform_of(cluster).runs_on_kubernetes:

@@ -11,8 +11,8 @@ fragments:
 supply:
   unsupported: >-
     @{cluster}: `fix --new` cannot write the configuration for @{requirements}. It changes only
-    single values for @{platform} in @{path}. It supports property files, Compose, Strimzi manifests
-    and MSK in Terraform.
+    single values for @{platform} in @{path}. It supports property files, Compose, Strimzi manifests,
+    and MSK and Confluent Cloud in Terraform.
   template: >-
     @{cluster}: `fix --new` cannot write the configuration for @{requirements}. It changes only
     single values, because the Kafka resource in @{path} is a template or not a plain document. To
@@ -40,7 +40,8 @@ supply:
 ko:
   unsupported: >-
     @{cluster}: `fix --new`는 @{requirements} 설정을 작성할 수 없습니다. @{path}의 @{platform}에서는 개별
-    값만 바꿉니다. 지원 대상은 프로퍼티 파일, Compose, Strimzi 매니페스트, Terraform의 MSK입니다.
+    값만 바꿉니다. 지원 대상은 프로퍼티 파일, Compose, Strimzi 매니페스트, Terraform의 MSK와
+    Confluent Cloud입니다.
   template: >-
     @{cluster}: `fix --new`는 @{requirements} 설정을 작성할 수 없습니다. @{path}의 Kafka 리소스가
     템플릿이거나 일반 문서가 아니어서 개별 값만 바꿉니다. 수정안을 보려면 렌더링한 매니페스트(차트는

@@ -1,0 +1,73 @@
+"""`fix --new` and `explain` take a Confluent Cloud cluster to the nine requirements."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from kafkalint.cli import run
+
+Capture = pytest.CaptureFixture[str]
+
+MAIN = Path("main.tf")
+CLUSTER = """\
+resource "confluent_kafka_cluster" "orders" {
+  display_name = "orders"
+  availability = "%s"
+  %s
+}
+"""
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("block", "old", "new"),
+    [
+        ("standard {}", "SINGLE_ZONE", "MULTI_ZONE"),
+        ("standard {}", "LOW", "HIGH"),
+        ("enterprise {}", "SINGLE_ZONE", "HIGH"),
+        ("dedicated { cku = 2 }", "SINGLE_ZONE", "MULTI_ZONE"),
+    ],
+)
+def test_cluster_becomes_ready_with_the_availability_of_its_type(
+    block: str, old: str, new: str
+) -> None:
+    MAIN.write_text(CLUSTER % (old, block))
+    run(["fix", "--new", "--write"])
+    assert MAIN.read_text() == CLUSTER % (new, block)
+    assert run(["check", "--require-ready"]) == 0
+
+
+@pytest.mark.parametrize(
+    ("block", "step"),
+    [
+        ("basic {}", "`standard {}` instead"),
+        ("dedicated { cku = 1 }", "Set cku = 2"),
+        ("standard { max_ecku = 1 }", "Set max_ecku = 2"),
+    ],
+)
+def test_larger_type_or_size_is_a_manual_step(block: str, step: str, capsys: Capture) -> None:
+    text = CLUSTER % ("SINGLE_ZONE", block)
+    MAIN.write_text(text)
+    run(["fix", "--new", "--write"])
+    assert MAIN.read_text() == text
+    assert step in " ".join(capsys.readouterr().err.split())
+
+
+def test_running_cluster_is_ready_after_following_explain(capsys: Capture) -> None:
+    MAIN.write_text(CLUSTER % ("HIGH", "standard {}"))
+    run(["explain", "monitoring", "."])
+    page = capsys.readouterr().out
+    assert "confluent_kafka_server_consumer_lag_offsets" in page
+    assert "kafkalint fix . --select monitoring" in page
+
+    run(["fix", ".", "--select", "monitoring", "--write"])
+    job = "".join(line for line in page.splitlines(keepends=True) if line.startswith(" " * 7))
+    assert "job_name" in job
+    Path("prometheus.yml").write_text(f"rule_files: [kafka-alerts.yml]\nscrape_configs:\n{job}")
+    assert run(["check", "--require-ready"]) == 0
