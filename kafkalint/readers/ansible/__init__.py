@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
 from kafkalint.readers.properties.brokers import may_be_broker
@@ -46,6 +48,11 @@ def is_server_template(path: str, content: bytes) -> bool:
     is_template = path.endswith(".j2") or ("roles/" in path and "/templates/" in path)
     if not is_template or has_other_format_name(path.removesuffix(".j2")):
         return False
+    return _has_server_keys(path, content)
+
+
+@lru_cache(maxsize=4096)  # Two readers search a project's templates, and again to verify each edit.
+def _has_server_keys(path: str, content: bytes) -> bool:
     rendered = f"{path}.properties"  # its task chooses the name
     return may_be_broker(rendered, content) or may_be_zookeeper(rendered, content)
 

@@ -246,6 +246,8 @@ class Projects:
     def __init__(self, workspace: Workspace) -> None:
         self._workspace = workspace
         self._below = cache(self._walk)
+        self._subdirectories = cache(self._list_subdirectories)
+        self._dynamic_inventories = cache(self._find_dynamic_inventories)
         self._project = cache(self._load)
         self._is_inventory = cache(
             lambda path: may_be_inventory(path) and is_inventory(path, self._content(path))
@@ -283,7 +285,7 @@ class Projects:
     def dynamic_inventories_near(self, path: str) -> list[str]:
         """Return the inventory plugins and scripts below the nearest directory that has any."""
         for directory in self._ancestors(path):
-            if paths := [*filter(self._is_dynamic_inventory, self._below(directory))]:
+            if paths := self._dynamic_inventories(directory):
                 return paths
         return []
 
@@ -298,6 +300,9 @@ class Projects:
             for parent in (group_vars, *self._workspace.directories(group_vars)):
                 yield from variable_files(self._workspace, parent)
 
+    def _find_dynamic_inventories(self, root: str) -> list[str]:
+        return [*filter(self._is_dynamic_inventory, self._below(root))]
+
     def _is_dynamic_inventory(self, path: str) -> bool:
         if "/roles/" in f"/{path}" or not _DYNAMIC_NAME.search(path):
             return False
@@ -307,12 +312,16 @@ class Projects:
         directories = [(root, 0)]
         for directory, depth in directories:
             if depth < _MAX_LEVELS and len(directories) < _MAX_DIRECTORIES:
-                directories += [
-                    (child, depth + 1)
-                    for child in self._workspace.directories(directory)
-                    if basename(child) not in _SKIPPED and not skips_directory(basename(child), ())
-                ]
+                directories += [(child, depth + 1) for child in self._subdirectories(directory)]
         return [directory for directory, _ in directories]
+
+    def _list_subdirectories(self, directory: str) -> list[str]:
+        children = []
+        for child in self._workspace.directories(directory):
+            name = basename(child)
+            if name not in _SKIPPED and not skips_directory(name, ()):
+                children.append(child)
+        return children
 
     def _walk(self, root: str) -> list[str]:
         paths: list[str] = []

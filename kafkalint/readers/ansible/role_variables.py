@@ -12,7 +12,7 @@ Source: Ansible's playbook guide, "Understanding variable precedence".
 from __future__ import annotations
 
 from collections.abc import Iterable
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import PurePosixPath
 
 from kafkalint.core.errors import InputError
@@ -200,7 +200,7 @@ class RoleVariables(Variables):
                 for path in self.workspace.list(directory):
                     if f"/{path}".endswith((*_YAML, ".ini", *_INVENTORY_FILES)):
                         text = self._text(path)
-                        names.update(_ASSIGNED_NAME.findall(text.content) if text else ())
+                        names.update(_names_assigned_in(text.content) if text else ())
         return frozenset(names)
 
     def _variable_set(self, root: str, directory: str, name: str) -> list[str]:
@@ -236,6 +236,11 @@ class RoleVariables(Variables):
 
 def _is_same_scalar(one: Node, other: Node) -> bool:
     return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
+
+
+@lru_cache(maxsize=1024)  # Every role of a project searches the same playbooks.
+def _names_assigned_in(content: str) -> frozenset[str]:
+    return frozenset(_ASSIGNED_NAME.findall(content))
 
 
 def _join(directory: str, name: str) -> str:
