@@ -10,6 +10,7 @@ from kafkalint.core import crashes
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.notices import Notice
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules.problem_type import Severity
@@ -315,7 +316,10 @@ class _Writer:
         if failure is None:
             return
         if not self._is_preview:
-            raise EditError(f"the edit would cause {failure.name}. {failure.message}")
+            problem = failure.name
+            if len(after.kafka_clusters) > 1:
+                problem += f" in {display_names(after.clusters)[failure.cluster]}"
+            raise EditError(f"the edit would cause {problem}. {failure.message}")
         values = {"problem": failure.name, "message": failure.message}
         draft.ask(instruction("general", "prerequisite", **values))
 

@@ -311,9 +311,14 @@ def _switch_for(expression: tree.Expression, value: str) -> tuple[tree.Expressio
     return None
 
 
+def skipped_instances(cluster: Cluster, draft: Draft) -> list[Cluster]:
+    """Return the skipped clusters that the file of a cluster also declares."""
+    return [other for other in draft.skipped if other.anchor.path == cluster.anchor.path]
+
+
 def is_shared_with_skipped(cluster: Cluster, draft: Draft) -> bool:
     """Return whether a skipped cluster comes from another call of the cluster's module."""
-    sharing = (other for other in draft.skipped if other.anchor.path == cluster.anchor.path)
+    sharing = skipped_instances(cluster, draft)
     return any(_call_path(other) != _call_path(cluster) for other in sharing)
 
 

@@ -12,7 +12,7 @@ from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.requirements import Verdict
 from kafkalint.fixes.rounds import Consent, Outcome
-from tests.fixes.targets.msk_attempts import SUBNETS, cluster
+from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster
 from tests.support.directories import write
 
 SWITCH = 'var.open ? "TLS_PLAINTEXT" : "TLS"'
@@ -113,3 +113,11 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
     assert not fixed.obstacles
     assert fixed.contents.keys() == {"kafka/main.tf", "prod/msk_rides_alarms.tf"}
     assert set(map(fixed.left.verdict_of, fixed.left.kafka_clusters)) == {Verdict.READY}
+
+
+def test_input_is_edited_although_shared_authentication_would_break_development() -> None:
+    root = call('encryption = "PLAINTEXT"')
+    module = cluster(ENCRYPTION) + 'variable "encryption" {}\n'
+    fixed = fix({"kafka/main.tf": module, "prod/main.tf": root, "dev/main.tf": root}, "tls")
+    assert fixed.contents == {"prod/main.tf": call('encryption = "TLS"').encode()}
+    assert "clients-unencrypted in dev." in fixed.obstacles[0]

@@ -19,6 +19,7 @@ def _is_provisioned(cluster: Cluster) -> bool:
 STEPS = (
     TargetStep(("quorum", "zones"), _is_provisioned, configuration.ask_for_zones, only_asks=True),
     TargetStep(("tls", "authentication", "acls"), _is_msk, access.secure),
+    TargetStep(("tls",), _is_provisioned, access.require_tls),
     TargetStep(("replication", "min-isr", "acls"), _is_provisioned, configuration.attach),
     TargetStep(("replication", "min-isr"), _is_provisioned, configuration.replicate),
     TargetStep(("acls",), _is_provisioned, configuration.deny_by_default),

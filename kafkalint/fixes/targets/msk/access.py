@@ -16,7 +16,12 @@ from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.targets.msk.configuration import allows_everyone
 from kafkalint.fixes.targets.msk.referrers import address_referrers
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
-from kafkalint.fixes.targets.terraform_module import Module, identifier, with_arguments
+from kafkalint.fixes.targets.terraform_module import (
+    Module,
+    identifier,
+    skipped_instances,
+    with_arguments,
+)
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import managed_settings
@@ -56,6 +61,14 @@ def secure(cluster: Cluster, draft: Draft) -> None:
         draft.first_write = instruction("msk", "first_write", cluster=cluster.name)
     if "scram" in methods and not managed.credentials:
         draft.ask(instruction("msk", "scram", cluster=cluster.name))
+
+
+def require_tls(cluster: Cluster, draft: Draft) -> None:
+    """Require only TLS, for a shared resource in which `secure` would break a skipped cluster."""
+    allows_plaintext = managed_settings(cluster).client_encryption.or_else("TLS") != "TLS"
+    if allows_plaintext and skipped_instances(cluster, draft):
+        path = ("encryption_info", "encryption_in_transit", "client_broker")
+        Module.of(cluster, draft).set_argument(path, '"TLS"')
 
 
 def _enabled_methods(cluster: Cluster) -> list[str]:

@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent
 from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import SourceText, indent_of
-from kafkalint.fixes.targets.terraform_module import Module, with_arguments
+from kafkalint.fixes.targets.terraform_module import Module, skipped_instances, with_arguments
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import (
@@ -42,7 +42,7 @@ def ask_for_zones(cluster: Cluster, draft: Draft) -> None:
 def attach(cluster: Cluster, draft: Draft) -> None:
     """Give a cluster without a configuration the module's unused one, or a new one."""
     settings = _durability(cluster) | _authorization(cluster)
-    if any(other.anchor.path == cluster.anchor.path for other in draft.skipped):
+    if skipped_instances(cluster, draft):
         # MSK's defaults adapt to a smaller cluster that shares the resource; literals would not.
         settings = {
             key: new for key, new in settings.items() if _value(cluster, key).or_else("") != new
