@@ -13,9 +13,7 @@ from kafkalint.readers.properties.zookeeper import may_be_zookeeper
 NAME = "ansible"
 
 # Ansible accepts any file as an inventory (`-i`), so these are conventional names.
-_INVENTORY_NAME = regex(
-    r"(?:^|/)(?:[^./]+|(?:hosts|inventory)\.[\w-]+)\Z|\.(?:ini|inv|hosts|ya?ml)\Z"
-)
+_INVENTORY_NAME = regex(r"(?s)[^.]+|(?:hosts|inventory)\.[\w-]+|.*\.(?:ini|inv|hosts|ya?ml)")
 _NO_INVENTORY = regex(
     r"(?:^|/)(?:molecule|roles|templates|sample_inventories|(?:group|host)_vars)/"
     r"|ansible_collections/[^/]+/[^/]+/(?:docs|tests)/|hosts_example|\.(?:j2|te?m?pl|tftpl)\Z"
@@ -30,7 +28,8 @@ _VARIABLES = regex(r"(?:^|/)(?:group|host)_vars/")
 
 def may_be_inventory(path: str) -> bool:
     """Return whether a path may be that of an inventory other than a role's test or sample."""
-    return bool(_INVENTORY_NAME.search(path)) and not _NO_INVENTORY.search(path)
+    name = path.rpartition("/")[2]
+    return bool(_INVENTORY_NAME.fullmatch(name)) and not _NO_INVENTORY.search(path)
 
 
 def is_inventory(path: str, content: bytes) -> bool:

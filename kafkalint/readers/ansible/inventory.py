@@ -38,7 +38,7 @@ _MAX_DIRECTORIES = 5_000
 _SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
 _PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
 _LIST = regex(rb"(?:\s|#.*|---)*+-\s")
-_DYNAMIC_NAME = regex(r"(?i)(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
+_DYNAMIC_NAME = regex(r"(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
 _DYNAMIC_CONTENT = regex(rb"(?m)^plugin: |\A#!(?s:.*?)--list\b")
 """The configuration of an inventory plugin, or a script with the option that Ansible passes."""
 _MERGE = regex(rb"(?m)^hash_behaviour\s*=\s*merge")
@@ -304,7 +304,7 @@ class Projects:
         return [*filter(self._is_dynamic_inventory, self._below(root))]
 
     def _is_dynamic_inventory(self, path: str) -> bool:
-        if "/roles/" in f"/{path}" or not _DYNAMIC_NAME.search(path):
+        if "/roles/" in f"/{path}" or not _DYNAMIC_NAME.search(path.lower()):
             return False
         return _DYNAMIC_CONTENT.search(self._content(path)) is not None
 
