@@ -115,27 +115,32 @@ class Template:
             if isinstance(placeholder, ExpressionError):
                 raise placeholder
             match = placeholder.match
-            expression = placeholder.expression
-            self.expressions.append((expression, match.start(1)))
-            shown = _Placeholder(expression, language if self._is_korean_prose else "en")
-            before = text[: match.start()].rpartition("\n")
-            after = text[match.end() :][:1]
-            is_alone = not before[2].strip() and after in ("\n", "")
-            if before[1] and is_alone:
-                self._margins[shown] = before[2]
-            is_block = is_alone and _is_path(expression.tree)
-            shown.is_inline = not is_block and "\\n" not in match.group(1)
-            is_label = not match.start() and after == ":"
-            if is_message and shown.is_name:
-                self._names[shown] = is_label
-            is_literal = before[2].endswith(("=", "[", '"'))
-            shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
-            is_word = before[2][-1:] in ("", " ", "=") and after not in (":", "/")
-            shown.is_required = is_message and is_word and _is_path(expression.tree)
+            self.expressions.append((placeholder.expression, match.start(1)))
+            shown = self._laid_out(placeholder, is_message=is_message)
             self._placeholders.append(shown)
             self.pieces += (text[position : match.start()], shown)
             position = match.end()
         self.pieces.append(text[position:])
+
+    def _laid_out(self, placeholder: CompiledPlaceholder, *, is_message: bool) -> _Placeholder:
+        """Record how a placeholder is shown, which depends on the text around it."""
+        match = placeholder.match
+        expression = placeholder.expression
+        shown = _Placeholder(expression, self._language if self._is_korean_prose else "en")
+        before = self.text[: match.start()].rpartition("\n")
+        after = self.text[match.end() :][:1]
+        is_alone = not before[2].strip() and after in ("\n", "")
+        if before[1] and is_alone:
+            self._margins[shown] = before[2]
+        is_block = is_alone and _is_path(expression.tree)
+        shown.is_inline = not is_block and "\\n" not in match.group(1)
+        is_label = not match.start() and after == ":"
+        if is_message and shown.is_name:
+            self._names[shown] = is_label
+        is_literal = before[2].endswith(("=", "[", '"'))
+        shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
+        shown.is_required = is_message and _is_plain_word(placeholder)
+        return shown
 
     @property
     def shows_several_values(self) -> bool:
@@ -240,6 +245,15 @@ class Template:
         if placeholder not in self._names:
             return list(texts)
         return [quoted_name(text, self._names[placeholder]) for text in texts]
+
+
+def _is_plain_word(placeholder: CompiledPlaceholder) -> bool:
+    """Return whether a placeholder shows a field as a word, rather than as part of an address."""
+    match = placeholder.match
+    before = match.string[: match.start()][-1:]
+    after = match.string[match.end() :][:1]
+    is_word = before in ("", " ", "=") and after not in (":", "/")
+    return is_word and _is_path(placeholder.expression.tree)
 
 
 def _columns(rows: Sequence[_Row]) -> list[list[_Items]]:

@@ -66,8 +66,8 @@ def claims(path: str, content: bytes) -> bool:
         return True
     content = b"\n" + content.removeprefix(codecs.BOM_UTF8)
     has_sections = b"services" in content or b"include" in content
-    if has_sections and b"\napiVersion:" in content and not _has_compose_document(content):
-        return False  # Kubernetes manifests, which can be large
+    if has_sections and _has_only_manifests(content):
+        return False
     if has_sections and _begins_a_section(content):
         return True
     if b"docker_container:" in content:  # a task of Ansible
@@ -89,6 +89,10 @@ def may_run_kafka(text: Text) -> bool:
     # A Dockerfile, a variable or an escape may bring any of the words.
     words = (*_KAFKA_HINTS, "build", "$", "\\")
     return has_keyword(text.content, words) or _INCLUDE.search(content) is not None
+
+
+def _has_only_manifests(content: bytes) -> bool:
+    return b"\napiVersion:" in content and not _has_compose_document(content)
 
 
 def _has_compose_document(content: bytes) -> bool:
