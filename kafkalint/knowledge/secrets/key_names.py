@@ -20,7 +20,7 @@ _SECRET = regex(
     """,
     re.VERBOSE,
 )
-SENSITIVE_WORD = regex("pass|pw|secret|token|key|jaas|truststore|credential|auth|license")
+SENSITIVE_WORDS = tuple("pass pw secret token key jaas truststore credential auth license".split())
 """A prefilter for `_SECRET`: each of its alternatives must contain one of these words."""
 
 # What Docker images of Kafka call credentials are names of files that hold them.

@@ -5,8 +5,9 @@ A secret key covers the rest of its line and all continuation lines.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from re import Pattern
 from typing import NamedTuple
 
@@ -18,7 +19,7 @@ from kafkalint.knowledge.secrets.detection import (
     random_words,
     resembles_sensitive,
 )
-from kafkalint.knowledge.secrets.key_names import SENSITIVE_WORD, is_sensitive
+from kafkalint.knowledge.secrets.key_names import SENSITIVE_WORDS, is_sensitive
 
 Columns = tuple[int, int]
 """A start column and an exclusive end column, counted from 0."""
@@ -263,11 +264,16 @@ def _misplaced_passwords(text: str) -> Iterator[str]:
 
 def _near_secret_words(text: str) -> str:
     """Return the lines that may contain a sensitive key, each with the line after it."""
-    folded = text.casefold().split("\n")
+    folded = text.casefold()
+    # One search for each word is several times as fast as an alternation.
+    offsets: list[int] = []
+    for word in SENSITIVE_WORDS:
+        offsets += [match.start() for match in re.finditer(word, folded)]
     numbers = set[int]()
-    for number, line in enumerate(folded):
-        if SENSITIVE_WORD.search(line):
-            numbers.update((number, number + 1))
+    number = 0
+    for previous, offset in pairwise([0, *sorted(offsets)]):
+        number += folded.count("\n", previous, offset)
+        numbers.update((number, number + 1))
     lines = [*text.split("\n"), ""]
     return "\n".join(lines[number] for number in sorted(numbers))
 
