@@ -24,7 +24,7 @@ _OTHER_COMMANDS = {
     "plan": "Write the steps that make a running cluster ready.",
     "can-stop": "Check whether nodes or zones can be stopped now.",
     "access": "Show who can use a topic, or what a principal can do.",
-    "rules": "List all rules with their id, tier, severity and title.",
+    "rules": "List all rules with their severity and requirements.",
     "lsp": "Show findings and fixes in an editor.",
 }
 _COMMANDS = (*_MAIN_COMMANDS, *_OTHER_COMMANDS)

@@ -83,7 +83,7 @@ class RulesArguments(Record):
 @options.language_option
 @pass_arguments(RulesArguments)
 def command(ctx: click.Context, args: RulesArguments) -> None:
-    """List all rules with their severity and the requirements that they decide.
+    """List all rules with their severity and requirements.
 
     `kafkalint explain RULE` describes one of them.
     """
