@@ -69,7 +69,7 @@ def test_only_an_unused_module_uses_defaults(tree: Tree) -> None:
 
     assert units() == [
         Unit("eu", "eu", (), "prod"),
-        Unit("modules/spare", "modules/spare", (), "dev", uses_defaults=True),
+        Unit("modules/spare", "modules/spare", (), "dev", uses_defaults=True, has_defaults=True),
     ]
 
 
