@@ -44,11 +44,11 @@ def _grid(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
     longest = max(map(columns, names.values()))
     headings = _headings(paint.width, longest, has_other=bool(outline.others))
     name_width = min(longest, paint.width - _width(headings))
-    names = _short_names(names, name_width)
     margin = " " * (_MARK_WIDTH + name_width + 1)
     yield margin + paint(" ".join(headings).rstrip(), "dim")
     for group in outline.matrix:
         yield from paint.wrap(paint.text(group.title, "bold"), 0, 2)
+        names |= _short_names({cluster: names[cluster] for cluster in group.clusters}, name_width)
         for cluster in group.clusters:
             mark = _mark(report, cluster, paint)
             cells = _cells(report, outline, cluster, headings, paint)
@@ -67,12 +67,13 @@ def _short_names(names: Mapping[Cluster, str], width: int) -> dict[Cluster, str]
     """Return the names in at most `width` columns, except those that would become ambiguous."""
     if width < _MIN_NAME_WIDTH:
         return dict(names)
-    part_counts = Counter[str]()
+    paths_by_part: dict[str, set[str]] = {}
     for name in names.values():
-        part_counts.update(set(name.split("/")))
+        for part in name.split("/"):
+            paths_by_part.setdefault(part, set()).add(name)
     shortened = {}
     for cluster, name in names.items():
-        essential = _without_common_parts(name, part_counts, width)
+        essential = _without_common_parts(name, paths_by_part, width)
         shortened[cluster] = _without_middle(essential, width)
     uses = Counter(shortened.values())
     return {
@@ -80,16 +81,21 @@ def _short_names(names: Mapping[Cluster, str], width: int) -> dict[Cluster, str]
     }
 
 
-def _without_common_parts(path: str, part_counts: Mapping[str, int], width: int) -> str:
-    """Omit directories from a path until it fits, first those that most other paths have too."""
+def _without_common_parts(path: str, paths_by_part: Mapping[str, set[str]], width: int) -> str:
+    """Omit the most common parts of a path until it fits, except those that distinguish it."""
+
+    def paths_with(parts: Sequence[str]) -> set[str]:
+        matches = [paths_by_part[part] for part in parts if part != _OMISSION]
+        return set.intersection(*matches) if matches else set()
+
     parts = path.split("/")
-    *dispensable, _rarest = sorted(range(len(parts)), key=lambda index: -part_counts[parts[index]])
-    for index in dispensable:
-        if columns(path) <= width:
-            break
-        parts[index] = _OMISSION
-        path = _ADJACENT_OMISSIONS.sub(_OMISSION, "/".join(parts))
-    return path
+    counts = [len(paths_by_part[part]) for part in parts]
+    for index in sorted(range(len(parts)), key=lambda index: -counts[index]):
+        fewer = [*parts[:index], _OMISSION, *parts[index + 1 :]]
+        if columns(path) > width and paths_with(fewer) == paths_with(parts):
+            parts = fewer
+            path = _ADJACENT_OMISSIONS.sub(_OMISSION, "/".join(parts))
+    return path if columns(path) <= width else path.strip(f"{_OMISSION}/")
 
 
 def _without_middle(name: str, width: int) -> str:

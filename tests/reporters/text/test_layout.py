@@ -9,6 +9,7 @@ import re
 import shutil
 import subprocess
 import sys
+from itertools import product
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -168,7 +169,7 @@ def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> N
     [
         ("infrastructure/regions/{}/bus", "…/{}/bus/compose.yml"),
         ("{}/orders-and-payments", "{}/…/compose.yml"),
-        ("orders-and-payments-of-the-company-{}", "orders-and-…company-{}/…"),
+        ("orders-and-payments-of-the-company-{}", "orders-and-…e-company-{}"),
     ],
 )
 def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> None:
@@ -178,6 +179,16 @@ def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> N
 
     assert [row.split()[1] for row in rows] == [name.format("eu"), name.format("us")]
     assert all(row.endswith("✗") for row in rows)
+
+
+def test_name_keeps_several_directories_that_distinguish_it() -> None:
+    pairs = list(product(("eu", "us"), ("orders", "payments")))
+    paths = [f"infrastructure/{region}/messaging/{team}/compose.yml" for region, team in pairs]
+
+    lines = matrix(written(dict.fromkeys(paths, SINGLE), width=80))
+
+    names = [line.split()[1] for line in lines if line.startswith("✗")]
+    assert names == [f"…/{region}/…/{team}/…" for region, team in pairs]
 
 
 def test_names_stay_whole_if_they_would_be_ambiguous() -> None:
