@@ -36,7 +36,7 @@ fix:
       summary: Back up the data, and then keep it in a subdirectory of the volume, away from lost+found
       short:
         - *outranked
-        - when: has(directory.mount_target)
+        - when: has(directory.mount_target) && size(directory.node.directories) == 1
           text: "Back up the data, then mountPath: {directory.mount_target} with subPath: logs"
         - text: Back up the data, then {assignment} (a subdirectory of the volume)
           set: {log.dirs: "{directory.kept_path}"}

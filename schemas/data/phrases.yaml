@@ -4872,8 +4872,8 @@ suppression.ignored:
   en: "suppression ignored: {reason}"
   ko: "억제를 무시했습니다: {reason}"
 suppression.unused-in-line:
-  en: "suppression without effect: line {line} has no such finding; use `ignore-block` to cover its nested lines too, or move the comment above the line of the finding"
-  ko: "효과가 없는 억제입니다: {line}번 줄에는 그런 발견 사항이 없습니다. 그 아래 중첩된 줄에도 적용하려면 `ignore-block`을 사용하고, 아니면 주석을 발견 사항이 있는 줄 위로 옮기세요"
+  en: "suppression without effect: line {line} has no such finding; use `ignore-block` if the finding is nested below it, move the comment above the finding, or remove it"
+  ko: "효과가 없는 억제입니다: {line}번 줄에는 그런 발견 사항이 없습니다. 발견 사항이 그 아래 중첩된 줄에 있으면 `ignore-block`을 사용하고, 아니면 주석을 해당 줄 위로 옮기거나 삭제하세요"
 suppression.unused-in-block:
   en: "suppression without effect: this block has no such finding; move the comment above the line of the finding, or remove it"
   ko: "효과가 없는 억제입니다: 이 블록에는 그런 발견 사항이 없습니다. 주석을 발견 사항이 있는 줄 위로 옮기거나 삭제하세요"
