@@ -24,6 +24,9 @@ _ASSIGNED_WORD = regex(r'(?<![A-Za-z])([A-Za-z]+)"?\s*=')
 _MAX_REFERENCES = 10
 """The longest chain of locals and variables that is followed; a cycle would never end."""
 _OPPOSITES = {"true": "false", "false": "true"}
+_SECURITY_PREFIXES = ("client_authentication", "encryption_in")
+"""How the blocks and module inputs for authentication and encryption begin."""
+_UNPARSED_SUFFIXES = (".tf.json", ".tofu", ".tofu.json")
 _PUBLISHED_MODULE = "terraform-aws-modules/msk-kafka-cluster/aws"
 
 
@@ -177,9 +180,9 @@ class Module:
             name = block.labels[0]
             raise EditError(f"{name} is a dynamic block; set {'.'.join(path)} = {value} in it")
         self.set_member(contents[0], path, value)
-        if (definition := self.resolve(switch)) is switch:
+        if self.resolve(switch) is switch:
             raise EditError(f"set {switch.source} to true")
-        self.assign(definition, "true")
+        self.assign(switch, "true")
 
     def add(self, container: hcl_edits.Container, member: str) -> None:
         """Add an argument or block."""
@@ -195,10 +198,16 @@ class Module:
         Raises:
             EditError: Only replacing a variable or changing unrelated arguments would set it.
         """
-        target = self._assignable(expression, value)
-        if switch := _switch_for(target, value):
-            self.assign(*switch)
+        steps, final_value = self._trace(expression, value)
+        if final_value in _OPPOSITES:
+            if not self._set_switch(steps, final_value):
+                location = f"{expression.origin.path}:{expression.origin.line}"
+                step = instruction("general", "switch", location=location, value=value)
+                raise EditError(step.render(self.draft.language))
             return
+
+        shared = (step for step in steps if not self._owner(step)._has_one_purpose(step))
+        target = next(shared, steps[-1])
         owner = self._owner(target)
         variables = owner.blocks("variable", target.source.removeprefix("var."))
         if variables and self.resolve(target) is target and owner._has_one_purpose(target):
@@ -207,19 +216,60 @@ class Module:
         if inputs := owner._inputs(target):
             raise self._manual_step(target, value, inputs)
 
-        old = use if use and target is expression else target
+        self._replace(use if use and target is expression else target, value)
+
+    def _replace(self, old: tree.Piece, value: str) -> None:
         if old.source.startswith('"') and value.isalnum():
             value = f'"{value}"'
         self.draft.replace([hcl_edits.replacement(self.text(old), old.start, old.end, value)])
 
-    def _assignable(self, expression: tree.Expression, value: str) -> tree.Expression:
-        """Return the last definition that can have a value without changing unrelated ones."""
-        definitions = list(self._definitions(expression))
-        if value not in _OPPOSITES:  # A switch is meant to control several arguments.
-            for definition in definitions:
-                if not self._owner(definition)._has_one_purpose(definition):
-                    return definition
-        return definitions[-1]
+    def _trace(self, expression: tree.Expression, value: str) -> tuple[list[tree.Expression], str]:
+        """Return the definitions and conditions behind a value, and the value the last needs."""
+        steps = list(self._definitions(expression))
+        while len(steps) < _MAX_REFERENCES and (switch := _switch_for(steps[-1], value)):
+            condition, value = switch
+            steps += self._definitions(condition)
+        return steps, value
+
+    def _set_switch(self, steps: Sequence[tree.Expression], value: str) -> bool:
+        """Set the literal that ends `steps`. Return False if there is none or it has other uses."""
+        literal = steps[-1]
+        if not isinstance(literal, tree.Literal):
+            return False
+        if literal.source.strip('"') == value:
+            return True
+        allowed = {step.origin for step in steps}
+        security = {piece.origin for piece in hcl_edits.descendants(self._security_arguments())}
+        if steps[0].origin in security:
+            allowed |= security
+        references = (step for step in steps if isinstance(step, tree.GetAttribute))
+        if not all(self._owner(step)._is_used_only_at(step, allowed) for step in references):
+            return False
+        self._replace(literal, value)
+        return True
+
+    def _security_arguments(self) -> list[tree.Piece]:
+        body = self.cluster.body
+        members: list[tuple[str, tree.Piece]] = list(body.attributes.items())
+        for block in body.blocks:
+            name = block.labels[0] if block.labels else block.type
+            members.append((name, block))
+        return [member for name, member in members if name.startswith(_SECURITY_PREFIXES)]
+
+    def _is_used_only_at(self, reference: tree.Expression, allowed: Container[Origin]) -> bool:
+        """Return whether every use of a value, or of an object that contains it, is allowed."""
+        if any(path.endswith(_UNPARSED_SUFFIXES) for path in self._paths):
+            return False
+        path = _attribute_path(reference)
+        uses = list(self.references())
+        parents = {use.of.origin for use in uses}
+        for use in uses:
+            if use.origin in parents or use.origin in allowed:
+                continue
+            used_path = _attribute_path(use)
+            if path[: len(used_path)] == used_path:
+                return False
+        return True
 
     def _inputs(self, expression: tree.Expression) -> list[str]:
         """Return the variables on which an expression depends, also through local values."""
@@ -297,6 +347,12 @@ class Module:
         if (path, text.content) not in self._parsed:
             self._parsed[path, text.content] = hcl_edits.parse(text)
         return self._parsed[path, text.content]
+
+
+def _attribute_path(expression: tree.Expression) -> list[str]:
+    if isinstance(expression, tree.GetAttribute):
+        return [*_attribute_path(expression.of), expression.name]
+    return [expression.source]
 
 
 def _switch_for(expression: tree.Expression, value: str) -> tuple[tree.Expression, str] | None:

@@ -28,6 +28,9 @@ supply:
     These settings, once there are three brokers. With fewer, they prevent the creation of topics.
     @{settings}
   input: Change @{inputs} manually, so that the value at @{location} is @{value}.
+  switch: >-
+    Make the value at @{location} evaluate to @{value} manually. Its input is computed or unset, or
+    also controls other settings.
   prerequisite: >-
     A change that avoids @{problem}; until then `fix --new` omits these edits. @{message}
   first-write: |
@@ -50,5 +53,8 @@ ko:
   script-settings: "@{path}의 스크립트에 넣을 설정. $ 문자는 셸과 템플릿에 맞게 이스케이프합니다:"
   replication: 브로커가 3대가 된 뒤에 적용할 설정. 그보다 적으면 토픽을 만들 수 없게 됩니다.
   input: "@{location}의 값이 @{value} 값이 되도록 @{inputs} 입력을 직접 바꾸십시오."
+  switch: >-
+    @{location}의 값이 @{value} 값이 되도록 직접 바꾸십시오. 입력이 계산된 값이거나, 설정되지 않았거나, 다른
+    설정도 제어합니다.
   prerequisite: "@{problem} 문제를 피하는 변경. 그 전까지 `fix --new`는 이 수정을 생략합니다. @{message}"
   first-write: "권한이 있는 사용자의 설정을 client.properties에 저장한 뒤, 첫 토픽 생성과 쓰기 테스트:"

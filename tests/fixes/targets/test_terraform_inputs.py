@@ -121,3 +121,32 @@ def test_input_is_edited_although_shared_authentication_would_break_development(
     fixed = fix({"kafka/main.tf": module, "prod/main.tf": root, "dev/main.tf": root}, "tls")
     assert fixed.contents == {"prod/main.tf": call('encryption = "TLS"').encode()}
     assert "clients-unencrypted in dev." in fixed.obstacles[0]
+
+
+DATABASE = 'resource "aws_db_instance" "old" { count = %s ? 1 : 0 }\n'
+FLAGS = call("open = local.flags.open") + "locals { flags = { open = true, old = true } }\n"
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"prod/main.tf": call('open = terraform.workspace != "prod"')},
+        {"prod/main.tf": call("open = local.open") + "locals { open = !local.open }"},
+        {"prod/db.tf": DATABASE % "var.open"},
+        {"kafka/db.tf": DATABASE % "var.open"},
+        {"kafka/db.tf": "locals { old = var.open }\n" + DATABASE % "local.old"},
+        {"kafka/db.tf.json": '{"output": {"old": {"value": "${var.open}"}}}'},
+        {"kafka/main.tf": MODULE.replace('"rides"', 'var.open ? "old" : "new"')},
+        {"prod/main.tf": FLAGS + DATABASE % 'local.flags["open"]'},
+    ],
+    ids=["computed", "cycle", "caller", "module", "local", "json", "name", "object"],
+)
+def test_computed_or_shared_switch_is_a_manual_step(files: dict[str, str]) -> None:
+    fixed = fix({"prod/main.tf": FORWARDING, **files}, "tls", "authentication")
+    assert not fixed.contents
+    assert "evaluate to false manually" in fixed.obstacles[0]
+
+
+def test_switch_is_edited_although_another_member_of_its_object_is_used() -> None:
+    fixed = fix({"prod/main.tf": FLAGS + DATABASE % "local.flags.old"}, "tls")
+    assert b"open = false, old = true" in fixed.contents["prod/main.tf"]
