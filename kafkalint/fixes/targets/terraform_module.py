@@ -15,7 +15,7 @@ from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.knowledge.module_inputs import module_inputs
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster
-from kafkalint.model.cluster import without_keys
+from kafkalint.model.cluster import Provisioned, without_keys
 from kafkalint.syntax.hcl import tree
 
 _REFERENCE = regex(r"(var|local)\.([\w-]+)")
@@ -47,6 +47,7 @@ class Module:
         self._var_files = var_files
         self._parsed: dict[tuple[str, str], tree.Body] = {}
         self._header: tuple[str, ...] = ()
+        self._sources: dict[str, Origin] = {}
 
     @classmethod
     def of(cls, cluster: Cluster, draft: Draft) -> Module:
@@ -60,6 +61,7 @@ class Module:
         module = cls(draft, directory, var_files if is_root else ())
         block = module.blocks_around(cluster.anchor)[0]
         module._header = (block.type, *block.labels)
+        module._sources = _input_locations(cluster.provisioned)
         module.is_call = block.type == "module"
         source = block.body.expression("source")
         if source and not source.source.endswith(f'{_PUBLISHED_MODULE}"'):
@@ -142,11 +144,19 @@ class Module:
 
     def set_argument(self, path: Sequence[str], value: str) -> None:
         """Set an argument of the cluster, given by its path in the resource."""
+        argument = ".".join(path)
         if self.is_call:
-            argument = ".".join(path)
             module_input = module_inputs(_PUBLISHED_MODULE).arguments.get(argument)
             path = module_input.split(".") if module_input else path
-        self.set_member(self.cluster, path, value)
+        try:
+            self.set_member(self.cluster, path, value)
+        except EditError as error:
+            source = self._sources.get(argument)
+            if source is None:
+                raise
+            hint = instruction("general", "source", location=f"{source.path}:{source.line}")
+            step = error.message.removesuffix(".")
+            raise EditError(f"{step}. {hint.render(self.draft.language)}") from error
 
     def set_member(self, container: hcl_edits.Container, path: Sequence[str], value: str) -> None:
         """Set a nested value, and create the blocks or objects around it. Raises EditError."""
@@ -347,6 +357,15 @@ class Module:
         if (path, text.content) not in self._parsed:
             self._parsed[path, text.content] = hcl_edits.parse(text)
         return self._parsed[path, text.content]
+
+
+def _input_locations(resource: Provisioned) -> dict[str, Origin]:
+    """Return where each argument's value is written, if that is outside the argument."""
+    locations = {}
+    for argument, value in resource.arguments.items():
+        if value.origins and len(value.origins[0].chain) > 1:
+            locations[argument] = value.origins[0].source
+    return locations
 
 
 def _attribute_path(expression: tree.Expression) -> list[str]:

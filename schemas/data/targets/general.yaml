@@ -31,6 +31,7 @@ supply:
   switch: >-
     Make the value at @{location} evaluate to @{value} manually. Its input is computed or unset, or
     also controls other settings.
+  source: The input is set at @{location}.
   prerequisite: >-
     A change that avoids @{problem}; until then `fix --new` omits these edits. @{message}
   first-write: |
@@ -56,5 +57,6 @@ ko:
   switch: >-
     @{location}의 값이 @{value} 값이 되도록 직접 바꾸십시오. 입력이 계산된 값이거나, 설정되지 않았거나, 다른
     설정도 제어합니다.
+  source: "입력은 @{location}에 설정되어 있습니다."
   prerequisite: "@{problem} 문제를 피하는 변경. 그 전까지 `fix --new`는 이 수정을 생략합니다. @{message}"
   first-write: "권한이 있는 사용자의 설정을 client.properties에 저장한 뒤, 첫 토픽 생성과 쓰기 테스트:"

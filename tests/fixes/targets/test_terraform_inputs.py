@@ -150,3 +150,12 @@ def test_computed_or_shared_switch_is_a_manual_step(files: dict[str, str]) -> No
 def test_switch_is_edited_although_another_member_of_its_object_is_used() -> None:
     fixed = fix({"prod/main.tf": FLAGS + DATABASE % "local.flags.old"}, "tls")
     assert b"open = false, old = true" in fixed.contents["prod/main.tf"]
+
+
+def test_manual_step_has_the_location_of_the_input() -> None:
+    files = {
+        "kafka/main.tf": VARIABLE + 'variable "cfg" {}\n' + cluster(ACCESS % "var.cfg.mode"),
+        "prod/main.tf": 'variable "cfg" {}\n' + call("cfg = var.cfg"),
+        "prod/terraform.tfvars": 'cfg = { mode = "TLS_PLAINTEXT" }\n',
+    }
+    assert "prod/terraform.tfvars:1" in fix(files, "tls").obstacles[0]
