@@ -284,6 +284,9 @@ class _Writer:
             step.write(cluster, draft)
             if draft.contents:
                 report = self._check(self.contents | draft.contents).report
+                confluent_cloud.verify_availability(
+                    cluster, draft, self.report.kafka_clusters, report.kafka_clusters
+                )
                 self._reject_failure(report, draft)
                 _verify(self.report, report)
                 self.report = report

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import partial
 
 from kafkalint.checks.confluent_cloud import multi_zone_availability
+from kafkalint.core.values import absent
 from kafkalint.fixes.editing import hcl_edits
-from kafkalint.fixes.editing.draft import Draft, TargetStep
+from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.targets import monitoring
 from kafkalint.fixes.targets.terraform_module import Module
 from kafkalint.knowledge import targets
@@ -44,7 +46,30 @@ def _zones(cluster: Cluster, draft: Draft) -> None:
     elif argument := _limiting_argument(cluster, module):
         draft.ask(_instruction("capacity", argument=argument, **values))
     else:
+        module.keeps_defaults = True  # A new default would replace the clusters of other callers.
         module.set_argument(["availability"], f'"{availability}"')
+
+
+def verify_availability(
+    cluster: Cluster, draft: Draft, before: Iterable[Cluster], after: Iterable[Cluster]
+) -> None:
+    """Raise EditError if the edits for a cluster would replace or invalidate another one."""
+    previous = {other.id: _availability(other) for other in filter(_is_in_terraform, before)}
+    for other in filter(_is_in_terraform, after):
+        if other.id == cluster.id or _availability(other) == previous.get(other.id):
+            continue
+        is_skipped = any(skipped.id == other.id for skipped in draft.skipped)
+        tier = managed_settings(other).tier.or_else("")
+        is_same_type = tier == managed_settings(cluster).tier.or_else(None)
+        if is_skipped or not is_same_type or _limiting_argument(other, Module.of(other, draft)):
+            availability = multi_zone_availability(cluster)
+            step = _instruction("shared", other=other.label, availability=availability)
+            raise EditError(step.render(draft.language))
+
+
+def _availability(cluster: Cluster) -> tuple[str, ...]:
+    assert cluster.provisioned is not None
+    return cluster.provisioned.arguments.get("availability", absent()).or_else(())
 
 
 def _limiting_argument(cluster: Cluster, module: Module) -> str:

@@ -36,6 +36,7 @@ class Module:
     Attributes:
         is_call: Whether a call of the published module declares the cluster, not a resource.
         caller: The module that calls this one; None for the root module.
+        keeps_defaults: Whether a called module's default is overridden in the call, not edited.
     """
 
     def __init__(self, draft: Draft, directory: str, var_files: Sequence[str]) -> None:
@@ -43,6 +44,7 @@ class Module:
         self.directory = directory
         self.caller: Module | None = None
         self.is_call = False
+        self.keeps_defaults = False
         self._paths = draft.files_in(directory)
         self._var_files = var_files
         self._parsed: dict[tuple[str, str], tree.Body] = {}
@@ -62,6 +64,7 @@ class Module:
         block = module.blocks_around(cluster.anchor)[0]
         module._header = (block.type, *block.labels)
         module._sources = _input_locations(cluster.provisioned)
+        module.keeps_defaults = bool(skipped_instances(cluster, draft))
         module.is_call = block.type == "module"
         source = block.body.expression("source")
         if source and not source.source.endswith(f'{_PUBLISHED_MODULE}"'):
@@ -231,7 +234,23 @@ class Module:
     def _replace(self, old: tree.Piece, value: str) -> None:
         if old.source.startswith('"') and value.isalnum():
             value = f'"{value}"'
+        if self.keeps_defaults and self._owner(old)._override_default(old, value):
+            return
         self.draft.replace([hcl_edits.replacement(self.text(old), old.start, old.end, value)])
+
+    def _override_default(self, old: tree.Piece, value: str) -> bool:
+        """Pass an edited copy of the default around `old`. Return False if it is in no default."""
+        if self.caller is None:
+            return False
+        for variable in self.blocks("variable"):
+            default = variable.body.expression("default")
+            if default and default.origin.contains(old.origin):
+                content = self.text(default).content
+                copy = content[default.start : old.start] + value + content[old.end : default.end]
+                copy = copy.replace("\n  ", "\n")  # `add` indents it again.
+                self.caller.add(self.caller.cluster, f"{variable.labels[0]} = {copy}")
+                return True
+        return False
 
     def _trace(self, expression: tree.Expression, value: str) -> tuple[list[tree.Expression], str]:
         """Return the definitions and conditions behind a value, and the value the last needs."""

@@ -13,6 +13,9 @@ supply:
   capacity: >-
     The capacity for several zones in @{cluster}, which costs more. Set @{argument} = 2 and
     availability = "@{availability}".
+  shared: >-
+    Set availability = "@{availability}" manually, for this cluster only. Changing the shared value
+    would replace or invalidate the cluster of @{other}.
   scrape: |
     A Prometheus that loads @{paths} and has this job in scrape_configs. It needs the cluster's ID, and a Cloud API key of an account with the MetricsViewer role:
 
@@ -39,6 +42,9 @@ ko:
   capacity: >-
     @{cluster}의 다중 영역에 필요한 용량. 비용이 늘어납니다. @{argument} = 2와
     availability = "@{availability}" 값을 설정합니다.
+  shared: >-
+    이 클러스터에만 availability = "@{availability}" 값을 직접 설정하십시오. 공유된 값을 바꾸면 @{other}의
+    클러스터가 교체되거나 설정이 유효하지 않게 됩니다.
   scrape: >-
     @{paths} 파일을 읽고 scrape_configs에 다음 작업이 있는 Prometheus. 클러스터 ID와 MetricsViewer 역할이 있는
     계정의 Cloud API 키가 필요합니다:

@@ -71,3 +71,23 @@ def test_running_cluster_is_ready_after_following_explain(capsys: Capture) -> No
     assert "job_name" in job
     Path("prometheus.yml").write_text(f"rule_files: [kafka-alerts.yml]\nscrape_configs:\n{job}")
     assert run(["check", "--require-ready"]) == 0
+
+
+def test_availability_shared_with_development_is_not_edited() -> None:
+    text = 'variable "env" {}\n' + CLUSTER % ("SINGLE_ZONE", "standard {}")
+    MAIN.write_text(text)
+    for environment in ("dev", "prod"):
+        Path(f"{environment}.tfvars").write_text(f'env = "{environment}"\n')
+    run(["fix", "--new", "--write", "--env", "auto"])
+    assert MAIN.read_text() == text
+
+
+@pytest.mark.parametrize("block", ["basic {}", "standard { max_ecku = 1 }"])
+def test_shared_availability_is_a_manual_step(block: str, capsys: Capture) -> None:
+    text = 'variable "zones" { default = "SINGLE_ZONE" }\n'
+    text += CLUSTER % ("${var.zones}", "standard {}")
+    text += CLUSTER.replace("orders", "rides") % ("${var.zones}", block)
+    MAIN.write_text(text)
+    run(["fix", "--new", "--write", "--env", "auto"])
+    assert MAIN.read_text() == text
+    assert "for this cluster only" in " ".join(capsys.readouterr().err.split())

@@ -11,6 +11,7 @@ from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.requirements import Verdict
+from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster
 from tests.support.directories import write
@@ -111,8 +112,8 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
     }
     fixed = fix(files)
     assert not fixed.obstacles
-    assert fixed.contents.keys() == {"kafka/main.tf", "prod/msk_rides_alarms.tf"}
-    assert set(map(fixed.left.verdict_of, fixed.left.kafka_clusters)) == {Verdict.READY}
+    assert not any(path.startswith("dev/") for path in fixed.contents)
+    assert fixed.left.verdict_of(*target_clusters(fixed.left)) is Verdict.READY
 
 
 def test_input_is_edited_although_shared_authentication_would_break_development() -> None:
@@ -159,3 +160,9 @@ def test_manual_step_has_the_location_of_the_input() -> None:
         "prod/terraform.tfvars": 'cfg = { mode = "TLS_PLAINTEXT" }\n',
     }
     assert "prod/terraform.tfvars:1" in fix(files, "tls").obstacles[0]
+
+
+def test_default_that_development_uses_is_overridden_in_the_production_call() -> None:
+    fixed = fix({"prod/main.tf": call(""), "dev/main.tf": call("")}, "tls", "authentication")
+    assert fixed.contents.keys() == {"prod/main.tf"}
+    assert b"open   = false" in fixed.contents["prod/main.tf"]
