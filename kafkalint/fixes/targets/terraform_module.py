@@ -410,19 +410,6 @@ def skipped_instances(cluster: Cluster, draft: Draft) -> list[Cluster]:
     return [other for other in draft.skipped if other.anchor.path == cluster.anchor.path]
 
 
-def is_shared_with_skipped(cluster: Cluster, draft: Draft) -> bool:
-    """Return whether a skipped cluster comes from another call of the cluster's module."""
-    sharing = skipped_instances(cluster, draft)
-    return any(_call_path(other) != _call_path(cluster) for other in sharing)
-
-
-def _call_path(cluster: Cluster) -> list[str]:
-    if cluster.provisioned is None:
-        return []
-    calls = without_keys(cluster.provisioned.address).split(".")[:-2]
-    return [cluster.provisioned.stack.path, *calls]
-
-
 def with_arguments(resource: str, arguments: Sequence[str]) -> str:
     """Return the text of a resource with meta-arguments as its first paragraph."""
     header, _, body = resource.partition("\n")

@@ -1,4 +1,6 @@
 # The target configuration of Amazon MSK in Terraform.
+defaults:
+  default: ""
 fragments:
   client_access: |
     client_authentication {
@@ -47,16 +49,23 @@ fragments:
     variable "msk_alarm_topic_arn" {
       description = "The SNS topic that notifies the people on call"
       type        = string
-    }
+    @{default}}
   consumer: |
     variable "@{prefix}_consumer_group" {
       description = "The consumer group whose lag raises an alarm"
       type        = string
-    }
+    @{default}}
 
     variable "@{prefix}_consumer_topic" {
       description = "The Kafka topic that this group reads"
       type        = string
+    @{default}}
+  optional: "  default     = null\n"
+  alarm_switch: |
+    variable "@{prefix}_alarms_enabled" {
+      description = "Whether to create the alarms, which need the other variables in this file"
+      type        = bool
+      default     = false
     }
   alarm_actions: "[var.msk_alarm_topic_arn]"
   alarm: |
@@ -130,6 +139,9 @@ supply:
     The variable msk_alarm_topic_arn: an SNS topic to which the people on call subscribe.
 
         aws sns create-topic --name kafka-alarms
+  alarm_switch: >-
+    The input @{prefix}_alarms_enabled = true for @{cluster}, together with the other variables of
+    the alarms. They are off by default, because other deployments may use the same files.
   alarm_actions: An SNS topic in alarm_actions of each alarm of @{cluster}.
   consumer: >-
     The variables @{prefix}_consumer_group and @{prefix}_consumer_topic for the lag alarm. Adjust
@@ -167,6 +179,9 @@ ko:
   acls: >-
     @{cluster}에서 SCRAM이나 인증서를 쓰는 클라이언트별 ACL. kafka-cluster:AlterCluster 권한이 있는 IAM
     클라이언트로 만듭니다:
+  alarm_switch: >-
+    @{cluster}에 지정할 @{prefix}_alarms_enabled = true 입력. 알람의 다른 변수와 함께 설정합니다. 다른 배포가
+    같은 파일을 사용할 수 있으므로 알람은 기본적으로 꺼져 있습니다.
   alarm_actions: "@{cluster}의 각 알람의 alarm_actions에 지정할 SNS 토픽."
   alarm_topic: "msk_alarm_topic_arn 변수: 온콜 담당자가 구독하는 SNS 토픽."
   consumer: >-

@@ -10,6 +10,7 @@ import pytest
 from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
+from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Verdict
 from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
@@ -166,3 +167,35 @@ def test_default_that_development_uses_is_overridden_in_the_production_call() ->
     fixed = fix({"prod/main.tf": call(""), "dev/main.tf": call("")}, "tls", "authentication")
     assert fixed.contents.keys() == {"prod/main.tf"}
     assert b"open   = false" in fixed.contents["prod/main.tf"]
+
+
+def alarm_counts(report: Report) -> list[int]:
+    return [
+        sum(alert.shares_stack_with(kafka) for alert in kafka.monitoring.alerts)
+        for kafka in report.kafka_clusters
+    ]
+
+
+def test_only_production_calls_enable_the_alarms_of_a_module() -> None:
+    files = {f"{root}/main.tf": call("") for root in ("dev", "prod-eu", "prod-us")}
+    files["kafka/main.tf"] = MODULE.replace('"rides"', "terraform.workspace")
+    fixed = fix(files, "monitoring")
+    alarms = fixed.contents["kafka/msk_main_alarms.tf"]
+    assert alarms.count(b'variable "') == alarms.count(b"  default ")
+    assert alarm_counts(fixed.left) == [0, 8, 8]
+
+
+def test_alarms_of_a_shared_root_are_enabled_in_the_variable_file() -> None:
+    files = {"kafka/dev.tfvars": "open = true\n", "kafka/prod.tfvars": "open = false\n"}
+    fixed = fix(files, "monitoring")
+    alarms = fixed.contents["kafka/msk_main_alarms.tf"].decode()
+    assert alarms.count('variable "') == alarms.count("  default ")
+    assert "msk_main_alarms_enabled = true" in fixed.instructions[-1]
+
+    files["kafka/msk_main_alarms.tf"] = alarms
+    files["kafka/prod.tfvars"] += "msk_main_alarms_enabled = true\n"
+    for name in ("alarm_topic_arn", "main_consumer_group", "main_consumer_topic"):
+        files["kafka/prod.tfvars"] += f'msk_{name} = "rides"\n'
+    again = fix(files, "monitoring")
+    assert not again.contents
+    assert alarm_counts(again.left) == [0, 8]

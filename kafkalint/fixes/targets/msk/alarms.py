@@ -12,12 +12,13 @@ from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.targets.terraform_module import (
     Module,
     identifier,
-    is_shared_with_skipped,
+    skipped_instances,
     with_arguments,
 )
 from kafkalint.knowledge.msk_alarms import ALARMS, alarm_resource
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Alert, Cluster, platform_of
+from kafkalint.model.cluster import without_keys
 from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.facts.monitoring import notifies, watches
 
@@ -35,10 +36,10 @@ def add_actions(cluster: Cluster, draft: Draft) -> None:
     ]
     if not silent:
         return
-    if is_shared_with_skipped(cluster, draft):  # Its other calls would lack the new variable.
+    module = Module.of(cluster, draft)
+    if _is_shared(cluster, module):  # Other deployments would lack the new variable.
         draft.ask(instruction("msk", "alarm_actions", cluster=cluster.name))
         return
-    module = Module.of(cluster, draft)
     target = fragment("msk", "alarm_actions")
     for labels in dict.fromkeys(module.blocks_around(origin)[0].labels for origin in silent):
         for block in module.blocks("resource", *labels):
@@ -47,59 +48,78 @@ def add_actions(cluster: Cluster, draft: Draft) -> None:
                 module.set_member(block, ["alarm_actions"], target)
     if draft.contents:
         prefix, _ = _prefix_and_key(cluster, module)
-        _write(module, prefix, [], target)
+        _write(module, prefix, [], target, is_optional=False)
 
 
 def add_alarms(cluster: Cluster, draft: Draft) -> None:
-    """Write the missing alarms to a file of their own."""
+    """Write the missing alarms to a file of their own. In a shared module they are optional."""
     signals = [*_missing_signals(cluster)]
     if _needs_disk_alarm(cluster, adds_others=bool(signals)):
         signals.append(_DISK_SIGNAL)
-    if not signals and not _has_unset_variable(cluster):
+    if not signals:
         return
     module = Module.of(cluster, draft)
-    if module.caller and is_shared_with_skipped(cluster, draft):
-        _write_beside_call(cluster, module, signals)
-        return
     prefix, key = _prefix_and_key(cluster, module)
-    _write(module, prefix, [_resource(module, signal, prefix, key) for signal in signals], "")
-    _pass_variables(Module.of(cluster, draft), prefix)
+    is_optional = _is_shared(cluster, module)
+    if module.blocks("variable", _switch(prefix)):  # Another deployment already has the alarms.
+        labels = {block.labels[-1] for block in module.blocks("resource", _TYPE)}
+        signals = [signal for signal in signals if _label(prefix, signal) not in labels]
+    resources = [
+        _resource(module, signal, prefix, key, is_optional=is_optional) for signal in signals
+    ]
+    _write(module, prefix, resources, "", is_optional=is_optional)
+    _enable(cluster, Module.of(cluster, draft), prefix)
 
 
-def _pass_variables(module: Module, prefix: str) -> None:
-    """Pass the alarms' variables through every call from the root module."""
-    ours = (_TOPIC_VARIABLE, f"{prefix}_consumer_group", f"{prefix}_consumer_topic")
-    names = [name for name in ours if module.blocks("variable", name)]
+def _switch(prefix: str) -> str:
+    return f"{prefix}_alarms_enabled"
+
+
+def _label(prefix: str, signal: str) -> str:
+    return f"{prefix}_{ALARMS[signal].name}"
+
+
+def _is_shared(cluster: Cluster, module: Module) -> bool:
+    """Return whether a deployment that needs no alarms may use a module."""
+    if module.caller or module.draft.var_files:  # The other deployments may not be in this run.
+        return True
+    assert cluster.provisioned is not None
+    stack = cluster.provisioned.stack
+    stacks = (other.provisioned.stack for other in module.draft.skipped if other.provisioned)
+    return any(other.path == stack.path and other.id != stack.id for other in stacks)
+
+
+def _shares_call(cluster: Cluster, draft: Draft) -> bool:
+    """Return whether `count` or `for_each` also creates a skipped cluster from its declaration."""
+    siblings = skipped_instances(cluster, draft)
+    return any(without_keys(other.id) == without_keys(cluster.id) for other in siblings)
+
+
+def _enable(cluster: Cluster, module: Module, prefix: str) -> None:
+    """Pass the alarms' variables through every call, and enable the alarms or ask the user to."""
+    switch = _switch(prefix)
+    variables = (switch, _TOPIC_VARIABLE, f"{prefix}_consumer_group", f"{prefix}_consumer_topic")
+    names = [name for name in variables if module.blocks("variable", name)]
+    is_disabled = switch in names
     while caller := module.caller:
+        is_optional = _is_shared(cluster, caller)
         passed = caller.cluster.body.attributes
-        inputs = [f"{name} = var.{name}" for name in names if name not in passed]
-        for line in inputs:
-            caller.add(caller.cluster, line)
-        _write(caller, prefix, [], "".join(inputs))
-        names = [name for name in names if _is_forwarded(caller, name)]
+        inputs = {name: f"var.{name}" for name in names if name not in passed}
+        if switch in inputs and not is_optional:
+            inputs[switch] = "false" if _shares_call(cluster, module.draft) else "true"
+        for name, value in inputs.items():
+            caller.add(caller.cluster, f"{name} = {value}")
+        _write(caller, prefix, [], " ".join(inputs.values()), is_optional=is_optional)
+        if switch in names:
+            is_disabled = _argument(caller, switch) != "true"
+        names = [name for name in names if _argument(caller, name) == f"var.{name}"]
         module = caller
+    if is_disabled:
+        module.draft.ask(instruction("msk", "alarm_switch", prefix=prefix, cluster=cluster.label))
 
 
-def _is_forwarded(caller: Module, name: str) -> bool:
-    return caller.cluster.body.attributes[name].value.source == f"var.{name}"
-
-
-def _write_beside_call(cluster: Cluster, module: Module, signals: list[str]) -> None:
-    """Write the alarms to the root module, so that other calls need no new variables."""
-    root = module.root
-    name = cluster.source.deployed_name
-    brokers = managed_settings(cluster).brokers
-    may_be_elsewhere = module.shared_arguments() or "providers" in root.cluster.body.attributes
-    if signals and (not name or brokers.is_unknown or may_be_elsewhere):
-        raise EditError(f"add the alarms for module {root.cluster.labels[0]} manually")
-    prefix = identifier(f"msk_{name}")
-    resources = []
-    for signal in signals:
-        alarm = ALARMS[signal]
-        count = str(brokers.data) if alarm.is_per_broker else ""
-        label = root.free_name(_TYPE, f"{prefix}_{alarm.name}")
-        resources.append(alarm_resource(alarm, f'"{name}"', count, label=label, prefix=prefix))
-    _write(root, prefix, resources, "")
+def _argument(caller: Module, name: str) -> str:
+    return caller.cluster.body.attributes[name].value.source
 
 
 def _alerts_in_stack(cluster: Cluster) -> list[Alert]:
@@ -114,17 +134,19 @@ def _prefix_and_key(cluster: Cluster, module: Module) -> tuple[str, str]:
     return prefix.removesuffix("_this").removesuffix("_msk"), key
 
 
-def _has_unset_variable(cluster: Cluster) -> bool:
-    """Return whether the alarms may have been written for another call of a shared module."""
-    return any("?" in alert.actions.or_else(()) for alert in _alerts_in_stack(cluster))
-
-
-def _write(module: Module, prefix: str, resources: list[str], edited: str) -> None:
+def _write(
+    module: Module, prefix: str, resources: list[str], edited: str, *, is_optional: bool
+) -> None:
     """Write resources, and declare the variables that they or the edited text refer to."""
     variables = []
+    used = "".join([edited, *resources])
+    switch = _switch(prefix)
+    if f"var.{switch}" in used and not module.blocks("variable", switch):
+        variables.append(fragment("msk", "alarm_switch", prefix=prefix))
+    default = fragment("msk", "optional") if is_optional else ""
     for kind, name in (("alarm_topic", _TOPIC_VARIABLE), ("consumer", f"{prefix}_consumer_group")):
-        if f"var.{name}" in "".join([edited, *resources]) and not module.blocks("variable", name):
-            variables.append(fragment("msk", kind, prefix=prefix))
+        if f"var.{name}" in used and not module.blocks("variable", name):
+            variables.append(fragment("msk", kind, prefix=prefix, default=default))
             module.draft.ask(instruction("msk", kind, prefix=prefix))
     if text := "\n".join([*variables, *resources]):
         path = posixpath.join(module.directory, f"{prefix}_alarms.tf")
@@ -156,7 +178,7 @@ def _may_be_watched(cluster: Cluster, signal: str) -> bool:
     )
 
 
-def _resource(module: Module, signal: str, prefix: str, key: str) -> str:
+def _resource(module: Module, signal: str, prefix: str, key: str, *, is_optional: bool) -> str:
     arguments = module.cluster.body.attributes
     address = ".".join(module.cluster.labels)
     name = f"{address}{key}.cluster_name"
@@ -169,8 +191,11 @@ def _resource(module: Module, signal: str, prefix: str, key: str) -> str:
         name, brokers = (hcl_edits.value_source(arguments[argument]) for argument in inputs)
     alarm = ALARMS[signal]
     count = brokers if alarm.is_per_broker else ""
+    conditions = [f"var.{_switch(prefix)}"] if is_optional else []
     if "count" in arguments:
-        count = f"length({address}) > {key.strip('[]')} ? {count or 1} : 0"
-    label = module.free_name(_TYPE, f"{prefix}_{alarm.name}")
+        conditions.append(f"length({address}) > {key.strip('[]')}")
+    if conditions:
+        count = f"{' && '.join(conditions)} ? {count or 1} : 0"
+    label = module.free_name(_TYPE, _label(prefix, signal))
     resource = alarm_resource(alarm, name, count, label=label, prefix=prefix)
     return with_arguments(resource, module.shared_arguments())
