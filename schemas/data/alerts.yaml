@@ -53,7 +53,7 @@ signals:
     alert: KafkaConsumerGroupStuck
     for: 5m
     severity: warning
-    summary: A consumer group has records to read, but has committed no offset for 15 minutes
+    summary: A consumer group has records to read, but is not catching up
     kafka_exporter: >-
       sum without (partition) (kafka_consumergroup_lag > 0) > 0
       unless sum without (partition) (changes(kafka_consumergroup_current_offset[15m])) > 0
@@ -66,9 +66,11 @@ signals:
       unless sum without (partition) (changes(kafka_burrow_partition_current_offset[15m])) > 0
     opentelemetry: >-
       kafka_consumer_group_lag_sum > 0 unless changes(kafka_consumer_group_offset_sum[15m]) > 0
-    # The Metrics API has no committed offsets, so this finds a lag that never falls.
+    # The Metrics API has no committed offsets, so this finds a lag that has not fallen for 15
+    # minutes. A transaction marker can leave a healthy group with a lag of 1.
     confluent-cloud: >-
-      min_over_time(confluent_kafka_server_consumer_lag_offsets[15m]) > 0
+      confluent_kafka_server_consumer_lag_offsets > 1
+      and confluent_kafka_server_consumer_lag_offsets offset 15m > 1
       unless resets(confluent_kafka_server_consumer_lag_offsets[15m]) > 0
     msk: kafka_consumer_group_ConsumerLagMetrics_Value{name="EstimatedMaxTimeLag"} > 900
   partitions below min.insync.replicas:

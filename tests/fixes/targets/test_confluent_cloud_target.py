@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
+from kafkalint.knowledge import signals
+from tests.support.prometheus_alerts import alert, firing
 
 Capture = pytest.CaptureFixture[str]
 
@@ -91,3 +93,24 @@ def test_shared_availability_is_a_manual_step(block: str, capsys: Capture) -> No
     run(["fix", "--new", "--write", "--env", "auto"])
     assert MAIN.read_text() == text
     assert "for this cluster only" in " ".join(capsys.readouterr().err.split())
+
+
+@pytest.mark.conformance
+@pytest.mark.parametrize(
+    ("values", "fires"),
+    [
+        ("1+100x60", True),
+        ("500+0x60", True),
+        ("1+0x60", False),
+        ("9000-100x60", False),
+        ("_x47 5 stale", False),
+        ("_x45 5+100x15", False),
+    ],
+    ids=["growing", "stuck", "transaction-marker", "falling", "one-sample", "new-group"],
+)
+def test_lag_alert_needs_15_minutes_without_a_decrease(
+    values: str, fires: bool, tmp_path: Path
+) -> None:
+    rule = alert("consumer lag", signals.load()["consumer lag"].expression("confluent-cloud"))
+    series = {"confluent_kafka_server_consumer_lag_offsets": values}
+    assert firing(series, tmp_path, rule) == [fires]
