@@ -199,3 +199,11 @@ def test_alarms_of_a_shared_root_are_enabled_in_the_variable_file() -> None:
     again = fix(files, "monitoring")
     assert not again.contents
     assert alarm_counts(again.left) == [0, 8]
+
+
+def test_root_that_needs_no_variable_file_gets_no_required_variable() -> None:
+    files = {f"prod/{region}.tfvars": "open = false\n" for region in ("eu", "us")}
+    fixed = fix({"prod/main.tf": FORWARDING, **files}, "monitoring")
+    assert not fixed.obstacles
+    variables = fixed.contents["prod/msk_main_alarms.tf"]
+    assert variables.count(b'variable "') == variables.count(b"  default ")

@@ -83,6 +83,9 @@ def _is_shared(cluster: Cluster, module: Module) -> bool:
     """Return whether a deployment that needs no alarms may use a module."""
     if module.caller or module.draft.var_files:  # The other deployments may not be in this run.
         return True
+    has_defaults = all("default" in block.body.attributes for block in module.blocks("variable"))
+    if has_defaults and cluster.unit and cluster.unit.var_files:
+        return True  # It can also be deployed without a variable file.
     assert cluster.provisioned is not None
     stack = cluster.provisioned.stack
     stacks = (other.provisioned.stack for other in module.draft.skipped if other.provisioned)
