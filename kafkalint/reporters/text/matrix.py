@@ -89,8 +89,9 @@ def _without_common_parts(path: str, paths_by_part: Mapping[str, set[str]], widt
         return set.intersection(*matches) if matches else set()
 
     parts = path.split("/")
-    counts = [len(paths_by_part[part]) for part in parts]
-    for index in sorted(range(len(parts)), key=lambda index: -counts[index]):
+    # A directory usually identifies a cluster better than a file name such as server.properties.
+    ranks = [(-len(paths_by_part[part]), "." not in part) for part in parts]
+    for index in sorted(range(len(parts)), key=lambda index: ranks[index]):
         fewer = [*parts[:index], _OMISSION, *parts[index + 1 :]]
         if columns(path) > width and paths_with(fewer) == paths_with(parts):
             parts = fewer

@@ -167,8 +167,8 @@ def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> N
 @pytest.mark.parametrize(
     ("directory", "name"),
     [
-        ("infrastructure/regions/{}/bus", "…/{}/bus/compose.yml"),
-        ("{}/orders-and-payments", "{}/…/compose.yml"),
+        ("infrastructure/regions/{}/bus", "…/regions/{}/bus/…"),
+        ("{}/orders-and-payments", "{}/orders-and-payments/…"),
         ("orders-and-payments-of-the-company-{}", "orders-and-…e-company-{}"),
     ],
 )
@@ -183,7 +183,9 @@ def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> N
 
 def test_name_keeps_several_directories_that_distinguish_it() -> None:
     pairs = list(product(("eu", "us"), ("orders", "payments")))
-    paths = [f"infrastructure/{region}/messaging/{team}/compose.yml" for region, team in pairs]
+    paths = [
+        f"infrastructure/{region}/messaging-systems/{team}/compose.yml" for region, team in pairs
+    ]
 
     lines = matrix(written(dict.fromkeys(paths, SINGLE), width=80))
 
