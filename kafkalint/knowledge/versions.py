@@ -125,7 +125,10 @@ class Defect(NamedTuple):
 
     @property
     def description(self) -> Reason:
-        """Its effect and its id. One that only settings open is described by its rule instead."""
+        """Its effect in a few words, followed by its id.
+
+        Vulnerabilities that depend on settings have no such text; their own rules describe them.
+        """
         effect = phrase(f"defect.{self.id.lower()}")
         return phrase("list.with-remark", text=effect, remark=self.id)
 

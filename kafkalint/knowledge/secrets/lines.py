@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise, takewhile
-from re import Pattern
 from typing import NamedTuple
 
 from kafkalint.core.regex import regex
@@ -181,7 +180,7 @@ def _continuation_of_line(
     return _continuation(line[last_value.start :].strip(), last_value.key_column)
 
 
-def _inline_secrets(number: int, line: str, patterns: Sequence[Pattern[str]]) -> Iterator[Place]:
+def _inline_secrets(number: int, line: str, patterns: Sequence[re.Pattern[str]]) -> Iterator[Place]:
     for pattern in (_VARIABLE, _SETTING, _PROPERTY):
         secrets = (match for match in pattern.finditer(line) if is_secret(*match.groups()))
         yield from ((number, *match.span(2)) for match in secrets)
