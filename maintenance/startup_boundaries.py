@@ -34,7 +34,8 @@ from typing import Literal
 import msgspec
 
 HERE = Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE / "kafka_settings"), str(HERE.parent / "tests" / "kafka")]
+TESTS = HERE.parent / "tests"
+sys.path[:0] = [str(HERE / "kafka_settings"), str(TESTS / "kafka"), str(TESTS / "support")]
 
 import generate  # noqa: E402
 from harness.archive import CLUSTER_ID  # noqa: E402

@@ -50,6 +50,7 @@ from confluent_kafka.admin import (
 )
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "kafka"))
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "support"))
 
 from harness.cluster import SECONDS, STOP_SECONDS, Cluster, wait_until
 from harness.installation import install
