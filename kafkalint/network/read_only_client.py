@@ -220,7 +220,7 @@ class Reader:
             wire.fetch_api_versions()
             if settings.sasl:
                 wire.log_in(settings)
-            cluster_id = getattr(wire.describe(), "cluster_id", None)
+            cluster_id = wire.describe().cluster_id
             if address == self._first:
                 self._cluster_id = cluster_id
             elif cluster_id != self._cluster_id:  # a hostile broker may advertise foreign brokers
@@ -272,7 +272,7 @@ class ApiError(Exception):
 
     def __init__(self, code: int, message: str | None = None) -> None:
         self.cause = kafka_errors.for_code(code)
-        name = getattr(self.cause, "message", "") or self.cause.__name__
+        name = self.cause.message or self.cause.__name__
         if issubclass(self.cause, _PERMISSION_ERRORS) or len(message or "") > _MAX_ERROR_LENGTH:
             message = ""  # brokers quote the whole request where they refuse it
         super().__init__(f"{name}: {message}" if message else name)
@@ -325,7 +325,7 @@ def _error_kind(error: BaseException | None) -> _ErrorKind:
         return "version"
     if issubclass(cause, _TIMEOUT_ERRORS):
         return "timeout"
-    is_retriable = isinstance(error, ApiError) and getattr(cause, "retriable", False)
+    is_retriable = isinstance(error, ApiError) and error.cause.retriable
     if issubclass(cause, _UNAVAILABLE_ERRORS) or is_retriable:
         return "unavailable"
     return "error"

@@ -3,6 +3,9 @@
 Each `fetch_` function takes a `Reader` and a snapshot of the reachable brokers, the controller and
 the failed connections, and returns a partial snapshot. Failures of single items become refusals; a
 total failure raises.
+
+Read the fields of a response directly, so that a wrong name raises. For a field that the response's
+version lacks, kafka-python returns the default of Kafka's schema.
 """
 
 from __future__ import annotations

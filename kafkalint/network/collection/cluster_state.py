@@ -21,6 +21,7 @@ from kafkalint.network.collection import (
     query_brokers,
 )
 from kafkalint.network.read_only_client import (
+    ApiError,
     Reader,
     check,
     enum_name,
@@ -59,7 +60,6 @@ def describe(reader: Reader) -> Snapshot:
         check(answer.error_code, answer.error_message)
         reports_fenced = answer.API_VERSION >= 2
         brokers = [_broker(node, node.broker_id, reports_fenced) for node in answer.brokers]
-        operations = answer.authorized_operations
     else:
         answer = reader.fetch(
             MetadataRequest(
@@ -70,11 +70,10 @@ def describe(reader: Reader) -> Snapshot:
             )
         )
         brokers = [_broker(node, node.node_id, False) for node in answer.brokers]
-        operations = getattr(answer, "cluster_authorized_operations", None)
     return Snapshot(
         cluster_id=answer.cluster_id,
         controller_id=answer.controller_id,
-        authorized_operations=operation_names(operations),
+        authorized_operations=operation_names(answer.authorized_operations),
         brokers=tuple(sorted(brokers, key=lambda broker: broker.id)),
     )
 
@@ -174,15 +173,15 @@ def _describe_quorum(reader: Reader) -> Quorum:
             topics=[topic(topic_name=METADATA_TOPIC, partitions=[partition])]
         )
     )
-    check(answer.error_code, getattr(answer, "error_message", None))
+    check(answer.error_code, answer.error_message)
     metadata = answer.topics[0].partitions[0]
-    check(metadata.error_code, getattr(metadata, "error_message", None))
+    check(metadata.error_code, metadata.error_message)
     return _quorum(answer, metadata)
 
 
 def _quorum(answer: Any, partition: Any) -> Quorum:
     endpoints = {}
-    for node in getattr(answer, "nodes", None) or ():
+    for node in answer.nodes or ():
         endpoints[node.node_id] = tuple(
             Endpoint(listener.name, listener.host, listener.port) for listener in node.listeners
         )
@@ -193,11 +192,11 @@ def _quorum(answer: Any, partition: Any) -> Quorum:
         offset = replica.log_end_offset
         return QuorumMember(
             replica.replica_id,
-            str(getattr(replica, "replica_directory_id", None) or ""),
+            str(replica.replica_directory_id or ""),
             offset,
             end - offset if offset >= 0 else None,
-            _if_reported(getattr(replica, "last_fetch_timestamp", None)),
-            _if_reported(getattr(replica, "last_caught_up_timestamp", None)),
+            _if_reported(replica.last_fetch_timestamp),
+            _if_reported(replica.last_caught_up_timestamp),
             endpoints.get(replica.replica_id, ()),
         )
 
@@ -281,8 +280,7 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 
 def _log_dir(answer: Any, has_disk_sizes: bool) -> LogDir:
-    error = kafka_errors.for_code(answer.error_code) if answer.error_code else None
-    name = getattr(error, "message", "") or (error.__name__ if error else "")
+    name = str(ApiError(answer.error_code)) if answer.error_code else ""
     total = _if_reported(answer.total_bytes) if has_disk_sizes else None
     usable = _if_reported(answer.usable_bytes) if has_disk_sizes else None
     if name:

@@ -58,8 +58,8 @@ def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
         groups = (
             Group(
                 group.group_id,
-                _upper_snake_case(str(getattr(group, "group_state", None) or "")),
-                str(getattr(group, "group_type", None) or "").lower(),
+                _upper_snake_case(group.group_state or ""),
+                (group.group_type or "").lower(),
                 group.protocol_type or "",
                 coordinator=broker.id,
             )
@@ -146,10 +146,12 @@ def _fetch_batches(
         if isinstance(answer, BaseException):
             failed += [(f"group {group.id}", answer) for group in batch]
             continue
-        for result in getattr(answer, "groups", None) or [answer]:
-            name = getattr(result, "group_id", None) or batch[0].id
+        results = {result.group_id: result for result in answer.groups or ()}
+        # Before version 8, OffsetFetch answers for one group, at the top level.
+        for name, result in (results or {batch[0].id: answer}).items():
             try:
-                check(result.error_code, getattr(result, "error_message", None))
+                has_message = call != "OffsetFetch"
+                check(result.error_code, result.error_message if has_message else None)
                 groups.append(read(name, result))
             except Exception as error:
                 failed.append((f"group {name}", error))
@@ -162,7 +164,7 @@ def _classic_member(answer: Any, protocol_type: str) -> Member:
         answer.member_id,
         answer.client_id,
         answer.client_host,
-        getattr(answer, "group_instance_id", None),
+        answer.group_instance_id,
         _assignment(answer.member_assignment) if protocol_type == "consumer" else {},
     )
 

@@ -51,7 +51,7 @@ def _acl(resource: Any, answer: Any) -> Acl:
     return Acl(
         enum_name(ResourceType, resource.resource_type),
         resource.resource_name,
-        enum_name(ACLResourcePatternType, getattr(resource, "pattern_type", 3)),
+        enum_name(ACLResourcePatternType, resource.pattern_type),
         answer.principal,
         answer.host,
         enum_name(ACLOperation, answer.operation),

@@ -114,7 +114,7 @@ def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
 def _topic(answer: Any, has_elr: bool) -> Topic:
     partitions = [_partition(partition, has_elr) for partition in answer.partitions]
     partitions.sort(key=lambda partition: partition.id)
-    identity = str(getattr(answer, "topic_id", None) or "")
+    identity = str(answer.topic_id or "")
     return Topic(answer.name, identity, bool(answer.is_internal), tuple(partitions))
 
 
@@ -126,7 +126,7 @@ def _partition(answer: Any, has_elr: bool) -> Partition:
         tuple(answer.isr_nodes),
         _broker_ids(answer.eligible_leader_replicas) if has_elr else None,
         _broker_ids(answer.last_known_elr) if has_elr else None,
-        tuple(getattr(answer, "offline_replicas", None) or ()),
+        tuple(answer.offline_replicas or ()),
     )
 
 
