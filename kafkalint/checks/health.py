@@ -248,6 +248,9 @@ def active_controller(cluster: Cluster) -> Problems:
             yield Problem("none-reported", metrics.has_controller.origins, source=metrics.source)
         return
     is_active = has_active_controller(cluster)
+    if is_active.is_unknown and cluster.running and cluster.running.is_controller_silent:
+        yield Problem("requests-time-out", is_active.origins)
+        return
     if is_active.need():
         return
     if cluster.running and cluster.running.has_quorum:

@@ -376,7 +376,9 @@ class Running(Record):
         dynamic_defaults: The settings that are stored for all brokers, as far as they were seen.
         active_controller: The ID of the quorum leader, or of the controller in ZooKeeper mode.
         unreachable: The IDs of the brokers to which the connection failed.
-        has_controller: False if no controller responds, or a majority of the voters is down.
+        has_controller: False if the voters are known to have no leader or no majority.
+        is_controller_silent: Whether the brokers get no answer from the controller. One frozen
+            voter is enough for that.
         unfenced_down: The IDs of the brokers that are down although the metadata lists them as up.
         is_metadata_stale: Whether leaders and in-sync replicas may be out of date.
         moving: The number of partitions being reassigned.
@@ -400,6 +402,7 @@ class Running(Record):
     active_controller: int | None = None
     unreachable: frozenset[int] = frozenset()
     has_controller: Value[bool] = absent()
+    is_controller_silent: bool = False
     unfenced_down: frozenset[int] = frozenset()
     is_metadata_stale: bool = False
     moving: Value[int] = absent()

@@ -29,6 +29,15 @@ problems:
   no-response:
     title: No controller responds
     message: No controller of the cluster responds.
+  requests-time-out:
+    title: Brokers get no answer from the controller
+    message: The requests that the brokers forward to the controller time out.
+    why: >-
+      Either the quorum has no majority, or the brokers still wait for a frozen controller that has
+      been replaced. Changes to topics, settings and ACLs fail meanwhile.
+    fix:
+      summary: Start the controllers that are down, and restart one that hangs
+      note: Do not reformat a controller's storage. Its metadata log may be the only complete copy.
   none-reported:
     title: No broker is the active controller
     message: Every broker reports to {source} that it is not the controller.
@@ -53,6 +62,15 @@ ko:
     no-response:
       title: 응답하는 컨트롤러가 없습니다
       message: 클러스터의 어떤 컨트롤러도 응답하지 않습니다.
+    requests-time-out:
+      title: 브로커가 컨트롤러의 응답을 받지 못합니다
+      message: 브로커가 컨트롤러로 전달한 요청이 시간 초과됩니다.
+      why: >-
+        쿼럼에 과반수가 없거나, 이미 교체된 멈춘 컨트롤러를 브로커가 계속 기다리고 있습니다. 그동안 토픽, 설정, ACL을
+        변경할 수 없습니다.
+      fix:
+        summary: 다운된 컨트롤러를 시작하고, 멈춘 컨트롤러는 재시작합니다
+        note: 컨트롤러의 스토리지를 다시 포맷하지 마십시오. 그 메타데이터 로그가 유일하게 온전한 사본일 수 있습니다.
     none-reported:
       title: 활성 컨트롤러인 브로커가 없습니다
       message: 모든 브로커가 자신은 컨트롤러가 아니라고 {source}에 보고합니다.
@@ -79,8 +97,25 @@ examples:
         - {call: DescribeQuorum, scope: cluster, kind: timeout, error: timed out}
         - {call: ListPartitionReassignments, scope: cluster, kind: timeout, error: timed out}
   - bad: snapshot.yaml
-    name: dedicated controllers do not respond
+    name: two of three dedicated controllers do not respond
     finds: ["cluster orders-prod [no-response]"]
+    text: |
+      cluster_id: orders-prod
+      brokers:
+        - id: 1
+          host: kafka-1
+          configs:
+            controller.quorum.voters: {value: "11@c1:9093,12@c2:9093,13@c3:9093", source: STATIC_BROKER_CONFIG}
+      controllers:
+        refusals:
+          - {call: Connect, scope: controller 11, kind: timeout, error: timed out}
+          - {call: Connect, scope: controller 12, kind: timeout, error: timed out}
+      refusals:
+        - {call: DescribeQuorum, scope: cluster, kind: timeout, error: timed out}
+        - {call: ListPartitionReassignments, scope: cluster, kind: timeout, error: timed out}
+  - bad: snapshot.yaml
+    name: the dedicated controllers were not asked
+    finds: ["cluster orders-prod [requests-time-out]"]
     text: |
       cluster_id: orders-prod
       brokers: [{id: 1, host: kafka-1, fenced: false}]

@@ -1408,6 +1408,9 @@ unknown.topics:
 unknown.groups:
   en: the groups were not read
   ko: 그룹을 읽지 못함
+unknown.offline-offsets:
+  en: partitions of __consumer_offsets are offline
+  ko: __consumer_offsets의 파티션이 오프라인임
 unknown.committed-offsets:
   en: committed offsets were not read
   ko: 커밋된 오프셋을 읽지 못함
@@ -1590,6 +1593,9 @@ loss.not-durable:
 loss.quorum-needs-missing-voter:
   en: the quorum is lost unless a missing voter returns
   ko: 빠진 투표자가 복귀하지 않으면 쿼럼이 깨집니다
+loss.controller-not-found:
+  en: brokers that do not list all controllers may be fenced
+  ko: 일부 컨트롤러만 아는 브로커가 펜싱될 수 있습니다
 loss.maybe-quorum:
   en: "{effect}; the quorum may be lost"
   ko: "{effect}; 쿼럼이 깨질 수 있습니다"
@@ -2550,6 +2556,18 @@ quorum.unread:
 quorum.doubtful-voter:
   en: the quorum depends on a voter that may be down or behind
   ko: 쿼럼에 필요한 투표자가 다운되었거나 뒤처졌을 수 있음
+quorum.no-listed-voter-left:
+  en: >-
+    broker {id} lists none of the remaining voters, and may be fenced: first restart each such broker
+    with all controllers in {key}
+  ko: >-
+    브로커 {id}의 설정에 남는 투표자가 없어 펜싱될 수 있음: 먼저 이런 브로커의 {key}에 모든 컨트롤러를 적고 재시작
+quorum.listed-voters-unread:
+  en: the controller addresses of broker {id} could not be read
+  ko: 브로커 {id}의 컨트롤러 주소를 읽지 못함
+quorum.one-listed-voter:
+  en: "{node} lists only one controller"
+  ko: "{node}의 설정에 컨트롤러가 한 대뿐임"
 quorum.roles:
   en: process.roles is not known
   ko: process.roles 값을 알 수 없음

@@ -23,7 +23,10 @@ requirements:
     violated-by:
       broker-count-below-three: true
       quorum-too-small: true
-      no-active-controller: true
+      no-active-controller/voters-down: true
+      no-active-controller/no-majority: true
+      no-active-controller/no-response: true
+      no-active-controller/none-reported: true
       # Only a bare majority of the voters is deployed.
       quorum-shared-failure-domain/voters-not-deployed: quorum.size <= 3
 

@@ -142,7 +142,7 @@ def test_unread_controllers_are_named_in_the_rows_that_depend_on_them(operator: 
     with_controllers = operator.audit(*operator.controller_options())
 
     limited = {name for name, row in without.rows.items() if "brokers only" in row["evidence"]}
-    assert limited == {"zones", "tls", "acls"}
+    assert limited == {"zones", "replication", "tls", "acls"}
     assert "--bootstrap-controller" in without.rows["acls"]["evidence"]
     assert with_controllers.rows["acls"]["evidence"] == "the authorizer denies by default"
     assert (with_controllers.exit_status, with_controllers.notices) == (0, [])

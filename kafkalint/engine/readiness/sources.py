@@ -17,7 +17,8 @@ from kafkalint.model.facts.authorization import (
     has_authorizer,
     serves_anonymous_clients,
 )
-from kafkalint.model.facts.availability.racks import zone
+from kafkalint.model.facts.availability.failure_formulas import DURABLE_COPIES
+from kafkalint.model.facts.availability.racks import are_spread, zone
 from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
@@ -25,10 +26,11 @@ from kafkalint.model.facts.nodes import (
     is_zookeeper_mode,
 )
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.settings import effective
 
 FROM_FILES = "from-files"
 
-_DEPEND_ON_CONTROLLERS: tuple[RequirementId, ...] = ("zones", "tls", "acls")
+_DEPEND_ON_CONTROLLERS: tuple[RequirementId, ...] = ("zones", "replication", "tls", "acls")
 _DEPEND_ON_BROKER_SETTINGS: tuple[RequirementId, ...] = (
     "replication",
     "min-isr",
@@ -47,9 +49,10 @@ def qualifiers(requirement_id: RequirementId, cluster: Cluster) -> tuple[str, ..
         result.append(FROM_FILES)
     if requirement_id == "storage" and _files_lack_controllers(cluster):
         result.append("brokers-only")
-    elif _has_unread_controllers(requirement_id, cluster):
-        were_asked = cluster.running.has_asked_controllers
-        result.append("brokers-only" if were_asked else "controllers-not-asked")
+    elif _has_unproven_controllers(requirement_id, cluster):
+        are_in_files = any(node.is_from_files for node in dedicated_controllers(cluster))
+        were_read = cluster.running.has_asked_controllers or are_in_files
+        result.append("brokers-only" if were_read else "controllers-not-asked")
     return tuple(result)
 
 
@@ -114,7 +117,7 @@ def _files_lack_controllers(cluster: Cluster) -> bool:
     return not dedicated_controllers(cluster.described)
 
 
-def _has_unread_controllers(requirement_id: RequirementId, cluster: Cluster) -> bool:
+def _has_unproven_controllers(requirement_id: RequirementId, cluster: Cluster) -> bool:
     if cluster.managed or requirement_id not in _DEPEND_ON_CONTROLLERS:
         return False
     if _has_unlisted_voters(cluster):
@@ -128,9 +131,15 @@ def _has_unread_controllers(requirement_id: RequirementId, cluster: Cluster) -> 
 def _is_accounted_for(requirement_id: RequirementId, controller: Node) -> bool:
     if requirement_id == "acls":
         return has_authorizer(controller).is_known
-    if requirement_id == "zones" and zone(controller).is_known:
-        return True
+    if requirement_id == "zones":
+        return zone(controller).is_known or _files_spread_voters(controller.cluster)
+    if requirement_id == "replication":
+        return effective(controller, "default.replication.factor").or_else(0) >= DURABLE_COPIES
     return controller.is_from_files or not controller.incomplete_reason
+
+
+def _files_spread_voters(cluster: Cluster) -> bool:
+    return cluster.described is not None and are_spread(dedicated_controllers(cluster.described))
 
 
 def _has_unlisted_voters(cluster: Cluster) -> bool:

@@ -102,7 +102,7 @@ def rows_with(text: str, report: Report) -> set[str]:
 def test_rows_that_depend_on_unread_controllers_name_the_option() -> None:
     limited = rows_with("brokers only (add --bootstrap-controller)", compare())
 
-    assert limited == {"zones", "tls", "acls"}
+    assert limited == {"zones", "replication", "tls", "acls"}
 
 
 def test_controllers_are_unread_if_the_quorum_is_too() -> None:
@@ -114,8 +114,8 @@ def test_files_of_the_controllers_replace_the_limit() -> None:
 
     report = compare()
 
-    assert rows_with("brokers only", report) == set()
-    assert rows_with("based on the files", report) == {"tls", "acls", "storage"}
+    assert rows_with("brokers only", report) == {"zones"}  # The controllers have no racks.
+    assert rows_with("based on the files", report) == {"replication", "tls", "acls", "storage"}
     assert "taken from the files: controller" in report.notices[0].message
 
 
@@ -141,7 +141,9 @@ def test_files_without_the_controllers_keep_the_limit() -> None:
     for number in CONTROLLERS:
         Path(f"kafka-{number}.properties").unlink()
 
-    assert rows_with("brokers only", compare()) == {"zones", "tls", "acls", "storage"}
+    limited = rows_with("brokers only", compare())
+
+    assert limited == {"zones", "replication", "tls", "acls", "storage"}
 
 
 @pytest.mark.parametrize("quorum", [{}, {"quorum": None}], ids=["listed", "not listed"])
@@ -248,7 +250,7 @@ def test_node_pool_stands_for_each_node_of_its_role(is_read: bool) -> None:
 
     report = compare(brokers=[broker(number, is_read=is_read) for number in BROKERS])
 
-    assert rows_with("brokers only", report) == set()
+    assert rows_with("brokers only", report) == {"zones"}  # Nothing spreads the controllers.
     assert {rows(report)[name].status for name in ("tls", "authentication", "acls")} == {"met"}
 
 

@@ -6,6 +6,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from kraft_snapshots import VOTERS, configs, kraft, node_settings
 from msgspec.structs import replace
 
 from kafkalint import audit
@@ -190,6 +191,52 @@ def test_next_loss_includes_a_doubtful_quorum(snapshot: seen.Snapshot, expected:
 
     assert expected in effect
     assert any("quorum" in reason for reason in stopping.evaluate(cluster, ["1"]).unknown)
+
+
+@pytest.mark.parametrize(
+    ("asked", "expected"),
+    [("", Status.UNKNOWN), ("permission", Status.UNKNOWN), ("timeout", Status.NOT_MET)],
+)
+def test_only_silent_controllers_prove_a_lost_quorum(asked: str, expected: Status) -> None:
+    healthy = kraft([4, 5, 6], [1, 2, 3], {VOTERS: SETTINGS[VOTERS]})
+    failures = tuple(seen.Refusal("Connect", f"controller {n}", asked, "") for n in (1, 2))
+    controllers = seen.Controllers(refusals=failures) if asked else None
+    snapshot = replace(
+        healthy, quorum=None, reassignments=None, refusals=TIMEOUTS, controllers=controllers
+    )
+
+    assert status(snapshot) is expected
+    assert "no-active-controller" in {finding.rule.id for finding in report(snapshot).findings}
+
+
+@pytest.mark.parametrize(
+    ("requirement", "settings", "qualifiers"),
+    [
+        ("replication", None, ("controllers-not-asked",)),
+        ("replication", {"default.replication.factor": "1"}, ("brokers-only",)),
+        ("replication", {}, ()),
+        ("zones", {}, ("brokers-only",)),
+    ],
+)
+def test_tick_covers_only_the_controllers_that_prove_it(
+    requirement: str, settings: dict[str, str] | None, qualifiers: tuple[str, ...]
+) -> None:
+    snapshot = kraft([4, 5, 6], [1, 2, 3], {VOTERS: SETTINGS[VOTERS]})
+    if settings is not None:
+        read = {n: configs(node_settings(n, "controller") | settings) for n in (1, 2, 3)}
+        snapshot = replace(snapshot, controllers=seen.Controllers(read))
+
+    (checklist,) = report(snapshot).checklists.values()
+
+    assert checklist[requirement].status is Status.MET
+    assert checklist[requirement].qualifiers == qualifiers
+
+
+def test_lag_is_unknown_while_committed_offsets_are_offline() -> None:
+    offsets = seen.Topic("__consumer_offsets", partitions=(seen.Partition(0, -1, (2,), (2,)),))
+    cluster = model.cluster(replace(CLUSTER, topics=(offsets,), groups=(), refusals=()))
+
+    assert current_state(cluster).worst_lag is None
 
 
 def test_share_group_leaves_the_lag_complete() -> None:

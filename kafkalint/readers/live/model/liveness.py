@@ -12,7 +12,14 @@ from kafkalint.model import addresses
 from kafkalint.model.facts.availability.failure_formulas import quorum_continues
 from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
 from kafkalint.model.facts.quorum import VOTER
-from kafkalint.readers.live.snapshot import Broker, Quorum, Snapshot, broker_setting, uses_zookeeper
+from kafkalint.readers.live.snapshot import (
+    Broker,
+    Controllers,
+    Quorum,
+    Snapshot,
+    broker_setting,
+    uses_zookeeper,
+)
 
 _MIN_COMPLETE_BOOTSTRAP_SERVERS = 3
 """A shorter list is often a load balancer, or only the first controllers."""
@@ -27,12 +34,15 @@ class Liveness:
         is_quorum_lost: Whether no controller can change the metadata.
         is_metadata_stale: Whether leaders and in-sync replicas may be out of date.
         is_zookeeper_silent: Whether the requests for which a broker reads ZooKeeper timed out.
+        is_controller_silent: Whether the requests that brokers forward timed out, and no majority
+            of the voters is known to answer.
     """
 
     unfenced_down: frozenset[int]
     is_quorum_lost: bool
     is_metadata_stale: bool
     is_zookeeper_silent: bool = False
+    is_controller_silent: bool = False
 
 
 def assess(snapshot: Snapshot) -> Liveness:
@@ -50,14 +60,14 @@ def assess(snapshot: Snapshot) -> Liveness:
     quorum = snapshot.quorum
     is_unanswered = quorum is None and _failed(snapshot, "DescribeQuorum", "timeout", "unavailable")
 
+    is_silent = False
     if quorum is not None:
         down = suspects & _silent_members(quorum)
         has_no_leader = quorum.leader == -1
     elif is_unanswered:
         down = suspects & voters
-        # Brokers forward requests to a frozen leader even after the others have replaced it.
-        has_timed_out = _failed(snapshot, "ListPartitionReassignments", "timeout")
-        has_no_leader = has_timed_out and not _majority_answers(snapshot, voters)
+        is_silent = _is_controller_silent(snapshot, voters)
+        has_no_leader = is_silent and _too_many_are_silent(snapshot, voters)
     else:  # ZooKeeper mode, or a denied request
         return Liveness(frozenset(), is_quorum_lost=False, is_metadata_stale=False)
 
@@ -66,14 +76,38 @@ def assess(snapshot: Snapshot) -> Liveness:
     if is_lost and quorum is None:
         down |= refusing
     unfenced_down = down & serving
-    return Liveness(unfenced_down, is_lost, is_lost or is_unanswered or bool(unfenced_down))
+    is_stale = is_lost or is_unanswered or bool(unfenced_down)
+    return Liveness(unfenced_down, is_lost, is_stale, is_controller_silent=is_silent)
+
+
+def _is_controller_silent(snapshot: Snapshot, voters: set[int]) -> bool:
+    # Brokers forward requests to a frozen leader even after the others have replaced it.
+    has_timed_out = _failed(snapshot, "ListPartitionReassignments", "timeout")
+    return has_timed_out and not _majority_answers(snapshot, voters)
+
+
+def _too_many_are_silent(snapshot: Snapshot, voters: set[int]) -> bool:
+    """Return whether the voters that were asked and did not answer leave no majority."""
+    controllers = snapshot.controllers or Controllers()
+    failures = (*snapshot.refusals, *controllers.refusals)
+    scopes = {failure.scope for failure in failures if failure.kind in ("timeout", "unavailable")}
+    silent = voters & _fenced_brokers(snapshot)
+    for number in voters - _answering_controllers(snapshot):
+        if f"broker {number}" in scopes or f"controller {number}" in scopes:
+            silent.add(number)
+    return bool(voters) and not quorum_continues(len(voters), len(silent))
+
+
+def _answering_controllers(snapshot: Snapshot) -> set[int]:
+    answering = {broker.id for broker in _combined_nodes(snapshot)}
+    if snapshot.controllers is not None:
+        answering.update(snapshot.controllers.configs)
+    return answering
 
 
 def _majority_answers(snapshot: Snapshot, voters: set[int]) -> bool:
     """Return whether most voters reported their settings. If unknown, any unread node may vote."""
-    answering = {broker.id for broker in _combined_nodes(snapshot)}
-    if snapshot.controllers is not None:
-        answering.update(snapshot.controllers.configs)
+    answering = _answering_controllers(snapshot)
     candidates = voters or answering | _unread_broker_ids(snapshot)
     return bool(answering) and quorum_continues(len(candidates), len(candidates - answering))
 

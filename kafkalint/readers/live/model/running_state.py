@@ -84,7 +84,17 @@ def _unknown_groups_reason(snapshot: Snapshot) -> Reason:
     fenced = {broker.id for broker in snapshot.brokers or () if broker.fenced}
     if unreachable_brokers(snapshot).keys() - fenced:
         return phrase("unknown.some-brokers")  # each lists only the groups that it coordinates
+    if _are_offsets_offline(snapshot):
+        return phrase("unknown.offline-offsets")
     return phrase("unknown.groups") if snapshot.groups is None else NO_REASON
+
+
+def _are_offsets_offline(snapshot: Snapshot) -> bool:
+    """Return whether some groups have no coordinator, so that no broker lists them."""
+    for topic in snapshot.topics or ():
+        if topic.name == "__consumer_offsets":
+            return any(partition.leader == -1 for partition in topic.partitions)
+    return False
 
 
 def _has_controller(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Value[bool]:
@@ -113,6 +123,7 @@ def running(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Running:
         active_controller=snapshot.quorum.leader if snapshot.quorum else zookeeper_controller,
         unreachable=frozenset(unreachable_brokers(snapshot)),
         has_controller=_has_controller(snapshot, liveness, origin),
+        is_controller_silent=liveness.is_controller_silent,
         unfenced_down=liveness.unfenced_down,
         is_metadata_stale=liveness.is_metadata_stale,
         zookeeper_error=_ZOOKEEPER_SILENT if liveness.is_zookeeper_silent else NO_REASON,
