@@ -100,7 +100,11 @@ def _observed_effect(cluster: Cluster, group: Sequence[Loss]) -> _Effect:
     doubts = [loss.quorum.reason for loss in group if loss.quorum.is_unknown]
     if any(doubt.find("quorum.doubtful-voter") for doubt in doubts):
         return Status.NOT_MET, say("loss.quorum-needs-missing-voter")
-    return _partition_effect(cluster, group, may_lose_quorum=bool(doubts))
+    status, effect = _partition_effect(cluster, group, may_lose_quorum=bool(doubts))
+    may_fence = any(doubt.find("quorum.no-listed-voter-left") for doubt in doubts)
+    if may_fence and status is Status.UNKNOWN:
+        return Status.NOT_MET, say("loss.controller-not-found")
+    return status, effect
 
 
 def _partition_effect(cluster: Cluster, group: Sequence[Loss], *, may_lose_quorum: bool) -> _Effect:

@@ -15,6 +15,7 @@ from kafkalint.core.values import Value, all_of, all_origins, derive, known, unk
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability import failure_formulas as failure
+from kafkalint.model.facts.availability.controller_discovery import single_voter_doubt
 from kafkalint.model.facts.availability.racks import (
     REQUIRED_ZONES,
     are_spread,
@@ -319,6 +320,8 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
         result.append(_broker_loss_outcome(topic, label))
     if cluster_quorum is not None:
         survives = survives_voter_loss(cluster_quorum)
+        if survives.is_true and (doubt := single_voter_doubt(cluster)):
+            survives = unknown(doubt, cluster_quorum.anchor)
         if quorum_of_brokers(cluster):
             result.append(_quorum_outcome(cluster_quorum, "any broker", survives))
         else:

@@ -18,6 +18,7 @@ from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Partition, Running, Topic
 from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability import failure_formulas
+from kafkalint.model.facts.availability.controller_discovery import discovery_doubt
 from kafkalint.model.facts.availability.failure_formulas import FINE, OFFLINE, REFUSES
 from kafkalint.model.facts.availability.racks import rack, spreads_itself
 from kafkalint.model.facts.health.partition_state import broker_id, brokers_down
@@ -236,7 +237,7 @@ def losses(cluster: Cluster) -> tuple[Loss, ...]:
         _partition_loss(cluster, domain.brokers)._replace(
             kind=domain.kind,
             name=domain.name,
-            quorum=quorum_left(cluster, domain.voters, domain.unlocated_voters),
+            quorum=quorum_left(cluster, domain.voters | domain.brokers, domain.unlocated_voters),
         )
         for domain in _domains(cluster)
     )
@@ -354,6 +355,7 @@ def quorum_left(
     """Return whether a majority of caught-up voters remains; absent if ZooKeeper responds.
 
     The location of the `unlocated_voters` is unknown, so they may fail with the nodes `lost`.
+    The result is also unknown if a remaining broker may not find that majority.
     """
     if has_active_controller(cluster).is_false:
         return known(False, cluster.anchor)
@@ -369,6 +371,8 @@ def quorum_left(
     following = caught_up & {voter.id for voter in voters if is_following(voter)}
     if len(following) < majority:
         return unknown(phrase("quorum.doubtful-voter"), cluster.anchor)
+    if doubt := discovery_doubt(cluster, lost, following):
+        return unknown(doubt, cluster.anchor)
     if len(following - unlocated_voters) < majority:
         return unknown(phrase("placement.controllers"), cluster.anchor)
     return known(True, cluster.anchor)

@@ -9,11 +9,12 @@ from fnmatch import fnmatchcase
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.availability import running_losses
+from kafkalint.model.facts.availability.controller_discovery import omits_voters, voter_ids
 from kafkalint.model.facts.availability.failure_formulas import OFFLINE, REFUSES
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.running_losses import PartitionId
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import brokers, kafka_nodes
 
 ZONE = "zone:"
 
@@ -59,16 +60,22 @@ def targets(cluster: Cluster) -> dict[str, set[int]]:
 
 
 def restart_order(cluster: Cluster) -> list[Node]:
-    """Return stopped nodes, standby controllers, brokers by zone, then the active controller."""
+    """Return stopped nodes, standby controllers, brokers by zone, then the active controller.
+
+    Brokers that list only some voters precede the voters, which cannot stop until that is fixed.
+    """
     active = cluster.running.active_controller if cluster.running else None
     broker_ids = set(map(broker_id, brokers(cluster)))
+    voters = voter_ids(cluster)
 
-    def rank(node: Node) -> tuple[bool, bool, bool, str, int]:
+    def rank(node: Node) -> tuple[bool, bool, bool, bool, str, int]:
         number = broker_id(node)
         is_up = node.is_up.or_else(True)
-        return number == active, is_up, number in broker_ids, zone(node).or_else(""), number
+        finds_leader = number in voters or not omits_voters(node)
+        is_broker = number in broker_ids
+        return number == active, is_up, finds_leader, is_broker, zone(node).or_else(""), number
 
-    return sorted(cluster.nodes, key=rank)
+    return sorted(kafka_nodes(cluster), key=rank)
 
 
 def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection[str] = ()) -> Stop:

@@ -1,0 +1,123 @@
+"""Which voters a node can ask for the leader of the quorum.
+
+A voter learns of a new leader from the election. A broker without a vote asks only the addresses in
+its own settings, even if the metadata log lists more voters. If none of them answers, the broker is
+fenced (observed on Kafka 4.4).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.model import Cluster, Node, addresses
+from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY, Address
+from kafkalint.model.facts import once
+from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum, voters
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, controllers, is_combined
+from kafkalint.model.facts.quorum import UNSET_ID
+from kafkalint.model.facts.settings import setting_text
+
+_LOCALHOST = frozenset({"localhost", "127.0.0.1", "::1"})
+
+
+def voter_ids(cluster: Cluster) -> set[int]:
+    """Return the IDs of the voters that a running cluster reports."""
+    return {voter.id for voter in voters(cluster)}
+
+
+def _quorum_setting(node: Node) -> str:
+    return setting_text(node, BOOTSTRAP_SERVERS_KEY) or setting_text(node, VOTERS_KEY)
+
+
+@once
+def listed_voter_ids(node: Node) -> frozenset[int] | None:
+    """Return the IDs of the voters in a node's settings.
+
+    The result is None if the settings were not read, or if an address belongs to no known voter:
+    it may be a load balancer for all of them.
+    """
+    listed = set()
+    for address in addresses.voters(_quorum_setting(node)):
+        number = _voter_at(node.cluster, address)
+        if number is None:
+            return None
+        listed.add(number)
+    return frozenset(listed) or None
+
+
+def _voter_at(cluster: Cluster, address: Address) -> int | None:
+    if address.id.isdecimal():
+        return int(address.id)
+    matches = set()
+    for number, endpoint in _endpoints(cluster):
+        if endpoint.port == address.port and _is_same_host(endpoint.host, address.host):
+            matches.add(number)
+    return matches.pop() if len(matches) == 1 else None
+
+
+@once
+def _endpoints(cluster: Cluster) -> list[tuple[int, Address]]:
+    """Return each known address of each controller, with its ID."""
+    endpoints = []
+    for voter in voters(cluster):
+        endpoints.append((voter.id, Address(voter.host.or_else(""), str(voter.port.or_else(0)))))
+    for node in controllers(cluster):
+        hosts = {listener.advertised_host.or_else("") for listener in listeners(node)}
+        for listener in listeners(node):
+            if listener.is_controller.is_true:
+                port = str(listener.port.or_else(0))
+                names = {*hosts, listener.host.or_else("")}
+                endpoints += [(broker_id(node), Address(name, port)) for name in names]
+    return endpoints
+
+
+def _is_same_host(first: str, second: str) -> bool:
+    """Return whether two names are equal, apart from a domain that one of them omits."""
+    shorter, longer = sorted((first.lower(), second.lower()), key=len)
+    return f"{longer}.".startswith(f"{shorter}.") or {shorter, longer} <= _LOCALHOST
+
+
+def omits_voters(node: Node) -> bool:
+    """Return whether the settings of a running node are known to list only some of the voters."""
+    listed = listed_voter_ids(node)
+    return listed is not None and not listed.issuperset(voter_ids(node.cluster))
+
+
+def discovery_doubt(cluster: Cluster, stopped: Collection[int], left: Collection[int]) -> Reason:
+    """Return why a broker may not find the leader, or NO_REASON.
+
+    Args:
+        cluster: A running cluster.
+        stopped: The IDs of the nodes that stop.
+        left: The IDs of the voters that still work then.
+    """
+    all_voters = voter_ids(cluster)
+    if all_voters.isdisjoint(stopped):
+        return NO_REASON
+    doubt = NO_REASON
+    for node in brokers(cluster):
+        number = broker_id(node)
+        if number in all_voters or number in stopped or node.is_up.is_false:
+            continue
+        listed = listed_voter_ids(node)
+        if listed is not None and listed.isdisjoint(left):
+            key = BOOTSTRAP_SERVERS_KEY if has_dynamic_quorum(cluster) else VOTERS_KEY
+            return phrase("quorum.no-listed-voter-left", id=number, key=key)
+        is_unread = bool(node.incomplete_reason) and not _quorum_setting(node)
+        if is_unread and has_dynamic_quorum(cluster):
+            doubt = phrase("quorum.listed-voters-unread", id=number)
+    return doubt
+
+
+def single_voter_doubt(cluster: Cluster) -> Reason:
+    """Return why a broker without a vote may depend on one combined node, or NO_REASON."""
+    combined = {broker_id(node) for node in brokers(cluster) if is_combined(node).is_true}
+    combined.discard(UNSET_ID)  # It may be a template for all controllers.
+    for node in brokers(cluster):
+        listed = listed_voter_ids(node) or ()
+        if is_combined(node).is_false and len(listed) == 1 and combined.issuperset(listed):
+            return phrase("quorum.one-listed-voter", node=node.name)
+    return NO_REASON
