@@ -25,8 +25,9 @@ fix:
       during the copy.
     - when: cluster.has_kraft_nodes && cluster.platform in ["compose", "swarm", "kubernetes", "vm"]
       text: >-
-        On a running cluster, give the new nodes only the broker role. Two new, empty controllers
-        could elect a leader without your topics.
+        On a running cluster, give the new nodes only the broker role, or add them as voters with
+        the steps of `kafkalint plan`. Two new, empty controllers in controller.quorum.voters could
+        elect a leader without your topics.
   platforms:
     strimzi without-node-pools: Set spec.kafka.replicas to 3 in the Kafka resource
     strimzi:
@@ -87,7 +88,7 @@ ko:
       - >-
         그다음 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘립니다. 복사 중 acks=all
         쓰기가 실패하지 않도록 min.insync.replicas는 새 복제본이 동기화된 뒤에만 2로 높이십시오.
-      - 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정합니다. 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
+      - 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정하거나 `kafkalint plan`의 절차로 투표자에 추가합니다. controller.quorum.voters에 적은 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
     platforms:
       strimzi without-node-pools: Kafka 리소스의 spec.kafka.replicas를 3으로 설정합니다
       strimzi:

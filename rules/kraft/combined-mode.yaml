@@ -35,6 +35,9 @@ fix:
         server.properties is its configuration:
       code: >-
         {cluster.add_controller_command}
+    - >-
+      List the new controllers in controller.quorum.bootstrap.servers on every node. Restart the
+      brokers that have no vote now, one at a time, or they lose the quorum in the next step.
     - text: >-
         Turn the combined nodes into brokers, one at a time. Remove each from the quorum with this
         command. Restart it with process.roles=broker, without its controller listener, and with
@@ -91,6 +94,9 @@ ko:
       - >-
         다음 컨트롤러를 시작하기 전에 투표자로 추가합니다. 그 컨트롤러의 호스트에서 실행하며,
         server.properties는 그 설정 파일입니다:
+      - >-
+        모든 노드의 controller.quorum.bootstrap.servers에 새 컨트롤러를 적습니다. 투표권이 없는 브로커는 지금 한 대씩
+        재시작합니다. 그러지 않으면 다음 단계에서 쿼럼을 찾지 못합니다.
       - >-
         결합 노드를 한 대씩 브로커로 바꿉니다. 이 명령으로 쿼럼에서 제거합니다. 컨트롤러 리스너를 빼고
         controller.quorum.bootstrap.servers에 새 컨트롤러를 적은 뒤

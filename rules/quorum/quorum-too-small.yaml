@@ -23,15 +23,22 @@ problems:
         # For a new cluster only, on every node
         controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
       stages:
+        - >-
+          If a node advertises localhost to other nodes, restart it with an address that their hosts
+          can reach. Until there are three voters, the restart of one interrupts the cluster.
         - text: >-
             Look up kraft.version:
           code: >-
             kafka-features.sh {cluster.describe_options} describe
         - text: >-
-            If it is 0, upgrade to {cluster.version_names["4.1"]} or later and run this. Then
-            replace controller.quorum.voters with controller.quorum.bootstrap.servers on every node.
+            If it is 0, upgrade to {cluster.version_names["4.1"]} or later, which needs such a
+            restart, and run this. It cannot be undone.
           code: >-
             kafka-features.sh {cluster.admin_options} upgrade --feature kraft.version=1
+        - >-
+          On each new controller, list all three in controller.quorum.bootstrap.servers, omit
+          controller.quorum.voters, and put its controller listener in advertised.listeners. To grow
+          from one combined node, give both new nodes process.roles=broker,controller.
         - text: >-
             Format a new controller with `kafka-storage.sh format --cluster-id ID
             --no-initial-controllers --config FILE` and start it. Wait until this shows no lag for
@@ -43,6 +50,13 @@ problems:
             server.properties is its configuration:
           code: >-
             {cluster.add_controller_command}
+        - >-
+          Give the topics three replicas, or they are offline during the next step.
+        - >-
+          On every earlier node, list all three in controller.quorum.bootstrap.servers, and remove
+          controller.quorum.voters. Restart one node at a time, when `kafkalint can-stop` allows it.
+          Begin with the brokers that have no vote: they are fenced if all controllers that they
+          list stop.
       note: &controllers-note >-
         Add voters one at a time: two empty ones would be a majority, and could elect a leader
         without your topics.
@@ -105,6 +119,9 @@ problems:
             Run this on its host, where server.properties is its configuration:
           code: >-
             {cluster.add_controller_command}
+        - >-
+          Before a voter stops, restart each broker that has no vote with all controllers in
+          controller.quorum.bootstrap.servers.
       note: Add one controller at a time.
   zookeeper:
     title: ZooKeeper ensemble has fewer than three servers
@@ -162,11 +179,16 @@ ko:
         short: 가용 영역 3곳에 컨트롤러 3대를 둡니다 (추가하려면 동적 쿼럼 필요)
         stages:
           - >-
+            다른 노드에 localhost를 광고하는 노드는 다른 호스트에서 접근할 수 있는 주소로 재시작합니다. 투표자가 3대가 될
+            때까지는 투표자를 재시작하면 클러스터가 중단됩니다.
+          - >-
             kraft.version을 확인합니다:
           - >-
-            0이면 {cluster.version_names["4.1"]} 이상으로 업그레이드하고 이 명령을 실행합니다. 그런 다음 모든 노드에서
-            controller.quorum.voters를
-            controller.quorum.bootstrap.servers로 바꿉니다.
+            0이면 {cluster.version_names["4.1"]} 이상으로 업그레이드하고(재시작 필요) 이 명령을 실행합니다. 되돌릴 수 없습니다.
+          - >-
+            새 컨트롤러마다 controller.quorum.bootstrap.servers에 세 대를 모두 적고, controller.quorum.voters는 빼고,
+            advertised.listeners에 컨트롤러 리스너를 적습니다. 결합 노드 한 대에서 늘린다면 새 노드 둘 다
+            process.roles=broker,controller로 설정합니다.
           - >-
             `kafka-storage.sh format --cluster-id ID
             --no-initial-controllers --config FILE` 명령으로 새 컨트롤러를 포맷하고
@@ -174,6 +196,11 @@ ko:
           - >-
             다음 컨트롤러를 시작하기 전에 투표자로 추가합니다. 그 컨트롤러의 호스트에서 실행하며,
             server.properties는 그 설정 파일입니다:
+          - 토픽의 복제본을 셋으로 늘립니다. 그러지 않으면 다음 단계에서 오프라인이 됩니다.
+          - >-
+            기존의 모든 노드에서 controller.quorum.bootstrap.servers에 세 대를 모두 적고 controller.quorum.voters를
+            제거합니다. `kafkalint can-stop`이 허용할 때 한 대씩 재시작합니다. 투표권이 없는 브로커부터 시작합니다. 이런
+            브로커는 설정에 적힌 컨트롤러가 모두 멈추면 펜싱됩니다.
         note: &ko-controllers-note 투표자는 한 번에 하나씩 추가하십시오. 비어 있는 투표자 둘이 과반수가 되어 토픽이 없는 리더를 선출할 수 있습니다.
         platforms:
           strimzi:
@@ -206,6 +233,7 @@ ko:
         stages:
           - "이 명령의 결과에서 컨트롤러의 지연이 없어질 때까지 기다립니다:"
           - "그 컨트롤러의 호스트에서 실행하며, server.properties는 그 설정 파일입니다:"
+          - 투표자를 중지하기 전에, 투표권이 없는 브로커의 controller.quorum.bootstrap.servers에 모든 컨트롤러를 적고 재시작합니다.
         note: 컨트롤러는 한 번에 하나씩 추가하십시오.
     zookeeper:
       title: ZooKeeper 앙상블의 서버가 3대 미만입니다
