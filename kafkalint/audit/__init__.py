@@ -48,7 +48,7 @@ path.
 """
 
 from kafkalint.audit.configuration import find as find_configuration
-from kafkalint.audit.drift import audit_against
+from kafkalint.audit.drift import audit_against, audit_running
 from kafkalint.audit.evaluation import load_rules
 from kafkalint.audit.merging import merge_reports
 from kafkalint.audit.options import Inputs, Options
@@ -69,6 +69,7 @@ __all__ = [
     "audit_against",
     "audit_clusters",
     "audit_paths",
+    "audit_running",
     "audit_with_sources",
     "find_configuration",
     "load_rules",

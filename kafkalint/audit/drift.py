@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from kafkalint.audit.evaluation import evaluate, load_rules
 from kafkalint.audit.options import Options
-from kafkalint.audit.pipeline import gc_disabled, read_clusters
+from kafkalint.audit.pipeline import audit_clusters, gc_disabled, read_clusters
 from kafkalint.core import crashes
 from kafkalint.core.enumerations import enumeration
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
+from kafkalint.core.paths import relative
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.problems import Effect
 from kafkalint.core.values import Origin
@@ -25,6 +26,30 @@ from kafkalint.readers.assembly import identity, supplements
 
 _MAX_LISTED_FILES = 10
 """The maximum number of files listed in the notice of a comparison."""
+
+
+def audit_running(
+    running: Cluster,
+    notices: Sequence[Notice],
+    against: Sequence[str],
+    options: Options,
+    rules: Sequence[Rule] | None = None,
+    name: str = "",
+) -> Report:
+    """Audit a running cluster, with the files at `against` or those of its declared `name`.
+
+    Raises:
+        UsageError: As for `audit_against`.
+    """
+    if name:
+        configured = replace(running.configured, declaration=name)
+        running = replace(running, name=name, id=name, configured=configured)
+    if against:
+        return audit_against(running, notices, against, options, rules)
+    if name and options.configuration.clusters[name].paths:
+        root = relative(options.configuration.directory)
+        return audit_against(running, notices, [root], replace(options, cluster=name), rules)
+    return audit_clusters([running], notices, options, rules)
 
 
 def audit_against(

@@ -14,7 +14,7 @@ import click
 from click.core import ParameterSource
 from msgspec import structs
 
-from kafkalint.audit import Options, audit_against, audit_clusters, load_rules, merge_reports
+from kafkalint.audit import Options, audit_clusters, audit_running, load_rules, merge_reports
 from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.pipeline import gc_disabled
@@ -38,7 +38,6 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.engine.findings import Report, UnreadCluster
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.model import Cluster
 from kafkalint.network.aws.account import AuditedClusters
 from kafkalint.network.aws.calls import policy
 from kafkalint.network.client.settings import is_address_list
@@ -281,7 +280,7 @@ def _audit(
         _save(reading.snapshots[0], args.snapshot_file)
     if name := args.cluster:
         if args.msk != "all":
-            return _audit_cluster(clusters[0], notices, (), audit_options, rules, name)
+            return audit_running(clusters[0], notices, (), audit_options, rules, name)
         # Accounts may use the same cluster names.
         clusters = [
             replace(
@@ -354,28 +353,7 @@ def audit_snapshot(
     """Audit a snapshot under its configured `name`, with its drift from the files at `against`."""
     all_notices = [*notices.snapshot_notices(snapshot)]
     running = model.readable_cluster(snapshot, all_notices)
-    return _audit_cluster(running, all_notices, against, audit_options, rules, name)
-
-
-def _audit_cluster(
-    running: Cluster,
-    notices: Sequence[Notice],
-    against: Sequence[str],
-    audit_options: Options,
-    rules: Sequence[Rule] | None,
-    name: str,
-) -> Report:
-    if name:
-        running = replace(
-            running, name=name, id=name, configured=replace(running.configured, declaration=name)
-        )
-    if against:
-        return audit_against(running, notices, against, audit_options, rules)
-    configuration = audit_options.configuration
-    if name and configuration.clusters[name].paths:
-        root = paths.relative(configuration.directory)
-        return audit_against(running, notices, [root], replace(audit_options, cluster=name), rules)
-    return audit_clusters([running], notices, audit_options, rules)
+    return audit_running(running, all_notices, against, audit_options, rules, name)
 
 
 def _save(snapshot: Snapshot, path: str) -> None:

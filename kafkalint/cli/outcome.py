@@ -108,7 +108,7 @@ def _omitted_notices(report: Report, outputs: Sequence[Output], exit_status: int
             yield visible(f"kafkalint: incomplete: {unread.name}: {unread.reason}")
     is_explained = has_text_report and report.incomplete
     if exit_status == 3 and not is_explained and not report.unread:
-        yield f"kafkalint: incomplete: {visible(_why_incomplete(report))}"
+        yield f"kafkalint: incomplete: {_why_incomplete(report)}"
         yield from next_steps(replace(report, notices=[]))
     on_stdout = {output.format for output in outputs if not output.file}
     if on_stdout.isdisjoint(("text", "markdown", "github", "html")):  # These have the trailers.
@@ -265,6 +265,13 @@ def _why_incomplete(report: Report) -> str:
     for kinds in (("base",), ("unreadable", "permission"), ("unresolved", "skipped")):
         for notice in report.notices:
             if notice.kind in kinds and notice.deployment not in report.optional:
-                location = ":".join(str(part) for part in (notice.path, notice.line) if part)
-                return f"{location}: {notice.message}" if location else notice.message
+                return notice_for_stderr(notice)
     return "no file describes a Kafka cluster"
+
+
+def notice_for_stderr(notice: Notice) -> str:
+    """Return an escaped notice with its location, and each grant command on a line of its own."""
+    location = ":".join(str(part) for part in (notice.path, notice.line) if part)
+    text = f"{location}: {notice.message}" if location else notice.message
+    lines = text.split("\n") if notice.kind == "permission" else [text]
+    return "\n  ".join(map(visible, lines))

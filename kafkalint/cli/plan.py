@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Iterable
 from pathlib import Path
 
 import click
 
-from kafkalint.audit import Options, audit_clusters, read_clusters
+from kafkalint.audit import Options, audit_running
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import BUG, audit_setup, options, running_cluster, terminal
@@ -15,6 +15,7 @@ from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import Command
 from kafkalint.cli.invocation import Invocation, invocation_of
 from kafkalint.cli.local_path import LocalPath
+from kafkalint.cli.outcome import notice_for_stderr
 from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.core import paths, shell_words
 from kafkalint.core.errors import UsageError
@@ -22,9 +23,9 @@ from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.core.visible import visible
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.plan import files, procedure
-from kafkalint.model import platform_of
+from kafkalint.fixes.plan.growth import voter_addresses
+from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import brokers, kafka_version
-from kafkalint.readers.assembly.identity import matching_cluster
 
 
 class PlanArguments(ClusterArguments):
@@ -77,22 +78,17 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     if cluster.managed is not None and not platform_of(cluster).allows_reassignment:
         raise UsageError(f"{cluster.platform} places replicas itself", remedy="use kafkalint live")
     audit_options = audit_setup.with_configuration(ctx, Options())
-    report = audit_clusters([cluster], notices, audit_options)
-    notices = report.notices
-    if args.against:
-        described, file_notices, _files = read_clusters(args.against, audit_options)
-        cluster = replace(cluster, described=matching_cluster(described, cluster))
-        notices += file_notices
-    for notice in notices:
-        parts = filter(None, ("kafkalint", notice.path, notice.message))
-        click.echo(visible(": ".join(parts)), err=True)
-    if any(notice.kind == "bug" for notice in notices):
+    report = audit_running(cluster, notices, args.against, audit_options, name=args.cluster)
+    for notice in report.notices:
+        click.echo(f"kafkalint: {notice_for_stderr(notice)}", err=True)
+    if any(notice.kind == "bug" for notice in report.notices):
         return BUG
     serious = [finding for finding in report.active if finding.severity >= Severity.HIGH]
-    plan = procedure.build(cluster, report.checklist_of(report.clusters[0]), serious)
+    (cluster,) = report.clusters
+    plan = procedure.build(cluster, report.checklist_of(cluster), serious)
     procedures = _procedures(ctx, args, plan, audit_options.configuration)
     try:
-        contents = files.render(plan, args.throttle, args.connect_to, procedures)
+        contents = files.render(plan, args.throttle, _repeated_options(args, cluster), procedures)
         archive = files.write(contents, Path(args.out))
     except OSError as problem:
         raise UsageError(f"cannot be written: {problem.strerror}", path=args.out) from None
@@ -111,6 +107,28 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     return 3 if plan.incomplete else 0
 
 
+def _repeated_options(args: PlanArguments, cluster: Cluster) -> files.RepeatedOptions:
+    """Return the options with absolute paths, because the steps run in another directory."""
+    addresses = args.bootstrap_controller
+    if not addresses and cluster.running and cluster.running.has_asked_controllers:
+        addresses = tuple(voter_addresses(cluster).values())  # A snapshot lacks the option.
+    controllers = []
+    if addresses:
+        controllers += ["--bootstrap-controller", ",".join(addresses)]
+    if args.controller_command_config:
+        settings_file = paths.absolute(args.controller_command_config)
+        controllers += ["--controller-command-config", settings_file]
+    return files.RepeatedOptions(
+        connect_to=_repeated("--connect-to", args.connect_to),
+        controllers=shell_words.join(controllers),
+        against=_repeated("--against", map(paths.absolute, args.against)),
+    )
+
+
+def _repeated(option: str, values: Iterable[str]) -> str:
+    return " ".join(f"{option} {shell_words.quote(value)}" for value in values)
+
+
 def _procedures(
     ctx: click.Context, args: PlanArguments, plan: procedure.Plan, configuration: Configuration
 ) -> files.Procedures:
@@ -118,7 +136,7 @@ def _procedures(
     described = plan.cluster.described
     invocation = invocation_of(ctx)
     has_files = True
-    if described is not None and brokers(described):
+    if args.against and described is not None and brokers(described):
         invocation = invocation.without(["--cluster"]).with_arguments(*args.against)
     elif args.cluster and configuration.clusters[args.cluster].paths:
         invocation = invocation.with_arguments(paths.relative(configuration.directory))

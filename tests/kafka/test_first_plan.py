@@ -1,7 +1,7 @@
-"""A first cluster follows its first plan up to security, and then loses nodes.
+"""The node of Kafka's quickstart follows its plans up to security, and then loses nodes.
 
-It has three combined nodes, one voter in a dynamic quorum, single replicas in a temporary
-directory, no racks, and eligible leader replicas. The tests share it, and run in order.
+It is the only voter of a dynamic quorum, advertises localhost, and has a temporary directory, no
+rack, and eligible leader replicas. The tests share the cluster, and run in order.
 """
 
 from __future__ import annotations
@@ -17,15 +17,18 @@ from typing import Any
 
 import plans
 import pytest
+from confluent_kafka import Producer
 from confluent_kafka.admin import NewTopic
-from harness import shapes
-from harness.cluster import Cluster, wait_until
+from harness import consuming, shapes
+from harness.cluster import SECONDS, Cluster, Node, wait_until
 from harness.installation import Kafka
+from harness.ports import LOOPBACK
 from harness.tools import Tools
 from harness.workload import workload
 
 from kafkalint.cli import run
 
+PARTITIONS = 3
 SETTINGS = {
     "offsets.topic.replication.factor": "1",
     "transaction.state.log.replication.factor": "1",
@@ -35,13 +38,13 @@ SETTINGS = {
 
 @pytest.fixture(scope="module")
 def cluster(newest: Kafka, directory: Path, kept: Path) -> Iterator[Cluster]:
-    places = [shapes.Place(number, "broker,controller") for number in (1, 2, 3)]
-    nodes = shapes.kraft_nodes(directory, places, SETTINGS)
-    for node in nodes:
-        voters = node.properties.pop("controller.quorum.voters")
-        node.properties["controller.quorum.bootstrap.servers"] = re.sub(r"\d@", "", voters)
-        node.format_options = ("--standalone" if node.id == 1 else "--no-initial-controllers",)
-    with shapes.running(Cluster(newest, nodes)) as running:
+    (node,) = shapes.kraft_nodes(directory, [shapes.Place(1, "broker,controller")], SETTINGS)
+    voter = node.properties.pop("controller.quorum.voters").replace(LOOPBACK, "localhost")
+    node.properties["controller.quorum.bootstrap.servers"] = voter.removeprefix("1@")
+    listeners = node.properties["listeners"].replace(LOOPBACK, "localhost")
+    node.properties |= {"listeners": listeners, "advertised.listeners": listeners}
+    node.format_options = ("--standalone",)
+    with shapes.running(Cluster(newest, [node])) as running:
         yield running
 
 
@@ -59,8 +62,34 @@ class Audit:
         self.rules = {finding["rule"] for finding in report["findings"]}
 
 
+def with_hosts(text: str) -> str:
+    """Give each node a loopback address of its own, on which localhost does not answer."""
+    return re.sub(r"HOST(\d)", r"127.0.1.\1", text)
+
+
+def settings_in(step: str) -> list[dict[str, str]]:
+    blocks = re.findall(r"```properties\n(.*?)```", with_hosts(step), re.DOTALL)
+    return [dict(re.findall(r"(.*?)=(.*)", block)) for block in blocks]
+
+
+def assert_available(cluster: Cluster) -> None:
+    """Assert that a new producer can write everywhere, and that every partition has a leader."""
+    settings = {"acks": "all", "enable.idempotence": True, "message.timeout.ms": SECONDS * 1000}
+    producer = Producer({**cluster.settings, **settings})
+    errors: list[object] = []
+    for partition in range(PARTITIONS):
+        producer.produce(
+            "probes", b"", partition=partition, on_delivery=lambda error, _: errors.append(error)
+        )
+    producer.flush(SECONDS)
+    assert errors == [None] * PARTITIONS
+    cluster.agree()  # A broker that cannot find the new controller falls behind.
+    for topic in producer.list_topics(timeout=SECONDS).topics.values():
+        assert all(partition.leader != -1 for partition in topic.partitions.values()), topic
+
+
 class Operator:
-    """Follows the steps of a plan: runs their commands, and edits and restarts the nodes."""
+    """Follows the steps of a plan: runs their commands, and adds, edits and restarts the nodes."""
 
     def __init__(self, cluster: Cluster, tools: Tools, plan: Path, disk: Path) -> None:
         self._cluster = cluster
@@ -69,9 +98,26 @@ class Operator:
         self._disk = disk
         self.restarts = 0
 
+    def plan(self) -> list[str]:
+        """Generate a plan, and return its steps up to the first that asks for a new one."""
+        connection = ["--bootstrap", self._cluster.bootstrap_servers, "--no-config"]
+        assert run(["plan", *connection, f"--out={self._plan}"]) == 0
+        steps = []
+        for step in plans.steps(self._plan):
+            steps.append(step)
+            if "**Then:** Generate a new plan" in step:
+                break
+        return steps
+
     def follow(self, step: str) -> None:
+        if step.startswith("Advertise"):
+            with self._cluster.stopped(1):
+                self._edit(self._cluster.nodes[1], step)
+                self._cluster.nodes[1].address = with_hosts("HOST1")
         for label, script in plans.labelled_scripts(step):
-            if label == "Run on its host":
+            if label == "On each new node":
+                self._add_nodes(step, format_storage=script)
+            elif label == "Run on its host":
                 for number in re.findall(r"of (?:controller )?(\d)", step):
                     self._run(script, self._cluster.nodes[int(number)].directory)
             elif label == "Before each node":
@@ -79,24 +125,44 @@ class Operator:
             elif label != "Roll back":
                 self._run(script, self._plan)
 
+    def _add_nodes(self, step: str, format_storage: str) -> None:
+        source = self._cluster.nodes[1]
+        added = {}
+        for settings in settings_in(step):
+            number = int(settings["node.id"])
+            directory = self._disk / f"node-{number}"
+            properties = source.properties | settings | {"log.dirs": str(directory / "data")}
+            node = Node(number, properties, directory, source.port)
+            node.address = with_hosts(f"HOST{number}")
+            node.format_options = ("--no-initial-controllers",)  # The harness repeats the command.
+            node.write()
+            self._run(format_storage, directory)
+            added[number] = node
+        self._cluster.nodes.update(added)
+        self._cluster.start_nodes(added)
+
     def _restart_nodes(self, step: str, can_stop: str) -> None:
-        (order,) = re.findall(r"in the order (\d), (\d), (\d)", step)
-        defaults = dict(re.findall(r"(?m)^([a-z.]+)=(.*)", step))
-        for number in map(int, order):
+        (order,) = re.findall(r"in the order ([\d, ]+), with", step)
+        for number in map(int, order.split(",")):
             self._run(f"ID={number}\n{can_stop}", self._plan)
-            settings = self._cluster.nodes[number].properties
             with self._cluster.stopped(number):
-                for copy in re.findall(r"`(mkdir .*?)`", step):
-                    moved = str(self._disk / f"node-{number}")
-                    self._tools.run(copy.replace("OLD", settings["log.dirs"]).replace("NEW", moved))
-                    settings["log.dirs"] = moved
-                if "Set `broker.rack`" in step:
-                    settings["broker.rack"] = f"zone-{number}"
-                settings.update(defaults)
+                self._edit(self._cluster.nodes[number], step)
+                assert_available(self._cluster)
             self.restarts += 1
+
+    def _edit(self, node: Node, step: str) -> None:
+        for copy in re.findall(r"`(mkdir .*?)`", step):
+            moved = str(self._disk / f"moved-{node.id}")
+            self._tools.run(copy.replace("OLD", node.properties["log.dirs"]).replace("NEW", moved))
+            node.properties["log.dirs"] = moved
+        if "Set `broker.rack`" in step:
+            node.properties["broker.rack"] = f"zone-{node.id}"
+        for settings in settings_in(step):
+            node.properties.update(settings)
 
     def _run(self, script: str, directory: Path) -> None:
         (setup,) = plans.scripts(self._plan, "Set up")
+        setup = setup.replace(LOOPBACK, self._cluster.nodes[1].address)
         function = f'kafkalint() {{ {shlex.quote(sys.executable)} -m kafkalint "$@"; }}'
         self._tools.run(f"set -eu\n{function}\n{setup}\n{script}", directory)
 
@@ -104,14 +170,18 @@ class Operator:
 def test_steps_run_in_order_and_lose_no_write(
     cluster: Cluster, tools: Tools, kept: Path, tmp_path: Path
 ) -> None:
-    out = tmp_path / "plan"
-    connection = ["--bootstrap", cluster.bootstrap_servers, "--no-config"]
-    operator = Operator(cluster, tools, out, kept)
-    cluster.make_topics(NewTopic("orders", 3, 1))
+    operator = Operator(cluster, tools, tmp_path / "plan", kept)
+    cluster.make_topics(NewTopic("orders", PARTITIONS, 1), NewTopic("probes", PARTITIONS, 1))
+    consuming.produce(cluster, "probes", records=1)
+    consuming.member(cluster, "billing", "classic", "probes").close()
+
+    advertise, *growth = operator.plan()
+    assert "The cluster is down" in advertise
+    operator.follow(advertise)
     with workload(cluster, "orders") as clients:
-        assert run(["can-stop", *connection, "2"]) == 1
-        assert run(["plan", *connection, f"--out={out}"]) == 0
-        *steps, security = plans.steps(out)
+        for step in growth:
+            operator.follow(step)
+        *steps, security = operator.plan()
         for step in steps:
             operator.follow(step)
             assert clients.makes_progress(), clients
@@ -123,8 +193,9 @@ def test_steps_run_in_order_and_lose_no_write(
     audit = Audit(cluster, tmp_path)
     met = {name for name, status in audit.statuses.items() if status == "met"}
     assert met == {"quorum", "zones", "replication", "min-isr"}
-    assert run(["plan", *connection, f"--out={out}"]) == 0
-    assert plans.steps(out) == [security]
+    assert cluster.brokers_seen() == {1, 2, 3}
+    assert audit.cluster["state"]["controllers"]["voters"] == [1, 2, 3]
+    assert operator.plan() == [security]
 
 
 def test_frozen_active_controller_is_no_lost_quorum(cluster: Cluster, tmp_path: Path) -> None:

@@ -15,12 +15,16 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
+from kafkalint.core.values import absent
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.fixes.cluster_commands import with_connection
+from kafkalint.fixes.plan import growth
 from kafkalint.fixes.plan.placement import RESERVED_DISK_PERCENT, Move
 from kafkalint.fixes.plan.procedure import Plan
+from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Partition, Running
+from kafkalint.model.facts.availability.controller_discovery import omits_voters
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.stopping import restart_order
 from kafkalint.model.facts.health.partition_state import broker_id
@@ -31,7 +35,7 @@ from kafkalint.model.facts.health.running_cluster import (
     has_outage,
     unneeded_id,
 )
-from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode
+from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_version
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.tool_options import (
     ALTER_BROKER_SETTINGS,
@@ -63,15 +67,23 @@ class Procedures(NamedTuple):
     has_files: bool
 
 
+class RepeatedOptions(NamedTuple):
+    """The options of this run that the plan's kafkalint commands need too, quoted for a shell."""
+
+    connect_to: str
+    controllers: str
+    against: str
+
+
 def render(
-    plan: Plan, throttle: int, connect_to: Sequence[str], procedures: Procedures
+    plan: Plan, throttle: int, options: RepeatedOptions, procedures: Procedures
 ) -> dict[str, str]:
     """Return the content of each file by name; `throttle` is in bytes per second."""
     elected = [
         move for move in plan.placement.moves if move.target[0] != move.partition.replicas[0]
     ]
 
-    files = {README: _readme(plan, throttle, len(elected), connect_to, procedures)}
+    files = {README: _readme(plan, throttle, len(elected), options, procedures)}
     for batch in plan.batches:
         targets = (_entry(move, replicas=move.target) for move in batch.moves)
         originals = (_entry(move, replicas=move.partition.replicas) for move in batch.moves)
@@ -94,7 +106,7 @@ def _readme(
     plan: Plan,
     throttle: int,
     elections: int,
-    connect_to: Sequence[str],
+    options: RepeatedOptions,
     procedures: Procedures,
 ) -> str:
     from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -109,16 +121,19 @@ def _readme(
     environment.filters.update(
         bytes=format_bytes,
         code=_inline_code,
+        visible=visible,
         connected=partial(_connected, client_files.missing or client_files.auditor),
         connected_as_auditor=partial(_connected, client_files.auditor),
     )
     load = broker_load(plan.cluster)
     moves = plan.placement.moves
     nodes = sorted(brokers(plan.cluster), key=broker_id)
+    order = restart_order(plan.cluster)
+    cluster_id = plan.cluster.metadata.get("cluster.id", absent()).or_else("CLUSTER_ID")
     return environment.get_template("README.md.jinja").render(
         vars(plan),
         bootstrap=visible(bootstrap_argument(plan.cluster)),
-        mapping=" ".join(f"--connect-to {shell_words.quote(pair)}" for pair in connect_to),
+        options=options,
         procedures=procedures,
         copies=COPIES,
         uses_zookeeper=is_zookeeper_mode(plan.cluster).is_true,
@@ -126,7 +141,13 @@ def _readme(
         has_outage=has_outage(plan.cluster),
         observers=addable_voters(plan.cluster),
         add_controller=add_controller_command(plan.cluster),
-        restart_order=[broker_id(node) for node in restart_order(plan.cluster)],
+        new_controllers=growth.new_controllers(plan.cluster),
+        reachable_addresses=growth.reachable_addresses(plan.cluster),
+        quorum_setting=growth.quorum_setting(plan.cluster),
+        can_convert_quorum=versions.at_least(kafka_version(plan.cluster), "4.1").is_true,
+        cluster_id=visible(shell_words.quote(cluster_id)),
+        restart_order=[broker_id(node) for node in order],
+        omitting_voters=[broker_id(node) for node in order if omits_voters(node)],
         marker=_MARKER,
         next_step=partial(next, itertools.count(1)),
         throttle=throttle,

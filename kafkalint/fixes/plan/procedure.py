@@ -47,6 +47,7 @@ _MANUAL_REQUIREMENTS: tuple[RequirementId, ...] = (
 )
 _UNCLEAN_RULE = "unclean-leader-election-enabled"
 _ZONE_PROBLEMS = ("cannot-lose-one-zone/writes-stop", "topic-replicas-not-rack-spread")
+_VOTER_PLACEMENT_PROBLEMS = ("cannot-lose-one-zone/quorum-lost", "quorum-shared-failure-domain")
 _REPLICATION_PROBLEMS = (
     "cannot-lose-one-broker/writes-stop",
     "internal-topic-durability",
@@ -295,7 +296,11 @@ def _unmet_requirements(
 
 
 def _needs_manual_step(finding: Finding, name: RequirementId) -> bool:
-    """Return false for an outage, and for what the steps of other requirements resolve."""
+    """Return whether the requirement's manual step resolves a finding, and no other step does."""
+    if finding.matches(_VOTER_PLACEMENT_PROBLEMS):
+        return False
+    if name == "storage":  # A pod or container may lose its data as soon as it stops.
+        return finding.rule.id == "log-dirs-in-tmp"
     if name == "zones":
         return "quorum" not in finding.requirements and not finding.matches(_ZONE_PROBLEMS)
     return finding.rule.id != "no-active-controller"
@@ -307,9 +312,9 @@ class _Coverage:
     def __init__(self, plan: Plan, *, fixes_defaults: bool) -> None:
         self._plan = plan
         self._fixes_defaults = fixes_defaults
-        self._manual_rules: set[str] = set()
+        self._manual_problems: set[str] = set()
         for findings in plan.unmet.values():
-            self._manual_rules.update(finding.rule.id for finding in findings)
+            self._manual_problems.update(finding.name for finding in findings)
 
         ready = {topic.name for topic in plan.topics if topic.is_ready and topic.after.value}
         for partitions in plan.placement.deferred.values():
@@ -319,7 +324,7 @@ class _Coverage:
 
     def has(self, finding: Finding) -> bool:
         """Return whether a finding has a manual step, or is resolved for all of its topics."""
-        if finding.rule.id in self._manual_rules:
+        if finding.name in self._manual_problems:
             return True
         topics = finding.entities("topic") or self._plan.cluster.declared_topics
         if finding.rule.id == _UNCLEAN_RULE:

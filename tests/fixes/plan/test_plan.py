@@ -385,7 +385,7 @@ def test_replicas_in_one_rack_need_no_restart() -> None:
     ("level", "observers", "position", "advice"),
     [
         (1, [102, 103], 0, "of controller 102, and then of 103"),
-        (1, [102], 0, "First start 1 more controller."),
+        (1, [102], 0, "First prepare 1 more node,"),
         (0, [], 1, "plan a maintenance window"),
     ],
 )
@@ -404,3 +404,17 @@ def test_no_node_is_restarted_during_an_outage() -> None:
     cluster = snapshot([None] * 3, topic("t", [1, 2, 3], isr=[1, 2]))
     cluster["brokers"][2]["fenced"] = True
     assert titles(cluster) == ["End the outage", "Secure the cluster"]
+
+
+@pytest.mark.parametrize("command", ["plan --out=out", "live --format=json --fail-on=never"])
+def test_grant_commands_have_lines_of_their_own(
+    command: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    denial = {"call": "DescribeAcls", "scope": "cluster", "kind": "permission", "error": ""}
+    denial["needs"] = "Describe on the cluster"
+    cluster = snapshot("abc") | {"principal": "audit", "refusals": [denial]}
+    Path("cluster.json").write_text(json.dumps(cluster))
+
+    run([*command.split(), "--from-snapshot=cluster.json"])
+
+    assert "allows it by\n  $ kafka-acls.sh" in capsys.readouterr().err

@@ -59,6 +59,7 @@ class Node:
     release: str = ""  # whose metadata it is formatted for; "" for its own
     format_options: tuple[str, ...] = ()  # further arguments of kafka-storage.sh format
     java_options: tuple[str, ...] = ()
+    address: str = LOOPBACK  # of the listener for clients
     host: Host | None = field(default=None, repr=False)
 
     @property
@@ -93,8 +94,7 @@ class Cluster:
     @property
     def bootstrap_servers(self) -> str:
         """Every broker's address for clients."""
-        ports = [node.port for node in self.nodes.values() if node.port]
-        return ",".join(f"{LOOPBACK}:{port}" for port in ports)
+        return ",".join(f"{node.address}:{node.port}" for node in self.nodes.values() if node.port)
 
     @property
     def settings(self) -> dict[str, str]:
@@ -244,9 +244,14 @@ class Cluster:
     def stopped(self, number: int) -> Iterator[None]:
         """Restart a node, and run the body while it is down."""
         node = self.nodes[number]
-        assert node.host is not None
-        node.host.must("stop", STOP_SECONDS)
-        yield
+        host = node.host
+        assert host is not None
+        host.must("stop", STOP_SECONDS)
+        node.host = None  # so that `agree` does not wait for it
+        try:
+            yield
+        finally:
+            node.host = host
         for order in self._begin(node, node.host):
             node.host.expect_yes(order, node.host.answer(START_SECONDS + 30))
         self.agree()
