@@ -80,7 +80,8 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     audit_options = audit_setup.with_configuration(ctx, Options())
     report = audit_running(cluster, notices, args.against, audit_options, name=args.cluster)
     for notice in report.notices:
-        click.echo(f"kafkalint: {notice_for_stderr(notice)}", err=True)
+        if notice.kind != "compared":
+            click.echo(f"kafkalint: {notice_for_stderr(notice)}", err=True)
     if any(notice.kind == "bug" for notice in report.notices):
         return BUG
     serious = [finding for finding in report.active if finding.severity >= Severity.HIGH]

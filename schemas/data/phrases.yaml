@@ -2566,8 +2566,8 @@ quorum.listed-voters-unread:
   en: the controller addresses of broker {id} could not be read
   ko: 브로커 {id}의 컨트롤러 주소를 읽지 못함
 quorum.one-listed-voter:
-  en: "{node} lists only one controller"
-  ko: "{node}의 설정에 컨트롤러가 한 대뿐임"
+  en: "{node} lists only one controller address"
+  ko: "{node}의 설정에 컨트롤러 주소가 하나뿐임"
 quorum.roles:
   en: process.roles is not known
   ko: process.roles 값을 알 수 없음

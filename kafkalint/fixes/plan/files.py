@@ -143,6 +143,7 @@ def _readme(
         add_controller=add_controller_command(plan.cluster),
         new_controllers=growth.new_controllers(plan.cluster),
         reachable_addresses=growth.reachable_addresses(plan.cluster),
+        advertises_loopback=growth.advertises_loopback(plan.cluster),
         quorum_setting=growth.quorum_setting(plan.cluster),
         can_convert_quorum=versions.at_least(kafka_version(plan.cluster), "4.1").is_true,
         cluster_id=visible(shell_words.quote(cluster_id)),

@@ -10,7 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Listener, Node, Running
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY
-from kafkalint.model.facts.availability.controller_discovery import voter_ids
+from kafkalint.model.facts.availability.controller_discovery import quorum_addresses, voter_ids
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum, voters
@@ -40,27 +40,36 @@ class NewControllers:
 
 
 def reachable_addresses(cluster: Cluster) -> NodeSettings | None:
-    """Return new addresses for the only node if other nodes would dial loopback, or else None."""
+    """Return new addresses for the only node if others would dial loopback, or else None."""
     nodes = kafka_nodes(cluster)
     if len(nodes) != 1 or nodes[0].incomplete_reason:
         return None
     (node,) = nodes
     dialled = [voter.host for voter in voters(cluster)]
     for listener in listeners(node):
-        if listener.is_inter_broker.is_true or listener.is_controller.is_true:
+        if not _is_for_local_clients(listener):
             dialled += [listener.host, listener.advertised_host]
     if not any(is_loopback(host.or_else("")) for host in dialled):
         return None
 
     number = broker_id(node)
     settings = _listener_settings(listeners(node), number, is_new=False)
-    if ports := [_port(voter.port) for voter in voters(cluster)]:
-        address = f"HOST{number}:{ports[0]}"
+    listed = quorum_addresses(node)
+    if len(listed) == 1 and is_combined(node).is_true:
+        address = f"HOST{number}:{listed[0].port}"
         if setting_text(node, VOTERS_KEY):
             settings[VOTERS_KEY] = f"{number}@{address}"
         else:
             settings[BOOTSTRAP_SERVERS_KEY] = address
     return NodeSettings(number, settings)
+
+
+def advertises_loopback(cluster: Cluster) -> bool:
+    """Return whether a node has an address that works only on its own host."""
+    hosts = [voter.host for voter in voters(cluster)]
+    for node in kafka_nodes(cluster):
+        hosts += [listener.advertised_host for listener in listeners(node)]
+    return any(is_loopback(host.or_else("")) for host in hosts)
 
 
 def new_controllers(cluster: Cluster) -> NewControllers | None:
@@ -116,7 +125,7 @@ def _new_node(source: Node, number: int, quorum: Iterable[str], *, is_broker: bo
 def _listener_settings(models: Iterable[Listener], number: int, *, is_new: bool) -> dict[str, str]:
     """Return the listeners on the node's host.
 
-    An existing node changes only the loopback addresses that other nodes use. A listener that is
+    An existing node changes only its loopback addresses. A listener that is
     only for local clients stays on loopback, because it may have no authentication.
     """
     bound = []
@@ -139,11 +148,15 @@ def _listener_settings(models: Iterable[Listener], number: int, *, is_new: bool)
     return {"listeners": ",".join(bound), "advertised.listeners": ",".join(advertised)}
 
 
-def _own_host(listener: Listener, host: str, number: int, *, is_new: bool) -> str:
+def _is_for_local_clients(listener: Listener) -> bool:
     is_between_nodes = listener.is_inter_broker.is_true or listener.is_controller.is_true
+    return is_loopback(listener.host.or_else("")) and not is_between_nodes
+
+
+def _own_host(listener: Listener, host: str, number: int, *, is_new: bool) -> str:
     placeholder = f"HOST{number}"
     if is_loopback(host):
-        return placeholder if is_between_nodes else host
+        return host if _is_for_local_clients(listener) else placeholder
     return placeholder if is_new or not host else host
 
 

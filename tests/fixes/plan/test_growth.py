@@ -68,6 +68,31 @@ def test_listener_for_local_clients_stays_on_loopback() -> None:
     assert values(step, "listeners") == [listeners, listeners]
 
 
+def test_published_listener_no_longer_advertises_localhost() -> None:
+    settings = {
+        **FIRST,
+        "listeners": "PLAINTEXT://:9092,OUTSIDE://:9094,CONTROLLER://:9093",
+        "advertised.listeners": "PLAINTEXT://kafka-1:9092,OUTSIDE://localhost:9094",
+    }
+
+    address, growth, *_ = steps(kraft([1], [1], settings))
+
+    assert "OUTSIDE://HOST1:9094" in address
+    assert "OUTSIDE://HOST2:9094" in growth
+
+
+def test_several_nodes_on_localhost_get_a_warning() -> None:
+    assert "advertise loopback" in steps(kraft([1, 2], [1], FIRST, host="localhost"))[0]
+
+
+def test_restart_warns_of_storage_that_the_plan_does_not_move() -> None:
+    Path("compose.yaml").write_text("services: {kafka: {image: 'confluentinc/cp-kafka:8.0.0'}}")
+
+    step = steps(kraft([1], [1], FIRST, host="localhost"), "--against=.")[0]
+
+    assert "Stopping a node can delete its data" in step
+
+
 def test_brokers_get_all_addresses_before_a_voter_restarts() -> None:
     step = steps(kraft([1, 2, 3, 4], [1, 2, 3], FIRST))[0]
 

@@ -50,6 +50,12 @@ def test_second_voter_or_load_balancer_is_enough(servers: str) -> None:
     assert stopping.evaluate(cluster_with(BOOTSTRAP_SERVERS, servers), ["1"]).is_safe
 
 
+def test_single_ip_address_may_be_that_of_any_voter() -> None:
+    assert (
+        stopping.evaluate(cluster_with(BOOTSTRAP_SERVERS, "10.0.0.1:9093"), ["2"]).is_safe is None
+    )
+
+
 def test_voters_need_no_addresses_of_each_other() -> None:
     snapshot = kraft([1, 2, 3], [1, 2, 3], {BOOTSTRAP_SERVERS: "kafka-1:9093"})
 

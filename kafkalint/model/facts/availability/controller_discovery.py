@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.model import Cluster, Node, addresses
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY, Address
@@ -28,8 +29,10 @@ def voter_ids(cluster: Cluster) -> set[int]:
     return {voter.id for voter in voters(cluster)}
 
 
-def _quorum_setting(node: Node) -> str:
-    return setting_text(node, BOOTSTRAP_SERVERS_KEY) or setting_text(node, VOTERS_KEY)
+def quorum_addresses(node: Node) -> list[Address]:
+    """Return the addresses at which a node looks for the quorum; none if they were not read."""
+    text = setting_text(node, BOOTSTRAP_SERVERS_KEY) or setting_text(node, VOTERS_KEY)
+    return addresses.voters(text)
 
 
 @once
@@ -40,7 +43,7 @@ def listed_voter_ids(node: Node) -> frozenset[int] | None:
     it may be a load balancer for all of them.
     """
     listed = set()
-    for address in addresses.voters(_quorum_setting(node)):
+    for address in quorum_addresses(node):
         number = _voter_at(node.cluster, address)
         if number is None:
             return None
@@ -106,10 +109,18 @@ def discovery_doubt(cluster: Cluster, stopped: Collection[int], left: Collection
         if listed is not None and listed.isdisjoint(left):
             key = BOOTSTRAP_SERVERS_KEY if has_dynamic_quorum(cluster) else VOTERS_KEY
             return phrase("quorum.no-listed-voter-left", id=number, key=key)
-        is_unread = bool(node.incomplete_reason) and not _quorum_setting(node)
-        if is_unread and has_dynamic_quorum(cluster):
-            doubt = phrase("quorum.listed-voters-unread", id=number)
+        if listed is None and has_dynamic_quorum(cluster):
+            doubt = doubt or _unidentified_voters_reason(node)
     return doubt
+
+
+def _unidentified_voters_reason(node: Node) -> Reason:
+    listed = quorum_addresses(node)
+    if not listed and node.incomplete_reason:
+        return phrase("quorum.listed-voters-unread", id=broker_id(node))
+    if len(listed) == 1 and is_address(listed[0].host):  # Only a name can resolve to all voters.
+        return phrase("quorum.one-listed-voter", node=node.name)
+    return NO_REASON
 
 
 def single_voter_doubt(cluster: Cluster) -> Reason:
