@@ -52,16 +52,39 @@ fix:
       note: >-
         Strimzi restarts the brokers one at a time. `kafkalint fix --select monitoring` also writes
         the ConfigMap, the PodMonitor and the alerts.
-    bitnami-kafka:
-      summary: Enable the chart's JMX exporter and its ServiceMonitor
-      short: "metrics.jmx.enabled: true, and scrape it with Prometheus"
+    bitnami-kafka <31.1:
+      summary: &chart-summary Enable the chart's JMX exporter and its ServiceMonitor
+      short: >-
+        metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter
       code: |
         metrics:
           jmx:
             enabled: true
+            image:
+              repository: bitnamilegacy/jmx-exporter
           serviceMonitor:
             enabled: true
-      note: The ServiceMonitor needs the Prometheus Operator. The upgrade restarts the brokers.
+      note: &chart-note >-
+        The exporter runs in every broker pod, and its default image has left Docker Hub. A mirror
+        must have its image too. The ServiceMonitor needs the Prometheus Operator. The upgrade
+        restarts the brokers.
+    bitnami-kafka:
+      summary: *chart-summary
+      short: >-
+        metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter,
+        and allowInsecureImages
+      code: |
+        metrics:
+          jmx:
+            enabled: true
+            image:
+              repository: bitnamilegacy/jmx-exporter
+          serviceMonitor:
+            enabled: true
+        global:
+          security:
+            allowInsecureImages: true
+      note: *chart-note
 ko:
   title: 클러스터가 메트릭을 내보내지 않습니다
   message: "클러스터에 메트릭 익스포터, 에이전트, 리포터가 없습니다."
@@ -94,10 +117,18 @@ ko:
         note: >-
           Strimzi가 브로커를 한 대씩 재시작합니다. `kafkalint fix --select monitoring`은
           ConfigMap, PodMonitor, 알람도 작성합니다.
+      bitnami-kafka <31.1:
+        summary: &ko-chart-summary 차트의 JMX 익스포터와 ServiceMonitor를 활성화합니다
+        short: "metrics.jmx.enabled: true 및 metrics.jmx.image.repository: bitnamilegacy/jmx-exporter"
+        note: &ko-chart-note >-
+          익스포터는 모든 브로커 파드에서 실행되며 기본 이미지는 Docker Hub에서 삭제되었습니다. 미러를 쓴다면 미러에도 이
+          이미지가 있어야 합니다. ServiceMonitor에는 Prometheus Operator가 필요합니다. 업그레이드하면 브로커가 재시작됩니다.
       bitnami-kafka:
-        summary: 차트의 JMX 익스포터와 ServiceMonitor를 활성화합니다
-        short: "metrics.jmx.enabled: true, Prometheus로 수집합니다"
-        note: ServiceMonitor에는 Prometheus Operator가 필요합니다. 업그레이드하면 브로커가 재시작됩니다.
+        summary: *ko-chart-summary
+        short: >-
+          metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter 및
+          allowInsecureImages
+        note: *ko-chart-note
 examples:
   - bad: compose
     name: no metrics are set up

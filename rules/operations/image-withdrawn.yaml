@@ -4,8 +4,10 @@ impact: broken
 severity: {production: high, test: high, development: high}
 for: node
 when: node.is_containerised
-require: is_absent(node.moved_image)
-message: The image {node.image_name} does not exist on Docker Hub.
+require: size(node.withdrawn_images) == 0
+message: >-
+  The {node.withdrawn_images:image|images} {node.withdrawn_images}
+  {node.withdrawn_images:does|do} not exist on Docker Hub.
 yields-to: [latest-without-zookeeper]
 references:
   - https://github.com/bitnami/containers/issues/83267
@@ -20,26 +22,25 @@ fix:
   note: This image is discontinued. Plan a move to a maintained image in KRaft mode.
   platforms:
     bitnami-kafka <31.1:
-      summary: Set image.repository to bitnamilegacy/{node.software}
-      code: |
-        image:
-          repository: bitnamilegacy/{node.software}
+      summary: Set {node.image_assignments}
+      code: "{node.image_values}"
       note: &chart-notes
-        - when: node.software == "zookeeper"
-          text: In the Kafka chart, ZooKeeper's image is under zookeeper.image.
+        - when: node.image_assignments.contains("MIRROR")
+          text: >-
+            MIRROR stands for your own copy of an image that has no known archive. Set its registry
+            too, or disable that component.
         - Archived images get no updates. Plan a move to a maintained image.
     bitnami-kafka:
-      summary: Set image.repository to bitnamilegacy/{node.software}, and allow it in the chart
+      summary: "Set {node.image_assignments}, global.security.allowInsecureImages: true"
       code: |
-        image:
-          repository: bitnamilegacy/{node.software}
+        {node.image_values}
         global:
           security:
             allowInsecureImages: true
       note: *chart-notes
 ko:
   title: 받을 수 없는 이미지입니다
-  message: "{node.image_name} 이미지가 Docker Hub에 없습니다."
+  message: "{node.withdrawn_images} 이미지가 Docker Hub에 없습니다."
   why: >-
     캐시된 이미지가 없는 호스트에서는 컨테이너를 시작할 수 없습니다. 다운로드가 "manifest unknown" 또는
     "not found" 오류로 실패합니다.
@@ -48,14 +49,13 @@ ko:
     note: 단종된 이미지입니다. 유지보수되는 KRaft 모드 이미지로 이전을 계획하십시오.
     platforms:
       bitnami-kafka <31.1:
-        summary: image.repository에 bitnamilegacy/{node.software} 저장소를 지정합니다
+        summary: "{node.image_assignments} 값을 설정합니다"
         note: &ko-chart-notes
-          - Kafka 차트에서 ZooKeeper 이미지는 zookeeper.image 아래에 설정합니다.
+          - MIRROR는 알려진 보관본이 없는 이미지의 자체 사본을 뜻합니다. 레지스트리도 지정하거나 해당 구성 요소를 끕니다.
           - 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
       bitnami-kafka:
         summary: >-
-          image.repository에 bitnamilegacy/{node.software} 저장소를 지정하고
-          차트에서 허용합니다
+          {node.image_assignments}, global.security.allowInsecureImages: true 값을 설정합니다
         note: *ko-chart-notes
 examples:
   - bad: compose

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import field
 from typing import Any, Self
 
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -57,6 +57,8 @@ class HelmRelease(DeclaredResource):
         key: The key of these values in those of a parent chart.
         outside: Values of this chart that are next to `key` instead of below it.
         parent_keys: The keys above these values in the user's file, the outermost first.
+        other_images: The images that it certainly runs besides Kafka's, by the path of their
+            values, such as "metrics.jmx.image".
     """
 
     chart: Chart
@@ -64,3 +66,4 @@ class HelmRelease(DeclaredResource):
     key: str
     outside: tuple[MappingEntry, ...]
     parent_keys: tuple[str, ...]
+    other_images: dict[str, Value[str]]

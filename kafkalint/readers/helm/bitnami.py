@@ -534,12 +534,40 @@ def _image(values: ChartValues) -> Image:
         image = replace(parse_image(repository), tag=tag)
     else:
         image = values.image("image.repository", "image.tag")
-    registry = values.written("global.imageRegistry") or values.written("image.registry")
+    return replace(image, reference=_with_registry(image.reference, values, "image"))
+
+
+def _with_registry(reference: Value[str], values: ChartValues, path: str) -> Value[str]:
+    registry = values.written("global.imageRegistry") or values.written(f"{path}.registry")
     if registry is None or registry.or_else(None) == "docker.io":
-        return image
-    return replace(
-        image, reference=derive(lambda name, host: f"{host}/{name}", image.reference, registry)
-    )
+        return reference
+    return derive(lambda name, host: f"{host}/{name}", reference, registry)
+
+
+def other_images(values: ChartValues, nodes: Sequence[Node]) -> dict[str, Value[str]]:
+    """Return the images of the enabled ZooKeeper, exporters and init containers, by their path."""
+    components = ["zookeeper", "metrics.jmx", "metrics.kafka"]
+    if any(_has_volume(node) for node in nodes if node.software == "kafka"):
+        components += ["volumePermissions", "defaultInitContainers.volumePermissions"]
+    if values.flag("externalAccess.enabled").is_true:
+        components += ["externalAccess.autoDiscovery", "defaultInitContainers.autoDiscovery"]
+
+    references = {}
+    for component in components:
+        path = f"{component}.image"
+        is_in_every_version = all(values.chart.defaults(f"{path}.repository"))
+        if not is_in_every_version or not values.flag(f"{component}.enabled").is_true:
+            continue
+        reference = values.text(f"{path}.repository")
+        if values.written(f"{path}.tag") is not None:
+            reference = values.image(f"{path}.repository", f"{path}.tag").reference
+        references[path] = _with_registry(reference, values, path)
+    return references
+
+
+def _has_volume(node: Node) -> bool:
+    directories = node.explicit_directories or ()
+    return any(directory.kept_by.or_else(None) == "volume" for directory in directories)
 
 
 def _version(values: ChartValues, run: Image) -> Value[str]:

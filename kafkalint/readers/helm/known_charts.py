@@ -63,6 +63,7 @@ def cluster(values: ChartValues) -> Cluster | None:
         values.key,
         values.outside,
         values.parent_keys,
+        bitnami.other_images(values, nodes) if chart.name == charts.BITNAMI else {},
     )
     built = Cluster(
         "kafka",

@@ -35,3 +35,25 @@ def test_only_docker_hub_withdrew_the_image(
 
     assert report.clusters
     assert bool(report.findings) == is_withdrawn
+
+
+@pytest.mark.parametrize(
+    ("values", "advice"),
+    [
+        ("zookeeper: {enabled: true}", "zookeeper.image.repository: bitnamilegacy/zookeeper"),
+        ("metrics: {jmx: {enabled: true}}", "jmx.image.repository: bitnamilegacy/jmx-exporter"),
+        ("volumePermissions: {enabled: true}", "image.repository: bitnamilegacy/os-shell"),
+        ("metrics: {jmx: {enabled: true, image: {registry: images.example.com}}}", ""),
+        ("volumePermissions: {enabled: true}, controller: {persistence: {enabled: false}}", ""),
+        ("externalAccess: {autoDiscovery: {enabled: true}}", ""),
+        ("metrics: {kafka: {enabled: true}}", ""),  # Chart 29 removed it.
+    ],
+)
+def test_each_enabled_image_has_its_own_value(tmp_path: Path, values: str, advice: str) -> None:
+    values = f"kafka: {{image: {{repository: bitnamilegacy/kafka}}, {values}}}"
+    write(tmp_path, {"Chart.yaml": CHART, "values.yaml": values})
+
+    report = audit_paths([str(tmp_path)], Options(select=("image-withdrawn",)))
+
+    assert bool(report.findings) == bool(advice)
+    assert all(advice in finding.short_fix for finding in report.findings)
