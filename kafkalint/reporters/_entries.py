@@ -77,7 +77,7 @@ class Entry:
 
     @property
     def short_fixes(self) -> list[str]:
-        """The short fix of the worst finding, and of topics that get the value elsewhere."""
+        """The short fix of the worst finding, and of others that get the value elsewhere."""
         shown = [self.lead]
         for finding in self.findings[1:]:
             if all(_needs_other_edit(finding, earlier) for earlier in shown):
@@ -126,12 +126,18 @@ def _is_about_zookeeper(finding: Finding) -> bool:
 
 
 def _needs_other_edit(finding: Finding, earlier: Finding) -> bool:
+    if finding.cluster is earlier.cluster and _is_about_chart_storage(finding):
+        return finding.short_fix != earlier.short_fix  # Each role has a value of its own.
     if finding.cluster is not earlier.cluster or finding.assignment in (
         NO_REASON,
         earlier.assignment,
     ):
         return False
     return _topic_kinds(finding) != _topic_kinds(earlier)
+
+
+def _is_about_chart_storage(finding: Finding) -> bool:
+    return finding.cluster.platform == "helm" and bool(finding.entities("directory"))
 
 
 def _topic_kinds(finding: Finding) -> set[str]:

@@ -12,12 +12,14 @@ why: >-
   The node writes outside the volume that is meant for its data, so the data is lost when the
   container is removed.
 fix:
-  summary: Copy the data out of the container with `docker cp`, and then mount the volume at the data directory
+  summary: Copy the data out of the container with `docker cp`, and then give each data directory its own volume
   short:
     - &outranked
       when: has(directory.outranked_path)
       text: Copy the data into the volume, then {assignment} (log.dirs outranks log.dir)
       set: {log.dirs: "{directory.outranked_path}"}
+    - when: has(directory.mount_target) && size(directory.node.directories) > 1
+      text: Copy the data out, then mount one volume per directory at {directory.mount_target}
     - when: has(directory.mount_target)
       text: Copy the data into the volume, then mount it at {directory.mount_target}
     - Copy the data into the volume, then {assignment}
@@ -46,7 +48,7 @@ fix:
             mountPath: {directory.mount_target}
             subPath: logs
       note: >-
-        First copy data that has no other replica out of the pods. Then change one pod at a time,
+        Each directory needs a subPath of its own. First copy data that has no other replica out of the pods. Then change one pod at a time,
         and wait each time until it has replicated its data from the others.
 problems:
   wrong-target:
@@ -60,9 +62,10 @@ ko:
   title: 볼륨이 데이터 디렉터리에 마운트되어 있지 않습니다
   why: 노드가 데이터용 볼륨 밖에 기록하므로 컨테이너를 제거하면 데이터가 유실됩니다.
   fix:
-    summary: "`docker cp`로 컨테이너의 데이터를 복사해 둔 뒤 볼륨을 데이터 디렉터리에 마운트합니다"
+    summary: "`docker cp`로 컨테이너의 데이터를 복사해 둔 뒤 데이터 디렉터리마다 별도의 볼륨을 마운트합니다"
     short:
       - &ko-outranked 데이터를 볼륨에 복사한 뒤 {assignment} (log.dirs가 log.dir보다 우선)
+      - 데이터를 복사해 둔 뒤 {directory.mount_target}에 디렉터리마다 별도의 볼륨을 마운트합니다
       - 데이터를 볼륨에 복사한 뒤 {directory.mount_target}에 마운트합니다
       - 데이터를 볼륨에 복사한 뒤 {assignment}
     note: 복사하지 않으면 컨테이너를 다시 만들 때 데이터가 유실됩니다. 노드를 다시 시작하기 전에 볼륨에 복사해 넣으십시오.
@@ -74,7 +77,7 @@ ko:
           - "데이터를 백업한 뒤 mountPath: {directory.mount_target} 및 subPath: logs"
           - 데이터를 백업한 뒤 {assignment} (볼륨의 하위 디렉터리)
         note: >-
-          먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
+          디렉터리마다 별도의 subPath가 필요합니다. 먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.
   problems:
     wrong-target:

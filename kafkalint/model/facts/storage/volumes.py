@@ -336,7 +336,8 @@ def _keeps_volumes(node: Node) -> bool:
 def _dedicated_volume(node: Node, target: str) -> str:
     """Return a Compose volume entry for one node, such as "kafka-1-data:/var/lib/kafka/data"."""
     directory = posixpath.basename(normalize_path(target))
-    return f"{node.name}-{'data' if directory in node.name else directory}:{target}"
+    service = node.container.service if node.container else node.software
+    return f"{service}-{'data' if directory in service else directory}:{target}"
 
 
 @fact
