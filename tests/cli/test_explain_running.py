@@ -107,7 +107,7 @@ def test_guide_starts_with_storage_and_has_the_security_runbook_once(tree: Tree)
     text = steps("guide")
 
     assert_in_order(text, "/tmp/kafka-logs", "1 replica", "Move the clients", ". Deny everything")
-    assert_in_order(text, "needs downtime: 5", "1. Prepare", "can-stop")
+    assert_in_order(text[text.index("needs downtime: 5") :], "1. Prepare", "can-stop")
     assert text.count(". Add secure listeners beside the current ones") == 1
 
 

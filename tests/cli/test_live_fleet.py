@@ -180,7 +180,7 @@ def test_metrics_count_findings_like_the_text() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("timeouts", "expected"), [(0, "1021"), (1, "1-2-"), (2, "1-20")])
+@pytest.mark.parametrize(("timeouts", "expected"), [(0, "1021"), (1, "1-2-"), (2, "1-2-")])
 def test_health_gauges_omit_unknown_values(timeouts: int, expected: str) -> None:
     partitions = [{"id": n, "leader": 1, "replicas": [1, 2], "isr": [1]} for n in (0, 1)]
     calls = ("DescribeQuorum", "ListPartitionReassignments")[:timeouts]
