@@ -14,6 +14,9 @@ from kafkalint.model import Node, RelatedService
 
 NODE_USER = "kafka-node"
 ADMIN_USER = "kafka-admin"
+CREATED_ADMIN_FILE = "tls/admin.properties"
+"""The administrator's client settings, which exist only if the plan adds SCRAM."""
+ADMIN_FILE_PLACEHOLDER = "<admin-properties>"
 PASSWORD_VARIABLE = "TLS_STORE_PASSWORD"  # Images would turn a name with KAFKA_ into a setting.
 _fragment = partial(fragment, "brokers")
 
@@ -109,7 +112,16 @@ class CredentialFiles:
 def local_directory(process: Node | RelatedService) -> str:
     """Return the directory in which the files of a process are prepared."""
     name = process.name.removesuffix(".properties").removesuffix("/server")
+    if isinstance(process, Node) and process.container and process.pod is None:
+        name = _distinct_service_name(process, process.container.service)
     return "tls/" + re.sub(r"[^A-Za-z0-9_-]", "-", name).strip("-")
+
+
+def _distinct_service_name(node: Node, service: str) -> str:
+    """Return the name of a service, with a number if the files of several hosts use it."""
+    nodes = node.cluster.nodes
+    namesakes = [other for other in nodes if other.container and other.container.service == service]
+    return f"{service}-{namesakes.index(node) + 1}" if len(namesakes) > 1 else service
 
 
 def certificate_command(directory: str, user: str, *hosts: str) -> str:

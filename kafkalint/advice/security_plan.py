@@ -12,7 +12,9 @@ from dataclasses import dataclass
 
 from kafkalint.advice.compose_commands import command_for, in_project_directory
 from kafkalint.advice.credential_files import (
+    ADMIN_FILE_PLACEHOLDER,
     ADMIN_USER,
+    CREATED_ADMIN_FILE,
     NODE_USER,
     CredentialFiles,
     certificate_command,
@@ -525,7 +527,9 @@ class SecurityPlan:
     def connection_argument(self) -> str:
         """The options with which Kafka's tools connect as the administrator afterwards."""
         address = self._admin_address()
-        file = self.files.client_file if self.issues_client_certificates else "tls/admin.properties"
+        file = CREATED_ADMIN_FILE if self.adds_scram else ADMIN_FILE_PLACEHOLDER
+        if self.issues_client_certificates:
+            file = self.files.client_file
         return shell_words.join(["--bootstrap-server", address, "--command-config", file])
 
     @property

@@ -87,6 +87,11 @@ fix:
       summary: &msk-summary Turn off unauthenticated access and accept only TLS
       new: &msk-new Accept only TLS, and give the clients IAM or SCRAM
       short: &msk-short
+        - when: cluster.disables_unauthenticated
+          text: Move clients off the plaintext port, then {assignment}
+          argument: {encryption_info.encryption_in_transit.client_broker: TLS}
+        - when: cluster.disables_unauthenticated
+          text: Move clients off the plaintext port, then accept only TLS
         - when: size(cluster.authentication_methods) > 0
           text: Move clients to {cluster.authentication_methods}, then {assignment}
           argument: {client_authentication.unauthenticated: false}
@@ -284,7 +289,7 @@ runbook:
           Settings are shown for each pod. Where pods share a template, keep the variables from
           which it builds host names.
       - when: "!plan.adds_scram && !plan.issues_client_certificates"
-        text: Save a super user's client settings for the secure listener as tls/admin.properties.
+        text: Save a super user's client settings for the secure listener as <admin-properties>.
   - title: Create the certificates and passwords
     when: size(plan.file_commands) > 0
     note:
@@ -529,6 +534,8 @@ ko:
         summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
         new: &ko-msk-new TLS만 허용하고 클라이언트에 IAM 또는 SCRAM을 설정합니다
         short: &ko-msk-short
+          - 클라이언트를 평문 포트에서 옮긴 뒤 {assignment}
+          - 클라이언트를 평문 포트에서 옮긴 뒤 TLS만 허용합니다
           - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 {assignment}
           - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 인증 없는 접근을 끕니다
           - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 {assignment}
@@ -640,7 +647,7 @@ ko:
         - 클러스터 전체를 중지하는 단계가 하나 있습니다. 점검 시간을 계획하십시오.
         - 노드는 다음 명령으로 재시작합니다.
         - 설정은 파드별로 표시됩니다. 파드들이 템플릿을 공유한다면 호스트 이름을 만드는 변수를 그대로 유지하십시오.
-        - 보안 리스너에 접속할 슈퍼 유저의 클라이언트 설정을 tls/admin.properties로 저장합니다.
+        - 보안 리스너에 접속할 슈퍼 유저의 클라이언트 설정을 <admin-properties> 파일로 저장합니다.
     - title: 인증서와 비밀번호 생성
       note:
         - >-

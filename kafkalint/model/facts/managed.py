@@ -93,6 +93,12 @@ def accepts_iam(cluster: Cluster) -> Value[bool]:
 
 
 @fact
+def disables_unauthenticated(cluster: Cluster) -> bool:
+    """Return whether unauthenticated access is known to be off; a plaintext port ignores that."""
+    return _uses_authentication(cluster, "unauthenticated", otherwise=True).is_false
+
+
+@fact
 def has_authentication(cluster: Cluster) -> Value[bool]:
     """Return whether any kind of authentication is enabled."""
     return _uses_authentication(cluster, "iam", "scram", "mtls", otherwise=False)
