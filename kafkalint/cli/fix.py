@@ -146,7 +146,9 @@ def _deliver_edits(
 def _summary(
     fixed: Outcome, args: FixArguments, consent: Consent, invocation: Invocation, paint: Paint
 ) -> Iterator[str]:
-    yield from _totals(fixed)
+    if args.is_new and fixed.first.chosen_by == "--env":  # also if `--new` assumed production
+        invocation = invocation.with_option("--env", fixed.first.environment)
+    yield from _totals(fixed, is_new=args.is_new)
     if args.is_new:
         yield from _new_cluster_summary(fixed, invocation, paint)
     else:
@@ -302,8 +304,8 @@ def _print_diff(fixed: Outcome, path: str) -> None:
         click.echo(say("fixing.masked-diff", path=visible(path)), err=True)
 
 
-def _totals(fixed: Outcome) -> Iterator[str]:
-    if not (fixed.first.active or fixed.contents):
+def _totals(fixed: Outcome, *, is_new: bool) -> Iterator[str]:
+    if not (fixed.first.active or fixed.contents or fixed.obstacles):
         if fixed.first.clusters:
             yield say("fixing.nothing")
         else:
@@ -312,7 +314,8 @@ def _totals(fixed: Outcome) -> Iterator[str]:
         return
     report = fixed.left
     edited = {edit.finding.identity for edit in fixed.edited}
-    if fixed.instructions:  # The steps of a target configuration belong to no single finding.
+    # The steps of a target configuration belong to no single finding.
+    if is_new or fixed.instructions:
         before = {finding.identity for finding in fixed.first.active}
         edited |= before - {finding.identity for finding in report.active}
     yield "\n" + say("fixing.totals", count=len(edited), left=len(report.active))
