@@ -34,7 +34,7 @@ def has_safe_edit(audit: Audit, findings: Iterable[Finding]) -> bool:
 def has_edit_for_new_cluster(
     audit: Audit, select: Collection[str], ignore: Collection[str]
 ) -> bool:
-    """Return whether `fix --new` edits a file, given the audit's `--select` and `--ignore`."""
+    """Return whether `fix --new` resolves a finding, given `--select` and `--ignore`."""
     return _ask(partial(_has_edit_for_new_cluster, audit, select, ignore))
 
 

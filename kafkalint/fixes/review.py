@@ -19,6 +19,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.settings_syntax import fragile_defaults
 from kafkalint.fixes.changes import REPLICAS, Change
+from kafkalint.fixes.unknown_inputs import replication_objection
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers
 from kafkalint.syntax.scalar import whole_number
@@ -64,6 +65,8 @@ class Reviewer:
         obstacles: list[Finding] = []
         with crashes.contained(notices, "reviewing an edit"):
             for base_cluster, head_cluster in zip(base, head, strict=True):
+                if objection := replication_objection(base_cluster, head_cluster):
+                    return Solution(objection=objection)
                 if not self.is_new:
                     transition = Transition.between(base_cluster, head_cluster, head)
                     changes += effects.analyze(transition, _change_rules(), notices)

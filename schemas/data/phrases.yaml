@@ -820,6 +820,15 @@ objection.new-finding:
 objection.too-few-brokers:
   en: "{setting} needs more brokers than the files show."
   ko: "{setting} 설정에는 파일에 있는 것보다 많은 브로커가 필요합니다."
+objection.unknown-brokers:
+  en: "A replication factor of {count} needs as many brokers, but their number is unknown."
+  ko: "복제 계수 {count}에는 그만큼의 브로커가 필요하지만 브로커 수를 알 수 없습니다."
+objection.unknown-replicas:
+  en: "A min ISR of {count} needs a higher replication factor, but that of some topics is unknown."
+  ko: "min ISR {count}에는 그보다 큰 복제 계수가 필요하지만 일부 토픽의 복제 계수를 알 수 없습니다."
+objection.unknown-zones:
+  en: "A min ISR of {count} needs brokers in three zones, but the subnets are unknown."
+  ko: "min ISR {count}에는 가용 영역 3개의 브로커가 필요하지만 서브넷을 알 수 없습니다."
 objection.image-defaults:
   en: A single variable makes the image discard all its default settings. Write those out too.
   ko: 변수를 하나만 지정해도 이미지가 기본 설정을 모두 버립니다. 기본 설정도 함께 명시하십시오.

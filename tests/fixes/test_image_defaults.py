@@ -67,7 +67,8 @@ def test_fix_writes_no_lone_variable() -> None:
 @pytest.mark.slow
 def test_new_cluster_gets_the_defaults_with_its_first_variable() -> None:
     Path("kafka.yaml").write_text(COMPOSE.format(tag="latest"))
-    run(["fix", "--new", "--write", "--select", "storage"])
+    # The defaults select a plaintext inter-broker listener, which a later step secures.
+    run(["fix", "--new", "--write", "--select", "storage,tls"])
     report = audited(Path("kafka.yaml").read_text())
     assert report.checklist_of(report.clusters[0])["storage"].status is Status.MET
     assert "image-defaults-discarded" not in {finding.rule.id for finding in report.findings}

@@ -88,6 +88,11 @@ class Draft:
         """Return whether this step or an earlier one created a file."""
         return self.exists(path) and not disk.exists(path)
 
+    def has_written(self, text: str) -> bool:
+        """Return whether a file that an earlier step created contains a text."""
+        created = (content for path, content in self._earlier.items() if self.is_created(path))
+        return any(text.encode() in content for content in created)
+
     def files_in(self, directory: str) -> list[str]:
         """Return the sorted paths of the files in a directory, including new ones."""
         names = (entry.name for entry in disk.entries(directory) if entry.is_file)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -30,6 +30,7 @@ from kafkalint.fixes.targets import (
     scripts,
     strimzi,
 )
+from kafkalint.fixes.unknown_inputs import replication_objection
 from kafkalint.knowledge.targets import Instruction, instruction
 from kafkalint.model import Cluster, platform_of
 from kafkalint.workspace import disk
@@ -47,6 +48,11 @@ STEPS: tuple[TargetStep, ...] = (
     *other_monitoring.STEPS,
 )
 """All steps, in the order in which they are applied. The files are read again after each."""
+
+_StepKey = tuple[TargetStep, str]
+"""A step, and the id of the cluster that it is applied to."""
+_ProblemKey = tuple[str, str]
+"""The id of a cluster, and the name of a problem."""
 
 
 def reach_targets(
@@ -77,40 +83,63 @@ def reach_targets(
     if not _steps_for(requirements):
         return before
 
-    writer = _Writer(
-        check_all, before.contents, is_new=is_new, is_preview=is_preview, language=language
-    )
-    writer.write_targets(requirements, consent)
-    writer.obstacles |= dict.fromkeys(before.first.hide(bug.message) for bug in writer.bugs)
-    outcome = before._replace(
-        instructions=tuple(writer.instructions),
-        obstacles=tuple(writer.obstacles),
-        unsupported=tuple(writer.unsupported),
-        first_writes=writer.first_writes() if is_new and "acls" in requirements else (),
-    )
-
-    if writer.contents != before.contents:
-        after = rounds.fix(lambda contents: check({**writer.contents, **contents}), consent)
-        outcome = outcome._replace(
-            contents={**writer.contents, **after.contents},
-            left=after.left,
-            sources=after.sources,
-            edited=before.edited + after.edited,
+    # A later step or rule can resolve what a step causes, so only the end result counts.
+    withheld: dict[_StepKey, str] = {}
+    while True:
+        writer = _Writer(
+            check_all,
+            before.contents,
+            is_new=is_new,
+            is_preview=is_preview,
+            language=language,
+            withheld=withheld,
         )
+        writer.write_targets(requirements, consent)
+        outcome = _with_steps(before, writer, check, consent)
+        harmful = writer.first_harmful_step(outcome.contents)
+        if not harmful:
+            break
+        withheld |= harmful
+
     for report in (outcome.first, outcome.left):  # Either may decide the exit status.
         report.notices.extend(bug for bug in writer.bugs if bug not in report.notices)
+    if is_new and "acls" in requirements:
+        return outcome._replace(first_writes=writer.first_writes())
     return outcome
 
 
+def _with_steps(
+    before: rounds.Outcome, writer: _Writer, check: rounds.Check, consent: rounds.Consent
+) -> rounds.Outcome:
+    """Add the results of the steps, and the edits of rules that follow from them."""
+    bugs = dict.fromkeys(before.first.hide(bug.message) for bug in writer.bugs)
+    outcome = before._replace(
+        instructions=tuple(writer.instructions),
+        obstacles=tuple(writer.obstacles | bugs),
+        unsupported=tuple(writer.unsupported),
+    )
+    if writer.contents == before.contents:
+        return outcome
+    after = rounds.fix(lambda contents: check({**writer.contents, **contents}), consent)
+    return outcome._replace(
+        contents={**writer.contents, **after.contents},
+        left=after.left,
+        sources=after.sources,
+        edited=before.edited + after.edited,
+    )
+
+
 def has_step_with_edit(check_all: rounds.Check, requirements: Collection[RequirementId]) -> bool:
-    """Return whether a step edits a file of a new cluster, stopping at the first edit."""
+    """Return whether steps resolve a finding of a new cluster, stopping at the first that does."""
     if not _steps_for(requirements):
         return False
-    writer = _Writer(check_all, {}, is_new=True, is_preview=False, language="en")
+    writer = _Writer(check_all, {}, is_new=True, is_preview=False, language="en", withheld={})
+    original = {finding.identity for finding in writer.report.active}
     for cluster in target_clusters(writer.report):
         for step in writer.steps_of(cluster, requirements, rounds.Consent()):
             writer.apply(step, cluster.id)
-            if writer.contents:
+            remaining = {finding.identity for finding in writer.report.active}
+            if original - remaining and not writer.first_harmful_step(writer.contents):
                 return True
     return False
 
@@ -181,6 +210,9 @@ class _Rejection:
 class _Writer:
     """Applies steps, and collects their results.
 
+    Args:
+        withheld: The steps to omit, with the reason for each.
+
     Attributes:
         contents: The files after the steps so far.
         report: The audit of those files.
@@ -195,7 +227,10 @@ class _Writer:
         is_new: bool,
         is_preview: bool,
         language: str,
+        withheld: Mapping[_StepKey, str],
     ) -> None:
+        self._withheld = withheld
+        self._causes: dict[_ProblemKey, _StepKey] = {}
         self._check = check
         self._language = language
         self._is_new = is_new
@@ -281,14 +316,18 @@ class _Writer:
             return
         draft = self._draft(cluster)
         try:
+            if reason := self._withheld.get((step, cluster_id)):
+                raise EditError(reason)
             step.write(cluster, draft)
             if draft.contents:
                 report = self._check(self.contents | draft.contents).report
                 confluent_cloud.verify_availability(
                     cluster, draft, self.report.kafka_clusters, report.kafka_clusters
                 )
-                self._reject_failure(report, draft)
+                caused = _new_serious_findings(self.report, report)
+                self._reject_failure(caused.values(), report, draft)
                 _verify(self.report, report)
+                self._causes |= dict.fromkeys(caused, (step, cluster_id))
                 self.report = report
                 self.contents = self.contents | draft.contents
         except EditError as error:
@@ -300,6 +339,20 @@ class _Writer:
             self.instructions |= dict.fromkeys(map(self.report.hide, draft.instructions))
             if draft.first_write:
                 self._first_writes[cluster_id] = draft.first_write
+
+    def first_harmful_step(self, contents: Mapping[str, bytes]) -> dict[_StepKey, str]:
+        """Return the first step that caused a serious finding of these files, with the reason.
+
+        The result is empty if there is none, and for a preview.
+        """
+        if not self._causes or self._is_preview:
+            return {}
+        report = self.report if contents == self.contents else self._check(contents).report
+        remaining = _new_serious_findings(self._initial_report, report)
+        for problem, step in self._causes.items():
+            if problem in remaining:
+                return {step: _would_cause(remaining[problem], report)}
+        return {}
 
     def _retry(self) -> None:
         """Apply the rejected steps again if later ones changed the files.
@@ -313,16 +366,13 @@ class _Writer:
         for entry in outdated:
             self.apply(entry.step, entry.cluster_id)
 
-    def _reject_failure(self, after: Report, draft: Draft) -> None:
+    def _reject_failure(self, caused: Iterable[Finding], after: Report, draft: Draft) -> None:
         """Raise EditError if the edits make something fail. A preview asks to avoid it instead."""
-        failure = _new_failure(self.report, after)
+        failure = next((finding for finding in caused if finding.impact == "broken"), None)
         if failure is None:
             return
         if not self._is_preview:
-            problem = failure.name
-            if len(after.kafka_clusters) > 1:
-                problem += f" in {display_names(after.clusters)[failure.cluster]}"
-            raise EditError(f"the edit would cause {problem}. {failure.message}")
+            raise EditError(_would_cause(failure, after))
         values = {"problem": failure.name, "message": failure.message}
         draft.ask(instruction("general", "prerequisite", **values))
 
@@ -344,22 +394,38 @@ def _is_empty(path: str) -> bool:
         return False
 
 
-def _new_failure(before: Report, after: Report) -> Finding | None:
-    existing = {finding.name for finding in (*before.findings, *before.implied)}
-    for finding in after.active:
-        is_fatal = finding.impact == "broken" and finding.severity >= Severity.HIGH
-        if is_fatal and finding.name not in existing:
-            return finding
-    return None
+def _new_serious_findings(before: Report, after: Report) -> dict[_ProblemKey, Finding]:
+    """Return the high and critical findings whose cluster did not have their problem."""
+    existing = _serious_findings((*before.findings, *before.implied))
+    current = _serious_findings(after.active)
+    return {problem: finding for problem, finding in current.items() if problem not in existing}
+
+
+def _serious_findings(findings: Iterable[Finding]) -> dict[_ProblemKey, Finding]:
+    serious: dict[_ProblemKey, Finding] = {}
+    for shared in findings:
+        for finding in shared.per_cluster():
+            if finding.severity >= Severity.HIGH:
+                serious.setdefault((finding.cluster.id, finding.name), finding)
+    return serious
+
+
+def _would_cause(finding: Finding, report: Report) -> str:
+    problem = finding.name
+    if len(report.kafka_clusters) > 1:
+        problem += f" in {display_names(report.clusters)[finding.cluster]}"
+    return f"the edit would cause {problem}. {finding.message}"
 
 
 def _verify(before: Report, after: Report) -> None:
-    """Raise EditError if edits lose a cluster or a requirement."""
+    """Raise EditError if edits lose a cluster or a requirement, or assume an unknown value."""
     clusters = {cluster.id: cluster for cluster in after.kafka_clusters}
     is_lost = clusters.keys() != {cluster.id for cluster in before.kafka_clusters}
     if is_lost or _unreadable(after) - _unreadable(before):
         raise EditError("the edit could not be verified")
     for cluster in before.kafka_clusters:
+        if objection := replication_objection(cluster, clusters[cluster.id]):
+            raise EditError(str(objection))
         checklist = after.checklist_of(clusters[cluster.id])
         for name, assessment in before.checklist_of(cluster).items():
             if assessment.status is Status.MET and checklist[name].status is not Status.MET:

@@ -6,7 +6,11 @@ import posixpath
 from functools import partial
 from textwrap import indent
 
-from kafkalint.advice.credential_files import scram_user_commands
+from kafkalint.advice.credential_files import (
+    PASSWORD_VARIABLE,
+    local_directory,
+    scram_user_commands,
+)
 from kafkalint.advice.security_plan import SecurityPlan
 from kafkalint.advice.security_target import (
     INTER_BROKER_PROTOCOL,
@@ -34,7 +38,7 @@ from kafkalint.model.facts import authorization
 from kafkalint.model.facts.availability.racks import max_machines_by_address
 from kafkalint.model.facts.nodes import broker_count, brokers, is_kraft
 from kafkalint.model.facts.quorum import quorum
-from kafkalint.model.facts.settings import is_set, text_of
+from kafkalint.model.facts.settings import is_set, setting_text, text_of
 from kafkalint.model.facts.storage.data_directories import (
     all_directories,
     directories,
@@ -50,6 +54,11 @@ _DIRECTORY_KEYS = {
     "snapshot": "dataDir",
     "journal": "dataLogDir",
 }
+_PRODUCING_REPORTERS = {
+    "ConfluentMetricsReporter": "confluent.metrics.reporter.",
+    "CruiseControlMetricsReporter": "cruise.control.metrics.reporter.",
+}
+"""The metrics reporters that write to Kafka, with the prefixes of their client settings."""
 _MIN_NODES = 3
 _FEW_REPLICAS = regex(r"""(--replication-factor[\s\0="']{1,80})[12]\b""")
 _LOW_MIN_ISR = regex(r"\b(min\.insync\.replicas=)1\b")
@@ -178,11 +187,13 @@ def _write_security(cluster: Cluster, draft: Draft) -> None:
     script = certificate_script.create(cluster, plan, draft)
     if script:
         _provide_files(cluster, plan, draft)
+        _ask_for_copies(plan, script, draft)
     if any(map(blank_to_fill_in, users)):
         draft.ask(_instruction("principals"))
     if plan.adds_scram:
         draft.ask(_first_users(brokers(cluster)[0]))
     connect_clients(cluster, plan, draft, script)
+    _ask_for_reporter_settings(plan, draft)
     draft.ask(_applications(plan, script))
     draft.first_write = _first_write(plan)
 
@@ -229,6 +240,29 @@ def _provide_files(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> None:
         draft.ask(_instruction("environment-file"))
     if any("ssl.keystore." in key for node in plan.nodes for key in node.settings):
         draft.ask(_instruction("existing-authority"))
+
+
+def _ask_for_copies(plan: SecurityPlan, script: str, draft: Draft) -> None:
+    """Ask for the files of the Compose projects that are not beside the script."""
+    source = posixpath.dirname(script)
+    for node in plan.nodes:
+        if node.container and posixpath.dirname(node.anchor.path) != source:
+            step = _instruction(
+                "copy-to-project",
+                source=source or ".",
+                directory=local_directory(node),
+                variable=PASSWORD_VARIABLE,
+                file=node.anchor.path,
+            )
+            draft.ask(step)
+
+
+def _ask_for_reporter_settings(plan: SecurityPlan, draft: Draft) -> None:
+    for move in plan.moves:
+        reporters = setting_text(move.old.node, "metric.reporters")
+        for name, prefix in _PRODUCING_REPORTERS.items():
+            if name in reporters and not move.is_controller:
+                draft.ask(_instruction("reporter-settings", name=name, prefix=prefix))
 
 
 def _first_users(broker: Node) -> Instruction:

@@ -23,7 +23,7 @@ from kafkalint.fixes.targets.monitoring import JMX, LAG_EXPORTER, fragment, inst
 from kafkalint.fixes.targets.node_files import Service, Values, write_variables
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.model.facts.monitoring import agent_port, exporter_of, unscraped_exporters
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import brokers, kafka_nodes
 from kafkalint.model.facts.settings import image_family
 
 _PROMETHEUS_IMAGE = regex(r"(?:\A|/)prometheus(?:[:@]|\Z)")
@@ -150,6 +150,11 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     monitoring.check_alert_system(cluster, draft, broker.directory)
     if broker.get("network_mode"):
         raise EditError(f"{broker.name} has a network_mode, so add Prometheus manually")
+    if len({node.container.compose_options for node in kafka_nodes(cluster) if node.container}) > 1:
+        raise EditError(
+            "its nodes are in separate Compose projects, which may run on different hosts. Publish "
+            "an exporter's port on each host, and add Prometheus and the alerts manually"
+        )
 
     new_agents = _add_agents(cluster, draft)
     planned = [JMX] if new_agents else []
@@ -204,8 +209,7 @@ def _add_lag_exporter(cluster: Cluster, draft: Draft, broker: _Service) -> str:
 
 def _add_agents(cluster: Cluster, draft: Draft) -> dict[Node, int]:
     """Add the JMX exporter to the nodes without one, and return its port on each."""
-    kafka_nodes = (node for node in cluster.nodes if node.software == "kafka")
-    nodes = [node for node in kafka_nodes if not agent_port(node)]
+    nodes = [node for node in kafka_nodes(cluster) if not agent_port(node)]
     is_possible = monitoring.may_add_agent(cluster, draft) and all(map(_takes_agent, nodes))
     if not is_possible or _services(cluster, JMX):
         return {}
@@ -244,7 +248,7 @@ def _set_up_prometheus(
     """Make a new or existing Prometheus load the alerts, and return its configuration."""
     services = (_Service(broker.document, name) for name in broker.document.get(("services",)))
     servers = (
-        service for service in services if _PROMETHEUS_IMAGE.search(service.get("image", ""))
+        service for service in services if _PROMETHEUS_IMAGE.search(str(service.get("image")))
     )
     server = next(servers, None)
     if server is None and cluster.monitoring.scrape_targets:

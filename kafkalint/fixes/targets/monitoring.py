@@ -11,6 +11,7 @@ from posixpath import basename, commonpath, dirname, join, normpath
 import yaml
 
 from kafkalint.advice import lag_exporter
+from kafkalint.advice.credential_files import ADMIN_FILE_PLACEHOLDER, CREATED_ADMIN_FILE
 from kafkalint.advice.lag_exporter import Connection, host_of
 from kafkalint.advice.security_plan import compose_tool
 from kafkalint.checks.monitoring.alerts import is_monitored
@@ -121,8 +122,8 @@ def ask_for_credentials(
         "principal": f"User:{principal}",
         "listener": listener.name,
         "mechanism": connection.mechanism,
-        "configs": _admin_command(connection, "kafka-configs"),
-        "acls": _admin_command(connection, "kafka-acls"),
+        "configs": _admin_command(connection, "kafka-configs", draft),
+        "acls": _admin_command(connection, "kafka-acls", draft),
     }
     for key, is_needed in (
         ("exporter-ca", bool(connection.files) and not has_certificate),
@@ -135,14 +136,16 @@ def ask_for_credentials(
             draft.ask(instruction(key, **values))
 
 
-def _admin_command(connection: Connection, tool: str) -> str:
+def _admin_command(connection: Connection, tool: str, draft: Draft) -> str:
     """Return the start of a command, with the client settings that the security steps create."""
     node = connection.listener.node
-    file = "tls/admin.properties"
+    file = ADMIN_FILE_PLACEHOLDER
     if node.container:
         directory = dirname(text_of(node, "ssl.keystore.location").or_else(""))
-        is_issued = directory and not connection.mechanism
-        file = join(directory, "client.properties") if is_issued else "<admin-properties>"
+        if directory and not connection.mechanism and draft.has_written(directory):
+            file = join(directory, "client.properties")
+    elif draft.has_written(CREATED_ADMIN_FILE):
+        file = CREATED_ADMIN_FILE
     options = ["--bootstrap-server", connection.servers[0], "--command-config", file]
     return f"{compose_tool(node, tool)} \\\n      {shell_words.join(options)}"
 

@@ -20,12 +20,18 @@ def applies(cluster: Cluster) -> bool:
     return bool(cluster.nodes) and cluster.managed is None and not has_own_step
 
 
-def _write(cluster: Cluster, draft: Draft) -> None:
-    if cluster.monitoring.alerts:  # The edits of the rules extend existing alerts.
+def _ask_for_exporter(cluster: Cluster, draft: Draft) -> None:
+    if cluster.monitoring.alerts:
         return
     alerts = missing_alerts(cluster)
     if unpublished := [signal for signal in REQUIRED_SIGNALS if signal not in alerts]:
         draft.ask(monitoring.instruction("exporter", signals=", ".join(unpublished)))
+
+
+def _write(cluster: Cluster, draft: Draft) -> None:
+    if cluster.monitoring.alerts:  # The edits of the rules extend existing alerts.
+        return
+    alerts = missing_alerts(cluster)
     if not alerts:
         return
     directory = monitoring.entry_directory(cluster)
@@ -42,4 +48,7 @@ def _write(cluster: Cluster, draft: Draft) -> None:
     draft.ask(monitoring.instruction("rules", path=path))
 
 
-STEPS = (TargetStep(("monitoring",), applies, _write),)
+STEPS = (
+    TargetStep(("monitoring",), applies, _ask_for_exporter, only_asks=True),
+    TargetStep(("monitoring",), applies, _write),
+)

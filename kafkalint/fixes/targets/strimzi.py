@@ -24,6 +24,7 @@ from kafkalint.core.hosts import is_zone_label
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import known
+from kafkalint.fixes.changes import REPLICAS
 from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.yaml_edits import KeyPath, Style, YamlDocument, documents, plain_value
 from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
@@ -35,6 +36,7 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.disk_capacity import needed_bytes
 from kafkalint.model.facts.storage.volumes import is_ephemeral
+from kafkalint.model.facts.topics import replication_factor, topics
 from kafkalint.model.kinds import Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, in_bytes, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -155,11 +157,14 @@ def _replication(deployment: _Deployment) -> None:
         if is_low:
             deployment.manifests.set(parent, keys, minimum)
 
+    if any(replication_factor(topic).is_unknown for topic in topics(deployment.cluster)):
+        target = {key: value for key, value in target.items() if key.endswith(REPLICAS)}
     for key, value in target.items():
         raise_to(value, deployment.kafka, "config", key, is_required=key in _DEFAULTS_TO_ONE)
     for topic in deployment.specs("KafkaTopic"):
         raise_to(factor, topic, "replicas")
-        raise_to(min_isr, topic, "config", "min.insync.replicas")
+        if "min.insync.replicas" in target:
+            raise_to(min_isr, topic, "config", "min.insync.replicas")
 
 
 def _zones(deployment: _Deployment) -> None:
@@ -350,6 +355,10 @@ def _uses_operator_secrets(listener: StrimziListener) -> bool:
 
 def _monitoring(deployment: _Deployment) -> None:
     name = deployment.described.resource.name
+    file_name = f"{name}-monitoring.yaml"
+    for alert in deployment.cluster.monitoring.alerts:
+        if alert.is_omitted and posixpath.basename(alert.anchor.path) == file_name:
+            raise EditError(f"list {alert.anchor.path} in the kustomization that deploys it")
     resources = []
     if config_map := _enable_metrics(deployment):
         resources.append(config_map)
@@ -366,7 +375,7 @@ def _monitoring(deployment: _Deployment) -> None:
         if labels := required_labels(deployment.cluster, resource["kind"]):
             resource["metadata"].setdefault("labels", {}).update(labels)
     if resources:
-        path = deployment.manifests.add(f"{name}-monitoring.yaml", resources)
+        path = deployment.manifests.add(file_name, resources)
         deployment.ask("prometheus", path=path)
     if alerts:
         deployment.ask("alerts")

@@ -145,6 +145,18 @@ class Module:
         shared = (name for name in (*names, "provider", "region") if name in arguments)
         return [f"{name} = {hcl_edits.value_source(arguments[name])}" for name in shared]
 
+    def written_values(self, path: Sequence[str]) -> set[str]:
+        """Return the source of each value that the resource gives an argument in nested blocks.
+
+        Dynamic blocks count, whether or not they are enabled.
+        """
+        *parents, name = path
+        blocks = [self.cluster]
+        for parent in parents:
+            blocks = [inner for block in blocks for inner in _nested_blocks(block, parent)]
+        values = (block.body.expression(name) for block in blocks)
+        return {self.resolve(value).source for value in values if value is not None}
+
     def set_argument(self, path: Sequence[str], value: str) -> None:
         """Set an argument of the cluster, given by its path in the resource."""
         argument = ".".join(path)
@@ -221,12 +233,7 @@ class Module:
 
         shared = (step for step in steps if not self._owner(step)._has_one_purpose(step))
         target = next(shared, steps[-1])
-        owner = self._owner(target)
-        variables = owner.blocks("variable", target.source.removeprefix("var."))
-        if variables and self.resolve(target) is target and owner._has_one_purpose(target):
-            self.add(variables[0], f"default = {value}")
-            return
-        if inputs := owner._inputs(target):
+        if inputs := self._owner(target)._inputs(target):
             raise self._manual_step(target, value, inputs)
 
         self._replace(use if use and target is expression else target, value)
@@ -378,11 +385,19 @@ class Module:
         return self._parsed[path, text.content]
 
 
+def _nested_blocks(parent: tree.Block, name: str) -> Iterator[tree.Block]:
+    for block in parent.body.blocks:
+        if block.type == name:
+            yield block
+        elif block.labels == (name,):
+            yield from block.body.of_type("content")
+
+
 def _input_locations(resource: Provisioned) -> dict[str, Origin]:
     """Return where each argument's value is written, if that is outside the argument."""
     locations = {}
     for argument, value in resource.arguments.items():
-        if value.origins and len(value.origins[0].chain) > 1:
+        if not value.is_unknown and value.origins and len(value.origins[0].chain) > 1:
             locations[argument] = value.origins[0].source
     return locations
 

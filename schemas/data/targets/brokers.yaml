@@ -113,7 +113,11 @@ supply:
   copy: |
     Each node's files from tls/, copied to its @{directory} and readable only by Kafka.
   environment-file: |
-    An entry for .env in .gitignore, because the script adds the keystore password to it.
+    An entry for .env in .gitignore, because the script adds the keystore password to it. If you start Compose with --env-file, pass this .env too: that option replaces it.
+  copy-to-project: |
+    Beside @{file}, a copy of @{directory} from @{source}, in a tls directory with mode 700, and its @{variable} in .env. Keep both out of Git.
+  reporter-settings: |
+    Client settings for the metrics reporter @{name}, which connects from inside each broker and now needs TLS and credentials: @{prefix}security.protocol, and the ssl and sasl settings with that prefix.
   existing-authority: |
     Trust in your existing certificates, which some listeners keep using: append the certificate of their CA to tls/ca.crt, and add it to the truststores of their clients.
   principals: |
@@ -135,7 +139,7 @@ supply:
     Once it runs, a certificate and ACLs for each application (mount tls/<user> at @{directory}):
     @{commands}
   applications: |
-    Once it runs, ACLs for each application (put a super user's settings in tls/admin.properties):
+    Once it runs, ACLs for each application (<admin-properties> is your file with a super user's client settings):
     @{commands}
   first-write: |
     A first topic and a test write, as the administrator:
@@ -166,7 +170,15 @@ ko:
   host-names: "@{script}의 <host> 자리에 넣을 각 노드의 호스트 이름."
   certificates: "인증서, 키스토어, 비밀번호 (OpenSSL 3과 keytool 필요):"
   copy: tls/ 아래의 노드별 파일을 해당 노드의 @{directory}에 복사하고 Kafka만 읽을 수 있게 합니다.
-  environment-file: 스크립트가 .env에 키스토어 비밀번호를 기록하므로 .gitignore에 .env를 추가합니다.
+  environment-file: >-
+    스크립트가 .env에 키스토어 비밀번호를 기록하므로 .gitignore에 .env를 추가합니다. --env-file은 .env를 대체하므로,
+    이 옵션으로 Compose를 시작한다면 이 .env도 함께 지정합니다.
+  copy-to-project: >-
+    @{source}의 @{directory} 디렉터리를 @{file} 옆의 tls 디렉터리(모드 700)에, @{variable} 값을 .env에 복사합니다.
+    둘 다 Git에 넣지 마십시오.
+  reporter-settings: >-
+    브로커 안에서 접속하는 메트릭 리포터 @{name}의 클라이언트 설정. 이제 TLS와 인증 정보가 필요합니다:
+    @{prefix}security.protocol 및 같은 접두사의 ssl, sasl 설정.
   existing-authority: >-
     일부 리스너가 계속 사용하는 기존 인증서에 대한 신뢰: 그 CA 인증서를 tls/ca.crt에 덧붙이고 클라이언트의
     트러스트스토어에도 추가합니다.
@@ -181,7 +193,7 @@ ko:
   zookeeper-users: 첫 SCRAM 사용자. 브로커를 시작하기 전에 ZooKeeper에 만듭니다.
   scram-applications: "실행 후, 애플리케이션별 사용자와 ACL (클라이언트 설정은 tls/admin.properties 참고):"
   certificate-applications: "실행 후, 애플리케이션별 인증서와 ACL (tls/<user>를 @{directory}에 마운트):"
-  applications: "실행 후, 애플리케이션별 ACL (먼저 슈퍼 사용자의 설정을 tls/admin.properties에 저장):"
+  applications: "실행 후, 애플리케이션별 ACL (<admin-properties>는 슈퍼 사용자의 클라이언트 설정 파일):"
   first-write: "관리자 권한으로 첫 토픽 생성과 쓰기 테스트:"
   service-acls: "실행 후, @{services}의 ACL (필요한 범위로 좁히고 서비스 재시작):"
   health-check-settings: "@{node} 헬스 체크의 클라이언트 설정. 이제 TLS와 인증 정보가 필요합니다."

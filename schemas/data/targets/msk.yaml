@@ -116,6 +116,9 @@ supply:
   zones: >-
     Subnets in three availability zones for @{cluster}. List them as its client subnets, set
     number_of_broker_nodes to a multiple of 3, and run `kafkalint fix --new` again.
+  replication: |
+    These settings in the configuration of @{cluster}, if it has brokers in three zones. The files do not show that, and with two they can stop writes.
+    @{settings}
   port: |
     An inbound rule for TCP port @{port} in the security group of @{cluster}, unless it has one:
 
@@ -168,6 +171,7 @@ ko:
   zones: >-
     @{cluster}에 쓸 가용 영역 3개의 서브넷. 클라이언트 서브넷으로 지정하고 number_of_broker_nodes를 3의 배수로
     설정한 뒤 `kafkalint fix --new`를 다시 실행합니다.
+  replication: "@{cluster}의 브로커가 가용 영역 3개에 있을 때 구성에 넣을 설정. 파일로는 알 수 없으며, 2개이면 쓰기가 멈출 수 있습니다."
   port: "@{cluster}의 보안 그룹에 TCP @{port} 포트의 인바운드 규칙 (없는 경우):"
   iam: >-
     @{cluster}의 IAM 클라이언트별 IAM 정책. 클러스터에 kafka-cluster:Connect, 토픽에 DescribeTopic과 ReadData

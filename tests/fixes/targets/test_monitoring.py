@@ -215,7 +215,8 @@ def test_unsupported_mechanism_is_explained(capsys: pytest.CaptureFixture[str]) 
 
 def test_kubernetes_gets_a_rule_resource(capsys: pytest.CaptureFixture[str]) -> None:
     check({"mq.yaml": POD, "kustomization.yaml": "resources: [mq.yaml]\n"})
-    assert fix() == fix()
+    assert "kafka-alerts.yml" not in fix()  # Two of the three alerts would fail `monitoring`.
+    assert fix("--env=development") == fix("--env=development")
     assert load("kafka-alerts.yml")["kind"] == "PrometheusRule"
     assert load("kustomization.yaml")["resources"] == ["mq.yaml", "kafka-alerts.yml"]
     assert "An exporter that publishes consumer lag" in capsys.readouterr().err

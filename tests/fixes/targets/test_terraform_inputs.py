@@ -120,7 +120,8 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
 def test_input_is_edited_although_shared_authentication_would_break_development() -> None:
     root = call('encryption = "PLAINTEXT"')
     module = cluster(ENCRYPTION) + 'variable "encryption" {}\n'
-    fixed = fix({"kafka/main.tf": module, "prod/main.tf": root, "dev/main.tf": root}, "tls")
+    mixed = call('encryption = "TLS_PLAINTEXT"')
+    fixed = fix({"kafka/main.tf": module, "prod/main.tf": mixed, "dev/main.tf": root}, "tls")
     assert fixed.contents == {"prod/main.tf": call('encryption = "TLS"').encode()}
     assert "clients-unencrypted in dev." in fixed.obstacles[0]
 

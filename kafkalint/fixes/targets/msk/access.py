@@ -95,12 +95,19 @@ def _set_security_arguments(cluster: Cluster, module: Module, methods: list[str]
     }
     target = fragment("msk", "client_access") + fragment("msk", "broker_encryption")
     for path, value in _arguments(hcl_edits.parse(SourceText("", target.encode()))):
-        if not is_set[path[-1]]:
+        if not is_set[path[-1]] and not _keeps_default_encryption(module, path, value):
             module.set_argument(path, value)
     if not module.is_call:
         module.draft.replace(list(_bootstrap_edits(module, methods)))
     if not (is_set["unauthenticated"] and is_set["client_broker"]):
         ask_for_client_credentials(cluster, module.draft, address_referrers(module))
+
+
+def _keeps_default_encryption(module: Module, path: Sequence[str], value: str) -> bool:
+    """Return whether an argument has its secure default, with or without an optional block."""
+    if module.is_call or path[0] != "encryption_info":
+        return False
+    return module.written_values(path) <= {value}
 
 
 def _encrypts_between_brokers(cluster: Cluster) -> bool:

@@ -23,6 +23,7 @@ from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.facts.monitoring import notifies, watches
 
 _TYPE = "aws_cloudwatch_metric_alarm"
+_UNKNOWN_KEY = "[*]"
 _DISK_SIGNAL = "disk space"
 _TOPIC_VARIABLE = "msk_alarm_topic_arn"
 
@@ -192,6 +193,11 @@ def _resource(module: Module, signal: str, prefix: str, key: str, *, is_optional
         if meta_arguments or not arguments.keys() >= set(inputs):
             raise EditError(f"add the alarms for the instances of module {address} manually")
         name, brokers = (hcl_edits.value_source(arguments[argument]) for argument in inputs)
+    if key == _UNKNOWN_KEY:
+        raise EditError(
+            f"the instances of {address} are unknown; pass the inputs of its count or for_each "
+            "with --var-file, or add the alarms manually"
+        )
     alarm = ALARMS[signal]
     count = brokers if alarm.is_per_broker else ""
     conditions = [f"var.{_switch(prefix)}"] if is_optional else []

@@ -12,6 +12,7 @@ from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import SourceText, indent_of
 from kafkalint.fixes.targets.terraform_module import Module, skipped_instances, with_arguments
+from kafkalint.fixes.unknown_inputs import has_unknown_msk_zones
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Cluster
 from kafkalint.model.facts.managed import (
@@ -30,6 +31,7 @@ _INTERNAL_REPLICAS = (
     "transaction.state.log.replication.factor",
 )
 _ZONES = 3
+_DURABLE_MIN_ISR = 2
 
 
 def ask_for_zones(cluster: Cluster, draft: Draft) -> None:
@@ -82,9 +84,12 @@ def replicate(cluster: Cluster, draft: Draft) -> None:
     target = _durability(cluster)
     if not target:
         return
+    if _REPLICAS not in target and _number(cluster, _MIN_ISR) < _DURABLE_MIN_ISR:
+        settings = indent(fragment("msk", "replication"), "    ")
+        draft.ask(instruction("msk", "replication", cluster=cluster.name, settings=settings))
     changes = {}
     for key in (_REPLICAS, *_INTERNAL_REPLICAS):
-        if 0 < _number(cluster, key) < int(target[_REPLICAS]):
+        if 0 < _number(cluster, key) < int(target.get(_REPLICAS, 0)):
             changes[key] = target[_REPLICAS]
     replicas = int(changes.get(_REPLICAS, _number(cluster, _REPLICAS)))
     min_isr = _number(cluster, _MIN_ISR)
@@ -131,9 +136,12 @@ def _durability(cluster: Cluster) -> dict[str, str]:
     brokers = managed_settings(cluster).brokers
     if brokers.is_known and brokers.data < int(settings[_REPLICAS]):
         settings = {_REPLICAS: str(brokers.data)}
+    elif has_unknown_msk_zones(cluster):
+        settings = {}  # MSK's defaults adapt to the zones.
     elif managed_settings(cluster).zones.or_else(_ZONES) < _ZONES:
         # With three replicas, losing the zone that holds two of them would stop writes.
-        settings = settings | {_REPLICAS: "4"} if brokers.or_else(0) >= 4 else {_REPLICAS: "2"}
+        in_both_zones = dict.fromkeys((_REPLICAS, *_INTERNAL_REPLICAS), "4")
+        settings = settings | in_both_zones if brokers.or_else(0) >= 4 else {_REPLICAS: "2"}
     return settings | _settings("leader_election")
 
 
