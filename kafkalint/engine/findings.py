@@ -614,14 +614,17 @@ class Report(Record):
         """Return whether a cluster of the report is fit for its environment."""
         is_required = self.environment_of(cluster).is_production
         statuses = {row.status for row in self.checklist_of(cluster).values() if is_required}
-        if Status.NOT_MET in statuses or id(cluster) in self._with_serious_findings:
+        if Status.NOT_MET in statuses or self.serious_findings_of(cluster):
             return Verdict.NOT_READY
         return Verdict.UNCONFIRMED if Status.UNKNOWN in statuses else Verdict.READY
 
-    @cached_property
-    def _with_serious_findings(self) -> set[int]:
-        findings = (member for shared in self.active for member in shared.per_cluster())
-        return {id(finding.cluster) for finding in findings if finding.alarm >= Severity.HIGH}
+    def serious_findings_of(self, cluster: Cluster) -> list[Finding]:
+        """Return the high and critical findings of a cluster that are not suppressed.
+
+        Those of a baseline or a base revision are included: they are postponed, not resolved.
+        """
+        findings = (finding for finding in self.findings_of(cluster) if finding.suppressed is None)
+        return [finding for finding in findings if finding.alarm >= Severity.HIGH]
 
     @cached_property
     def active(self) -> tuple[Finding, ...]:

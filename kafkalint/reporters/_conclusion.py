@@ -125,9 +125,7 @@ def passing_reason(report: Report, style: Style) -> str:
 
 def _obstacles(report: Report, cluster: Cluster) -> Iterator[Finding]:
     """Yield the findings because of which a cluster is not ready."""
-    for finding in report.findings_of(cluster):
-        if finding.is_active and finding.alarm >= Severity.HIGH:
-            yield finding
+    yield from report.serious_findings_of(cluster)
     if not report.environment_of(cluster).is_production:
         return
     for requirement in report.checklist_of(cluster):
@@ -247,7 +245,7 @@ def cluster_verdict(report: Report, cluster: Cluster) -> Conclusion:
         reason, is_good_news = _production_reason(report, cluster)
         return Conclusion(words, _clauses(reason, _claimed(report, [cluster])), style, is_good_news)
     if style == Verdict.NOT_READY:
-        return Conclusion(words, _readiness.serious_findings(report.active, cluster), style)
+        return Conclusion(words, _readiness.serious_findings(report, cluster), style)
     checklist = report.checklist_of(cluster)
     met = sum(assessment.status is Status.MET for assessment in checklist.values())
     return Conclusion(words, say("conclusion.for-production", met=met, total=len(checklist)), style)
@@ -266,7 +264,7 @@ def _production_reason(report: Report, cluster: Cluster) -> tuple[str, bool]:
 
     met = say("readiness.met", met=counts[Status.MET], total=len(checklist))
     if report.verdict_of(cluster) is Verdict.NOT_READY:
-        findings = _readiness.serious_findings(report.active, cluster)
+        findings = _readiness.serious_findings(report, cluster)
         all_met = say("conclusion.all-met", findings=findings, total=len(checklist))
         return f"{findings} ({met})" if unknown else all_met, False
     if len(unknown) > _MAX_NAMES:

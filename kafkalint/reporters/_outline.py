@@ -275,8 +275,7 @@ def other_findings(report: Report, cluster: Cluster) -> str:
 
     The result is its message, followed by the number of further ones.
     """
-    active = (finding for finding in report.findings_of(cluster) if finding.is_active)
-    serious = (finding for finding in active if finding.alarm >= Severity.HIGH)
+    serious = report.serious_findings_of(cluster)
     others = [finding for finding in serious if not finding.requirements]
     if not others:
         return ""

@@ -252,10 +252,9 @@ def only_cluster(report: Report) -> Cluster | None:
     return clusters[0] if len(clusters) == 1 and not report.is_fleet else None
 
 
-def serious_findings(findings: Iterable[Finding], cluster: Cluster) -> str:
-    """Return how many of the findings are high or critical in a cluster: "2 high findings"."""
-    own = [finding.for_cluster(cluster) for finding in findings if cluster in finding.clusters]
-    serious = [finding for finding in own if finding.alarm >= Severity.HIGH]
+def serious_findings(report: Report, cluster: Cluster) -> str:
+    """Return how many findings of a cluster are high or critical: "2 high findings"."""
+    serious = report.serious_findings_of(cluster)
     words = {finding.severity.word for finding in serious}
     severity = words.pop() if len(words) == 1 else say("conclusion.high-or-critical")
     return say("conclusion.serious-findings", count=len(serious), severity=severity)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from directories import commit
+from ready_clusters import example
 from transcripts import output_of
 
 from kafkalint.cli import run
@@ -56,6 +57,17 @@ class TestPassingAlthoughNotReady:
         report = unwrapped(output_of(f"check {path} {options}"))
 
         assert report.endswith(f"; passes because findings are {reason}")
+
+    def test_baseline_changes_no_verdict(self, tree: Tree) -> None:
+        files = example("vms")
+        files["kafka-1/server.properties"] += "num.io.threads=0\n"
+        tree(files)
+
+        report = unwrapped(output_of("check --write-baseline accepted.json"))
+
+        assert "NOT READY: 1 critical finding (all 9 requirements are met)" in report
+        assert report.endswith("; passes because findings are in the baseline")
+        assert run(["check", "--baseline", "accepted.json", "--require-ready"]) == 1
 
     @pytest.mark.parametrize("arguments", [".", "orders --require-ready"])
     def test_failing_run_has_no_reason(self, tree: Tree, arguments: str) -> None:
