@@ -54,6 +54,7 @@ _REQUIRED_RESOURCE_TYPE = {
 _ARN_PART = r"(?:[^:]|::)*"  # such as ${AWS::Region}
 _ARN = regex(rf"arn:{_ARN_PART}:kafka:{_ARN_PART}:{_ARN_PART}:({'|'.join(_ACTIONS)})/")
 _CLUSTER_ARN = regex(r"\$\{aws_msk_(?:serverless_)?cluster\.[\w\[\]\".-]+\.arn\}")
+_EXTENDED_CLUSTER_ARN = regex(r"^\$\{[^{}]*\}[:/]|[:/](?:topic|group|transactional-id)/")
 _HARMLESS = ("connect", "describe")
 """Prefixes of IAM actions that give no access to records or settings."""
 _SECRET_PREFIX = "AmazonMSK_"
@@ -321,7 +322,9 @@ def wildcards(grant: Grant) -> Problems:
             yield Problem("any-principal", grant.principals.origins)
         return
     actions = grant.actions.get() or ()
-    resources = grant.resources.get() or ()
+    resources = _effective_resources(grant)
+    if grant.resources.get() and not resources:
+        return
     risky = tuple(filter(_is_risky, actions))
     broad = tuple(filter(_wildcard_scope, resources))
     if risky and (broad or not {"*", "kafka-cluster:*"}.isdisjoint(map(str.lower, risky))):
@@ -332,6 +335,11 @@ def wildcards(grant: Grant) -> Problems:
             actions=risky,
             resources=grant.resources.with_data(broad or resources),
         )
+
+
+def _effective_resources(grant: Grant) -> tuple[str, ...]:
+    listed = grant.resources.get() or ()
+    return tuple(arn for arn in listed if not _extends_cluster_arn(arn, grant))
 
 
 def _is_risky(action: str) -> bool:
@@ -351,7 +359,7 @@ def gives_full_access(grant: Grant) -> Value[bool]:
 
     results = []
     for resource_type in resource_types:
-        for arn in grant.resources.get() or ():
+        for arn in _effective_resources(grant):
             results.append(_covers_all(arn, resource_type))
     return any_of(results)
 
@@ -394,9 +402,9 @@ def permissions(cluster: Cluster) -> Problems:
     effective: dict[str, Grant] = {}
     mismatched: dict[str, Grant] = {}
     for policy in _iam_policies(cluster):
-        kinds = set(map(_resource_type, policy.resources.need()))
+        kinds = {_resource_type(arn, policy) for arn in policy.resources.need()}
         for action in policy.actions.need():
-            required = _REQUIRED_RESOURCE_TYPE.get(action.lower())
+            required = _intended_resource_type(action, policy)
             if not required or kinds & {required, None}:
                 effective.setdefault(action.lower(), policy)
             else:
@@ -404,11 +412,20 @@ def permissions(cluster: Cluster) -> Problems:
     for action, policy in mismatched.items():
         if not _allows([*effective], action):
             origins = all_origins((policy.resources, policy.actions))
-            kind = _REQUIRED_RESOURCE_TYPE[action.lower()]
+            kind = _intended_resource_type(action, policy)
             yield Problem("resource-type-missing", origins, kind, action=action)
     consumer = effective.get("kafka-cluster:readdata")
     if consumer and not _allows([*effective, *mismatched], "kafka-cluster:AlterGroup"):
         yield Problem("group-action-missing", consumer.actions.origins)
+
+
+def _intended_resource_type(action: str, policy: Grant) -> str:
+    """Return the type of resource that an action of a statement needs, or "" if any will do."""
+    has_suffix = any(_extends_cluster_arn(arn, policy) for arn in policy.resources.need())
+    topic_actions = (name for name, kind in _REQUIRED_RESOURCE_TYPE.items() if kind == "topic")
+    if has_suffix and any(_allows([action], name) for name in topic_actions):
+        return "topic"
+    return _REQUIRED_RESOURCE_TYPE.get(action.lower(), "")
 
 
 def _iam_policies(cluster: Cluster) -> Iterator[Grant]:
@@ -419,11 +436,17 @@ def _allows(patterns: Sequence[str], action: str) -> bool:
     return any(fnmatchcase(action.lower(), pattern.lower()) for pattern in patterns)
 
 
-def _resource_type(arn: str) -> str | None:
+def _resource_type(arn: str, grant: Grant) -> str | None:
     """Return the resource type of an ARN, or None if it may be any."""
     if match := _ARN.match(arn):
         return match[1]
-    return "cluster" if _CLUSTER_ARN.fullmatch(arn) else None
+    is_cluster = _CLUSTER_ARN.match(arn) or arn.startswith(grant.cluster_references)
+    return "cluster" if is_cluster else None
+
+
+def _extends_cluster_arn(arn: str, grant: Grant) -> bool:
+    """Return whether it is a cluster's ARN with a suffix like /topic/*, which matches nothing."""
+    return _resource_type(arn, grant) == "cluster" and bool(_EXTENDED_CLUSTER_ARN.search(arn))
 
 
 @check

@@ -43,6 +43,8 @@ class Grant(Entity):
     actions: Value[tuple[str, ...]] = absent()
     resources: Value[tuple[str, ...]] = absent()
     has_condition: Value[bool] = absent()
+    cluster_references: tuple[str, ...] = ()
+    """The placeholders that stand for the ARN of an MSK cluster in `resources`."""
 
 
 class Credential(Entity):

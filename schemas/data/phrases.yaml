@@ -2554,6 +2554,9 @@ placement.zone-list:
 placement.zone-count:
   en: the number of zones for {availability} is not known
   ko: "{availability}의 가용 영역 수를 알 수 없음"
+placement.basic-cluster:
+  en: Basic clusters do not offer {availability}; it needs Standard or a larger type
+  ko: Basic 클러스터에서는 {availability} 값을 쓸 수 없음; Standard 이상이 필요함
 placement.subnets:
   en: the subnets are not known
   ko: 서브넷을 알 수 없음

@@ -82,8 +82,13 @@ def _uses_authentication(
 @fact
 def authenticates_only_by_iam(cluster: Cluster) -> Value[bool]:
     """Return whether all clients use IAM, so that Kafka's ACLs do not apply."""
-    others = has_clients_without_iam(cluster)
-    return known(False, cluster.anchor) if cluster.managed is None else negate(others)
+    if cluster.managed is None:
+        return known(False, cluster.anchor)
+    others = [has_clients_without_iam(cluster)]
+    encryption = cluster.managed.client_encryption
+    if not encryption.is_absent:  # The plaintext port has no IAM.
+        others.append(encryption.map(lambda mode: "PLAINTEXT" in mode))
+    return negate(any_of(others))
 
 
 @fact

@@ -103,7 +103,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
             tier=tier,
             availability=availability,
             capacity=integer(resource.value("dedicated", "cku")),
-            zones=_zones(availability),
+            zones=_zones(availability, tier),
             encryption_key=name(resource.value("byok_key", "id")),
             authentication={"api-key": _kafka.by_platform(True, phrase("platform.confluent-keys"))},
             public=_public(stack, resource, tier),
@@ -127,11 +127,15 @@ def _tier(resource: Resource) -> Value[str]:
     return text(resource.value("deployment", "sku")).map(str.lower)
 
 
-def _zones(availability: Value[str]) -> Value[int]:
+def _zones(availability: Value[str], tier: Value[str]) -> Value[int]:
     if availability.is_known and availability.data not in _ZONES:
         reason = phrase("placement.zone-count", availability=availability.data)
         return unknown(reason, *availability.origins)
-    return availability.map(lambda word: _ZONES[word])
+    zones = availability.map(lambda word: _ZONES[word])
+    if tier.or_else("") == "basic" and zones.or_else(1) > 1:
+        reason = phrase("placement.basic-cluster", availability=availability.data)
+        return unknown(reason, *tier.origins, *availability.origins)
+    return zones
 
 
 def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:

@@ -87,7 +87,14 @@ def grants(stack: Stack, policy: Resource) -> Iterator[Grant]:
             actions=actions,
             resources=_strings(statement.resources),
             has_condition=known(is_restricted, *statement.condition.origins),
+            cluster_references=tuple(_cluster_references(stack)),
         )
+
+
+def _cluster_references(stack: Stack) -> Iterator[str]:
+    for cluster in stack.of_type("aws_msk_cluster", "aws_msk_serverless_cluster"):
+        for attribute in ("", ".id", ".arn", ".Arn"):  # The ID of a cluster is its ARN.
+            yield f"${{{cluster.address}{attribute}}}"
 
 
 def _statements(stack: Stack, policy: Resource) -> Iterator[_Statement]:
