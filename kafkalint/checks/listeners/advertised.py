@@ -33,6 +33,7 @@ from kafkalint.model.facts.listeners.container_ports import (
     has_own_network,
     host_name,
     is_advertised_on_loopback,
+    is_exempt_loopback,
     is_overridable,
     is_published_host,
     misdirected_port,
@@ -288,6 +289,8 @@ def _not_advertised(node: Node) -> Problems:
     if runs(node) or node.cluster.managed is not None:
         return
     for listener in listeners(node):
+        if is_exempt_loopback(listener):
+            continue
         is_internal = any_of([listener.is_controller, listener.is_inter_broker]).or_else(True)
         is_for_clients = not is_internal and "CONTROLLER" not in listener.name
         if listener.advertised_host.is_absent and is_for_clients and listener.port.or_else(0):

@@ -52,7 +52,7 @@ _PER_NODE_KEY = regex(
     r"|log\.dirs?$|zookeeper\.connect$|controller\.quorum\."
 )
 """Settings that may differ between the nodes of a cluster."""
-_ENDPOINT = regex(r"\s*([^:/,]+)://(\[[^\]]*\]|[^:,]*)(?::|$)")
+_ENDPOINT = regex(r"\s*([^:/,]+)://(\[[^\]]*\]|(?:\$\{[^{}]*\}|[^:,])*+)(?::|$)")
 _VOTER = regex(r"\s*(\d{1,10})@(\[[^\]]+\]|[^:@]+):\d+\s*")
 
 
