@@ -25,7 +25,7 @@ from kafkalint.core.visible import visible
 from kafkalint.knowledge import versions
 from kafkalint.model import Acl, Cluster, Listener, Node, Part, Topic, platform_of
 from kafkalint.model.acl_patterns import FILTER_PATTERN_TYPES, intended_pattern, spelled_type
-from kafkalint.model.authorizer import CLUSTER_RESOURCE, EVERY_CLIENT, Resource
+from kafkalint.model.authorizer import CLUSTER_RESOURCE, EVERY_CLIENT, AclEntry, Resource
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.authorization import (
@@ -43,6 +43,7 @@ from kafkalint.model.facts.authorization import (
     suitable_authorizer,
     super_users,
 )
+from kafkalint.model.facts.encryption import client_auth
 from kafkalint.model.facts.listeners.resolution import (
     controller_listener_names,
     listeners,
@@ -51,11 +52,14 @@ from kafkalint.model.facts.listeners.resolution import (
 from kafkalint.model.facts.nodes import (
     anchors_of,
     brokers,
+    connects_to_brokers,
+    is_broker,
     is_controller,
     is_kraft,
     kafka_nodes,
     runs,
 )
+from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.settings import is_set
 from kafkalint.model.facts.tool_options import admin_options
 
@@ -69,6 +73,16 @@ _AUTHORIZER_REMOVED_IN = {SIMPLE: "3.0", ACL: "4.0"}
 _DATA_OPERATIONS = frozenset({"all", "read", "write", "delete", "alter"})
 """The operations that can expose, change or destroy records."""
 _COMMON_NAME_OR_KERBEROS_PRIMARY = regex(r"(?i)(?<=\bCN=)[^,]+|^[^/@=]++(?=[^@=]*@)")
+_ATTRIBUTE = r'(?:CN|OU|O|L|STREET|ST|C|DC|UID|[\d.]++)=(?:\\.|[^,+"\\])*+'
+_CERTIFICATE_PRINCIPAL = regex(rf"User:{_ATTRIBUTE}(?:[,+]{_ATTRIBUTE})*+")
+"""A subject in the form of X500Principal.getName (RFC 2253), which has no space after a comma."""
+_PRINCIPAL_DEFAULTS = {
+    "ssl.principal.mapping.rules": "DEFAULT",
+    "principal.builder.class": (
+        "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"
+    ),
+}
+_QUOTES = ('"', "'")
 _WORD = regex(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+")
 # Our list of common tools that read all topics, often without a consumer group.
 _REPLICATORS_AND_MONITORS = regex(
@@ -133,7 +147,8 @@ def super_user_list(node: Node) -> Problems:
     """
     setting = super_users(node)
     users = setting.need()
-    uses_subjects = _uses_certificate_subjects(node)
+    is_mapped = any(map(_may_map_subjects, listeners(node)))
+    uses_subjects = _has_only_certificates(node.cluster) and not is_mapped
     entries_by_code: dict[str, list[str]] = {}
     for user in users:
         code = _super_user_problem_code(user, uses_subjects)
@@ -160,9 +175,14 @@ def _super_user_problem_code(user: str, uses_subjects: bool) -> str | None:
     return None
 
 
-def _uses_certificate_subjects(node: Node) -> bool:
-    is_mapped = any(key.endswith((".mapping.rules", ".builder.class")) for key in node.settings)
-    return _has_only_certificates(node.cluster) and not is_mapped and not node.incomplete_reason
+def _may_map_subjects(listener: Listener) -> bool:
+    """Return whether a certificate's principal on a listener may be other than its subject."""
+    settings = listener.node.settings
+    for key, default in _PRINCIPAL_DEFAULTS.items():
+        value = settings.get(listener.prefix + key) or settings.get(key)
+        if value is not None and value.or_else("").strip() != default:
+            return True
+    return bool(listener.node.incomplete_reason)
 
 
 @once
@@ -186,7 +206,7 @@ class _Connection:
 
 @check
 def broker_access(node: Node) -> Problems:
-    """Yield the principals of a broker that are not super users.
+    """Yield the principals of a node that are not super users.
 
     An ACL may allow them as well, except on a controller listener, which must work before the
     ACLs are loaded.
@@ -196,6 +216,8 @@ def broker_access(node: Node) -> Problems:
     """
     if node.cluster.platform != "helm" and runs(node):
         return  # It could not have registered otherwise.
+    if is_broker(node).is_false and not _has_several_voters(node.cluster):
+        return  # It elects itself, and an ACL may allow the brokers.
     users = super_users(node).need()
     rejected = []
     for connection in _broker_connections(node):
@@ -203,16 +225,66 @@ def broker_access(node: Node) -> Problems:
             rejected.append(connection)
     if rejected:
         yield from _rejected_connections(node, rejected)
-    if any(connection.listener.is_controller.is_true for connection in rejected):
-        return
+    if not any(connection.listener.is_controller.is_true for connection in rejected):
+        yield from _unusable_super_users(node, users)
 
+
+def _unusable_super_users(node: Node, users: tuple[str, ...]) -> Problems:
+    """Yield a problem if the super users cannot match the node, whatever its principal is."""
     principal = broker_principal(node)
     needs_super_user = is_controller(node).is_true or not principal.is_known
     if needs_super_user and is_kraft(node).is_true and all(map(_matches_nobody, users)):
         code = "no-valid-super-users" if users else "no-super-users"
         yield Problem(code, _access_origins(node, principal))
-    elif not principal.is_known:
+    elif problem := _unmatched_subjects(node):
+        yield problem
+    elif not principal.is_known and not is_broker(node).is_false:
         yield principal
+
+
+def _has_several_voters(cluster: Cluster) -> bool:
+    voters = quorum(cluster)
+    return voters is not None and voters.size.or_else(1) > 1
+
+
+def _unmatched_subjects(node: Node) -> Problem | None:
+    """Return a problem if super.users cannot match the certificates of controllers as intended."""
+    listener = _listener_with_subjects(node)
+    if listener is None:
+        return None
+    setting = super_users(node)
+    users = setting.need()
+    subjects = [user for user in users if "=" in user]
+    malformed = [user for user in subjects if not _CERTIFICATE_PRINCIPAL.fullmatch(user)]
+    if malformed == subjects:
+        code = "subject-quoted" if subjects and users[0].startswith(_QUOTES) else "no-subject"
+        return Problem(code, setting.origins, listener=listener)
+    if not malformed:
+        return None
+
+    # The other entries may cover all nodes, unless only a malformed one has this node's name.
+    own_entries = [user for user in subjects if _names_host(user, node)]
+    excludes_node = bool(own_entries) and set(own_entries).issubset(malformed)
+    return Problem("subject-malformed", setting.origins, excludes_node=excludes_node)
+
+
+def _listener_with_subjects(node: Node) -> Listener | None:
+    """Return the controller listener that nodes use, if their principals there are subjects."""
+    used_names = controller_listener_names(node).or_else(())[:1]
+    for listener in listeners(node):
+        if listener.name not in used_names or listener.protocol.or_else("") != "SSL":
+            continue
+        if client_auth(listener).or_else("") == "required" and not _may_map_subjects(listener):
+            return listener
+    return None
+
+
+def _names_host(principal: str, node: Node) -> bool:
+    common_name = _COMMON_NAME_OR_KERBEROS_PRIMARY.search(principal.rstrip("\"'"))
+    if common_name is None:
+        return False
+    hosts = (listener.advertised_host.or_else("") for listener in listeners(node))
+    return any(f"{host}.".startswith(f"{common_name[0]}.") for host in hosts)
 
 
 def _matches_nobody(entry: str) -> bool:
@@ -239,9 +311,16 @@ def _rejected_connections(node: Node, rejected: list[_Connection]) -> Problems:
         if listener.is_controller.is_true:
             code = "anonymous" if principal.data == ANONYMOUS else "not-listed"
             yield Problem(code, origins, principal.data, listener=listener, repaired=repaired)
-        else:
+        elif principal.data == ANONYMOUS or _may_have_cluster_action(node.cluster, principal.data):
             reason = phrase("security.cluster-action", principal=principal.data)
             yield unknown(reason, *origins)
+        elif connects_to_brokers(node) and len(rejected) == 1:
+            yield Problem("needs-acl", origins, principal.data)
+
+
+def _may_have_cluster_action(cluster: Cluster, principal: str) -> bool:
+    request = AclEntry(principal, "cluster_action", "cluster")
+    return any(_may_allow(acl) and AclEntry.of(acl).may_cover(request) for acl in cluster.acls)
 
 
 def _extended_super_users(node: Node, rejected: list[_Connection]) -> str | None:

@@ -202,7 +202,7 @@ def test_inter_broker_principal_may_be_defined_elsewhere(settings: dict[str, str
 
 def test_a_broker_may_replicate_as_a_super_user() -> None:
     assert broker_access(guarded(**SASL, super__users="User:admin;User:broker")) == CheckResult()
-    assert broker_access(guarded(**SASL, super__users="User:admin")).unknown
+    assert broker_access(guarded(**SASL, super__users="User:admin")).codes == ["needs-acl"]
     asking = {**MTLS, "ssl.client.auth": "required"}
     assert broker_access(guarded(**asking, super__users="User:CN=a")).unknown
     assert broker_access(guarded(**asking)).unknown

@@ -375,6 +375,14 @@ def has_one_broker(cluster: Cluster) -> bool:
     return broker_count(cluster).or_else(0) == 1
 
 
+def connects_to_brokers(broker: Node) -> bool:
+    """Return whether a broker may depend on its inter-broker listener.
+
+    A single KRaft broker connects to itself only for transactions.
+    """
+    return is_kraft(broker).is_false or not has_one_broker(broker.cluster)
+
+
 @fact
 def described_brokers(cluster: Cluster) -> int:
     """Return the number of brokers that are described here."""
