@@ -10,7 +10,7 @@ passwords.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain
+from itertools import chain, product
 from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
@@ -45,7 +45,7 @@ from kafkalint.model.facts.authentication import (
     mechanisms,
     rejected_user,
 )
-from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.listeners.resolution import controller_listener_names, listeners
 from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
@@ -57,10 +57,20 @@ from kafkalint.model.facts.nodes import (
 from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.releases import exact_release, possible_releases
 from kafkalint.model.facts.settings import effective, effective_for, is_set
-from kafkalint.syntax.placeholders import may_set_option, placeholder
+from kafkalint.syntax.placeholders import is_placeholder, may_set_option, placeholder
 
 _PASSWORD_LOGIN_MODULES = frozenset({"PlainLoginModule", "ScramLoginModule"})
 _MECHANISM_PREFIXES = ("SCRAM", "OAUTH", "SASL")
+_LOGIN_MODULES = {
+    "GSSAPI": "Krb5LoginModule",
+    "OAUTHBEARER": "OAuthBearerLoginModule",
+    "PLAIN": "PlainLoginModule",
+    "SCRAM-SHA-256": "ScramLoginModule",
+    "SCRAM-SHA-512": "ScramLoginModule",
+}
+_QUOTED_OPTION = regex(r"""=\s*+(?:"[^"]*+"|'[^']*+')""")
+# Keys with other prefixes configure the clients of plugins, such as a metrics reporter.
+_BROKER_JAAS_PREFIXES = ("listener", "sasl.", *map(str.lower, _LOGIN_MODULES))
 
 _FORMATTING_IMAGES = ("cp-kafka", "cp-server", "apache-kafka", "apache-kafka-native")
 """Images that format the storage of a KRaft node at its first start."""
@@ -74,7 +84,7 @@ _ALLOWED_URLS_PROPERTY = "org.apache.kafka.sasl.oauthbearer.allowed.urls"
 
 _CLIENT_AUTH: Final = "ssl.client.auth"
 
-_KNOWN_MECHANISMS = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
+_KNOWN_MECHANISMS = frozenset(_LOGIN_MODULES)
 
 _WELL_KNOWN_PASSWORDS = frozenset(
     """
@@ -201,7 +211,8 @@ def _invalid_jaas(listener: Listener) -> Problems:
 
 
 def _has_syntax_error(jaas_entry: str) -> bool:
-    if not jaas_entry.strip() or placeholder(jaas_entry):
+    # A placeholder in a quoted option supplies only that value. Any other may supply syntax.
+    if not jaas_entry.strip() or placeholder(_QUOTED_OPTION.sub("=", jaas_entry)):
         return False
     return not jaas.is_valid(jaas_entry)
 
@@ -222,7 +233,7 @@ def _missing_jaas(listener: Listener) -> Problems:
         if modules.is_absent:
             yield _missing_jaas_entry(listener, mechanism)
         elif modules.is_unknown:
-            yield modules
+            yield _ignored_jaas_entry(listener, mechanism) or modules
         elif mechanism == "GSSAPI" and _are_for_passwords(modules.data):
             settings = listener.node.settings.items()
             intended = [value for key, value in settings if key.startswith("sasl.enabled.")]
@@ -239,6 +250,41 @@ def _missing_jaas_entry(listener: Listener, mechanism: str) -> Problem:
         return Problem("jaas-section-missing", all_origins([file, enabled]), sections=sections)
     key = _jaas_key(listener, mechanism)
     return Problem("jaas-missing", enabled.origins, mechanism, key=key, enabled=enabled)
+
+
+def _ignored_jaas_entry(listener: Listener, mechanism: str) -> Problem | None:
+    """Return a problem if the only visible entry for a mechanism has a key that Kafka ignores."""
+    node = listener.node
+    expected_key = _jaas_key(listener, mechanism)
+    if expected_key in node.settings or node.incomplete_reason or _refers_to_jaas_file(node):
+        return None
+    if mechanism not in _LOGIN_MODULES:
+        return None
+    for key in _ignored_jaas_keys(node):
+        entry = node.settings[key]
+        text = entry.or_else("")
+        if _LOGIN_MODULES[mechanism] in text or is_placeholder(text):
+            return Problem("jaas-key-ignored", entry.origins, key, key=expected_key)
+    return None
+
+
+def _ignored_jaas_keys(node: Node) -> list[str]:
+    """Return the JAAS keys that lack the lower-case names of a listener and of a mechanism."""
+    names = [listener.name for listener in listeners(node)]
+    if "?" in names or any(map(placeholder, names)):
+        return []
+    names += controller_listener_names(node).or_else(())
+    valid_keys = {
+        f"listener.name.{name}.{mechanism}.sasl.jaas.config".lower()
+        for name, mechanism in product(names, _KNOWN_MECHANISMS)
+    }
+    keys = [key for key in node.settings if key.endswith("jaas.config") and key not in valid_keys]
+    return [key for key in keys if key.lower().startswith(_BROKER_JAAS_PREFIXES)]
+
+
+def _refers_to_jaas_file(node: Node) -> bool:
+    may_be_in_options = any(may_set_option(option, "login.config") for option in node.jvm_options)
+    return may_be_in_options or not node.jaas.is_absent
 
 
 def _are_for_passwords(modules: tuple[LoginModule, ...]) -> bool:
@@ -273,9 +319,8 @@ def _may_have_jaas_file(node: Node, enabled: Value[tuple[str, ...]]) -> bool:
         return not jaas_file(node).is_absent
     # Outside containers, some JVM options are not visible. A JAAS entry in the settings is assumed
     # to be the intended one, unless an option refers to a file or Kerberos is enabled explicitly.
-    for option in node.jvm_options:
-        if may_set_option(option, "login.config"):
-            return True
+    if _refers_to_jaas_file(node):
+        return True
     return not enabled.is_default and "GSSAPI" in enabled.data
 
 

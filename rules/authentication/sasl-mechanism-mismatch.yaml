@@ -145,6 +145,20 @@ problems:
           text: >-
             The option exists with a different password. If other clients rely on it, correct the
             sender's password instead.
+  jaas-key-ignored:
+    title: Kafka ignores the key of a JAAS configuration
+    severity: {production: medium, test: medium, development: medium}
+    message: >-
+      Kafka ignores {item} on {listener.node.name}, and listener {listener.name} has no other JAAS
+      configuration in these files.
+    why: >-
+      The key must have the names of a listener and of a mechanism, both in lower case. Without such
+      a key or a JAAS file, the node fails to start.
+    fix:
+      summary: Rename the key to {key}, unless the node starts with a JAAS file
+      short: Without a JAAS file, rename the key to {key}
+      effect: restart
+      note: The renamed entry would override a JAAS file, with its users. If there is one, remove the key instead.
 ko:
   title: SASL 설정 때문에 인증할 수 없습니다
   why: 사용하는 메커니즘은 모두 활성화되어 있고 올바른 JAAS 설정이 있어야 합니다. 그렇지 않으면 노드가 시작되지 않거나 모든 연결을 거부합니다.
@@ -243,6 +257,14 @@ ko:
         summary: 리스너 JAAS 설정의 user_{user} 옵션을 이 사용자가 보내는 비밀번호로 설정합니다
         note:
           - 이 옵션은 다른 비밀번호로 이미 있습니다. 다른 클라이언트가 사용 중이면 보내는 쪽의 비밀번호를 고치십시오.
+    jaas-key-ignored:
+      title: Kafka가 JAAS 설정의 키를 무시합니다
+      message: "{listener.node.name}의 {item} 키는 무시되며 이 파일들에는 {listener.name} 리스너의 다른 JAAS 설정이 없습니다."
+      why: 키에는 리스너와 메커니즘의 이름이 소문자로 들어가야 합니다. 그런 키도 JAAS 파일도 없으면 노드가 시작되지 않습니다.
+      fix:
+        summary: 노드가 JAAS 파일 없이 시작된다면 {key} 키로 바꿉니다
+        short: JAAS 파일이 없다면 {key} 키로 바꿉니다
+        note: 바꾼 항목은 JAAS 파일과 그 안의 사용자보다 우선합니다. JAAS 파일이 있다면 대신 이 키를 제거하십시오.
 examples:
   - bad: server.properties
     name: a login for SCRAM, and Kerberos by default
@@ -598,3 +620,13 @@ examples:
           org.apache.kafka.common.security.plain.PlainLoginModule required
           username="broker" password="Yz3d8" user_broker="Yz3d8";
         };
+  - bad: server.properties
+    name: the key of a client
+    text: |
+      broker.id=0
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=SSL://:9093,SASL_SSL://:9094
+      security.inter.broker.protocol=SSL
+      sasl.enabled.mechanisms=SCRAM-SHA-512
+      # finding: jaas-key-ignored
+      sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;

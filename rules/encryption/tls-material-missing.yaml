@@ -1,5 +1,5 @@
 id: tls-material-missing
-title: TLS listener has no usable certificate
+title: TLS listener has unusable stores or settings
 impact: broken
 severity: {production: critical, test: critical, development: medium}
 for: listener
@@ -93,8 +93,39 @@ problems:
       Java rejects a certificate that is used for another purpose. With mutual TLS, nodes also present
       their certificate to each other as clients.
     fix: Issue the certificate again with the extended key usages serverAuth and clientAuth.
+  value-quoted:
+    title: Quotes are part of a TLS setting
+    message: "{item} on {listener.node.name} has quotes, which are part of its value."
+    why: &rejected Java rejects the value, so the node fails to start or its TLS handshakes fail.
+    fix:
+      summary: Remove the quotes from the value of {item}
+      short:
+        - when: item.endsWith("identification.algorithm")
+          text: Write https without quotes (an empty value turns off the verification of host names)
+        - text: Remove the quotes from the value of {item}
+      effect: restart
+  value-commented:
+    title: Comment is part of a TLS setting
+    message: "{item} on {listener.node.name} has a comment, which is part of its value."
+    why: *rejected
+    fix:
+      summary: Move the comment after {item} to its own line
+      effect: restart
+  name-misspelt:
+    title: Java does not know a name in a TLS setting
+    message: "{item} on {listener.node.name} has a name that Java does not know."
+    why: *rejected
+    fix:
+      summary: Use Java's spelling, as in {example}
+      effect: restart
+  path-instead-of-pem:
+    title: Setting needs PEM text instead of a path
+    message: "{item} on {listener.node.name} is a path, but Kafka expects the PEM text itself."
+    fix:
+      summary: Use ssl.keystore.location (one file with key and chain) or ssl.truststore.location instead
+      effect: restart
 ko:
-  title: TLS 리스너에 사용할 수 있는 인증서가 없습니다
+  title: TLS 리스너의 스토어나 설정을 사용할 수 없습니다
   why: 사용할 수 있는 스토어가 없으면 노드가 시작되지 않거나 리스너의 모든 TLS 핸드셰이크가 실패합니다.
   problems:
     keystore-missing:
@@ -157,6 +188,29 @@ ko:
       message: "{listener.node.name}의 {listener.name} 리스너 인증서에 확장 키 용도({item})가 없습니다."
       why: Java는 용도가 다른 인증서를 거부합니다. 상호 TLS에서는 노드끼리도 클라이언트로서 인증서를 제시합니다.
       fix: 확장 키 용도에 serverAuth와 clientAuth를 넣어 인증서를 다시 발급합니다.
+    value-quoted:
+      title: 따옴표가 TLS 설정 값에 포함됩니다
+      message: "{listener.node.name}의 {item} 설정에서 따옴표가 값에 포함됩니다."
+      why: &ko-rejected Java가 이 값을 거부하므로 노드가 시작되지 않거나 TLS 핸드셰이크가 실패합니다.
+      fix:
+        summary: "{item} 값에서 따옴표를 제거합니다"
+        short:
+          - 따옴표 없이 https로 적습니다(빈 값은 호스트 이름 검증을 끕니다)
+          - "{item} 값에서 따옴표를 제거합니다"
+    value-commented:
+      title: 주석이 TLS 설정 값에 포함됩니다
+      message: "{listener.node.name}의 {item} 설정에서 주석이 값에 포함됩니다."
+      why: *ko-rejected
+      fix: "{item} 뒤의 주석을 별도의 줄로 옮깁니다"
+    name-misspelt:
+      title: TLS 설정에 Java가 모르는 이름이 있습니다
+      message: "{listener.node.name}의 {item} 설정에 Java가 모르는 이름이 있습니다."
+      why: *ko-rejected
+      fix: "{example}처럼 Java의 표기를 사용합니다"
+    path-instead-of-pem:
+      title: 경로가 아닌 PEM 텍스트가 필요한 설정입니다
+      message: "{listener.node.name}의 {item} 값은 경로이지만 Kafka에는 PEM 텍스트 자체가 필요합니다."
+      fix: 대신 ssl.keystore.location(키와 체인을 합친 파일)이나 ssl.truststore.location을 사용합니다
 examples:
   - bad: server.properties
     name: certificates in PEM, which is not the default
@@ -384,3 +438,20 @@ examples:
         GPIMP5gS5k5+vrN8fz2hgN/lxFIZ4GOYhSMjz4gCIHT/eviktZr23NfLcXqWW9Pl
         Ar537mPL2lfvJlBPDFtv
         -----END CERTIFICATE-----
+  - bad: server.properties
+    name: values that Java rejects
+    text: |
+      broker.id=0
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.keystore.type=PEM
+      # finding: value-commented
+      ssl.keystore.location=/etc/kafka/kafka.pem # key and chain
+      ssl.truststore.type=PEM
+      # finding: path-instead-of-pem
+      ssl.truststore.certificates=/etc/kafka/ca.pem
+      # finding: name-misspelt
+      ssl.enabled.protocols=TLS1.3
+      # finding: value-quoted
+      ssl.endpoint.identification.algorithm=""

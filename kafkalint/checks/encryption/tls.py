@@ -6,20 +6,30 @@ Kafka: DefaultSslEngineFactory.createKeystore and createTruststore. Java opens P
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.encryption import probes
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Provenance, Value, all_of, all_origins, any_of, known, unknown
+from kafkalint.core.values import (
+    Provenance,
+    Value,
+    absent,
+    all_of,
+    all_origins,
+    any_of,
+    known,
+    unknown,
+)
+from kafkalint.knowledge.definitions import tls_values
 from kafkalint.model import Cluster, Endpoint, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import client_auth, has_truststore, uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import runs
+from kafkalint.model.facts.nodes import connects_to_brokers, runs
 from kafkalint.model.facts.settings import effective_for, is_set
 from kafkalint.model.facts.storage.data_directories import is_within
 from kafkalint.syntax.placeholders import may_set_option
@@ -35,7 +45,6 @@ _FORMATS = {
 
 # Our choice: enough time to issue a certificate and roll it out to all brokers.
 _RENEWAL_DAYS = 30
-_HOST_CHECK: Final = "ssl.endpoint.identification.algorithm"
 
 _SECONDS_PER_DAY = 86_400
 
@@ -45,10 +54,16 @@ _INTER_BROKER_PROTOCOL = "security.inter.broker.protocol"
 
 @check
 def tls_stores(listener: Listener) -> Problems:
-    """Yield the problems of the stores, unless a platform or a custom SSL engine provides them."""
+    """Yield the problems of TLS values and stores, unless a platform or custom engine has them."""
     node = listener.node
     engine = effective_for(listener, "ssl.engine.factory.class")
-    if node.cluster.managed is not None or runs(node) or engine.get():
+    if node.cluster.managed is not None or node.is_up.is_true:
+        return
+    if (runs(node) and engine.is_unknown) or engine.get():
+        return
+    rejected = list(_rejected_values(listener))
+    yield from rejected
+    if rejected or runs(node):
         return
     yield from _keystore_location(listener)
     yield from _key_usage(listener)
@@ -60,6 +75,45 @@ def tls_stores(listener: Listener) -> Problems:
         yield problem
     else:
         yield from _missing_truststore(listener)
+
+
+def _rejected_values(listener: Listener) -> Iterator[Problem]:
+    """Yield the values that Java rejects when a node opens the listener or connects to it."""
+    node = listener.node
+    has_provider = any(
+        key.endswith(("security.providers", "ssl.provider")) for key in node.settings
+    )
+    for name in tls_values.KEYS:
+        key = _effective_key(listener, name)
+        if not is_set(node, key) or not _is_used(listener, name):
+            continue
+        value = node.settings[key]
+        text = value.or_else("").strip()
+        if code := tls_values.syntax_error(name, text):
+            yield Problem(code, value.origins, key)
+        elif not has_provider and (example := tls_values.standard_spelling(name, text)):
+            yield Problem("name-misspelt", value.origins, key, example=example)
+
+
+def _is_used(listener: Listener, key: str) -> bool:
+    """Return whether a TLS setting has an effect; that of a store needs the store itself."""
+    if key.startswith("ssl.keystore"):
+        return not _lacks_keystore(listener)
+    if key.startswith("ssl.truststore"):
+        return has_truststore(listener)
+    return key != tls_values.HOST_CHECK or _is_dialled_by_nodes(listener)
+
+
+def _is_dialled_by_nodes(listener: Listener) -> bool:
+    if listener.is_controller.is_true:
+        return True
+    return listener.is_inter_broker.is_true and connects_to_brokers(listener.node)
+
+
+def _effective_key(listener: Listener, key: str) -> str:
+    """Return the listener's own form of a key if that is set, or else the key itself."""
+    prefixed_key = listener.prefix + key
+    return prefixed_key if prefixed_key in listener.node.settings else key
 
 
 def _keystore_location(listener: Listener) -> Problems:
@@ -82,9 +136,7 @@ def _key_usage(listener: Listener) -> Problems:
     if is_internal and client_auth(listener).or_else("") == "required":
         required.add("clientAuth")
     for key in ("ssl.keystore.certificate.chain", "ssl.keystore.location"):
-        if listener.prefix + key in node.settings:
-            key = listener.prefix + key
-        if certificate := node.certificates.get(key):
+        if certificate := node.certificates.get(_effective_key(listener, key)):
             for purpose in sorted(required & certificate.data.excluded_purposes):
                 yield Problem("key-usage-missing", certificate.origins, purpose)
 
@@ -116,7 +168,7 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
     # A partly known path, such as "${directory}/kafka.jks", may still show its extension.
     _, _, file = (store.location.known_part or "").rpartition("/")
     configured = store.type.or_else("").upper()
-    if not file or not configured:
+    if not configured:
         return None
     extension = file.lower().rpartition(".")[2]
     actual = _FORMATS.get(extension, configured)
@@ -126,9 +178,11 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
         return Problem(
             "store-type-wrong", origins, prefix, file=file, actual=actual, configured=store.type
         )
-    if configured != _PEM:
+    if configured != _PEM or not _is_used(listener, prefix):
         return None
-    if store.password.known_part or _is_set_by_image(store.password, listener.node):
+    # Kafka rejects even an empty password, so it does not matter what a reference stands for.
+    password = listener.node.settings.get(_effective_key(listener, f"{prefix}.password"), absent())
+    if password.known_part is not None or _is_set_by_image(password, listener.node):
         return Problem("pem-with-password", store.password.origins, prefix)
     return None
 
@@ -242,7 +296,7 @@ def checks_host_names(node: Node) -> Value[bool]:
 @once
 def _checks_host_names(listener: Listener) -> Value[bool]:
     encrypted = uses_tls(listener)
-    algorithm = effective_for(listener, _HOST_CHECK)
+    algorithm = effective_for(listener, tls_values.HOST_CHECK)
     if encrypted.is_false:
         return known(True, *encrypted.origins)
     if algorithm.get():
@@ -258,7 +312,7 @@ def _checks_host_names(listener: Listener) -> Value[bool]:
 def disabled_host_check(node: Node) -> str:
     """Return the empty setting that turns off the verification of host names; "" if none."""
     for key, value in node.settings.items():
-        if key.endswith(_HOST_CHECK) and value.is_known and not value.data.strip():
+        if key.endswith(tls_values.HOST_CHECK) and value.is_known and not value.data.strip():
             return key
     return ""
 

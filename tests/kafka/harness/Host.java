@@ -5,19 +5,28 @@ import java.io.PrintStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.management.ObjectName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import kafka.Kafka$;
 import kafka.server.KafkaConfig;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.ssl.SslFactory;
 
 /**
  * A JVM that does with Kafka's own classes what it is told on its standard input, line by line,
@@ -26,6 +35,7 @@ import kafka.server.KafkaConfig;
  *
  * <pre>
  * check   LINE...         would Kafka take these properties? (its config classes alone)
+ * secure  FILE LISTENER   would SslFactory and JaasContext take the settings of this listener?
  * format  ARGUMENT...     StorageTool format
  * start   FILE SECONDS    start the server that kafka.Kafka would start
  * stop    SECONDS         stop it again, cleanly
@@ -37,6 +47,7 @@ import kafka.server.KafkaConfig;
  */
 public final class Host {
     private static final PrintStream ANSWERS = System.out;
+    private static final int BUFFER_BYTES = 1 << 16;
 
     /** Fails when Kafka wants to end the process. */
     private static volatile CompletableFuture<Void> ending = new CompletableFuture<>();
@@ -80,6 +91,9 @@ public final class Host {
                 String lines = String.join("\n", Arrays.copyOfRange(order, 1, order.length));
                 KafkaConfig.fromProps(properties(new StringReader(lines)), false);
                 return "ok";
+            case "secure":
+                configureSecurity(propertiesOf(order[1]), ListenerName.normalised(order[2]));
+                return "ok";
             case "format":
                 return format(Arrays.copyOfRange(order, 1, order.length));
             case "start":
@@ -100,6 +114,51 @@ public final class Host {
             default:
                 return "no\tthere is no such order";
         }
+    }
+
+    /** Does what ChannelBuilders does for an inter-broker listener with SASL_SSL. */
+    private static void configureSecurity(Properties properties, ListenerName listener)
+            throws Exception {
+        Map<String, Object> settings = KafkaConfig.fromProps(properties, false)
+            .valuesWithPrefixOverride(listener.configPrefix());
+        for (Object mechanism : (List<?>) settings.get("sasl.enabled.mechanisms")) {
+            JaasContext.loadServerContext(listener, (String) mechanism, settings);
+        }
+
+        Class<?> mode = firstClass("org.apache.kafka.common.network.ConnectionMode",
+            "org.apache.kafka.common.network.Mode");
+        Constructor<SslFactory> factory =
+            SslFactory.class.getConstructor(mode, String.class, boolean.class);
+        boolean triesHandshake = true;
+        SslFactory server =
+            factory.newInstance(mode.getField("SERVER").get(null), null, triesHandshake);
+        server.configure(settings);
+        SslFactory client = factory.newInstance(mode.getField("CLIENT").get(null), null, false);
+        client.configure(settings);
+        // The handshake in configure() does not verify the host name.
+        handshake(client.createSslEngine("localhost", 0), server.createSslEngine("localhost", 0));
+    }
+
+    private static void handshake(SSLEngine client, SSLEngine server) throws Exception {
+        ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
+        ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
+        client.beginHandshake();
+        server.beginHandshake();
+        while (client.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
+            exchangeRecord(client, toClient, toServer);
+            exchangeRecord(server, toServer, toClient);
+        }
+    }
+
+    private static void exchangeRecord(SSLEngine engine, ByteBuffer input, ByteBuffer output)
+            throws Exception {
+        engine.unwrap(input.flip(), ByteBuffer.allocate(BUFFER_BYTES));
+        input.compact();
+        Runnable task;
+        while ((task = engine.getDelegatedTask()) != null) {
+            task.run();
+        }
+        engine.wrap(ByteBuffer.allocate(0), output);
     }
 
     private static String format(String[] arguments) throws Exception {

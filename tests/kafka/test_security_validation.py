@@ -1,0 +1,190 @@
+"""TLS and JAAS settings, compared with Kafka's SslFactory and JaasContext in one JVM.
+
+KafkaConfig accepts all of these. Kafka rejects the wrong ones only when it opens a listener.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import closing
+from pathlib import Path
+from string import Template
+
+import pytest
+from conftest import kafka_of
+from cryptography import x509
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.serialization import pkcs12
+from harness.certificates import Authority
+from harness.host import Host
+from harness.releases import NEWEST
+
+from kafkalint import audit
+
+Settings = Mapping[str, str | None]
+
+RULES = ("invalid-value", "sasl-mechanism-mismatch", "tls-material-missing")
+PASSWORD = "k3VqT8wZ"
+REFERENCE = "${file:$secrets:password}"
+MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule"
+ENTRY = f"{MODULE} required;"
+JAAS_KEY = "listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config"
+ALGORITHM = "ssl.endpoint.identification.algorithm"
+SUITE = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"
+
+BROKER: Settings = {
+    "process.roles": "broker",
+    "node.id": "4",
+    "log.dirs": "/var/lib/kafka",
+    "controller.quorum.voters": "1@controller:9093",
+    "controller.listener.names": "SSL",
+    "listeners": "SASL_SSL://localhost:9092",
+    "inter.broker.listener.name": "SASL_SSL",
+    "sasl.enabled.mechanisms": "SCRAM-SHA-512",
+    "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
+    JAAS_KEY: ENTRY,
+    "ssl.keystore.type": "PEM",
+    "ssl.keystore.location": "$pem",
+    "ssl.truststore.type": "PEM",
+    "ssl.truststore.location": "$authority",
+    "config.providers": "file",
+    "config.providers.file.class": "org.apache.kafka.common.config.provider.FileConfigProvider",
+}
+PKCS12: Settings = {"ssl.keystore.location": "$pkcs12", "ssl.keystore.password": REFERENCE}
+INLINE: Settings = {
+    "ssl.keystore.location": None,
+    "ssl.keystore.key": "$pem_text",
+    "ssl.keystore.certificate.chain": "$pem_text",
+    "ssl.truststore.location": None,
+    "ssl.truststore.certificates": "$authority_text",
+}
+
+IGNORED_JAAS_KEYS = [
+    "sasl.jaas.config",
+    "scram-sha-512.sasl.jaas.config",
+    "listener.name.sasl_ssl.sasl.jaas.config",
+    "listener.name.SASL_SSL.scram-sha-512.sasl.jaas.config",
+    "listener.name.sasl_ssl.SCRAM-SHA-512.sasl.jaas.config",
+    "listener.name.sasl.ssl.scram-sha-512.sasl.jaas.config",
+    "listener.name.sasl_ssl.scram_sha_512.sasl.jaas.config",
+    "listener.name.clients.scram-sha-512.sasl.jaas.config",
+    "listener.sasl_ssl.scram-sha-512.sasl.jaas.config",
+]
+
+# The other settings, the key, a value that Kafka rejects, and a similar one that it accepts.
+VALUES: list[tuple[Settings, str, str, str | None]] = [
+    (
+        {},
+        JAAS_KEY,
+        f'{MODULE} required password="{REFERENCE}"',
+        f'{MODULE} required password="{REFERENCE}";',
+    ),
+    ({}, JAAS_KEY, f'{MODULE} password="{REFERENCE}";', "${file:$secrets:entry}"),
+    ({}, "ssl.keystore.password", REFERENCE, None),
+    ({}, "ssl.truststore.password", REFERENCE, None),
+    ({}, "ssl.keystore.password", "", None),
+    (INLINE, "ssl.keystore.password", REFERENCE, None),
+    (INLINE, "ssl.truststore.password", PASSWORD, None),
+    ({}, "ssl.keystore.location", '"$pem"', "$pem"),
+    ({}, "ssl.truststore.location", "'$authority'", "$authority "),
+    ({}, "ssl.keystore.location", "$pem # this node", "$pem"),
+    ({}, "listener.name.sasl_ssl.ssl.keystore.location", '"$pem"', "$pem"),
+    ({}, ALGORITHM, '""', ""),
+    ({}, ALGORITHM, '"https"', "HTTPS"),
+    ({}, ALGORITHM, "https # the default", "https"),
+    ({}, ALGORITHM, " # off", " "),
+    ({}, ALGORITHM, "none", ""),
+    ({}, "ssl.keymanager.algorithm", '"PKIX"', "PKIX"),
+    ({}, "ssl.trustmanager.algorithm", "PKIX # the default", "SunX509"),
+    (INLINE, "ssl.keystore.key", "$pem", "$pem_text"),
+    (INLINE, "ssl.keystore.certificate.chain", "$pem", "${file:$secrets:pem}"),
+    (INLINE, "ssl.truststore.certificates", '"$authority"', '"$authority_text"'),
+    (PKCS12, "ssl.keystore.type", "P12", "PKCS12"),
+    (PKCS12, "ssl.keystore.type", "pfx", "pkcs12"),
+    (PKCS12, "ssl.keystore.type", "PKCS#12", "jks"),
+    (PKCS12, "ssl.keystore.type", '"PKCS12"', "PKCS12"),
+    ({}, "ssl.truststore.type", "pem", "PEM"),
+    ({}, "ssl.enabled.protocols", "TLS1.2,TLS1.3", "TLSv1.2, TLSv1.3"),
+    ({}, "ssl.enabled.protocols", "TLSV1.3", "TLSv1.3"),
+    ({}, "ssl.enabled.protocols", "TLSv1_2", "TLSv1.2"),
+    ({}, "ssl.enabled.protocols", "TLSv1.2 TLSv1.3", "TLSv1.2,TLSv1.3"),
+    ({}, "ssl.enabled.protocols", "TLSv1.2,TLSv1.0", "TLSv1.2,TLSv1"),
+    ({}, "ssl.enabled.protocols", "TLS", "TLSv1.3"),
+    ({}, "ssl.protocol", "TLSv1.2,TLSv1.3", "TLSv1.2"),
+    ({}, "ssl.protocol", "TLS1.3", "tlsv1.3"),
+    ({}, "ssl.protocol", '"TLS"', "TLS"),
+    ({}, "ssl.cipher.suites", "ECDHE-ECDSA-AES256-GCM-SHA384", SUITE),
+    ({}, "ssl.cipher.suites", SUITE.lower(), SUITE),
+    ({}, "ssl.cipher.suites", f"TLS_AES_256_GCM_SHA384:{SUITE}", f"TLS_AES_256_GCM_SHA384,{SUITE}"),
+]
+
+
+class Broker:
+    """Variants of one broker's file, with real stores."""
+
+    def __init__(self, host: Host, directory: Path) -> None:
+        self._host = host
+        self._variables = write_stores(directory)
+        # An audit looks for service files in the parents, which must not hold other tests' files.
+        self._file = directory / "hosts/broker/kafka/server.properties"
+        self._file.parent.mkdir(parents=True)
+
+    def verdicts(self, changes: Settings) -> tuple[str, list[str]]:
+        """Return Kafka's error and kafkalint's findings for the changed file."""
+        settings = {**BROKER, **changes}
+        lines = [f"{key}={value}\n" for key, value in settings.items() if value is not None]
+        self._file.write_text(Template("".join(lines)).safe_substitute(self._variables))
+        options = audit.Options(kafka_version=NEWEST.version, select=RULES)
+        report = audit.audit_paths([str(self._file)], options)
+        error = self._host.fetch("secure", self._file, "SASL_SSL")
+        return error, [finding.code for finding in report.findings]
+
+
+def write_stores(directory: Path) -> dict[str, object]:
+    authority = Authority(directory)
+    pem = authority.issue("broker")
+    key = serialization.load_pem_private_key(pem.read_bytes(), None)
+    certificate = x509.load_pem_x509_certificate(pem.read_bytes())
+    encryption = serialization.BestAvailableEncryption(PASSWORD.encode())
+    store = directory / "broker.p12"
+    store.write_bytes(
+        pkcs12.serialize_key_and_certificates(b"broker", key, certificate, None, encryption)
+    )
+    secrets = directory / "secrets"
+    secrets.write_text(f"password={PASSWORD}\nentry={ENTRY}\npem={one_line(pem)}\n")
+    return {
+        "pem": pem,
+        "pem_text": one_line(pem),
+        "authority": authority.certificate,
+        "authority_text": one_line(authority.certificate),
+        "pkcs12": store,
+        "secrets": secrets,
+    }
+
+
+def one_line(file: Path) -> str:
+    return file.read_text().replace("\n", " ")
+
+
+@pytest.fixture(scope="module")
+def broker(directory: Path) -> Iterator[Broker]:
+    with closing(Host(kafka_of(NEWEST), directory / "log")) as host:
+        yield Broker(host, directory)
+
+
+@pytest.mark.parametrize(("others", "key", "rejected", "accepted"), VALUES)
+def test_value_is_reported_exactly_if_kafka_rejects_it(
+    broker: Broker, others: Settings, key: str, rejected: str, accepted: str | None
+) -> None:
+    assert broker.verdicts({**others, key: accepted}) == ("", [])
+    error, codes = broker.verdicts({**others, key: rejected})
+    assert error
+    assert len(codes) == 1, error
+
+
+@pytest.mark.parametrize("key", IGNORED_JAAS_KEYS)
+def test_ignored_jaas_key_is_reported_unless_the_right_one_is_set(broker: Broker, key: str) -> None:
+    assert broker.verdicts({key: ENTRY}) == ("", [])
+    error, codes = broker.verdicts({key: ENTRY, JAAS_KEY: None})
+    assert "Could not find a 'KafkaServer'" in error
+    assert codes == ["jaas-key-ignored"]
