@@ -13,6 +13,7 @@ StartupErrorKind = Literal[
     "class-missing",
     "controller-advertises",
     "controller-listener-missing",
+    "dynamic-quorum",
     "file-not-mounted",
     "file-not-replaceable",
     "filesystem-read-only",

@@ -216,6 +216,20 @@ problems:
         Put the store or password in a file in /etc/kafka/secrets, and set {item} to the file
         name
       effect: restart
+  dynamic-quorum:
+    title: Image cannot start a controller of a dynamic quorum
+    message: >-
+      {node.name} {has|have} no controller.quorum.voters, but {its|their} image cannot format the
+      storage of a dynamic quorum.
+    why: >-
+      The start script formats without --standalone or --initial-controllers. That fails at every
+      start, even if the storage is already formatted.
+    fix:
+      summary: For a new cluster, set controller.quorum.voters instead; otherwise use your own start command
+      effect: restart
+      note: >-
+        To keep a dynamic quorum, mount a complete server.properties, and run kafka-server-start.sh
+        with it as the container's command. Format new storage with kafka-storage.sh first.
 ko:
   title: 서버가 시작되기 전에 컨테이너가 종료됩니다
   why: 이미지의 시작 스크립트는 설정을 검증하거나 기록하지 못하면 종료되므로 서버가 실행되지 않습니다.
@@ -331,6 +345,15 @@ ko:
       title: 변수가 시크릿 파일을 가리키지 않습니다
       message: "{node.name}의 {item} 값은 /etc/kafka/secrets에 있는 파일 이름이 아닙니다."
       fix: 스토어나 비밀번호를 /etc/kafka/secrets의 파일에 두고 {item}에 파일 이름을 지정합니다
+    dynamic-quorum:
+      title: 이미지가 동적 쿼럼의 컨트롤러를 시작할 수 없습니다
+      message: "{node.name}에 controller.quorum.voters가 없지만 이미지는 동적 쿼럼의 스토리지를 포맷할 수 없습니다."
+      why: 시작 스크립트가 --standalone이나 --initial-controllers 없이 포맷합니다. 스토리지가 이미 포맷되어 있어도 시작할 때마다 실패합니다.
+      fix:
+        summary: 새 클러스터라면 대신 controller.quorum.voters를 설정하고, 아니면 별도의 시작 명령을 사용합니다
+        note: >-
+          동적 쿼럼을 유지하려면 완전한 server.properties를 마운트하고 컨테이너 명령으로 kafka-server-start.sh를
+          실행하십시오. 새 스토리지는 먼저 kafka-storage.sh로 포맷합니다.
 examples:
   - bad: compose
     name: a release of Kafka 4
@@ -751,3 +774,16 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: CLIENTS://kafka:9092
             KAFKA_INTER_BROKER_LISTENER_NAME: CLIENTS
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:SASL_PLAINTEXT
+  - bad: compose
+    name: a dynamic quorum in apache/kafka
+    text: |
+      services:
+        kafka:
+          image: apache/kafka:4.1.0
+          environment:
+            KAFKA_NODE_ID: 1
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+            # finding: dynamic-quorum
+            KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS: kafka:9093

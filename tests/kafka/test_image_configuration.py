@@ -44,8 +44,10 @@ class Wrapper:
             (self._directories["default"] / name).write_text("")
         (self._directories["default"] / "server.properties").write_text(SHIPPED)
 
-    def settings(self, variables: Mapping[str, str], mounted: str = "") -> dict[str, str]:
-        """What Kafka would read; that the wrapper fails to format storage then is no matter."""
+    def setup(
+        self, variables: Mapping[str, str], mounted: str = ""
+    ) -> subprocess.CompletedProcess[str]:
+        """Write the final configuration, and format the storage."""
         if mounted:
             (self._directories["mounted"] / "server.properties").write_text(mounted)
         command = self._kafka.command("kafka.docker.KafkaDockerWrapper", "-Xlog:disable")
@@ -53,9 +55,13 @@ class Wrapper:
         for name, path in self._directories.items():
             command += [f"--{name}-configs-dir", str(path)]
         environment = {"PATH": os.environ["PATH"], "CLUSTER_ID": "x", **variables}
-        done = subprocess.run(
+        return subprocess.run(
             command, env=environment, capture_output=True, text=True, timeout=300, check=False
         )
+
+    def settings(self, variables: Mapping[str, str], mounted: str = "") -> dict[str, str]:
+        """What Kafka would read; that the wrapper fails to format storage then is no matter."""
+        done = self.setup(variables, mounted)
         written = self._directories["final"] / "server.properties"
         assert written.is_file(), done.stderr[-2000:]
         return read(written.read_text(encoding="utf-8"))
@@ -174,3 +180,17 @@ def test_without_any_the_shipped_file_holds(either: Kafka, wrapper: Wrapper) -> 
     """What is in it is the image's own; that it is taken at all is what is held here."""
     assert wrapper.settings({"KAFKA_OPTS": "-Dx=y"}) == read(SHIPPED)
     assert told(either, {"KAFKA_OPTS": "-Dx=y"})["process.roles"] == "broker,controller"
+
+
+def test_dynamic_quorum_fails_even_on_formatted_storage(wrapper: Wrapper, tmp_path: Path) -> None:
+    node = (
+        "process.roles=controller\nnode.id=1\ncontroller.listener.names=CONTROLLER\n"
+        f"listeners=CONTROLLER://localhost:9093\nlog.dirs={tmp_path / 'data'}\n"
+    )
+    static = wrapper.setup({"KAFKA_CONTROLLER_QUORUM_VOTERS": "1@localhost:9093"}, node)
+    assert static.returncode == 0
+
+    dynamic = wrapper.setup({"KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS": "localhost:9093"}, node)
+    assert dynamic.returncode == 1
+    assert "--standalone" in dynamic.stderr
+    assert "already formatted" not in dynamic.stdout + dynamic.stderr  # The image tolerates that.

@@ -15,6 +15,7 @@ from kafkalint.knowledge.images import confluent_security, distribution, jvm
 from kafkalint.knowledge.images.behaviours import cp_kafka
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
+from kafkalint.syntax.placeholders import literal
 
 _PREFIX = "KAFKA_"
 
@@ -87,3 +88,19 @@ def _validate(draft: ImageConfiguration) -> None:
     if advertised is not None and _is_controller(draft):
         draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
     confluent_security.require_sasl_options(draft)
+    _validate_quorum(draft)
+
+
+def _validate_quorum(draft: ImageConfiguration) -> None:
+    """Record that StorageTool needs an option for a dynamic quorum, which the image never passes.
+
+    It checks that before it reads the directories, so formatted storage does not help (Kafka 3.9.2,
+    4.1.2 and 4.4.0).
+    """
+    key = "controller.quorum.bootstrap.servers"
+    if key not in draft.settings or "controller.quorum.voters" in draft.settings:
+        return
+    roles = literal(draft.settings.get("process.roles", absent()))
+    is_other_release = draft.at_least("3.9").is_false or draft.at_least("4.5").is_true
+    if not is_other_release and "controller" in roles.or_else(""):
+        draft.refuse("dynamic-quorum", key, draft.settings[key])
