@@ -14,7 +14,7 @@ from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.health import is_only_broker, observers
-from kafkalint.core.hosts import is_loopback
+from kafkalint.core.hosts import is_local, is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value, absent, all_of, all_origins, known
@@ -95,6 +95,9 @@ def quorum_config(node: Node) -> Problems:
         raise Undecided(
             phrase("version.kraft-preview", version=node.version.data), *node.version.origins
         )
+    if _lacks_roles(node):
+        yield Problem("roles-missing", _configured_id(node).origins)
+        return
     # Both may be absent, but not unknown.
     voters.get()
     roles(node).get()
@@ -106,6 +109,7 @@ def quorum_config(node: Node) -> Problems:
         yield from _negative_id(node)
         yield from _outdated_protocol(node)
         yield from _wildcard_voters(node, voters)
+        yield from _bound_to_loopback(node)
         if entries:
             yield from _missing_id(node)
         else:
@@ -116,6 +120,16 @@ def quorum_config(node: Node) -> Problems:
     yield from _malformed_voters(voters)  # Kafka parses the voters even in ZooKeeper mode.
     if may_be_kraft and entries:
         yield from _static_quorum_problems(node, voters)
+
+
+def _lacks_roles(node: Node) -> bool:
+    """Return whether an otherwise complete KRaft node has neither roles nor ZooKeeper."""
+    if "process.roles" in node.settings or "zookeeper.connect" in node.settings:
+        return False
+    if node.incomplete_reason or node.refusals or not has_quorum_settings(node):
+        return False
+    # A file without these probably gets the settings of each node when it starts.
+    return has_explicit_id(node) and is_set(node, "listeners")
 
 
 def _entries(setting: Value[tuple[str, ...]]) -> list[str]:
@@ -288,6 +302,30 @@ def _advertised_loopback(node: Node) -> Problems:
                 endpoint.name,
                 host=endpoint.host,
             )
+
+
+def _bound_to_loopback(node: Node) -> Problems:
+    if not is_controller(node).is_true:
+        return
+    bound = node.settings.get("listeners", absent())
+    for endpoint in _controller_endpoints(node, bound):
+        if is_loopback(endpoint.host) and _is_dialled_remotely(node, endpoint.port):
+            yield Problem(
+                "controller-binds-localhost", bound.origins, endpoint.name, host=endpoint.host
+            )
+
+
+def _is_dialled_remotely(node: Node, port: str) -> bool:
+    """Return whether the quorum's addresses reach a controller's port other than by loopback."""
+    text = setting_text(node, VOTERS_KEY) or setting_text(node, BOOTSTRAP_SERVERS_KEY)
+    hosts = {address.host for address in parse_voters(text) if address.port == port}
+    if not hosts or placeholder(text) or any(map(is_local, hosts)):
+        return False
+    container = node.container
+    if container is not None and has_own_network(container):
+        return not container.is_network_joined and hosts.isdisjoint(container.other_hosts)
+    # One name may resolve to loopback, but controllers on one machine cannot share a port.
+    return len(hosts) > 1 or any(map(_IP_ADDRESS.match, hosts))
 
 
 @dataclass(frozen=True)

@@ -112,6 +112,8 @@ class Container(Record):
     memory_limit: Value[int] = absent()  # bytes
     open_files: Value[int] = absent()  # the hard limit; -1 is none
     healthcheck: Value[str] = absent()  # its command; "" where it is disabled
+    dependencies: dict[str, Value[str]] = field(default_factory=dict)
+    """The services without which Compose does not start it, each with its condition."""
     network_mode: Value[str] = absent()  # "host", "pod:NAME" where it shares that of a pod…
     user: Value[str] = absent()  # in Kubernetes the owner of its new volumes
     replicas: Value[int] = absent()  # deploy.replicas or scale

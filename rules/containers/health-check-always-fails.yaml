@@ -67,6 +67,15 @@ problems:
     fix:
       summary: Use a listener whose advertised address is reachable inside the container
       effect: restart
+  voters-wait:
+    title: Voters wait for a health check that needs their votes
+    message: >-
+      The health check of {node.name} needs an elected controller, but {waiting}
+      {waiting:starts|start} only after it passes.
+    why: >-
+      A broker listener responds only after a majority of the voters has elected a controller, and
+      Compose never starts that majority.
+    fix: Replace the condition service_healthy with service_started, so that the voters start together
 ko:
   title: 헬스 체크가 성공할 수 없습니다
   why: 컨테이너가 정상 상태가 되지 않습니다. 이를 기다리는 서비스는 시작되지 않고 오케스트레이터는 컨테이너를 계속 교체합니다.
@@ -106,6 +115,11 @@ ko:
         {node.name}의 헬스 체크가 사용하는 {listener.name} 리스너의 광고 주소({listener.advertised_host}:{listener.advertised_port})는
         컨테이너 안에서 닫혀 있습니다.
       fix: 컨테이너 안에서 광고 주소에 접근할 수 있는 리스너를 사용합니다
+    voters-wait:
+      title: 투표자가 자신의 투표가 필요한 헬스 체크를 기다립니다
+      message: "{node.name}의 헬스 체크에는 선출된 컨트롤러가 필요하지만 {waiting} 노드는 이 헬스 체크가 성공한 뒤에만 시작됩니다."
+      why: 브로커 리스너는 투표자 과반수가 컨트롤러를 선출한 뒤에만 응답하는데 Compose가 그 과반수를 시작하지 않습니다.
+      fix: 투표자가 함께 시작되도록 service_healthy 조건을 service_started로 바꿉니다
 examples:
   - bad: compose
     name: the name of another image's program
@@ -306,3 +320,28 @@ examples:
               exec:
                 # finding: port-in-use
                 command: [sh, -c, "kafka-broker-api-versions --bootstrap-server localhost:9092"]
+  - bad: compose
+    name: two of three voters wait for the first
+    text: |
+      x-settings: &settings
+        KAFKA_PROCESS_ROLES: broker,controller
+        KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093
+        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+        KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      services:
+        kafka-1:
+          image: apache/kafka:4.1.0
+          environment: {<<: *settings, KAFKA_NODE_ID: 1}
+          healthcheck:
+            test: nc -z localhost 9092
+        kafka-2:
+          image: apache/kafka:4.1.0
+          environment: {<<: *settings, KAFKA_NODE_ID: 2}
+          depends_on:
+            kafka-1:
+              # finding: voters-wait
+              condition: service_healthy
+        kafka-3:
+          image: apache/kafka:4.1.0
+          environment: {<<: *settings, KAFKA_NODE_ID: 3}
+          depends_on: [kafka-2]

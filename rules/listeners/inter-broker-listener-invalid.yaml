@@ -73,6 +73,21 @@ problems:
       unset:
         - '{is_set(node["security.inter.broker.protocol"]) ? "security.inter.broker.protocol" : ""}'
       effect: restart
+  peer-listener-missing:
+    title: Broker lacks the listener that another one uses
+    message: "{source} replicates through listener {item}, which is missing on {target}."
+    why: These brokers cannot replicate from each other, so writes with acks=all can fail.
+    fix:
+      summary: Give all brokers listener {item} first, then the same inter.broker.listener.name
+      effect: restart
+  peer-protocol-differs:
+    title: Nodes use different protocols for a listener
+    message: Listener {item} uses {protocol} on {node.name}, but {expected} on {peer}.
+    why: A node connects to its peers with its own protocol for the listener, so every handshake fails.
+    fix:
+      summary: Give {item} the same protocol in listener.security.protocol.map on all nodes
+      effect: restart
+      note: To change the protocol of a running cluster, add a second listener to all nodes first.
 ko:
   title: 브로커 간 리스너가 올바르지 않습니다
   why: 브로커는 브로커 간 리스너로 복제합니다. 보안 프로토콜이 있는 광고된 리스너 하나가 정확히 지정되지 않으면 Kafka가 시작 중에 종료됩니다.
@@ -111,6 +126,18 @@ ko:
         inter.broker.listener.name이 없으면 브로커는 security.inter.broker.protocol을
         리스너 이름이자 프로토콜로 사용합니다. 핸드셰이크가 실패하여 파티션이 복제되지 않습니다.
       fix: 프로토콜 대신 inter.broker.listener.name={name} 설정으로 리스너를 지정합니다
+    peer-listener-missing:
+      title: 다른 브로커가 사용하는 리스너가 없습니다
+      message: "{source}에서 복제에 사용하는 {item} 리스너가 {target}에 없습니다."
+      why: 이 브로커들은 서로 복제할 수 없어 acks=all 쓰기가 실패할 수 있습니다.
+      fix: 먼저 모든 브로커에 {item} 리스너를 추가한 뒤 inter.broker.listener.name을 같게 설정합니다
+    peer-protocol-differs:
+      title: 노드마다 리스너의 프로토콜이 다릅니다
+      message: "{item} 리스너의 프로토콜이 {node.name}에서는 {protocol}, {peer}에서는 {expected}입니다."
+      why: 노드는 자신에게 설정된 리스너 프로토콜로 다른 노드에 연결하므로 모든 핸드셰이크가 실패합니다.
+      fix:
+        summary: 모든 노드의 listener.security.protocol.map에서 {item}의 프로토콜을 같게 설정합니다
+        note: 운영 중인 클러스터의 프로토콜을 바꾸려면 먼저 모든 노드에 두 번째 리스너를 추가하십시오.
 examples:
   - bad: server.properties
     name: name and protocol are both set
@@ -238,3 +265,33 @@ examples:
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=${LISTENERS}
+  - bad: compose
+    name: brokers that disagree on their listener
+    text: |
+      services:
+        kafka-1:
+          image: confluentinc/cp-kafka:7.9.0
+          environment:
+            KAFKA_BROKER_ID: 1
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181
+            KAFKA_ADVERTISED_LISTENERS: BROKERS://kafka-1:9092
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: BROKERS:SSL
+            KAFKA_INTER_BROKER_LISTENER_NAME: BROKERS
+        kafka-2:
+          image: confluentinc/cp-kafka:7.9.0
+          environment:
+            KAFKA_BROKER_ID: 2
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181
+            KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka-2:9092
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:SSL
+            # finding: peer-listener-missing
+            KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
+        kafka-3:
+          image: confluentinc/cp-kafka:7.9.0
+          environment:
+            KAFKA_BROKER_ID: 3
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181
+            KAFKA_ADVERTISED_LISTENERS: BROKERS://kafka-3:9092
+            # finding: peer-protocol-differs
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: BROKERS:PLAINTEXT
+            KAFKA_INTER_BROKER_LISTENER_NAME: BROKERS

@@ -171,6 +171,21 @@ problems:
     fix:
       summary: Advertise the host of the node's voter entry for {item}
       effect: restart
+  controller-binds-localhost:
+    title: Controller listens only on localhost
+    message: >-
+      Controller listener {item} on {node.name} listens only on {host}, but nodes connect to it over
+      the network.
+    fix:
+      summary: In listeners, bind {item} to the address at which the other nodes reach it
+      effect: restart
+  roles-missing:
+    title: KRaft node has no roles
+    message: "{node.name} {does|do} not set process.roles."
+    why: *id-missing-why
+    fix:
+      summary: Set process.roles to broker, controller or both; a voter must be a controller
+      effect: restart
 ko:
   title: 컨트롤러 쿼럼 설정이 올바르지 않습니다
   why: 노드들은 같은 투표자 목록을 사용하고 투표자에 접근할 수 있어야 합니다. 과반수가 없으면 컨트롤러가 리더를 선출하지 못하고 브로커도 시작되지 않습니다.
@@ -276,6 +291,15 @@ ko:
       message: "{node.name}의 컨트롤러 리스너({item})가 {host} 주소를 광고합니다."
       why: Kafka 3.9부터 리더가 이 주소를 다른 노드에 알리므로 다른 노드는 자기 자신에게 연결하게 됩니다.
       fix: "{item} 리스너에 이 노드의 투표자 항목에 있는 호스트를 광고합니다"
+    controller-binds-localhost:
+      title: 컨트롤러가 localhost에서만 수신합니다
+      message: "{node.name}의 컨트롤러 리스너({item})는 {host}에서만 수신하지만 노드들은 네트워크로 연결합니다."
+      fix: listeners에서 {item} 리스너를 다른 노드가 접근하는 주소에 바인딩합니다
+    roles-missing:
+      title: KRaft 노드에 역할이 없습니다
+      message: "{node.name}에 process.roles가 설정되어 있지 않습니다."
+      why: *ko-id-missing-why
+      fix: process.roles를 broker, controller 또는 둘 다로 설정합니다(투표자는 controller 필수)
 examples:
   - bad: server.properties
     name: no node ID
@@ -624,3 +648,21 @@ examples:
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
       listeners=PLAINTEXT://:9092,CONTROLLER://:9093
       controller.listener.names=CONTROLLER
+  - bad: server.properties
+    name: the other voters cannot reach a listener on localhost
+    text: |
+      process.roles=controller
+      node.id=1
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      controller.listener.names=CONTROLLER
+      # finding: controller-binds-localhost
+      listeners=CONTROLLER://localhost:9093
+  - bad: server.properties
+    name: a voter without roles
+    text: |
+      # finding: roles-missing
+      node.id=1
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      controller.listener.names=CONTROLLER
+      listeners=CONTROLLER://:9093
+      log.dirs=/var/lib/kafka

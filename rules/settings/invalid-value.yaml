@@ -82,6 +82,11 @@ problems:
     title: Log cleaner buffer is too small for its threads
     message: "{item}={value} on {invalid_setting.node.name} is too small for {expected}."
     fix: Raise {item} above 1 MiB per cleaner thread (the default is 128 MiB)
+  inside-log-directory:
+    title: Metadata directory is inside a log directory
+    message: "{item}={value} on {invalid_setting.node.name} is inside the log directory {expected}."
+    why: Kafka treats every subdirectory of a log directory as a partition, and fails to start.
+    fix: Move the directory to persistent storage outside {expected}, and set {item} to it
 ko:
   title: Kafka가 설정 값을 거부합니다
   why: 설정이 잘못되면 Kafka가 시작되지 않으며 관리형 서비스는 구성을 거부합니다. 이전 설정으로 실행 중인 노드도 다음 재시작 때 실패합니다.
@@ -134,6 +139,11 @@ ko:
       title: 로그 클리너 버퍼가 스레드 수에 비해 작습니다
       message: "{invalid_setting.node.name}의 {item}={value} 값이 {expected} 설정에 비해 너무 작습니다."
       fix: "{item} 값을 클리너 스레드당 1 MiB보다 크게 설정합니다(기본값 128 MiB)"
+    inside-log-directory:
+      title: 메타데이터 디렉터리가 로그 디렉터리 안에 있습니다
+      message: "{invalid_setting.node.name}의 {item}={value} 경로가 로그 디렉터리({expected}) 안에 있습니다."
+      why: Kafka는 로그 디렉터리의 모든 하위 디렉터리를 파티션으로 취급하므로 시작에 실패합니다.
+      fix: 디렉터리를 {expected} 밖의 영구 스토리지로 옮기고 {item}에 그 경로를 설정합니다
 examples:
   - bad: server.properties
     name: records in a format that the protocol between brokers cannot carry
@@ -308,3 +318,13 @@ examples:
       max.connections.per.ip=0
       # finding: cleaner-buffer-small
       log.cleaner.dedupe.buffer.size=128
+  - bad: server.properties
+    name: metadata below the log directory
+    by-hand: the directory must be moved
+    text: |
+      process.roles=broker
+      node.id=4
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      log.dirs=/var/lib/kafka
+      # finding: inside-log-directory
+      metadata.log.dir=/var/lib/kafka/metadata

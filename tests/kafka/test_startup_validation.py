@@ -54,14 +54,15 @@ REJECTED_BY_PEERS = {
 
 FAIL_AFTER_STARTUP = {
     "inter-broker-listener-invalid": {"protocol-mismatch"},
-    "quorum-config-invalid": {"port-mismatch", "voter-wildcard"},
+    "invalid-value": {"inside-log-directory"},
+    "quorum-config-invalid": {"controller-binds-localhost", "port-mismatch", "voter-wildcard"},
     "sasl-mechanism-mismatch": {
         "controller-scram",
         "scram-unsupported",
         "broker-user-rejected",
     },
 }
-"""Problem codes that Kafka's config classes accept: the node fails only when it connects."""
+"""Problem codes that Kafka's config classes accept: the node fails when it loads or connects."""
 
 NOT_CLAIMED = (
     (

@@ -31,7 +31,8 @@ from kafkalint.model import (
     platform_of,
 )
 from kafkalint.model.addresses import QUORUM_KEYS
-from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts import fact, once, subject
+from kafkalint.model.facts.availability.failure_formulas import quorum_continues
 from kafkalint.model.facts.listeners.container_ports import (
     default_port,
     has_own_network,
@@ -39,9 +40,9 @@ from kafkalint.model.facts.listeners.container_ports import (
     listens_on,
 )
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import is_kraft
+from kafkalint.model.facts.nodes import all_containers, brokers, controllers, is_kraft
 from kafkalint.model.facts.orchestrators import spans_machines
-from kafkalint.model.facts.quorum import reachable_voters
+from kafkalint.model.facts.quorum import quorum, reachable_voters
 from kafkalint.model.facts.settings import image_family
 from kafkalint.syntax.placeholders import may_set_option, placeholder
 from kafkalint.syntax.scalar import whole_number
@@ -67,8 +68,10 @@ _PROBED = regex(
     r"([A-Za-z][\w.-]*|127\.0\.0\.1)[: /](\d{2,5})\b"
 )
 _HTTP = regex(r"\bhttps?://[\w.-]{1,99}:(\d{2,5})\b")
-_OR_ELSE = r"\|\|(?!\s*(?:exit|false))"
+_OR_ELSE = r"\|\|(?!\s*(?:exit(?! 0)|false))"
 _FALLBACK = regex(_OR_ELSE)
+_MAY_IGNORE_FAILURE = regex(rf"{_OR_ELSE}|[;\n]\s*+\S|(?<!\|)\|(?!\||\s*grep\b)")
+"""A fallback, a later command or a filter, whose exit status replaces that of a probe."""
 _PROGRAM = regex(rf"(?:^|[\s;&|(\"'])(nc|netcat|telnet|wget|cub)(?=\s)(?!.*{_OR_ELSE})")
 """A program whose failure ends the check."""
 _FOUR_LETTERS = regex(r"\b(ruok|stat|mntr|conf|isro)\b.*\|.*(?:\bgrep\b|\bimok\b)")
@@ -307,6 +310,7 @@ def health_check(node: Node) -> Problems:
         yield from _wrong_tool_paths(container, container.image, text)
     yield from _forbidden_command(node, container, text)
     yield from _unreachable_addresses(node, container, text)
+    yield from _waiting_voters(node, container)
 
 
 def _missing_programs(container: Container, image: Image, text: str) -> Problems:
@@ -388,6 +392,69 @@ def _probed_address(node: Node, container: Container, match: re.Match[str]) -> P
         yield Problem("bound-elsewhere", origins, address, listener=listener)
     elif is_kafka_tool and _advertises_closed_port(node, listener):
         yield Problem("redirected", origins, address, listener=listener)
+
+
+def _waiting_voters(node: Node, container: Container) -> Problems:
+    """Yield a problem if the health check needs a quorum whose majority waits for health checks."""
+    cluster = node.cluster
+    voters = quorum(cluster)
+    if cluster.platform != "compose" or voters is None or voters.kind != "kraft-static":
+        return
+    blocked = _blocked_services(cluster)
+    conditions = _health_conditions(cluster, container.service)
+    if container.service in blocked or not conditions or not _needs_quorum_for_health(node):
+        return
+    waiting = [
+        voter
+        for voter in controllers(cluster)
+        if voter.container and voter.container.service in blocked
+    ]
+    if waiting and not quorum_continues(voters.size.need(), lost=len(waiting)):
+        origins = all_origins([*conditions.values(), container.healthcheck])
+        yield Problem("voters-wait", origins, waiting=waiting)
+
+
+@once
+def _blocked_services(cluster: Cluster) -> set[str]:
+    """Return the services that Compose starts only after the quorum has elected a leader."""
+    pending: list[str] = []
+    for broker in brokers(cluster):
+        if broker.container and _needs_quorum_for_health(broker):
+            pending += _health_conditions(cluster, broker.container.service)
+
+    blocked = set()
+    containers = all_containers(cluster)
+    while pending:
+        service = pending.pop()
+        if service not in blocked:
+            blocked.add(service)
+            pending += [other.service for other in containers if service in other.dependencies]
+    return blocked
+
+
+def _health_conditions(cluster: Cluster, service: str) -> dict[str, Value[str]]:
+    """Return the conditions that wait for a service to be healthy, by the waiting service."""
+    conditions = {}
+    for container in all_containers(cluster):
+        condition = container.dependencies.get(service)
+        if condition is not None and condition.or_else("") == "service_healthy":
+            conditions[container.service] = condition
+    return conditions
+
+
+def _needs_quorum_for_health(node: Node) -> bool:
+    """Return whether the health check fails until a broker listener of the node responds.
+
+    From Kafka 3.5 the port itself opens only once there is an active controller (KAFKA-14658).
+    """
+    container = node.container
+    text = container.healthcheck.or_else("") if container else ""
+    if _MAY_IGNORE_FAILURE.search(text):
+        return False
+    probed = (_listener_on(node, int(port)) for _, port in _PROBED.findall(text))
+    if not any(listener and listener.is_controller.is_false for listener in probed):
+        return False
+    return bool(_TOOL_CALL.search(text)) or versions.at_least(node.version, "3.5").is_true
 
 
 def _listener_on(node: Node, port: int) -> Listener | None:

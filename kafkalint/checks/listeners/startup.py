@@ -20,6 +20,7 @@ from itertools import chain
 from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.listeners.peers import peer_mismatches
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.repairs import written_text
 from kafkalint.core.phrases import phrase
@@ -51,7 +52,13 @@ from kafkalint.model.facts.listeners.resolution import (
     unresolved_entry,
     unresolved_name,
 )
-from kafkalint.model.facts.nodes import broker_count, is_broker, is_kraft, roles, runs
+from kafkalint.model.facts.nodes import (
+    connects_to_brokers,
+    is_broker,
+    is_kraft,
+    roles,
+    runs,
+)
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.kinds import NodeRole
 from kafkalint.syntax.placeholders import placeholder, split_list
@@ -411,6 +418,7 @@ def inter_broker_config(node: Node) -> Problems:
                 new_advertised=_extended_advertised(node),
             )
         yield result
+    yield from peer_mismatches(node)
 
 
 def _may_have_value(node: Node, key: str) -> bool:
@@ -476,8 +484,7 @@ def _other_protocol(node: Node) -> Problems:
     if _may_have_value(node, _INTER_BROKER_NAME) or not (chosen.is_known and mapping.is_known):
         return
     protocol = mapping.data.get(chosen.data, "")
-    is_alone = is_kraft(node).or_else(True) and broker_count(node.cluster).or_else(2) == 1
-    if not is_alone and protocol in PROTOCOLS and protocol != chosen.data:
+    if connects_to_brokers(node) and protocol in PROTOCOLS and protocol != chosen.data:
         yield Problem("protocol-mismatch", mapping.origins, name=chosen.data, protocol=protocol)
 
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable
 from functools import lru_cache
+from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
@@ -26,6 +27,10 @@ from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import is_broker, is_kraft, possible_versions
 from kafkalint.model.facts.releases import possible_versions_for
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.storage.data_directories import (
+    configured_log_directories,
+    normalize_path,
+)
 from kafkalint.syntax.placeholders import placeholder
 
 # An ignored security setting may remove a protection, whatever importance Kafka assigns to it.
@@ -44,6 +49,7 @@ _QUOTED = regex(r"""\s*(["'])(.+)\1\s*""")
 _NO_COMMA = regex(r"(?<=\w)(?:;|[ \t])(?=[A-Za-z0-9.-]{1,253}:\d)")
 
 _OVERRIDES = "max.connections.per.ip.overrides"
+_PARTITION_SUFFIX = regex(r"-\d+\Z")
 _LEVELS = ("INFO", "DEBUG", "TRACE")
 _OVERRIDE_ENTRY = regex(r"\s*[0-9a-zA-Z\-%._:]*\s*:\s*[+-]?\d+\s*")
 
@@ -271,6 +277,23 @@ def _check_cordoned(node: Node, cordoned: tuple[str, ...] | None) -> Conflict | 
     return Conflict("not-allowed", "cordoned.log.dirs", cordoned, ("*", *directories))
 
 
+def _check_metadata_directory(node: Node, path: str | None) -> Conflict | None:
+    """Check that no log directory contains it: LogManager loads subdirectories as partitions."""
+    if not path or not is_kraft(node).is_true:
+        return None
+    metadata = PurePosixPath(normalize_path(path))
+    for directory in configured_log_directories(node):
+        if not directory.path.is_known:
+            continue
+        parent = PurePosixPath(normalize_path(directory.path.data))
+        if parent not in metadata.parents:
+            continue
+        subdirectory = metadata.relative_to(parent).parts[0]
+        if not _PARTITION_SUFFIX.search(subdirectory):
+            return Conflict("inside-log-directory", "metadata.log.dir", path, (str(parent),))
+    return None
+
+
 def _check_authorizer(_: Node, name: str | None) -> Conflict | None:
     is_valid = not name or validation.is_class_name(name)
     return None if is_valid else Conflict("not-class-name", "authorizer.class.name", name)
@@ -307,6 +330,7 @@ _CONSTRAINTS = (
     ),
     _Constraint(("metrics.recording.level",), _check_recording_level, at_start=True),
     _Constraint(("authorizer.class.name",), _check_authorizer, at_start=True),
+    _Constraint(("metadata.log.dir",), _check_metadata_directory, at_start=True),
 )
 
 

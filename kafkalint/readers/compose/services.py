@@ -214,6 +214,15 @@ def _other_hosts(reader: Reader) -> dict[str, Any]:
     return {"other_hosts": tuple(names)}
 
 
+def _required_dependencies(reader: Reader) -> dict[str, Value[str]]:
+    conditions = {}
+    for name in dependencies(reader.node):
+        required = reader.text("depends_on", name, "required")
+        if required.is_absent or boolean(required.or_else("")):
+            conditions[name] = reader.text("depends_on", name, "condition")
+    return conditions
+
+
 def _healthcheck(reader: Reader) -> Value[str]:
     """Return the health check command as one line, or "" if it is disabled."""
     entry = reader.node.entries.get("healthcheck")
@@ -248,6 +257,7 @@ _OPTIONS: dict[str, Callable[[Reader], dict[str, Any]]] = {
         "stop_grace": reader.typed(seconds, _DURATION, "stop_grace_period")
     },
     "healthcheck": lambda reader: {"healthcheck": _healthcheck(reader)},
+    "depends_on": lambda reader: {"dependencies": _required_dependencies(reader)},
     "net": lambda reader: {"network_mode": reader.text("net")},
     "network_mode": lambda reader: {"network_mode": reader.text("network_mode")},
     "user": lambda reader: {"user": reader.text("user")},

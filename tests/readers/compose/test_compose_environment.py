@@ -144,6 +144,10 @@ class TestEnvFiles:
         assert str(node.incomplete_reason) == "its env file secret.env does not exist"
         assert settings(node)["broker.id"] == "1"
 
+    def test_later_env_file_does_not_hide_a_missing_one(self, broker):
+        node = broker("env_file:\n- secret.env\n- path: local.env\n  required: false")
+        assert str(node.incomplete_reason) == "its env file secret.env does not exist"
+
     def test_optional_env_file_may_be_missing(self, broker):
         assert (
             str(broker("env_file:\n- path: local.env\n  required: false").incomplete_reason) == ""

@@ -1,0 +1,192 @@
+"""Edits of a ready cluster that keep it from starting, and similar ones that do not."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+from directories import write
+from ready_clusters import example
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.engine.rules.problem_type import Severity
+
+SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
+MAP = "listener.security.protocol.map=CLIENTS:SASL_SSL"
+LISTENERS = "listeners=CLIENTS://:9092,CONTROLLER://:9093,BROKERS://:9094"
+SASL_BETWEEN_BROKERS = (
+    f"{MAP},CONTROLLER:SSL,BROKERS:SASL_SSL",
+    "sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512",
+    f"listener.name.brokers.scram-sha-512.sasl.jaas.config={SCRAM} "
+    'username="broker" password="<password>";',
+)
+
+
+pytestmark = pytest.mark.usefixtures("tree")
+
+
+def codes_of(files: dict[str, str], *select: str) -> set[str]:
+    write(Path(), files)
+    report = audit_paths(["."], Options(environment="production", select=select))
+    assert not report.crashes
+    shown = [finding for finding in report.findings if finding.severity >= Severity.MEDIUM]
+    return {finding.code or finding.rule.id for finding in shown}
+
+
+def vms(*settings: str, node: str = "kafka-") -> dict[str, str]:
+    """Return the example's property files with these lines; a key without a value is removed."""
+    keys = {setting.partition("=")[0] for setting in settings}
+    added = [setting for setting in settings if "=" in setting]
+    files = {path: text for path, text in example("vms").items() if "server.properties" in path}
+    for path, text in files.items():
+        if node in path:
+            kept = [line for line in text.splitlines() if line.partition("=")[0] not in keys]
+            files[path] = "\n".join([*kept, *added, ""])
+    return files
+
+
+@pytest.mark.parametrize(
+    ("users", "expected"),
+    [
+        ("User:admin", {"no-subject"}),
+        ("User:kafka-1;User:kafka-2;User:kafka-3", {"no-subject"}),
+        ("User:CN=kafka, OU=data", {"no-subject"}),
+        ("User:CN = kafka", {"no-subject"}),
+        ("User:cn=kafka", {"no-subject"}),
+        ('"User:CN=kafka;User:admin"', {"subject-quoted"}),
+        ("User:CN=kafka,OU=Data Platform,STREET=Main,ST=NY; User:admin", set()),
+        (r"User:CN=kafka,O=Shop\\, Inc.", set()),
+        ("User:1.2.840.113549.1.9.1=#1603614062,CN=kafka", set()),
+    ],
+)
+def test_controllers_with_certificates_need_a_subject(users: str, expected: set[str]) -> None:
+    assert codes_of(vms(f"super.users={users}")) == expected
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
+        "listener.name.controller.principal.builder.class=com.example.SpiffeBuilder",
+        "allow.everyone.if.no.acl.found=true",
+    ],
+)
+def test_short_names_may_suffice_with_other_settings(setting: str) -> None:
+    assert "no-subject" not in codes_of(vms("super.users=User:kafka", setting))
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        "ssl.principal.mapping.rules=DEFAULT",
+        "listener.name.clients.ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
+    ],
+)
+def test_rules_that_keep_the_subjects_of_nodes_do_not_help(setting: str) -> None:
+    assert "no-subject" in codes_of(vms("super.users=User:kafka", setting))
+
+
+@pytest.mark.parametrize(
+    ("users", "severity"),
+    [
+        ('"User:CN=kafka-1;User:CN=kafka-2;User:CN=kafka-3;User:admin"', Severity.CRITICAL),
+        ('"User:admin;User:CN=kafka;User:CN=ops"', Severity.MEDIUM),
+    ],
+)
+def test_malformed_subject_is_critical_if_it_names_a_node(users: str, severity: Severity) -> None:
+    write(Path(), vms(f"super.users={users}"))
+    report = audit_paths(["."], Options(select=("inter-broker-principal-unauthorized",)))
+    assert max(finding.severity for finding in report.findings) is severity
+
+
+def test_inter_broker_user_must_be_a_super_user() -> None:
+    assert codes_of(vms(*SASL_BETWEEN_BROKERS)) == {"needs-acl"}
+    assert not codes_of(vms(*SASL_BETWEEN_BROKERS, "super.users=User:CN=kafka;User:broker"))
+
+
+@pytest.mark.parametrize(
+    ("setting", "expected"),
+    [
+        (f"{MAP},CONTROLLER:SSL,BROKERS:PLAINTEXT", "peer-protocol-differs"),
+        (f"{MAP},CONTROLLER:PLAINTEXT,BROKERS:SSL", "peer-protocol-differs"),
+        (LISTENERS.replace("//:9093", "//127.0.0.1:9093"), "controller-binds-localhost"),
+        ("process.roles", "roles-missing"),
+        ("metadata.log.dir=/var/lib/kafka/data/kraft/log/", "inside-log-directory"),
+    ],
+)
+def test_one_broken_node_is_reported(setting: str, expected: str) -> None:
+    assert expected in codes_of(vms(setting, node="kafka-2"))
+
+
+def test_brokers_may_use_different_listeners_that_all_have() -> None:
+    files = vms("inter.broker.listener.name=CLIENTS", node="kafka-2")
+    assert not codes_of(files, "inter-broker-listener-invalid")
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        ["metadata.log.dir=/var/lib/kafka/data/"],
+        ["ssl.truststore.location", "ssl.truststore.type=P12"],
+        ["metadata.log.dir=/var/lib/kafka/data-metadata"],
+        ["ssl.enabled.protocols=TLS1.3", "security.providers=com.example.ProviderCreator"],
+        ["ssl.cipher.suites=AES256-GCM-SHA384", "ssl.engine.factory.class=com.example.OpenSsl"],
+        ['listener.name.clients.ssl.endpoint.identification.algorithm=""'],
+        [f"{LISTENERS},LOCAL://127.0.0.1:9095", f"{MAP},CONTROLLER:SSL,BROKERS:SSL,LOCAL:SSL"],
+        [
+            "config.providers=env",
+            "config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider",
+            "node.id=${env:ID}",
+            "advertised.listeners=CLIENTS://${env:HOST}:9092,BROKERS://${env:HOST}:9094",
+        ],
+    ],
+)
+def test_variant_that_may_work_has_no_finding(settings: list[str]) -> None:
+    assert not codes_of(vms(*settings))
+
+
+def voters(
+    probe: str, waiting: int = 2, release: str = "7.9.0", **dependency: object
+) -> dict[str, str]:
+    """Return three voters in Compose, the last ones of which wait for the first."""
+    services = {}
+    for number in (1, 2, 3):
+        service: dict[str, object] = {
+            "image": f"confluentinc/cp-kafka:{release}",
+            "healthcheck": {"test": probe},
+            "environment": {
+                "KAFKA_NODE_ID": number,
+                "KAFKA_PROCESS_ROLES": "broker,controller",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS": "1@k1:9093,2@k2:9093,3@k3:9093",
+                "KAFKA_CONTROLLER_LISTENER_NAMES": "CONTROLLER",
+                "KAFKA_LISTENERS": "PLAINTEXT://:9092,CONTROLLER://:9093",
+            },
+        }
+        if number > 3 - waiting:
+            service["depends_on"] = {"k1": {"condition": "service_healthy", **dependency}}
+        services[f"k{number}"] = service
+    return {"compose.yaml": yaml.safe_dump({"services": services})}
+
+
+TOOL = "kafka-topics --bootstrap-server localhost:9092 --list"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_stuck"),
+    [
+        (voters(TOOL), True),
+        (voters(f"{TOOL} || exit 1", release="7.3.0"), True),
+        (voters("nc -z localhost 9093 && nc -z localhost 9092"), True),
+        (voters("nc -z localhost 9092", release="7.3.0"), False),
+        (voters("nc -z localhost 9093"), False),
+        (voters(f"{TOOL} || true"), False),
+        (voters(f"{TOOL} || exit 0"), False),
+        (voters(f"{TOOL} | wc -l"), False),
+        (voters(TOOL, waiting=1), False),
+        (voters(TOOL, condition="service_started"), False),
+        (voters(TOOL, required=False), False),
+    ],
+)
+def test_majority_must_not_wait_for_a_broker(files: dict[str, str], is_stuck: bool) -> None:
+    assert ("voters-wait" in codes_of(files, "health-check-always-fails")) is is_stuck
