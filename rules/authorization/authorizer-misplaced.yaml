@@ -155,6 +155,11 @@ examples:
       listeners=CONTROLLER://:9093
       controller.listener.names=CONTROLLER
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      super.users=User:CN=kafka
+      listener.security.protocol.map=CONTROLLER:SSL
+      ssl.client.auth=required
+      ssl.keystore.location=/etc/kafka/kafka.jks
+      ssl.truststore.location=/etc/kafka/trusted.jks
   - good: server.properties
     name: a third-party authorizer
     text: |
