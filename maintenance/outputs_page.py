@@ -25,7 +25,13 @@ _FORMS = {
 
 def with_tables(page: str) -> str:
     """Return the page with the current content between its markers."""
-    sections = {"names": _names, "objects": _objects, "owners": _owners, "platforms": _platforms}
+    sections = {
+        "names": _names,
+        "collections": _collections,
+        "objects": _objects,
+        "owners": _owners,
+        "platforms": _platforms,
+    }
 
     def replacement(match: re.Match[str]) -> str:
         return match[1] + "\n".join(("", *sections[match[2]](), "", match[3]))
@@ -47,9 +53,15 @@ def _names() -> Iterator[str]:
     yield f"- Every name may start with `{_TABLE['prefix']}`."
     yield f"- `IPS` is `{_TABLE['IPS']}`."
     yield f"- A switch `X` is any of {_code(_TABLE['switch'])}."
-    for parent, synonyms in _TABLE["members"].items():
-        for key, name in synonyms.items():
-            yield f"- `{key}` in an object called `{parent}` is the same as `{name}`."
+    yield f"- `config` is the same as `kafka_config` in {_code(_TABLE['objects-with-config'])}."
+
+
+def _collections() -> Iterator[str]:
+    yield "| name | each member is | read from it |"
+    yield "|---|---|---|"
+    for name, row in _TABLE["collections"].items():
+        keys = {key: _code(value) for key, value in row.items() if isinstance(value, list)}
+        yield f"| `{name}` | {row['member']} | {row['read']} |".format(**keys)
 
 
 def _objects() -> Iterator[str]:

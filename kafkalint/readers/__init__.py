@@ -61,7 +61,8 @@ _READERS = (
 
 _PIPED_FORMATS = phrase("input.piped-formats")
 _PIPED_JSON = regex(
-    rb'\s*[\[{][\s\S]*?"(?:apiVersion"|Resources"|format_version"|terraform[_.]|urn:pulumi:)'
+    rb'\s*[\[{][\s\S]*?"(?:apiVersion"|Resources"|format_version"|terraform[_.]|urn:pulumi:'
+    rb'|root_module"|resource_changes")'
 )
 _PIPED_YAML = regex(rb'(?m)^[ -]{0,9}(?:apiVersion|services|Resources):|"services"\s*:')
 

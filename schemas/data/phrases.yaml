@@ -1243,6 +1243,9 @@ outputs.more-ignored:
 outputs.other-owner:
   en: may belong to {owner}; call it {name}
   ko: "{owner}의 값일 수 있음. 권장 이름: {name}"
+outputs.zones-without-racks:
+  en: brokers in {count} zones, but no output shows rack awareness
+  ko: 브로커가 가용 영역 {count}곳에 있지만 랙 인식을 보여 주는 출력이 없음
 outputs.other-object:
   en: nothing shows that {name} describes the cluster
   ko: "{name}에서 클러스터를 설명한다는 근거가 없음"
@@ -3541,6 +3544,12 @@ stack.condition-false:
   ko: "{name} 조건이 거짓입니다"
 
 # Terraform
+terraform.shortened-plan:
+  en: this plan has no planned_values; check the whole output of `terraform show -json`
+  ko: 이 플랜에 planned_values가 없음; `terraform show -json`의 전체 출력을 검사해야 함
+terraform.counted-by-variable:
+  en: "{name} depends on a variable: {cause}"
+  ko: "{name} 값이 변수에 따라 달라짐: {cause}"
 terraform.instances:
   en: the number of instances of {name} is unknown
   ko: "{name}의 인스턴스 수를 알 수 없음"

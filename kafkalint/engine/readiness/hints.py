@@ -17,6 +17,7 @@ from kafkalint.core.values import is_piped
 from kafkalint.engine.readiness.sources import as_code
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.model import Cluster, platform_of
+from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id, quorum
 from kafkalint.model.facts.settings import text_of
@@ -138,12 +139,23 @@ def _with_outputs_hint(
     else:
         hint = "output-state-or-live" if outputs.state_command else "output-or-live"
     values: dict[str, Reason | str] = {
-        "reason": phrase("unknown.not-in-outputs"),
+        "reason": _omitted_by_outputs(requirement_id, cluster),
         "names": names,
         "state": outputs.state_command,
         "live": outputs.live_command,
     }
     return Assessment(assessment.status, "unresolved", values, hint)
+
+
+def _omitted_by_outputs(requirement_id: RequirementId, cluster: Cluster) -> Reason:
+    zones = cluster.layout.zones
+    if (
+        requirement_id == "zones"
+        and zones.is_known
+        and racks.brokers_without_rack(cluster).is_unknown
+    ):
+        return phrase("outputs.zones-without-racks", count=zones.data)
+    return phrase("unknown.not-in-outputs")
 
 
 def _missing_variables(checklist: Checklist, cluster: Cluster) -> list[str]:

@@ -16,7 +16,7 @@ from kafkalint.syntax.text import Lines, Text, byte_order_mark, split_lines
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
 _GENERATED = regex(
     r"""\A\s*+\{[^\n]*+\s*+\Z"""  # JSON on one line
-    r"""|\A\s*+\{\s*+"format_version\""""  # `terraform show`
+    r"""|\A\s*+\{\s*+"(?:format_version|planned_values|values)\""""  # `terraform show`
     r"""|\A\s*+\{[\s\S]*?"(?:terraform_version"|urn:pulumi:|aws:cdk:path")"""  # states and CDK
     r"""|\bmac"?[:=] ?"?ENC\["""  # values that SOPS has signed
 )

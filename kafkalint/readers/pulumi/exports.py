@@ -69,17 +69,15 @@ class _RawResource(NamedTuple):
     @property
     def is_relevant(self) -> bool:
         """Whether the stack manages it and its type is supported."""
-        if not isinstance(get_path(self.data, "inputs"), dict):
+        if not self.property_objects:
             return False
         return bool(self.type) and not self.data.get("external")
 
     @property
     def property_objects(self) -> list[dict[str, Any]]:
-        """Its inputs, then its outputs if it is deployed."""
-        outputs = get_path(self.deployed, "outputs")
-        if isinstance(outputs, dict):
-            return [self.data["inputs"], outputs]
-        return [self.data["inputs"]]
+        """Its inputs, then its outputs if it is deployed. A shortened export may lack either."""
+        candidates = (get_path(self.data, "inputs"), get_path(self.deployed, "outputs"))
+        return [properties for properties in candidates if isinstance(properties, dict)]
 
 
 class _ResourceState(NamedTuple):

@@ -2,8 +2,8 @@
 
 Reading them (docs/reference/outputs.md) takes three steps:
 
-1. `descriptions` assigns the values (`identification`) and names (`names`, `subjects`) of each file
-   to its clusters, and joins the files.
+1. `descriptions` assigns the values (`identification`) and names (`names`, `collections`,
+   `subjects`) of each file to its clusters, and joins the files.
 2. `managed` and `self_managed` build a model from values, arguments and properties. `precedence`
    compares the names with that model, and keeps those that count.
 3. `statements` adds them as settings and listeners. A self-managed cluster has one node, and its
@@ -103,11 +103,16 @@ def _is_other_format(document: Mapping[str, object]) -> bool:
     steps = document.get("steps")  # pulumi preview
     if isinstance(steps, list) and all(isinstance(step, dict) for step in steps):
         return True
-    if _is_compose_file(document):
+    if _is_compose_file(document) or _is_shortened_plan(document):
         return True
     if _has_keys(document.get("config", document), "connector.class"):
         return True
     return _has_keys(document, "apiVersion", "kind") or _holds_manifests(document)
+
+
+def _is_shortened_plan(document: Mapping[str, object]) -> bool:
+    values = document.get("planned_values", document.get("values"))
+    return _has_keys(values, "root_module") or isinstance(document.get("resource_changes"), list)
 
 
 def _is_compose_file(document: Mapping[str, object]) -> bool:

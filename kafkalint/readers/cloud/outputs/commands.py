@@ -6,7 +6,6 @@ import json
 from collections.abc import Sequence
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import HIDDEN
 from kafkalint.readers.cloud.outputs import resources
 from kafkalint.readers.cloud.outputs.addresses import BrokerAddress
 from kafkalint.readers.cloud.outputs.identification import HOSTS, Identified, Kind, Mention
@@ -52,7 +51,8 @@ def _shell_word(targets: Sequence[Mention | BrokerAddress]) -> str:
             return target.text
     for target in sorted(targets, key=lambda target: len(target.path)):
         name, *steps = target.path
-        has_hidden_key = HIDDEN in target.value.origins[0].logical
+        spelled = "".join(f".{step}" if isinstance(step, str) else f"[{step}]" for step in steps)
+        has_hidden_key = target.value.origins[0].logical != f"{name}{spelled}"
         if has_hidden_key or not _OUTPUT_NAME.fullmatch(str(name)):
             continue
         if not _ONLY_TARGETS.fullmatch(str(target.value.data)):

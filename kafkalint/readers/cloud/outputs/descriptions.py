@@ -13,6 +13,7 @@ from kafkalint.core.values import Value
 from kafkalint.model.addresses import Address, servers, share_address
 from kafkalint.readers.cloud.outputs import addresses, names, properties, resources, vocabulary
 from kafkalint.readers.cloud.outputs.addresses import BrokerAddress
+from kafkalint.readers.cloud.outputs.collections import member_name, with_collections
 from kafkalint.readers.cloud.outputs.document import Document, KeyPath, members
 from kafkalint.readers.cloud.outputs.identification import (
     Identified,
@@ -98,7 +99,9 @@ def describe(path: str, document: Document, tool: str) -> OutputsFile:
     for name in found.used:
         subject = subjects.of_name(name)
         if isinstance(subject, Reason):
-            ignored.append(Ignored(name.origin, subject))
+            ignored.append(
+                Ignored(name.origin, subject, name if subjects.may_apply(name) else None)
+            )
         else:
             names_by_subject.setdefault(subject, []).append(name)
 
@@ -134,7 +137,7 @@ def describe(path: str, document: Document, tool: str) -> OutputsFile:
 
 def _cluster_names(document: Document, clusters: Sequence[Identified]) -> Names:
     """Return the names, except for the arguments of exported topics and configurations."""
-    found = names.find(document)
+    found = with_collections(names.find(document), document)
     parents = {name.path[:-1] for name in found.used}
     topics = {path for path in parents if path and resources.is_topic(document[path])}
     found = found.without(name for name in found.used if name.path[:-1] in topics)
@@ -175,7 +178,9 @@ def _objects_by_cluster(
 
 
 def _public_name(cluster: SelfManaged, document: Document) -> str:
-    for value in document.values():
+    for path, value in document.items():
+        if vocabulary.is_cluster_member(path) and member_name(document, path) == cluster.name:
+            return value.origins[0].logical if properties.is_sensitive(value) else cluster.name
         name = members(value).get("cluster_name")
         if name is not None and name.data == cluster.name and not name.sensitive:
             return cluster.name

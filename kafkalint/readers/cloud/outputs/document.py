@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.values import HIDDEN, Origin, Value
-from kafkalint.readers.cloud.outputs.vocabulary import Form, is_printable, term_of
+from kafkalint.readers.cloud.outputs.vocabulary import Form, collection_of, is_printable, term_of
 from kafkalint.readers.cloud.resource import snake
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
@@ -33,8 +33,7 @@ def parse(text: Text, has_envelopes: bool) -> Document:
             is_marked = "sensitive" in output.value.entries
             is_sensitive = is_marked and output.value.word("sensitive") != "false"
         origin = entry.origin._replace(logical=output.key.text)
-        is_data = is_map_of_data(output.key.text)
-        outputs[output.key.text] = _convert(entry.value, origin, is_sensitive, is_data)
+        outputs[output.key.text] = _convert(entry.value, (output.key.text,), origin, is_sensitive)
     return dict(_walk((), Value(outputs, (text.origin(1, 1, 1, 2),))))
 
 
@@ -65,26 +64,30 @@ def _entries(node: Node | None) -> Iterable[MappingEntry]:
     return node if isinstance(node, Mapping) else ()
 
 
-def _convert(node: Node, origin: Origin, is_sensitive: bool, is_data: bool) -> Value[object]:
-    """Convert a node. `is_data` means that its keys are the names of hosts or zones."""
+def _convert(node: Node, path: KeyPath, origin: Origin, is_sensitive: bool) -> Value[object]:
     if isinstance(node, Scalar):
         return Value(scalar.data(node), (origin,), sensitive=is_sensitive)
     if isinstance(node, Sequence):
         items = []
         for index, item in enumerate(node):
             member_origin = Origin(item.path, item.span, f"{origin.logical}[{index}]")
-            items.append(_convert(item, member_origin, is_sensitive, is_data))
+            items.append(_convert(item, (*path, index), member_origin, is_sensitive))
         return Value(tuple(items), (origin,))
     entries = {}
-    for entry in _entries(node):
+    for index, entry in enumerate(_entries(node)):
         key = entry.key.text
-        is_hidden = is_sensitive and (is_data or not is_printable(key))
-        shown_key = HIDDEN if is_hidden else key
-        member_origin = entry.origin._replace(logical=f"{origin.logical}.{shown_key}")
-        entries[key] = _convert(
-            entry.value, member_origin, is_sensitive, is_data or is_map_of_data(key)
-        )
+        step = _concealed_step(path, key, index) if is_sensitive else f".{key}"
+        member_origin = entry.origin._replace(logical=origin.logical + step)
+        entries[key] = _convert(entry.value, (*path, key), member_origin, is_sensitive)
     return Value(entries, (origin,))
+
+
+def _concealed_step(parent: KeyPath, key: str, index: int) -> str:
+    """Return how reports refer to a member of a sensitive object, whose key may be data."""
+    if collection_of(str(parent[-1])):
+        return f"[{index}]"
+    is_data = any(is_map_of_data(str(step)) for step in parent)
+    return f".{HIDDEN}" if is_data or not is_printable(key) else f".{key}"
 
 
 def _walk(path: KeyPath, value: Value[object]) -> Iterator[tuple[KeyPath, Value[object]]]:

@@ -172,6 +172,11 @@ def may_have_name(cluster: Identified, name: str) -> bool:
     return not cluster.first.name or _has_name(cluster, name)
 
 
+def may_have_key(cluster: Identified, key: str) -> bool:
+    """Return whether a cluster may have this name, or a parallel map has it under this key."""
+    return may_have_name(cluster, key) or key in _keys(cluster)
+
+
 def matches_in_other_files(cluster: Identified, others: Sequence[Identified]) -> list[Identified]:
     """Return the clusters of other files that can be the same one.
 

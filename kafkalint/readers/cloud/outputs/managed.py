@@ -59,7 +59,11 @@ def build(
     names = _without_arguments(description.names, has_configuration=bool(in_use))
     if identified.is_serverless or cluster.managed is None or cluster.managed.brokers.is_absent:
         title = platform("msk-serverless") if identified.is_serverless else platform_of(cluster)
-        names = names.without(names.used, phrase("outputs.fixed", platform=title.title))
+        is_confluent = identified.first.kind is Kind.CONFLUENT_HOST
+        topics = names.of(Meaning.TOPICS) if is_confluent else []  # They may lower min ISR.
+        fixed = [name for name in names.used if name not in topics]
+        names = names.without(fixed, phrase("outputs.fixed", platform=title.title))
+        cluster = statements.with_topics(cluster, names)
         evidence = Evidence(cluster, ())
     else:
         settings, names = _properties(cluster, names)
@@ -113,6 +117,7 @@ def _with_names(cluster: Cluster, names: Names) -> Cluster:
         methods = {**cluster.managed.authentication, "other": Value(True, origins)}
         cluster = replace(cluster, managed=replace(cluster.managed, authentication=methods))
     cluster = statements.with_settings(cluster, settings)
+    cluster = statements.with_topics(cluster, names)
     return statements.with_insecure_listener(cluster, names)
 
 

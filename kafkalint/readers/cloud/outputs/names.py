@@ -10,6 +10,7 @@ from typing import Literal
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known
+from kafkalint.model import Topic
 from kafkalint.model.addresses import servers
 from kafkalint.model.facts.listeners.resolution import PROTOCOLS
 from kafkalint.readers.cloud.outputs import properties, vocabulary
@@ -33,21 +34,24 @@ class Name:
     """An output, or a member of one, whose name is in the table and whose value has its type.
 
     Attributes:
+        form: The type of its value; None for a collection.
         data: A count, the state of a switch or a security protocol; "" for properties. It may be
             printed even if the output is sensitive.
         hosts: The hosts that `data` counts, only for comparisons.
         settings: The broker settings, for properties.
         is_uneven: Whether it lists the zone of each broker, and the zones differ by several.
+        topics: The members of a collection of topics.
     """
 
     meaning: Meaning
-    form: Form
+    form: Form | None
     path: KeyPath
     origin: Origin
     data: int | bool | str
     hosts: frozenset[str] = frozenset()
     settings: properties.Settings = field(default_factory=dict)
     is_uneven: bool = False
+    topics: tuple[Topic, ...] = ()
 
     @property
     def key(self) -> str:
@@ -64,13 +68,22 @@ class Name:
         """Whether it or an object around it starts with `kafka` or `msk`."""
         return any(map(vocabulary.has_kafka_prefix, self.path))
 
+    @property
+    def belongs_to_kafka(self) -> bool:
+        """Whether no other product can own it."""
+        return self.has_kafka_prefix or vocabulary.is_always_kafka(self.meaning)
+
 
 @dataclass(frozen=True)
 class Ignored:
-    """An output that has a known name, but does not count."""
+    """An output that has a known name, but does not count.
+
+    `name` is set if it may still apply, because its cluster or topic is unknown.
+    """
 
     origin: Origin
     reason: Reason
+    name: Name | None = None
 
 
 @dataclass(frozen=True)
@@ -121,7 +134,7 @@ def find(document: Document) -> Names:
         term = vocabulary.term_at(path)
         if term is None or any(map(_holds_data, path[:-1])):
             continue
-        if name := _parse(term, path, value):
+        if name := parse_name(term, path, value):
             used.append(name)
         elif _is_malformed(term, path, value):
             ignored.append(Ignored(value.origins[0], _expected(term.form)))
@@ -133,7 +146,7 @@ def _holds_data(key: str | int) -> bool:
     return is_map_of_data(str(key)) or vocabulary.is_msk_argument(key)
 
 
-def _parse(term: Term, path: KeyPath, value: Value[object]) -> Name | None:
+def parse_name(term: Term, path: KeyPath, value: Value[object]) -> Name | None:
     """Return the name with its value, or None if the value does not have the term's form."""
     data: int | bool | str | None
     hosts: frozenset[str] = frozenset()

@@ -23,7 +23,7 @@ from kafkalint.readers.cloud.outputs.vocabulary import Form, Meaning
 _RACK_KEY = "broker.rack"
 _AUTHORIZER_KEY = "authorizer.class.name"
 _CONTROLLER_LISTENERS_KEY = "controller.listener.names"
-_CLUSTER_NAME = regex(r"[\w .-]{1,64}")
+_CLUSTER_NAME = regex(r"[\w ./\[\]-]{1,64}")
 _NEED_PREFIX = (*VOTERS, Meaning.ZOOKEEPER_CONNECT, Meaning.ZONES, Meaning.MULTI_AZ)
 """Besides switches, the names that are too common to show a Kafka cluster by themselves."""
 _DECIDING_KEYS = frozenset(
@@ -121,6 +121,7 @@ def _with_names(cluster: Cluster, names: Names) -> Cluster:
         has_properties = bool(names.of(Meaning.PROPERTIES))
         node = replace(node, replicas=unknown(OMITTED) if has_properties else layout.brokers)
     cluster = replace(cluster, nodes=(node,), layout=layout)
+    cluster = statements.with_topics(cluster, names)
     return statements.with_insecure_listener(cluster, names)
 
 
@@ -140,7 +141,7 @@ def _layout(names: Names) -> Layout:
 def _shows_cluster(cluster: Cluster, names: Names) -> bool:
     """Return whether the names count the brokers or decide a requirement."""
     layout = cluster.layout
-    if layout.brokers.is_known:
+    if layout.brokers.is_known or any(map(statements.violated_by, names.of(Meaning.TOPICS))):
         return True
     for count in (layout.voters, layout.zones):
         if count.is_known and count.data < REQUIRED_NODES:

@@ -12,7 +12,13 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.values import Value, is_piped
 from kafkalint.readers.cloud import json_documents, outputs
-from kafkalint.readers.cloud.outputs import descriptions, managed, self_managed, vocabulary
+from kafkalint.readers.cloud.outputs import (
+    descriptions,
+    managed,
+    self_managed,
+    statements,
+    vocabulary,
+)
 from kafkalint.readers.cloud.outputs.descriptions import (
     Description,
     OutputsFile,
@@ -59,25 +65,27 @@ def _read_file(file: SourceFile, workspace: Workspace) -> OutputsFile | None:
 
 
 def _clusters(files: Sequence[OutputsFile], workspace: Workspace) -> Reading:
-    reading = Reading()
+    clusters = []
     ignored = [name for file in files for name in file.ignored]
     separate = [description for file in files for description in file.descriptions]
     for description in descriptions.join(separate):
         if description.identified is None:
             cluster, names = self_managed.build(description)
             if cluster:
-                reading.clusters.append(cluster)
+                clusters.append(cluster)
         else:
             configurations = list(_configurations(description, files))
             built = managed.build(description, description.identified, configurations)
             names = built.names
-            reading.clusters.extend(built.clusters)
+            clusters.extend(built.clusters)
             ignored = [name for name in ignored if name.origin not in built.used_properties]
             if built.sensitive_texts:
                 workspace.conceal(*(built.sensitive_texts - _public_texts(files)))
         ignored += names.ignored
 
-    for cluster in reading.clusters:
+    reading = Reading()
+    for cluster in clusters:
+        reading.clusters.append(statements.with_caveats(cluster, ignored))
         reading.consumed.update(cluster.files)
     for file in files:
         if _gets_notices(file, workspace):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from kafkalint.core.requirement_ids import RequirementId
@@ -17,6 +17,7 @@ from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import proven_broker_count
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.settings import effective
+from kafkalint.model.inputs import Caveat
 from kafkalint.model.managed import Outputs
 from kafkalint.readers.cloud.outputs import vocabulary
 from kafkalint.readers.cloud.outputs.names import Ignored, Name, Names
@@ -32,6 +33,7 @@ from kafkalint.readers.cloud.outputs.precedence import (
 from kafkalint.readers.cloud.outputs.properties import LISTENER_KEYS, Settings
 from kafkalint.readers.cloud.outputs.resources import OMITTED
 from kafkalint.readers.cloud.outputs.vocabulary import Meaning
+from kafkalint.syntax.scalar import whole_number
 
 _CLIENT_LISTENER = "CLIENT"
 _PROOFS: Mapping[RequirementId, tuple[Meaning, ...]] = {
@@ -98,6 +100,58 @@ def with_settings(cluster: Cluster, settings: Settings) -> Cluster:
         supplied = node.supplied.difference(settings)
         nodes.append(replace(node, settings={**node.settings, **settings}, supplied=supplied))
     return replace(cluster, nodes=tuple(nodes))
+
+
+def with_topics(cluster: Cluster, names: Names) -> Cluster:
+    """Add the topics of collections. One that several outputs list alike is added once."""
+    topics = {}
+    for name in names.of(Meaning.TOPICS):
+        for topic in name.topics:
+            settings = (value.data for value in topic.settings.values())
+            topics[topic.name, topic.replicas.or_else(None), *settings] = topic
+    return replace(cluster, declared_topics=(*cluster.declared_topics, *topics.values()))
+
+
+def violated_by(name: Name, default_replicas: int = 0) -> set[RequirementId]:
+    """Return the requirements that the replica counts of a name would violate.
+
+    `default_replicas` is the replication factor for a min ISR that has none; 0 if it is unknown.
+    """
+    settings = name.settings or settings_of(Names((name,)))
+    counts = [(_number(settings, Meaning.REPLICATION_FACTOR), _number(settings, Meaning.MIN_ISR))]
+    for topic in name.topics:
+        counts.append((topic.replicas.or_else(0), _number(topic.settings, Meaning.MIN_ISR)))
+
+    violated: set[RequirementId] = set()
+    for replicas, min_isr in counts:
+        if replicas == 1:
+            violated.add("replication")
+        lacks_spare = 0 < (replicas or default_replicas) <= min_isr
+        if replicas in (1, 2) or min_isr == 1 or lacks_spare:
+            violated.add("min-isr")
+    return violated
+
+
+def _number(settings: Settings, meaning: Meaning) -> int:
+    text = settings.get(SETTING_KEYS[meaning], absent()).or_else("")
+    return whole_number(text) or 0
+
+
+def with_caveats(cluster: Cluster, ignored: Iterable[Ignored]) -> Cluster:
+    """Keep names from meeting a requirement that an unused name of Kafka would violate."""
+    outputs = cluster.source.outputs
+    if outputs is None or not outputs.cited:
+        return cluster
+    default_replicas = _number(cluster.nodes[0].settings, Meaning.REPLICATION_FACTOR)
+    caveats = list(cluster.gaps.caveats)
+    unassigned = (entry.name for entry in ignored if entry.name is not None)
+    for name in unassigned:
+        doubted = tuple(sorted(violated_by(name, default_replicas).intersection(outputs.cited)))
+        if doubted and name.origin.path in outputs.files:
+            caveats.append(
+                Caveat(name.origin.logical, name.origin, doubted, blocks_pull_request=False)
+            )
+    return replace(cluster, gaps=replace(cluster.gaps, caveats=tuple(caveats)))
 
 
 def with_insecure_listener(cluster: Cluster, names: Names) -> Cluster:

@@ -9,8 +9,14 @@ from functools import cache
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.outputs import vocabulary
+from kafkalint.readers.cloud.outputs.collections import member_name
 from kafkalint.readers.cloud.outputs.document import Document, KeyPath, member_text
-from kafkalint.readers.cloud.outputs.identification import Identified, clusters_in, may_have_name
+from kafkalint.readers.cloud.outputs.identification import (
+    Identified,
+    clusters_in,
+    may_have_key,
+    may_have_name,
+)
 from kafkalint.readers.cloud.outputs.names import Name
 from kafkalint.readers.cloud.outputs.vocabulary import OwnerKind
 
@@ -60,6 +66,8 @@ class Subjects:
                 if inside:
                     return phrase("outputs.several-clusters")
                 return phrase("outputs.other-platform", platform=platform)
+            if inside and _has_only_key_as_name(self._document, path, parent):
+                return self._choose_by_key(inside, cluster_name)
             if inside:
                 return _choose(inside, cluster_name)
         if cluster_name:
@@ -68,14 +76,26 @@ class Subjects:
             return phrase("outputs.several-clusters")
         return next(iter(self._self_managed), SelfManaged())
 
+    def may_apply(self, name: Name) -> bool:
+        """Return whether a name without a cluster is Kafka's, or may be that of its topic."""
+        is_of_topic = "topics" in name.path and not self._other_owner(name)
+        return name.belongs_to_kafka or is_of_topic
+
+    def _choose_by_key(self, clusters: Sequence[Identified], key: str) -> Subject | Reason:
+        """Return the managed cluster for a key, which need not be its name."""
+        matching = [cluster for cluster in clusters if may_have_key(cluster, key)]
+        if not matching and len(self._self_managed) > 1:
+            return phrase("outputs.several-clusters")
+        return _choose(matching or clusters, "")
+
     def _describes_cluster(self, path: KeyPath) -> bool:
         if not path or vocabulary.is_cluster_object(path[-1]):
             return True
-        return bool(clusters_in(path, self._clusters))
+        return vocabulary.is_cluster_member(path) or bool(clusters_in(path, self._clusters))
 
     def _other_owner(self, name: Name) -> str:
         """Return the output beside or above a name that shows another possible owner, or ""."""
-        if name.has_kafka_prefix or vocabulary.is_always_kafka(name.meaning):
+        if name.belongs_to_kafka:
             return ""
         for parent in _parents(name.path):
             for kind, output in self._owners(parent).items():
@@ -106,6 +126,14 @@ def names_another_cluster(document: Document, path: KeyPath, cluster: Identified
     return bool(name) and not may_have_name(cluster, name)
 
 
+def _has_only_key_as_name(document: Document, path: KeyPath, outer: KeyPath) -> bool:
+    """Return whether a collection below `outer` names the cluster of a value only by a key."""
+    for member in filter(vocabulary.is_cluster_member, _parents(path)):
+        if len(member[:-1]) > len(outer):
+            return not member_text(document[member], "cluster_name")
+    return False
+
+
 def _choose(clusters: Sequence[Identified], cluster_name: str) -> Subject | Reason:
     if cluster_name:
         clusters = [cluster for cluster in clusters if may_have_name(cluster, cluster_name)]
@@ -123,7 +151,9 @@ def _parents(path: KeyPath) -> Iterator[KeyPath]:
 
 
 def _cluster_name(document: Document, path: KeyPath) -> str:
-    """Return the `cluster_name` of an object that is named like one that describes a cluster."""
+    """Return the name of the cluster that an object describes, or ""."""
+    if vocabulary.is_cluster_member(path) and isinstance(document[path].data, dict):
+        return member_name(document, path)
     if not vocabulary.is_cluster_object(path[-1]):
         return ""
     return member_text(document[path], "cluster_name")

@@ -20,6 +20,9 @@ _ARN = regex(r"arn:aws[a-z-]*:(?P<service>[\w-]+):[\w-]*:\d*:(?P<resource>[\w-]*
 _KAFKA_PREFIXES = ("kafka", "msk")
 _MAX_COMPOUND_WORDS = 2  # "rabbit_mq", "bootstrap_servers"
 
+BROKER_IDENTITY_KEYS: Sequence[str] = _TABLE["collections"]["brokers"]["identity"]
+BROKER_ZONE_KEYS: Sequence[str] = _TABLE["collections"]["brokers"]["zone"]
+
 
 class Meaning(StrEnum):
     """What a name states about a cluster: a row of the table."""
@@ -40,6 +43,15 @@ class Meaning(StrEnum):
     ALLOW_EVERYONE = "allow-everyone"
     SECURITY_PROTOCOL = "security-protocol"
     PROPERTIES = "properties"
+    TOPICS = "topics"
+
+
+class CollectionKind(StrEnum):
+    """What the objects in a list or map stand for."""
+
+    BROKERS = "brokers"
+    TOPICS = "topics"
+    CLUSTERS = "clusters"
 
 
 class Form(StrEnum):
@@ -86,17 +98,47 @@ def term_at(path: Sequence[str | int]) -> Term | None:
     if not path:
         return None
     key = str(path[-1])
-    parent = path[-2] if len(path) > 1 else ""
-    synonyms = _TABLE["members"].get(parent, {})
-    return term_of(synonyms.get(key, key))
+    parent = str(path[-2]) if len(path) > 1 else ""
+    if key == "config" and (_has_broker_config(parent) or is_cluster_member(path[:-1])):
+        return term_of("kafka_config")
+    return term_of(key)
+
+
+def _has_broker_config(key: str) -> bool:
+    return "_".join(words(key)) in _TABLE["objects-with-config"]
+
+
+@lru_cache(maxsize=4096)
+def collection_of(key: str) -> CollectionKind | None:
+    """Return the kind of collection that the whole key names, whoever owns it, or None."""
+    if not _SPELLING.fullmatch(key):
+        return None
+    for kind, pattern in _collection_patterns().items():
+        if pattern.fullmatch(_letters(key)):
+            return kind
+    return None
+
+
+def collection_at(path: Sequence[str | int]) -> CollectionKind | None:
+    """Return the kind of collection that a path names if the name is Kafka's, or None."""
+    if not any(map(has_kafka_prefix, path)):
+        return None
+    return collection_of(str(path[-1]))
+
+
+def is_cluster_member(path: Sequence[str | int]) -> bool:
+    """Return whether a path is that of a member of a collection such as `kafka_clusters`."""
+    if collection_at(path[:-1]) is not CollectionKind.CLUSTERS:
+        return False
+    # The `clusters` of `kafka_connect` are not Kafka's.
+    return has_kafka_prefix(path[-2]) or is_cluster_object(path[-3])
 
 
 def has_known_name(keys: Collection[str]) -> bool:
     """Return whether a document with these keys, at any depth, can have a name of the table."""
-    for parent, synonyms in _TABLE["members"].items():
-        if parent in keys and any(key in keys for key in synonyms):
-            return True
-    return any(map(term_of, keys))
+    if "config" in keys and any(map(_has_broker_config, keys)):
+        return True
+    return any(map(term_of, keys)) or any(map(collection_of, keys))
 
 
 def is_cluster_object(key: str | int) -> bool:
@@ -243,6 +285,11 @@ def _spellings(names: Iterable[str], form: Form) -> Iterator[str]:
 
 
 @cache
+def _collection_patterns() -> dict[CollectionKind, re.Pattern[str]]:
+    return {kind: _compile([kind]) for kind in CollectionKind}
+
+
+@cache
 def _object_pattern() -> re.Pattern[str]:
     return _compile(_TABLE["objects"])
 
@@ -257,6 +304,7 @@ def _compile(names: Iterable[str]) -> re.Pattern[str]:
 def _known_words() -> frozenset[str]:
     """Return the words of the table's names and objects, and of the provider's arguments."""
     names = [*_TABLE["objects"], *_TABLE["printable-words"], *_TABLE["broker-address-words"]]
+    names += list(CollectionKind)
     names += [*_ARGUMENTS["kafka-specific"], *_ARGUMENTS["blocks"], *_ARGUMENTS["texts"]]
     for row in _TABLE["names"].values():
         for spellings in row["forms"].values():

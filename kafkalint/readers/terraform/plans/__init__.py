@@ -11,7 +11,13 @@ from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.machines import KAFKA_IN_BASE64
 
 NAME = "terraform-json"
-_MARKS = (b'"format_version"', b'"terraform_version"', b'"@module":"terraform.ui"')
+_MARKS = (
+    b'"format_version"',
+    b'"terraform_version"',
+    b'"@module":"terraform.ui"',
+    b'"root_module"',
+    b'"resource_changes"',
+)
 _KAFKA_MARKERS = (
     b"kafka",
     b"AWS/Kafka",

@@ -48,6 +48,7 @@ SourceLocator = Callable[[Path], tuple[Origin, ...]]
 _HIDDEN = phrase("terraform.sensitive")
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})
 
+_CLUSTER_SUFFIXES = ("msk_cluster", "msk_serverless_cluster", "kafka_cluster", "aiven_kafka")
 _AFTER_APPLY = phrase("terraform.after-apply")
 _LIST_AFTER_APPLY = phrase("terraform.list-after-apply")
 _OWN_KEY = frozenset({"count.index", "each.key"})
@@ -100,7 +101,11 @@ def read(text: Text) -> Document | None:
     if '{"@level"' in text.content[:20]:  # and each line is a document
         raise UnreadableError(_STREAM, path=text.path, line=1)
     root = load(text)
-    if "format_version" in root:
+    if "planned_values" not in root and any(
+        map(_is_cluster, as_list(root.get("resource_changes")))
+    ):
+        raise UnreadableError(phrase("terraform.shortened-plan"), path=text.path, line=1)
+    if root.keys() & {"format_version", "planned_values", "values"}:
         return _parse_show_output(root)
     version = root.get("version")
     if not isinstance(version, int) or not {"resources", "modules"} & root.keys():
@@ -114,6 +119,10 @@ def read(text: Text) -> Document | None:
         instance for item in as_list(root.get("resources")) for instance in _instances(item)
     )
     return Document("state", [*instances])
+
+
+def _is_cluster(data: object) -> bool:
+    return _is_wanted(data) and str(get_path(data, "type")).endswith(_CLUSTER_SUFFIXES)
 
 
 def _is_wanted(data: Any) -> bool:
