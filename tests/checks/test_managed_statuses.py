@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from checklists import statuses_of
+from checklists import checklists_of, statuses_of
 from directories import write
 
 from kafkalint.audit import Options, audit_paths
@@ -107,3 +107,19 @@ resource "confluent_kafka_cluster" "orders" {{
 }}
 """
     assert statuses_of({"main.tf": cluster})["zones"] == status
+
+
+@pytest.mark.parametrize("subnets", ["aws_subnet.data[*].id", "[for s in aws_subnet.data : s.id]"])
+def test_unset_variable_behind_a_count_is_named(subnets: str) -> None:
+    stack = f"""
+variable "zone_names" {{}}
+resource "aws_subnet" "data" {{
+  count = length(var.zone_names)
+}}
+resource "aws_msk_cluster" "orders" {{
+  number_of_broker_nodes = 6
+  broker_node_group_info {{ client_subnets = {subnets} }}
+}}
+"""
+    (checklist,) = checklists_of({"main.tf": stack})
+    assert "zone_names" in str(checklist["zones"].values["reason"])

@@ -327,6 +327,7 @@ def referenced_name(value: Value[object]) -> str:
             return f"{reason.value('root')}.{reason.value('name')}"
         case (
             "terraform.attribute"
+            | "terraform.counted-by-variable"
             | "terraform.data-source"
             | "terraform.unknown"
             | "terraform.undeclared"

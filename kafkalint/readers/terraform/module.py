@@ -569,7 +569,9 @@ class Module(EvaluationContext):
         references = [
             Value(Reference(address + instance.suffix)) for instance in expansion.instances
         ]
-        if expansion.uncertain is not None or not expansion.kind:
+        if expansion.uncertain is not None:
+            return Value(references[0].data, reason=expansion.uncertain.reason)
+        if not expansion.kind:
             return references[0]
         if expansion.kind == "count":
             return Value(tuple(references))

@@ -13,7 +13,7 @@ from typing import Any
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
-from kafkalint.core.phrases import phrase, verbatim
+from kafkalint.core.phrases import joined, phrase, verbatim
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.assembled_text import UndecidedLines, is_key_or_blank, map_locations
@@ -238,7 +238,10 @@ def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
     if source.is_unknown:
         return source
     if isinstance(source.data, Reference) and tf.is_any_instance(source.data):
-        return tf.unknown_from(phrase("terraform.instances", name=str(source.data)), source)
+        reason = phrase("terraform.instances", name=str(source.data))
+        if cause := tf.missing_count_input(source):
+            reason = joined(": ", (reason, cause))
+        return tf.unknown_from(reason, source)
     items = _splat_items(source)
     scope.world.budget.spend(len(items))
     return tf.known_from(

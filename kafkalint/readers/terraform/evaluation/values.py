@@ -11,7 +11,7 @@ from typing import Any, Literal, NamedTuple
 from unicodedata import normalize
 
 from kafkalint.core.errors import ReasonError
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
 from kafkalint.readers.cloud.resource import MAX_ORIGINS, Reference, is_data_source, walk_values
@@ -69,7 +69,9 @@ def find_unknown(*values: Value[Any]) -> Value[Any] | None:
     """Return the first unknown, absent or reference value as an unknown, or None."""
     for value in values:
         if isinstance(value.known_part, Reference):
-            return unknown_from(deferred_reason(value.known_part), value)
+            return unknown_from(
+                missing_count_input(value) or deferred_reason(value.known_part), value
+            )
         if not value.is_known:
             return value if value.is_unknown else unknown_from(phrase("unknown.not-set"), value)
     return None
@@ -96,6 +98,18 @@ def deferred_reason(reference: Reference) -> Reason:
     return phrase(
         "terraform.data-source" if is_data else "terraform.attribute", name=str(reference)
     )
+
+
+def _reference_reason(reference: Reference, value: Value[object]) -> Reason:
+    if cause := missing_count_input(value):
+        return phrase("terraform.counted-by-variable", name=str(reference), cause=cause)
+    return deferred_reason(reference)
+
+
+def missing_count_input(value: Value[object]) -> Reason:
+    """Return the unset variable behind the `count` or `for_each` of a reference, if it has one."""
+    is_unset = value.reason.find("terraform.variable")
+    return value.reason if is_unset else NO_REASON
 
 
 def is_any_instance(reference: Reference) -> bool:
