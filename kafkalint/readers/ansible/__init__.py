@@ -13,7 +13,9 @@ from kafkalint.readers.properties.zookeeper import may_be_zookeeper
 NAME = "ansible"
 
 # Ansible accepts any file as an inventory (`-i`), so these are conventional names.
-_INVENTORY_NAME = regex(r"(?s)[^.]+|(?:hosts|inventory)\.[\w-]+|.*\.(?:ini|inv|hosts|ya?ml)")
+_INVENTORY_NAME = regex(
+    r"(?s)[^.]+|(?:hosts|inventory)\.[\w-]+|.*\.(?:ini|inv|inventory|hosts|ya?ml)"
+)
 _NO_INVENTORY = regex(
     r"(?:^|/)(?:molecule|roles|templates|sample_inventories|(?:group|host)_vars)/"
     r"|ansible_collections/[^/]+/[^/]+/(?:docs|tests)/|hosts_example|\.(?:j2|te?m?pl|tftpl)\Z"

@@ -74,6 +74,13 @@ def settings(read):
     return of_first_node
 
 
+def test_file_with_the_extension_inventory_is_one(read):
+    files = dict(PROJECT)
+    files["inventories/prod/main.inventory"] = files.pop(HOSTS)
+    (cluster,), _ = read(files)
+    assert "inventories/prod/main.inventory" in cluster.files
+
+
 @pytest.mark.parametrize("path", [".", "inventories/prod", HOSTS, "roles/kafka"])
 def test_template_is_rendered_for_each_host(read, path):
     (cluster,), _ = read(PROJECT, path)
