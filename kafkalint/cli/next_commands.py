@@ -107,9 +107,9 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
         return [command]
     clusters = [cluster for cluster in _readiness.summarized_clusters(report) if cluster.is_kafka]
     if (len(clusters) > 1 or report.is_fleet) and not run.is_full:
-        for cluster in clusters:
-            if report.verdict_of(cluster) is Verdict.NOT_READY:
-                return [_one_cluster(run, cluster)]
+        worst = _worst_unready(run, clusters)
+        if worst is not None:
+            return [_one_cluster(run, worst)]
     for cluster in _readiness.production_clusters(report):
         violations = _active_violations(report, cluster)
         if violations and cluster.running is not None:
@@ -117,6 +117,16 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
         if violations:
             return list(_for_files(run, violations))
     return [_safe_edits(run)]
+
+
+def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:
+    """Return the worst cluster that is not ready, among those that fail the run if any does."""
+    failing = {finding.cluster for finding in run.failures}
+    candidates = [cluster for cluster in worst_first if cluster in failing] or worst_first
+    for cluster in candidates:
+        if run.report.verdict_of(cluster) is Verdict.NOT_READY:
+            return cluster
+    return None
 
 
 def _active_violations(report: Report, cluster: Cluster) -> list[Finding]:

@@ -76,6 +76,16 @@ class TestPassingAlthoughNotReady:
         assert "passes" not in output_of(f"check {arguments}")
 
 
+def test_footer_offers_the_cluster_with_a_new_finding(tree: Tree) -> None:
+    files = example("vms", "orders/")
+    tree({"billing/main.tf": MSK, **files})
+    output_of("check --write-baseline accepted.json")
+    edited = "orders/kafka-1/server.properties"
+    tree({edited: files[edited] + "num.io.threads=0\n"})
+
+    assert "kafkalint check orders" in output_of("check --baseline accepted.json")
+
+
 class TestReportsInFiles:
     def test_standard_error_has_the_files_and_the_result(self, tree: Tree, capsys: Capture) -> None:
         tree({"main.tf": MSK})
