@@ -5,6 +5,7 @@ The command line takes precedence over the environment, and that over the file.
 
 from __future__ import annotations
 
+import inspect
 import logging
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
@@ -12,6 +13,7 @@ from typing import Any
 import click
 from click.core import ParameterSource
 
+from kafkalint import reporters
 from kafkalint.audit.configuration import NAME, OPTIONS, Configuration, find, read
 from kafkalint.cli import invocation
 from kafkalint.cli.local_path import LocalPath
@@ -35,13 +37,57 @@ _GROUPS = {
 }
 """The options by heading. All others are specific to their command, and come first."""
 
+_COMMON_OPTIONS = frozenset(
+    "--against --baseline --bootstrap --command-config --env --fail-on --format --msk --new --out "
+    "--output --principal --topic --unsafe --var-file --wait --write".split()
+)
+"""The options that `-h` lists, unless a command has so few that it lists all."""
+_FEW_OPTIONS = 7
+_CLIENT_SETTING_PREFIXES = ("security-", "sasl-", "ssl-")
+
 _CONFIG_FILE = "kafkalint.audit.configuration.file"
 _NO_CONFIG = "kafkalint.audit.configuration.none"
 _LOADED = "kafkalint.audit.configuration.loaded"
 
 
+def _show_short_help(ctx: click.Context, _option: click.Parameter, is_requested: bool) -> None:
+    if not is_requested or ctx.resilient_parsing:
+        return
+    command = ctx.command
+    formatter = ctx.make_formatter()
+    command.format_usage(ctx, formatter)
+    summary, _, _ = inspect.cleandoc(command.help or "").partition("\n\n")
+    for paragraph in (summary, command.epilog or ""):
+        formatter.write_paragraph()
+        formatter.write_text(paragraph)
+
+    options = [param for param in command.params if isinstance(param, click.Option)]
+    if len(options) > _FEW_OPTIONS:
+        options = [option for option in options if option.opts[0] in _COMMON_OPTIONS]
+    records = [record for option in options if (record := option.get_help_record(ctx))]
+    with formatter.section("Common options"):
+        formatter.write_dl([*records, ("--help", "Show the complete help.")], col_max=22)
+    click.echo(formatter.getvalue(), nl=False)
+    ctx.exit()
+
+
+_SHORT_HELP = click.Option(
+    ["-h"],
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    allow_from_autoenv=False,
+    callback=_show_short_help,
+    help="Show examples and the common options, and exit.",
+)
+
+
 class GroupedCommand(click.Command):
-    """A command whose help groups its options."""
+    """A command whose `--help` groups all its options, and whose `-h` has the common ones."""
+
+    def get_params(self, ctx: click.Context) -> list[click.Parameter]:
+        """Return the parameters with both options for help."""
+        return [*super().get_params(ctx), _SHORT_HELP]
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write one section for each group that the command has options of."""
@@ -54,6 +100,18 @@ class GroupedCommand(click.Command):
             if records:
                 with formatter.section(name):
                     formatter.write_dl(records, col_max=22)
+
+
+def _equivalent_option(command: click.Command, flag: str) -> str:
+    """Return the option and value for a flag that names a format or a client setting, or ""."""
+    name = flag.removeprefix("--")
+    has_reports = any(param.name == "outputs" for param in command.params)
+    if has_reports and name in reporters.names():
+        return f"--format {name}"
+    has_client = any("-X" in param.opts for param in command.params)
+    if has_client and name.startswith(_CLIENT_SETTING_PREFIXES):
+        return f"-X {name.replace('-', '.')}=VALUE"
+    return ""
 
 
 def _keep(name: str) -> Callable[[click.Context, click.Parameter, object], None]:
@@ -129,9 +187,13 @@ class Command(GroupedCommand):
         """Parse the arguments, taking defaults from the configuration file."""
         if not ctx.resilient_parsing:  # shell completion must not read files
             ctx.default_map = _Defaults(self, ctx)  # type: ignore[assignment]
-        invocation.record(ctx, args)
         try:
+            invocation.record(ctx, args)
             return super().parse_args(ctx, args)
+        except click.NoSuchOption as problem:
+            if equivalent := _equivalent_option(self, problem.option_name):
+                ctx.fail(f"No such option '{problem.option_name}'. Did you mean '{equivalent}'?")
+            raise
         except click.BadParameter as problem:
             name = problem.param.name if problem.param else None
             if name and ctx.get_parameter_source(name) is ParameterSource.DEFAULT_MAP:

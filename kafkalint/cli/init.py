@@ -13,6 +13,7 @@ import click
 from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.audit.configuration import NAME, NAMES
 from kafkalint.cli import options
+from kafkalint.cli.configured import GroupedCommand
 from kafkalint.cli.outcome import next_steps
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import log
@@ -39,6 +40,7 @@ _GENERIC = frozenset(
 
 
 @click.command(
+    cls=GroupedCommand,
     context_settings=options.SETTINGS,
     epilog=options.examples("kafkalint init", "kafkalint init --verbose"),
 )

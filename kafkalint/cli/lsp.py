@@ -20,6 +20,7 @@ from kafkalint import __version__
 from kafkalint.audit import Audit, audit_with_sources, with_edits
 from kafkalint.audit.baselines import with_baseline
 from kafkalint.cli import audit_setup, check, options
+from kafkalint.cli.configured import GroupedCommand
 from kafkalint.cli.pages.selection import documentation_lines
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
@@ -47,6 +48,7 @@ _AFTER = re.compile(r"^[\w.-]*")
 
 
 @click.command(
+    cls=GroupedCommand,
     context_settings=options.SETTINGS,
     epilog=options.examples("kafkalint lsp", "kafkalint lsp --lang ko"),
 )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import partial, reduce
+from pathlib import PurePosixPath
 from typing import Any, Final, Literal, NamedTuple, TypeVar, get_args
 
 import click
@@ -25,12 +26,13 @@ FailOn = Literal["critical", "high", "medium", "low", "never"]
 
 NEVER: Final = "never"
 _OUTPUT_FILE = "kafkalint.cli.options.output_file"
+_FORMATS_BY_EXTENSION = {".sarif": "sarif", ".json": "json", ".html": "html", ".md": "markdown"}
 
 F = TypeVar("F", bound=Callable[..., Any])
 
 SETTINGS: dict[str, Any] = {
     "auto_envvar_prefix": "KAFKALINT",
-    "help_option_names": ["--help", "-h"],
+    "help_option_names": ["--help"],
 }
 """Context settings of every command: `--fail-on` is KAFKALINT_FAIL_ON for all of them."""
 
@@ -58,7 +60,7 @@ def outputs(
 ) -> list[Output]:
     """Parse `FORMAT[=FILE]` values; `-` is standard output and the default format is text.
 
-    The file of `--output` replaces standard output.
+    The file of `--output` replaces standard output. Without a format, its extension chooses one.
     """
     formats = [*reporters.names(), *extra]
     requested = []
@@ -72,7 +74,10 @@ def outputs(
         raise click.BadParameter(
             "only one format can go to standard output; write the others to files: json=FILE"
         )
-    return _redirected(requested or [Output("text", "")], ctx.meta.get(_OUTPUT_FILE))
+    output_file = ctx.meta.get(_OUTPUT_FILE)
+    extension = PurePosixPath(output_file or "").suffix.lower()
+    default = Output(_FORMATS_BY_EXTENSION.get(extension, "text"), "")
+    return _redirected(requested or [default], output_file)
 
 
 def _redirected(requested: list[Output], file: str | None) -> list[Output]:
@@ -303,7 +308,8 @@ def format_option_with(*extra: str) -> Callable[[F], F]:
         is_eager=True,  # --format needs it
         expose_value=False,
         callback=_keep_output_file,
-        help="Write the report to FILE instead of standard output.",
+        help="Write the report to FILE. Its extension (.sarif, .json, .html, .md) is the "
+        "default format.",
     )
     return combine_options(formats, file)
 

@@ -26,6 +26,7 @@ class Requirement:
 
     Attributes:
         abbreviation: The title in a matrix that is too wide for the terminal; "" if it is short.
+        synonyms: Other words for it, for which `explain` suggests it.
         guide: The sections of the guide that ask for it.
         violated_by: The condition under which a failure violates it, by "rule" or "rule/code".
         shown_first: The rules whose violations explain it better than worse ones of other rules.
@@ -34,6 +35,7 @@ class Requirement:
     id: RequirementId
     title: str
     abbreviation: str
+    synonyms: tuple[str, ...]
     guide: tuple[str, ...]
     why: str
     met: str
@@ -67,6 +69,7 @@ def load() -> Mapping[RequirementId, Requirement]:
             id=name,
             title=entry["title"],
             abbreviation=entry.get("abbreviation", ""),
+            synonyms=tuple(entry.get("synonyms", ())),
             guide=tuple(entry["guide"]),
             why=entry["why"],
             met=entry["met"],

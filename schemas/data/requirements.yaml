@@ -6,7 +6,7 @@
 #
 # A row shows the worst violation, of the rules under `shown-first` if there is one.
 # `abbreviation` shortens the title in a narrow matrix. `guide` lists the sections of the guide
-# that ask for it.
+# that ask for it. `explain` suggests it for its `synonyms`.
 # In `evidence` and `hints`, {name} is a value and {name:noun} the phrase `count.noun` of phrases.yaml.
 
 requirements:
@@ -32,6 +32,7 @@ requirements:
 
   zones:
     title: Zones
+    synonyms: [multi-az, az, availability-zones, rack-awareness]
     guide: ["4", "6"]
     why: >-
       An availability zone can fail as a whole. Kafka spreads the replicas of a partition over
@@ -61,6 +62,7 @@ requirements:
 
   replication:
     title: Replication
+    synonyms: [rf, replication-factor]
     abbreviation: Repl
     guide: ["6"]
     why: A partition with one replica is offline whenever its broker is, and is lost with its disk.
@@ -99,6 +101,7 @@ requirements:
 
   tls:
     title: TLS
+    synonyms: [ssl]
     guide: ["6"]
     why: Without TLS, any host on the network path can read and modify records and credentials.
     met: Every client, inter-broker and controller listener is encrypted.
@@ -114,6 +117,7 @@ requirements:
 
   authentication:
     title: Authentication
+    synonyms: [sasl, scram, iam]
     abbreviation: Auth
     guide: ["6"]
     why: Without authentication, all clients are User:ANONYMOUS, and ACLs cannot distinguish them.
@@ -176,6 +180,7 @@ requirements:
 
   monitoring:
     title: Monitoring
+    synonyms: [alerts, consumer-lag]
     abbreviation: Mon
     guide: ["6"]
     why: >-

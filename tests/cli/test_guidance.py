@@ -10,6 +10,7 @@ from pathlib import Path
 
 import click
 import pytest
+from transcripts import output_of
 
 from kafkalint.cli import run
 from kafkalint.cli.group import kafkalint
@@ -34,9 +35,40 @@ def test_help_ends_with_examples_that_parse(name: str, capsys: Capture) -> None:
         command.make_parser(click.Context(command)).parse_args(arguments)
 
 
+@pytest.mark.parametrize("name", kafkalint.list_commands(CONTEXT))
+def test_short_help_fits_a_screen_and_has_examples_first(name: str) -> None:
+    lines = output_of(f"{name} -h").splitlines()
+
+    assert len(lines) <= 35
+    assert max(map(len, lines)) <= 80
+    assert lines.index("Examples:") < lines.index("Common options:")
+
+
+@pytest.mark.parametrize(
+    ("options", "mark"),
+    [
+        ("-o report.sarif", '"runs"'),
+        ("-o report.JSON", '"findings"'),
+        ("-o report.html", "<html"),
+        ("-o report.md", "### kafkalint"),
+        ("-o report.txt", "  --> infra"),
+        ("--format text -o report.json", "  --> infra"),
+    ],
+)
+def test_extension_is_the_default_format(options: str, mark: str, tree: Tree) -> None:
+    tree(BROKER)
+
+    output_of(f"check {options}")
+
+    assert mark in Path(options.split()[-1]).read_text(encoding="utf-8")
+
+
 @pytest.mark.parametrize(
     ("command", "advice"),
     [
+        ("check --sarif", "Did you mean '--format sarif'?"),
+        ("live --security-protocol=SSL", "Did you mean '-X security.protocol=VALUE'?"),
+        ("explain multi-az", "did you mean 'zones'?"),
         ("./infra", "did you mean `kafkalint check ./infra`?"),
         ("infra", "did you mean `kafkalint check infra`?"),
         ("chek", "did you mean 'check'?"),

@@ -151,6 +151,10 @@ def documentation_lines(
 
 
 def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
+    message = f"no rule or setting is called '{name}'"
+    for requirement in requirements.load().values():
+        if name.lower().replace("_", "-") in requirement.synonyms:
+            return UsageError(message, remedy=f"did you mean '{requirement.id}'?")
     if setting_page.looks_like_variable(name):
         remedy = did_you_mean(name, setting_page.variable_candidates())
         remedy = remedy or "no known container image reads it"
@@ -165,4 +169,4 @@ def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
         )
         or "`kafkalint rules` lists all rules; settings have the names in Kafka's documentation"
     )
-    return UsageError(f"no rule or setting is called '{name}'", remedy=remedy)
+    return UsageError(message, remedy=remedy)
