@@ -2,6 +2,9 @@ id: platform-not-recommended
 title: Platform does not suit this environment
 impact: upkeep
 severity: {production: low, test: low, development: off}
+escalate:
+  - when: cluster.platform == "compose"
+    severity: {production: medium}
 about-files: true
 for: cluster
 when: size(cluster.brokers) > 0

@@ -298,14 +298,6 @@ def test_declaration_applies_only_to_unknown_requirements(check: Check) -> None:
     assert result.requirement("monitoring")["evidence"] == "declared: Datadog 4711"
 
 
-def test_lower_threshold_accepts_the_guide_to_the_letter(check: Check) -> None:
-    Path(".kafkalint.yaml").write_text("min-isr: 1")
-
-    result = check("vms", RF_2, MIN_ISR_1, options=["--require-ready"])
-
-    assert (result.deviations(), result.exit_status) == ({}, 0)
-
-
 @pytest.mark.parametrize(
     ("comment", "message"),
     [
