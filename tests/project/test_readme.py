@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import re
+import runpy
 import shlex
 import shutil
 from pathlib import Path
@@ -13,6 +14,7 @@ import pytest
 from directories import write
 from rich.console import Console
 from rich.text import Text
+from transcripts import assert_current
 
 from kafkalint.cli import run
 from kafkalint.engine import requirements
@@ -142,3 +144,12 @@ def test_commands_are_single_lines(checkout: Path, marker: str) -> None:
     found = re.search(rf"<!-- {marker} -->\n```sh\n(.*?)```", content, re.S)
     assert found
     assert len(found[1].splitlines()) == 1
+
+
+def test_list_of_rules_is_current(checkout: Path, update: bool) -> None:
+    current = runpy.run_path(str(checkout / "maintenance/rules_readme.py"))["page"]()
+
+    assert_current(checkout / "rules/README.md", current, update)
+    linked = set(re.findall(r"\]\((\S+\.yaml)\)", current))
+    files = (checkout / "rules").glob("*/*.yaml")
+    assert linked == {f"{file.parent.name}/{file.name}" for file in files}
