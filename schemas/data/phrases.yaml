@@ -3548,8 +3548,8 @@ terraform.shortened-plan:
   en: this plan has no planned_values; check the whole output of `terraform show -json`
   ko: 이 플랜에 planned_values가 없음; `terraform show -json`의 전체 출력을 검사해야 함
 terraform.counted-by-variable:
-  en: "{name} depends on a variable: {cause}"
-  ko: "{name} 값이 변수에 따라 달라짐: {cause}"
+  en: "{name} depends on a variable"
+  ko: "{name} 값이 변수에 따라 달라짐"
 terraform.instances:
   en: the number of instances of {name} is unknown
   ko: "{name}의 인스턴스 수를 알 수 없음"

@@ -122,4 +122,6 @@ resource "aws_msk_cluster" "orders" {{
 }}
 """
     (checklist,) = checklists_of({"main.tf": stack})
-    assert "zone_names" in str(checklist["zones"].values["reason"])
+    reason = checklist["zones"].values["reason"]
+    assert "aws_subnet.data" in str(reason)
+    assert [missing.name for missing in reason.inputs] == ["zone_names"]

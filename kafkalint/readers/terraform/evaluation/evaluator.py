@@ -13,7 +13,7 @@ from typing import Any
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import BudgetExceeded
-from kafkalint.core.phrases import joined, phrase, verbatim
+from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.assembled_text import UndecidedLines, is_key_or_blank, map_locations
@@ -240,7 +240,7 @@ def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
     if isinstance(source.data, Reference) and tf.is_any_instance(source.data):
         reason = phrase("terraform.instances", name=str(source.data))
         if cause := tf.missing_count_input(source):
-            reason = joined(": ", (reason, cause))
+            reason = because(reason, cause)
         return tf.unknown_from(reason, source)
     items = _splat_items(source)
     scope.world.budget.spend(len(items))

@@ -13,6 +13,7 @@ from unicodedata import normalize
 from kafkalint.core.errors import ReasonError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
 from kafkalint.readers.cloud.resource import MAX_ORIGINS, Reference, is_data_source, walk_values
 
@@ -69,9 +70,7 @@ def find_unknown(*values: Value[Any]) -> Value[Any] | None:
     """Return the first unknown, absent or reference value as an unknown, or None."""
     for value in values:
         if isinstance(value.known_part, Reference):
-            return unknown_from(
-                missing_count_input(value) or deferred_reason(value.known_part), value
-            )
+            return unknown_from(_reference_reason(value.known_part, value), value)
         if not value.is_known:
             return value if value.is_unknown else unknown_from(phrase("unknown.not-set"), value)
     return None
@@ -102,7 +101,7 @@ def deferred_reason(reference: Reference) -> Reason:
 
 def _reference_reason(reference: Reference, value: Value[object]) -> Reason:
     if cause := missing_count_input(value):
-        return phrase("terraform.counted-by-variable", name=str(reference), cause=cause)
+        return because(phrase("terraform.counted-by-variable", name=str(reference)), cause)
     return deferred_reason(reference)
 
 
