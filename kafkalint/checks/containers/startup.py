@@ -70,7 +70,7 @@ _PROBED = regex(
 _HTTP = regex(r"\bhttps?://[\w.-]{1,99}:(\d{2,5})\b")
 _OR_ELSE = r"\|\|(?!\s*(?:exit(?! 0)|false))"
 _FALLBACK = regex(_OR_ELSE)
-_MAY_IGNORE_FAILURE = regex(rf"{_OR_ELSE}|[;\n]\s*+\S|(?<!\|)\|(?!\||\s*grep\b)")
+_MAY_IGNORE_FAILURE = regex(rf"{_OR_ELSE}|[;\n][ \t]*+\S|(?<!\|)\|(?!\||\s*grep\b)")
 """A fallback, a later command or a filter, whose exit status replaces that of a probe."""
 _PROGRAM = regex(rf"(?:^|[\s;&|(\"'])(nc|netcat|telnet|wget|cub)(?=\s)(?!.*{_OR_ELSE})")
 """A program whose failure ends the check."""
