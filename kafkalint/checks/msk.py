@@ -55,6 +55,7 @@ _ARN_PART = r"(?:[^:]|::)*"  # such as ${AWS::Region}
 _ARN = regex(rf"arn:{_ARN_PART}:kafka:{_ARN_PART}:{_ARN_PART}:({'|'.join(_ACTIONS)})/")
 _CLUSTER_ARN = regex(r"\$\{aws_msk_(?:serverless_)?cluster\.[\w\[\]\".-]+\.arn\}")
 _EXTENDED_CLUSTER_ARN = regex(r"^\$\{[^{}]*\}[:/]|[:/](?:topic|group|transactional-id)/")
+"""A suffix after a reference to an ARN, or a second resource type in a literal one."""
 _HARMLESS = ("connect", "describe")
 """Prefixes of IAM actions that give no access to records or settings."""
 _SECRET_PREFIX = "AmazonMSK_"

@@ -70,6 +70,7 @@ _SPELLINGS: Mapping[str, Callable[[str], str]] = {
     "ssl.cipher.suites": _cipher_suites,
     HOST_CHECK: _host_check,
 }
+"""By key, a function that returns a correct example for a misspelt value, and otherwise ""."""
 
 KEYS = (
     "ssl.keystore.location",

@@ -5,16 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from kafkalint.core.phrases import NO_REASON
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.model import Topic
+from kafkalint.model.facts.storage.retention import LEGAL_NAME
 from kafkalint.readers.cloud.outputs import resources, vocabulary
 from kafkalint.readers.cloud.outputs.document import Document, KeyPath, member_text, members
 from kafkalint.readers.cloud.outputs.names import Name, Names, parse_name
 from kafkalint.readers.cloud.outputs.properties import is_sensitive
 from kafkalint.readers.cloud.outputs.vocabulary import CollectionKind, Form, Meaning, Term
 
-_TOPIC_NAME = regex(r"(?a)[\w.-]{1,249}")
 _ID_KEYS = [key for key in vocabulary.BROKER_IDENTITY_KEYS if key.endswith("id")]
 _HOST_KEYS = [key for key in vocabulary.BROKER_IDENTITY_KEYS if key not in _ID_KEYS]
 _CONFIG_KEYS = ("config", "configs")
@@ -108,7 +107,7 @@ def _topic(document: Document, path: KeyPath) -> Topic:
     origin = described.origins[0]
     key = path[-1]
     name = member_text(described, "name") or (key if isinstance(key, str) else "")
-    is_shown = _TOPIC_NAME.fullmatch(name) and not is_sensitive(described)
+    is_shown = LEGAL_NAME.fullmatch(name) and not is_sensitive(described)
     min_isr = _topic_setting(described, Meaning.MIN_ISR)
     return Topic(
         name if is_shown else origin.logical,
