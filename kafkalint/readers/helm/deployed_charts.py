@@ -20,10 +20,12 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, root
+from kafkalint.readers import file_search
+from kafkalint.readers.file_search import resolve
 from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.published_charts import with_local_source, with_repository_url
-from kafkalint.readers.helm.releases import ChartReference, Layer, Release, resolve
+from kafkalint.readers.helm.releases import ChartReference, Layer, Release
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import objects
@@ -100,7 +102,7 @@ def _flux_release(
     resource: Field, path: str, workspace: Workspace, is_wanted: Filter, built: Sequence[Text]
 ) -> Iterator[Release]:
     spec = resource.get("spec")
-    repository_root = releases.repository_root(path, workspace)
+    repository_root = file_search.repository_root(path, workspace)
     source = spec.get("chart", "spec")
     namespace = resource.get("metadata", "namespace").word
 
@@ -149,7 +151,7 @@ class _Application:
         self._resource = resource
         self._path = path
         self._workspace = workspace
-        self._root = releases.repository_root(path, workspace)
+        self._root = file_search.repository_root(path, workspace)
         self._name = resource.get("metadata", "name").word
         self._has_unresolved_patch = resource.get(_UNRESOLVED_PATCH).node is not None
 
@@ -311,7 +313,7 @@ class ApplicationSet:
         self._spec = spec
         self._workspace = workspace
         self._budget = budget
-        self._root = releases.repository_root(spec.path, workspace)
+        self._root = file_search.repository_root(spec.path, workspace)
 
     def applications(self) -> Iterator[Node]:
         """Yield the template for each set of parameters. Raises BudgetExceeded."""
@@ -372,7 +374,7 @@ class ApplicationSet:
         excluded: set[str] = set()
         for item in git.sequence(key) or ():
             pattern = item.word("path").replace(UNRESOLVED, "*")
-            paths = releases.glob(
+            paths = file_search.glob(
                 self._root, pattern, self._workspace, self._budget, directories=key != "files"
             )
             if item.word("exclude") == "true":

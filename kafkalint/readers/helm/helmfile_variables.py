@@ -9,7 +9,7 @@ import posixpath
 from collections.abc import Callable, Sequence
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.helm.releases import resolve
+from kafkalint.readers.file_search import resolve
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _REQUIRED = regex(r'\brequiredEnv +"(\w{1,99})"')

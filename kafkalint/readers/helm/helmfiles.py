@@ -18,12 +18,14 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
+from kafkalint.readers import file_search
+from kafkalint.readers.file_search import resolve
 from kafkalint.readers.helm import helmfile_variables, releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.helmfile_variables import Variables, for_environment
 from kafkalint.readers.helm.local_charts import is_missing_value
 from kafkalint.readers.helm.published_charts import with_local_source
-from kafkalint.readers.helm.releases import ChartReference, Layer, Release, resolve
+from kafkalint.readers.helm.releases import ChartReference, Layer, Release
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
@@ -319,7 +321,7 @@ class _State:
         return [item for part in self._parts for item in part.sequence(key) or ()]
 
     def _glob(self, pattern: str) -> list[str]:
-        return releases.glob(self._directory, pattern, self._run.workspace, self._run.budget)
+        return file_search.glob(self._directory, pattern, self._run.workspace, self._run.budget)
 
     def _load_file(self, path: str, depth: int) -> None:
         text = self._run.workspace.read(path)
@@ -504,7 +506,7 @@ class _State:
         alias, _, name = reference.rpartition("/")
         urls = {item.word("name"): item.word("url") for item in self._items("repositories")}
         chart = ChartReference(urls.get(alias, alias), name, version)
-        top = releases.repository_root(self._path, self._run.workspace)
+        top = file_search.repository_root(self._path, self._run.workspace)
         return with_local_source(chart, top, self._run.workspace)
 
 

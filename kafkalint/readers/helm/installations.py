@@ -21,6 +21,7 @@ from kafkalint.model import Unit
 from kafkalint.model.container import flatten
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
+from kafkalint.readers import file_search
 from kafkalint.readers.helm import (
     chart_values,
     deployed_charts,
@@ -264,7 +265,7 @@ class _Directory:
         for path in filter(is_kustomization, self._workspace.list(self._path)):
             root = yaml.mapping(read_or_none(self._workspace, path))
             for chart in (root.sequence("helmCharts") if root else None) or ():
-                if releases.resolve(self._path, chart.word("valuesFile")) == values_path:
+                if file_search.resolve(self._path, chart.word("valuesFile")) == values_path:
                     return ChartReference(chart.word("repo"), chart.word("name"))
         return None
 
@@ -348,7 +349,7 @@ class _Directory:
         listed = self._workspace.list(self._path)
         choices = []
         for name in names:
-            path = releases.resolve(self._path, name)
+            path = file_search.resolve(self._path, name)
             pattern = self._join(_VARIABLE.sub("*", posixpath.basename(name)))
             matches = [file for file in listed if fnmatchcase(file, pattern)]
             if releases.exists(path, self._workspace):

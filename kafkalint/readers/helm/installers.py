@@ -17,6 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.inputs import Caveat
+from kafkalint.readers import file_search
 from kafkalint.readers.helm import VALUES_FILE_KEYS, releases
 from kafkalint.readers.helm.releases import Layer
 from kafkalint.readers.interface import Workspace
@@ -91,9 +92,9 @@ class Installer:
         return [*layers, *self.inline]
 
     def _load(self, name: str, chart: str, workspace: Workspace) -> Layer:
-        root = releases.repository_root(self.path, workspace)
+        root = file_search.repository_root(self.path, workspace)
         for directory in (chart, posixpath.dirname(chart), posixpath.dirname(self.path), root):
-            path = releases.resolve(directory, _suffix(name))
+            path = file_search.resolve(directory, _suffix(name))
             if ".." not in _suffix(name) and releases.exists(path, workspace):
                 return releases.load_layer(path, workspace)
         return Layer(name, None)
@@ -213,7 +214,7 @@ def _local_chart(path: str, release: Body) -> str | None:
     if "repository" in release.attributes:
         return None
     chart = _pattern(release.expression("chart")).removeprefix("*/")  # ${path.module}
-    return releases.resolve(posixpath.dirname(path), chart)
+    return file_search.resolve(posixpath.dirname(path), chart)
 
 
 def _items(expression: Expression | None) -> Sequence[Expression]:

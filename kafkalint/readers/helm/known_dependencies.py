@@ -16,6 +16,7 @@ from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model.kubernetes.objects import Field
+from kafkalint.readers import file_search
 from kafkalint.readers.helm import chart_values, installations, private_charts, releases
 from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
 from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
@@ -229,13 +230,15 @@ class KnownCharts:
         absent = {item.key for item in self._index.dependencies(directory) if not item.directory}
         if not absent:
             return False
-        top = releases.repository_root(posixpath.join(directory, "Chart.yaml"), self._workspace)
+        top = file_search.repository_root(posixpath.join(directory, "Chart.yaml"), self._workspace)
         return not absent.isdisjoint(self._keys_with_kafka(top))
 
     def _find_keys_with_kafka(self, top: str) -> set[str]:
         """Return the keys below which any file enables Kafka. A release may pass that file."""
         keys: set[str] = set()
-        for text in releases.files_with(self._index.below(top), _may_enable_kafka, self._workspace):
+        for text in file_search.files_with(
+            self._index.below(top), _may_enable_kafka, self._workspace
+        ):
             for node in (node for document in yaml.roots(text) for node in document.all()):
                 if isinstance(node, Mapping):
                     keys.update(key for key in node.entries if _kafka_switch(node.mapping(key)))

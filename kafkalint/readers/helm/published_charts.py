@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Callable
 
 from kafkalint.knowledge.broker_markers import is_broker_chart
-from kafkalint.readers.helm import releases
+from kafkalint.readers import file_search
 from kafkalint.readers.helm.chart_values import find_bundle, recognise
 from kafkalint.readers.helm.releases import ChartReference
 from kafkalint.readers.interface import Workspace
@@ -25,7 +25,7 @@ def with_local_source(chart: ChartReference, top: str, workspace: Workspace) -> 
     name = posixpath.basename(chart.name)
     paths = (path for path in workspace.below(top) if posixpath.basename(path) == "Chart.yaml")
     directories = []
-    for text in releases.files_with(paths, _has_all(name, chart.version), workspace):
+    for text in file_search.files_with(paths, _has_all(name, chart.version), workspace):
         for description in yaml.roots(text):
             if (description.word("name"), description.word("version")) == (name, chart.version):
                 directories.append(posixpath.dirname(text.path))
@@ -48,7 +48,7 @@ def with_repository_url(chart: ChartReference, top: str, workspace: Workspace) -
         return chart
     urls = set()
     has_keywords = _has_all("HelmRepository", "url:", chart.repository)
-    for text in releases.files_with(workspace.below(top), has_keywords, workspace):
+    for text in file_search.files_with(workspace.below(top), has_keywords, workspace):
         for resource in objects.read(text).objects:
             if (resource.kind, resource.name) == ("HelmRepository", chart.repository):
                 urls.add(resource.root.word("spec", "url"))

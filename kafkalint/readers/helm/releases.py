@@ -4,23 +4,22 @@ from __future__ import annotations
 
 import posixpath
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
 from functools import cache, cached_property, reduce
 from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError
-from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.model.inputs import Caveat
+from kafkalint.readers.file_search import repository_root, resolve
 from kafkalint.readers.helm import enclosing_chart
 from kafkalint.readers.helm.chart_values import merged, with_indexed_items
 from kafkalint.readers.interface import Workspace
@@ -230,20 +229,6 @@ def parameter(path: str, value: Node, is_text: bool = False) -> Layer:
     return Layer("", nested([key.replace("\\.", ".") for key in _DOT.split(path)], value))
 
 
-def resolve(directory: str, path: str) -> str:
-    """Return the report path of `path` relative to `directory`; "" is the working directory."""
-    joined = local_paths.normalize(local_paths.join(directory, path))
-    if joined.startswith(".."):
-        joined = local_paths.relative(joined)
-    return "" if joined == "." else joined
-
-
-def repository_root(path: str, workspace: Workspace) -> str:
-    """Return the root of a file's repository, relative if `path` is."""
-    root = workspace.repository(path)
-    return resolve("", root if local_paths.is_absolute(path) else local_paths.relative(root))
-
-
 def exists(path: str, workspace: Workspace) -> bool:
     """Return whether there is a file at `path`."""
     return path in workspace.list(posixpath.dirname(path))
@@ -252,43 +237,6 @@ def exists(path: str, workspace: Workspace) -> bool:
 def is_chart(directory: str, workspace: Workspace) -> bool:
     """Return whether a directory holds a Helm chart."""
     return exists(posixpath.join(directory, "Chart.yaml"), workspace)
-
-
-def files_with(
-    paths: Iterable[str], has_keywords: Callable[[str], bool], workspace: Workspace
-) -> Iterator[Text]:
-    """Yield the YAML files among `paths` with some keywords. The others do not count as used."""
-    for path in paths:
-        if not path.endswith((".yaml", ".yml")):
-            continue
-        with suppress(InputError, OSError):
-            content = workspace.source(path).decode(errors="replace")
-            if has_keywords(content) and (text := workspace.read(path)):
-                yield text
-
-
-def glob(
-    directory: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
-) -> list[str]:
-    """Return the files or directories that match a pattern with `*` and `**`."""
-    matches: set[str] = set()
-    pending = [(directory, pattern.strip("/").split("/"))]
-    while pending:
-        current, (part, *rest) = pending.pop()
-        if rest and "*" not in part:
-            pending.append((resolve(current, part), rest))
-            continue
-        paths = workspace.directories(current) if rest or directories else workspace.list(current)
-        budget.spend(10 + len(paths))
-        names = ((path, posixpath.basename(path)) for path in paths)
-        paths = [path for path, name in names if name != ".git" and fnmatchcase(name, part)]
-        if not rest:
-            matches.update(paths)
-        elif part == "**":
-            pending += [(current, rest), *((path, [part, *rest]) for path in paths)]
-        else:
-            pending += [(path, rest) for path in paths]
-    return sorted(matches)
 
 
 # Values files that belong to a chart by convention.

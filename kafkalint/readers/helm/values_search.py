@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from itertools import islice
 
 from kafkalint.core.regex import regex
+from kafkalint.readers import file_search
 from kafkalint.readers.helm import enclosing_chart, releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.dependencies import ChartIndex
@@ -38,14 +39,14 @@ def candidates(
     directory = rendered.directory
     defaults = index.description(directory, "values.yaml") or releases.empty_values(directory)
     unset = set(_unset_values(merged(defaults, release.values), _read_values(rendered, index)))
-    top = releases.repository_root(posixpath.join(directory, "Chart.yaml"), files)
+    top = file_search.repository_root(posixpath.join(directory, "Chart.yaml"), files)
     paths = (
         path
         for path in files.below(top)
         if _may_supply(path, release, files) and not excluded.ignores(path)
     )
     words = {f"{keys[-1]}:" for keys in unset}
-    texts = releases.files_with(paths, lambda text: any(word in text for word in words), files)
+    texts = file_search.files_with(paths, lambda text: any(word in text for word in words), files)
 
     ranked = []
     for text in islice(texts, _MAX_PARSED_FILES):

@@ -13,7 +13,7 @@ from functools import cache
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.values import Origin
-from kafkalint.readers.helm import releases
+from kafkalint.readers import file_search
 from kafkalint.readers.interface import read_or_none
 from kafkalint.readers.kustomize import building, kustomizations, resources
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader
@@ -89,8 +89,8 @@ class FluxObjects:
         They are outside the checked paths if the user checks only one overlay.
         """
         workspace = self._loader.workspace
-        paths = workspace.below(releases.repository_root(path, workspace))
-        texts = releases.files_with(paths, lambda text: FLUX_API in text, workspace)
+        paths = workspace.below(file_search.repository_root(path, workspace))
+        texts = file_search.files_with(paths, lambda text: FLUX_API in text, workspace)
         return [text.path for text in texts]
 
     def _find(self, source: Source, reference: Node, namespace: str) -> list[Mapping]:

@@ -1,0 +1,70 @@
+"""The search for files of a workspace, by path or by content."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from fnmatch import fnmatchcase
+
+from kafkalint.core import paths as local_paths
+from kafkalint.core.errors import InputError
+from kafkalint.core.limits import Budget
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax.text import Text
+
+
+def resolve(directory: str, path: str) -> str:
+    """Return the report path of `path` relative to `directory`; "" is the working directory."""
+    joined = local_paths.normalize(local_paths.join(directory, path))
+    if joined.startswith(".."):
+        joined = local_paths.relative(joined)
+    return "" if joined == "." else joined
+
+
+def repository_root(path: str, workspace: Workspace) -> str:
+    """Return the root of a file's repository, relative if `path` is."""
+    root = workspace.repository(path)
+    return resolve("", root if local_paths.is_absolute(path) else local_paths.relative(root))
+
+
+def files_with(
+    paths: Iterable[str], has_keywords: Callable[[str], bool], workspace: Workspace
+) -> Iterator[Text]:
+    """Yield the YAML files among `paths` with some keywords. The others do not count as used."""
+    for path in paths:
+        if not path.endswith((".yaml", ".yml")):
+            continue
+        with suppress(InputError, OSError):
+            content = workspace.source(path).decode(errors="replace")
+            if has_keywords(content) and (text := workspace.read(path)):
+                yield text
+
+
+def glob(
+    directory: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
+) -> list[str]:
+    """Return the files or directories that match a pattern with wildcards and `**`."""
+    matches: set[str] = set()
+    pending = [(directory, pattern.strip("/").split("/"))]
+    while pending:
+        current, (part, *rest) = pending.pop()
+        if rest and not has_wildcard(part):
+            pending.append((resolve(current, part), rest))
+            continue
+        paths = workspace.directories(current) if rest or directories else workspace.list(current)
+        budget.spend(10 + len(paths))
+        names = ((path, posixpath.basename(path)) for path in paths)
+        paths = [path for path, name in names if name != ".git" and fnmatchcase(name, part)]
+        if not rest:
+            matches.update(paths)
+        elif part == "**":
+            pending += [(current, rest), *((path, [part, *rest]) for path in paths)]
+        else:
+            pending += [(path, rest) for path in paths]
+    return sorted(matches)
+
+
+def has_wildcard(pattern: str) -> bool:
+    """Return whether a pattern has `*`, `?` or a class of characters."""
+    return any(character in pattern for character in "*?[")
