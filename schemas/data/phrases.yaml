@@ -4896,6 +4896,9 @@ hcl.expected-tuple:
 hcl.missing-attribute:
   en: missing attribute {name}
   ko: "{name} 속성이 없음"
+hcl.unsupported-pattern:
+  en: kafkalint does not evaluate this pattern of fileset
+  ko: kafkalint가 이 fileset 패턴을 평가하지 않음
 hcl.file-unavailable:
   en: "{path} does not exist or is outside the checked directory"
   ko: "{path} 경로가 없거나 검사 디렉터리 밖에 있음"

@@ -6,6 +6,7 @@ import json
 import posixpath
 from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from kafkalint.core import paths, render_commands
@@ -22,6 +23,7 @@ from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model.cluster import ModuleRelease
+from kafkalint.readers import file_search
 from kafkalint.readers.cloud import alerts, cloudwatch_alarms
 from kafkalint.readers.cloud.resource import Reference, Resource, map_values, walk_values
 from kafkalint.readers.cloud.supplied_values import declared_environment, opposite
@@ -219,15 +221,21 @@ class RootModule:
             self.read[text.path] = None
         return text
 
-    def files_in(self, directory: str) -> list[str] | None:
-        """Return the names of the files in `directory`, None where it may not be read."""
+    def matching_files(self, directory: str, pattern: str) -> list[str] | None:
+        """Return the files that match a pattern, relative to `directory`.
+
+        Returns None where they may not be read. Raises BudgetExceeded.
+        """
+        workspace = self.loader.workspace
         resolved = self.resolve(directory)
-        if resolved is None or self.loader.workspace.refusal(resolved):
+        if resolved is None:
             return None
-        files = self.loader.workspace.list(resolved)
-        return [
-            posixpath.basename(path) for path in files if not self.loader.workspace.is_hidden(path)
-        ]
+        *parents, _ = pattern.split("/")
+        literal_parents = takewhile(lambda name: not file_search.has_wildcard(name), parents)
+        if workspace.refusal(paths.join(resolved, *literal_parents)):
+            return None
+        files = file_search.glob(resolved, pattern, workspace, self.budget)
+        return [paths.relative(path, resolved) for path in files if not workspace.is_hidden(path)]
 
 
 class Argument(NamedTuple):
@@ -348,9 +356,9 @@ class Module(EvaluationContext):
         """Return the text of a file relative to the root module, or None."""
         return self.root.file(path)
 
-    def files(self, directory: str) -> list[str] | None:
-        """Return the file names in a directory relative to the root module, or None."""
-        return self.root.files_in(directory)
+    def files(self, directory: str, pattern: str) -> list[str] | None:
+        """Return the matching files of a directory relative to the root module, or None."""
+        return self.root.matching_files(directory, pattern)
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""

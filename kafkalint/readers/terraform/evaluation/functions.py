@@ -13,7 +13,6 @@ import math
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator
-from fnmatch import fnmatchcase
 from ipaddress import ip_network
 from typing import Any, Literal, NamedTuple
 
@@ -38,6 +37,7 @@ from kafkalint.readers.cloud.resource import (
     referenced_name,
 )
 from kafkalint.readers.cloud.typed_arguments import document
+from kafkalint.readers.file_search import has_wildcard
 from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.readers.terraform.evaluation.values import (
@@ -56,6 +56,8 @@ _MAX_RANGE_ITEMS = 1024
 """The maximum length of a `range` result."""
 _MIN_ZONES_PER_REGION = 3
 """The minimum number of zones assumed for a region that hosts brokers."""
+_UNSUPPORTED_IN_PATTERNS = ("{", "\\", "[!", "[^")
+"""Alternatives, escapes and negated classes in a pattern of `fileset`."""
 
 TextPart = tuple[Value[Any], str]
 """A value and the placeholder to use if it is unknown; "" for literal text."""
@@ -456,14 +458,18 @@ def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
 
 def _fileset(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
     tf.require_known(directory, pattern)
-    wanted = tf.to_text(pattern.data).removeprefix("**/")  # of files directly in the directory
-    files = scope.world.files(tf.to_text(directory.data))
-    if files is None or "{" in wanted:
+    start = tf.to_text(directory.data)
+    wanted = posixpath.normpath(tf.to_text(pattern.data).lstrip("/"))
+    if posixpath.basename(wanted) == "**":
+        wanted += "/*"
+    # Terraform joins both arguments, so the directory can be a pattern too.
+    if has_wildcard(start) or any(mark in start + wanted for mark in _UNSUPPORTED_IN_PATTERNS):
+        return tf.unknown_from(phrase("hcl.unsupported-pattern"), directory, pattern)
+    files = scope.world.files(start, wanted)
+    if files is None:
         return tf.unknown_from(_unavailable(directory), directory, pattern)
-    matching = sorted(name for name in files if fnmatchcase(name, wanted))
-    return tf.known_from(
-        tf.Set(tf.known_from(name, directory) for name in matching), directory, pattern
-    )
+    names = tf.Set(tf.known_from(name, directory) for name in sorted(files))
+    return tf.known_from(names, directory, pattern)
 
 
 _DATA = {

@@ -37,8 +37,8 @@ class EvaluationContext:
     def file(self, path: str) -> Text | None:
         """Return a file's text, or None if it is missing or outside the workspace."""
 
-    def files(self, directory: str) -> list[str] | None:
-        """Return the file names in a directory, or None if it is outside the workspace."""
+    def files(self, directory: str, pattern: str) -> list[str] | None:
+        """Return the matching files relative to a directory, or None outside the workspace."""
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings in `value` for redaction."""

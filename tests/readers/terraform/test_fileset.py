@@ -1,0 +1,78 @@
+"""`fileset` finds the files that OpenTofu finds, or its result is unknown."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+from directories import write
+from tools import require
+
+from kafkalint.cli import run
+
+FILES = ["a.yaml", "topics/.b.yaml", "topics/c1.json", "topics/d.yaml", "topics/eu/e.yaml"]
+MATCHES = {
+    (".", "*.yaml"): ["a.yaml"],
+    (".", "topics/*.yaml"): ["topics/.b.yaml", "topics/d.yaml"],
+    (".", "./topics/d.yaml"): ["topics/d.yaml"],
+    (".", "/topics//?.yaml"): ["topics/d.yaml"],
+    (".", "**/*.json"): ["topics/c1.json"],
+    (".", "**/?.yaml"): ["a.yaml", "topics/d.yaml", "topics/eu/e.yaml"],
+    (".", "**.yaml"): ["a.yaml"],
+    (".", "*/*/*"): ["topics/eu/e.yaml"],
+    (".", "topic?/c[0-9].*"): ["topics/c1.json"],
+    (".", "missing/*"): [],
+    ("topics", "*"): [".b.yaml", "c1.json", "d.yaml"],
+    ("topics/", "**"): [".b.yaml", "c1.json", "d.yaml", "eu/e.yaml"],
+    ("topics", "../*.yaml"): ["../a.yaml"],
+}
+TOPIC = """\
+resource "kafka_topic" "orders" {{
+  name               = "orders"
+  partitions         = 6
+  replication_factor = join(",", fileset("{}", "{}")) == "{}" ? 1 : 3
+}}
+"""
+
+
+@pytest.fixture(autouse=True)
+def _files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, dict.fromkeys(FILES, "{}\n"))
+
+
+def check(directory: str, pattern: str, expected: list[str]) -> int:
+    """Return the exit status for a topic that has one replica if the files are as expected."""
+    write(Path(), {"main.tf": TOPIC.format(directory, pattern, ",".join(expected))})
+    return run(["check", "--select=replication-factor-below-two", "--format=json"])
+
+
+@pytest.mark.parametrize(("directory", "pattern"), MATCHES)
+def test_matching_files(directory: str, pattern: str) -> None:
+    assert check(directory, pattern, MATCHES[directory, pattern]) == 1
+
+
+@pytest.mark.parametrize(
+    ("directory", "pattern", "reason"),
+    [
+        (".", "topics/*.{yaml,yml}", "this pattern of fileset"),
+        (".", "[^b].yaml", "this pattern of fileset"),
+        ("top*", "*.yaml", "this pattern of fileset"),
+        (".", "../shared/*.yaml", "outside the checked directory"),
+    ],
+)
+def test_other_patterns_are_unknown(
+    directory: str, pattern: str, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert check(directory, pattern, []) != 1
+    assert reason in str(json.loads(capsys.readouterr().out)["undecided"])
+
+
+@pytest.mark.conformance
+def test_opentofu_finds_the_same_files() -> None:
+    require("tofu")
+    calls = ", ".join(f'fileset("{directory}", "{pattern}")' for directory, pattern in MATCHES)
+    answer = subprocess.check_output(["tofu", "console"], input=f"jsonencode([{calls}])", text=True)
+    assert json.loads(json.loads(answer)) == list(MATCHES.values())
