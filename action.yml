@@ -132,7 +132,14 @@ runs:
       env:
         ACTION_PATH: ${{ github.action_path }}
         INTERPRETER: ${{ steps.find.outputs.python || steps.setup.outputs.python-path }}
+        SET_UP_PYTHON: ${{ steps.setup.outputs.python-path }}
       run: |
+        # On a self-hosted runner, that Python does not find its library (actions/setup-python#871).
+        # The path is an output, so that the other steps of the job keep their environment.
+        if [[ $SET_UP_PYTHON && $OSTYPE == linux* ]]; then
+          export LD_LIBRARY_PATH=${SET_UP_PYTHON%/bin/*}/lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
+        fi
+        echo "library-path=$LD_LIBRARY_PATH" >> "$GITHUB_OUTPUT"
         key=$("$INTERPRETER" -I "$ACTION_PATH/action/cache_key.py")
         echo "key=$key" >> "$GITHUB_OUTPUT"
 
@@ -153,6 +160,7 @@ runs:
         ACTION_PATH: ${{ github.action_path }}
         INTERPRETER: ${{ steps.find.outputs.python || steps.setup.outputs.python-path }}
         KEY: ${{ steps.key.outputs.key }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
         RESTORED: ${{ steps.restore.outputs.cache-hit }}
       run: |
         unset "${!PYTHON@}" # the build processes of pip do not inherit isolated mode
@@ -188,6 +196,7 @@ runs:
         ACTION_PATH: ${{ github.action_path }}
         INPUT_WORKING_DIRECTORY: ${{ inputs.working-directory }}
         INTERPRETER: ${{ steps.install.outputs.python }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
         TOKEN: ${{ github.token }}
       run: |
         cd -- "$GITHUB_WORKSPACE"
@@ -233,6 +242,7 @@ runs:
         KAFKALINT_SINCE: ${{ inputs.new-only == 'true' && steps.base.outputs.since || '' }}
         KAFKALINT_SUPPRESSIONS_FROM: ${{ inputs.suppressions-from || steps.base.outputs.trusted }}
         INTERPRETER: ${{ steps.install.outputs.python }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
         PROGRAM: ${{ steps.install.outputs.kafkalint }}
       run: |
         cd -- "$GITHUB_WORKSPACE"
@@ -280,6 +290,7 @@ runs:
           ${{ inputs.pedantic }}
           ${{ inputs.rules }}
         INTERPRETER: ${{ steps.install.outputs.python }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
       run: |
         "$INTERPRETER" -I "$ACTION_PATH/action/summarize.py"
 
@@ -302,6 +313,7 @@ runs:
         ACTION_PATH: ${{ github.action_path }}
         AFFECTS_KAFKA: ${{ steps.summary.outputs.affects-kafka }}
         INTERPRETER: ${{ steps.install.outputs.python }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
         MARKDOWN_FILE: ${{ steps.check.outputs.markdown-file }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         SCOPE: ${{ steps.summary.outputs.scope }}
@@ -309,15 +321,17 @@ runs:
       run: |
         "$INTERPRETER" -I "$ACTION_PATH/action/comment.py"
 
+    # The branch of a merge queue can be gone before the upload ends.
     - name: Check for code scanning
       id: scanning
-      if: ${{ inputs.upload == 'true' && steps.summary.outputs.alerts-file != '' && github.event.pull_request.head.repo.fork != true }}
+      if: ${{ inputs.upload == 'true' && steps.summary.outputs.alerts-file != '' && github.event.pull_request.head.repo.fork != true && !github.event.merge_group }}
       continue-on-error: true
       shell: bash
       working-directory: ${{ runner.temp }}
       env:
         ACTION_PATH: ${{ github.action_path }}
         INTERPRETER: ${{ steps.install.outputs.python }}
+        LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
         TOKEN: ${{ github.token }}
       run: |
         "$INTERPRETER" -I "$ACTION_PATH/action/code_scanning.py"

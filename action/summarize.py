@@ -30,7 +30,7 @@ def main() -> None:
         lines = outputs(report)
         lines += f"affects-kafka={json.dumps(affects_kafka(report, status))}\n"
         lines += f"alerts-file={write_alerts(os.environ['SARIF_FILE'])}\n"
-        summary = read(os.environ["MARKDOWN_FILE"])
+        summary = read(os.environ["MARKDOWN_FILE"]) + old_findings(report)
     except (OSError, ValueError, TypeError, KeyError):
         status = str(BUG) if status in ("", "0") else status
         lines = ""
@@ -57,6 +57,22 @@ def affects_kafka(report: Any, status: str) -> bool:
     has_unchecked_edit = any(notice.get("edited") for notice in report["notices"])
     suppresses = any(notice.get("suppresses") for notice in report["notices"])
     return bool(report.get("affected") or is_incomplete or has_unchecked_edit or suppresses)
+
+
+def old_findings(report: Any) -> str:
+    """Return a line on what the report of a change leaves out, if a cluster is not ready."""
+    verdicts = [cluster["verdict"] for cluster in report["clusters"] if cluster["verdict"]]
+    unready = verdicts.count("not-ready")
+    old = sum(not finding["new"] and not finding["suppressed"] for finding in report["findings"])
+    if "affected" not in report or not unready or not old:
+        return ""
+    clusters = f"{unready} of {len(verdicts)} clusters" if len(verdicts) > 1 else "The cluster"
+    verb = "is" if unready == 1 else "are"
+    findings = "1 finding is" if old == 1 else f"{old} findings are"
+    return (
+        f"\n{clusters} {verb} **NOT READY**. {findings} older than this change: "
+        "run `kafkalint check` for the full report.\n"
+    )
 
 
 def write_alerts(path: str) -> Path:

@@ -12,6 +12,7 @@ import os
 import re
 import shlex
 import subprocess
+import sys
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -111,6 +112,8 @@ class Runner:
             action = step["uses"].partition("@")[0]
             job.used[action] = told
             job.status = int(action in self.failing_actions)
+            if action == "actions/setup-python":
+                contexts["steps"][step["id"]] = {"outputs": {"python-path": sys.executable}}
             if action == "actions/cache/save":
                 self.cache_keys.add(told["key"])
             if action == "actions/cache/restore" and told["key"] in self.cache_keys:
