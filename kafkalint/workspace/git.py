@@ -275,7 +275,7 @@ def merge_base(revision: str) -> str:
 
 def messages_since(commit_id: str) -> str:
     """Return the messages of the commits that HEAD adds to a commit, the newest first."""
-    words = ("rev-list", "--format=%B", "--end-of-options", f"{commit_id}..HEAD", "--")
+    words = ("rev-list", "--format=%B%n", "--end-of-options", f"{commit_id}..HEAD", "--")
     return (_run(_root(), *words) or b"").decode("utf-8", "replace")
 
 

@@ -26,7 +26,8 @@ from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON
 
 _KEY = "Kafkalint-Accept"
-_TRAILER = regex(rf"(?im)^[ \t*-]*+{_KEY}:(.*)")  # squashing indents messages or lists them
+_TRAILER = regex(rf"(?im)^[ \t*-]*+{_KEY}:")  # squashing indents messages or lists them
+_OTHER_ITEM = regex(r"[A-Za-z-]++: |[*-] |---")  # another trailer, a list item or a rule
 _UNUSED = phrase("accept.unused")
 
 
@@ -163,7 +164,7 @@ class _Trailers:
         targets = [self._target(effect) for effect in effects if policy.is_failure(effect)]
         targets += map(self._gap_target, _all_gaps(report))
         self._offered = offered_labels(targets)
-        texts = (" ".join(text.split()) for text in _TRAILER.findall(messages))
+        texts = map(_unwrapped, _TRAILER.split(messages)[1:])
         self._why_ignored = dict.fromkeys(texts, _UNUSED)
 
     def decide(self, effect: Finding) -> Finding:
@@ -248,6 +249,20 @@ class _Trailers:
                 self._why_ignored[text] = self._why_ignored[text] and why
                 reasons.append("" if why else self._report.hide_prose(reason))
         return _first(reasons)
+
+
+def _unwrapped(text: str) -> str:
+    """Return the value of the trailer with which a text starts, even if a squash has wrapped it."""
+    first, *following = text.split("\n")
+    words = first.split()
+    has_label = any(word.endswith(":") for word in words)
+    for line in map(str.strip, following):
+        # In a wrapped label, the end of the subject looks like the key of another trailer.
+        if not line or words[-1:] == [REASON] or (has_label and _OTHER_ITEM.match(line)):
+            break
+        words += line.split()
+        has_label = has_label or ": " in f"{line} "
+    return " ".join(words)
 
 
 def _prefix(label: str) -> str:
