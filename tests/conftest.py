@@ -25,6 +25,8 @@ os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
 os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
 os.environ |= {f"GIT_{role}_NAME": "ops" for role in ("AUTHOR", "COMMITTER")}
 os.environ |= {f"GIT_{role}_EMAIL": "ops@example.com" for role in ("AUTHOR", "COMMITTER")}
+# The advice for a change depends on the event, which must not be that of our own CI job.
+os.environ.pop("GITHUB_EVENT_NAME", None)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
@@ -43,6 +44,8 @@ _logger = logging.getLogger(__name__)
 
 _COMMIT_ID = regex(r"[0-9a-f]{40}")
 _SHORT_COMMIT_LENGTH = 10
+_EVENTS_AFTER_REVIEW = ("push", "merge_group")
+"""The events of GitHub Actions at which the commit message can no longer be edited."""
 
 
 @dataclass(frozen=True)
@@ -150,6 +153,7 @@ class _Steps:
         self._bases: dict[str, Base] = {}
         self._merge_base = cache(git.merge_base)
         self._changes = cache(git.changes)
+        self._changed_paths = cache(git.changed_paths)
 
     def with_base_assumption(self, revision: str) -> Report:
         """Return the report of the head, with the environment that the base assumes for Compose.
@@ -266,7 +270,7 @@ class _Steps:
             consequence = phrase("comparison.effects-unknown")
             report = self._with_missing_base(report, revision, commit, consequence)
         comparison = self._compare(report, revision, commit)
-        notices = unchecked.revised_notices(comparison, cache(partial(git.changed_paths, commit)))
+        notices = unchecked.revised_notices(comparison, partial(self._changed_paths, commit))
         gaps = tuple(lost_coverage(comparison))
         for gap in gaps:
             notices.append(gap.notice)
@@ -298,7 +302,8 @@ class _Steps:
         )
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
-        report = effects.with_effects(report, cluster_changes(comparison), rules, base.hide_finding)
+        transitions = cluster_changes(comparison, partial(self._changed_paths, commit))
+        report = effects.with_effects(report, transitions, rules, base.hide_finding)
         bugs = [crash.sanitized(report.hide) for crash in report.notices]
         affected = comparison.affected(report.changes)
         undeployed = [
@@ -321,6 +326,8 @@ class _Steps:
         report = acceptance.with_acceptance(report, messages, policy)
         if not report.changes and not report.gaps:
             return report
+        if os.environ.get("GITHUB_EVENT_NAME") in _EVENTS_AFTER_REVIEW:
+            return replace(report, commit_state="merged")
         report = replace(report, commit_state="committed" if messages else "none")
         if self._options.suppressions_from:  # A step of a CI job may edit or generate files.
             return report

@@ -32,7 +32,7 @@ FOR_PRODUCTION: frozenset[EnvironmentName] = frozenset({"production", "large-sca
 AUTO: Final = "auto"
 """Selects the environment of each cluster by detection."""
 
-CommitState = Literal["none", "committed", "staged", "unstaged"]
+CommitState = Literal["none", "committed", "staged", "unstaged", "merged"]
 """Where Git has a change. "none": HEAD is the base, and no checked file is edited."""
 
 _COMMANDS = 3
@@ -234,9 +234,15 @@ class Finding(NamedTuple):
         return any(map(self.problem.is_possible_on, self.subjects))
 
     @property
-    def is_unchecked_argument(self) -> bool:
-        """Whether it lists the changed arguments of a stack whose effect is unknown."""
-        return self.effect is Effect.UNCHECKED and self.code == "argument-unchecked"
+    def is_unchecked_difference(self) -> bool:
+        """Whether it lists the differences between two revisions that no other rule evaluates."""
+        return self.rule.id == "difference-unchecked"
+
+    @property
+    def is_unchecked_version_step(self) -> bool:
+        """Whether it reports a new version, for which kafkalint has no data."""
+        is_list_of_names = self.is_unchecked_difference or self.code == "argument-unchecked"
+        return self.effect is Effect.UNCHECKED and not is_list_of_names
 
     @property
     def is_revocation(self) -> bool:

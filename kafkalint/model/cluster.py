@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from collections.abc import Container as Keys
 from copy import copy
 from dataclasses import field, replace
+from fnmatch import fnmatchcase
 from typing import Literal, NamedTuple, Self
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -27,7 +28,7 @@ from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, FieldGroup
 from kafkalint.model.fingerprint import Fingerprint, digest
 from kafkalint.model.host_setup import HostSetup
-from kafkalint.model.inputs import Caveat, Destination, GitOps, Unit, UnreadInput
+from kafkalint.model.inputs import Caveat, Destination, GitOps, Inventory, Unit, UnreadInput
 from kafkalint.model.kinds import (
     AlertSystem,
     BrokerStatus,
@@ -46,6 +47,8 @@ from kafkalint.model.running import Canary, Certificate, Feature, Metrics, Parti
 
 MAX_VALUE_LENGTH = 10_000
 """The maximum length of a checked value; real values reach a third of it at most."""
+
+_DATA_SUFFIXES = (".yaml", ".yml", ".json", ".csv", ".txt", ".properties", "tpl", ".tmpl")
 
 UNRESOLVED = "?"
 """An unknown item of an argument."""
@@ -597,6 +600,10 @@ class StackState(Record):
         var_file: The variable file that distinguishes it from other stacks with that path.
         is_plan: Whether it comes from a plan or a preview, which may change nothing.
         prior: The clusters before a plan is applied; empty for other inputs.
+        resource_types: The type of each resource and unread module call, by address. It omits
+            data sources, providers and the resources inside published modules.
+        computed_paths: The files that it may load under a path that is only partly known, as
+            patterns in which `*` stands for any text.
     """
 
     tool: Literal[ProvisioningTool, ""] = ""
@@ -608,6 +615,8 @@ class StackState(Record):
     var_file: str = ""
     is_plan: bool = False
     prior: tuple[Cluster, ...] = ()
+    resource_types: Mapping[str, str] = field(default_factory=dict)
+    computed_paths: frozenset[str] = frozenset()
 
     @property
     def id(self) -> str:
@@ -625,6 +634,14 @@ class StackState(Record):
             source, target = move
             address = target + address.removeprefix(source)
         return address.removesuffix("[0]")
+
+    def may_load(self, path: str) -> bool:
+        """Return whether a computed path may refer to a data file."""
+        is_hidden = any(name.startswith(".") and name != ".." for name in path.split("/"))
+        if is_hidden or not path.endswith(_DATA_SUFFIXES):
+            return False
+        # An unknown directory may be the current one.
+        return any(fnmatchcase(path, pattern.replace("*/", "*")) for pattern in self.computed_paths)
 
     def releases(self, address: str) -> bool:
         """Return whether a deployed resource outlives the removal of its declaration."""
@@ -857,6 +874,7 @@ class Source(FieldGroup):
     target_id: str = ""  # the Confluent Cloud ID by which they refer to a cluster defined elsewhere
     outputs: Outputs | None = None  # set if only the outputs of its stack describe it
     gitops: GitOps = GitOps.NONE
+    inventory: Inventory = field(default_factory=Inventory)
     omitted_files: frozenset[str] = frozenset()  # of unused components and omitted GitOps objects
     is_job_service: bool = False  # a service container of a GitHub workflow job
     owner_id: str = ""  # the cluster of another unit to which its topics and ACLs belong

@@ -9,6 +9,7 @@ from enum import IntEnum
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.syntax.text import Text
 
 _USE_LIVE = phrase("advice.use-live")
 _IDENTITY = ("process.roles",)
@@ -39,6 +40,25 @@ class Destination:
     server: str = ""
     name: str = ""
     is_certain: bool = True
+
+
+@dataclass(frozen=True)
+class Inventory:
+    """The Kubernetes objects that are applied with a cluster. Only a comparison parses the texts.
+
+    Attributes:
+        manifests: Those of its overlay, its chart or the directory that GitOps applies, or else
+            its own files.
+        nearby: The other manifests of its directory, to and from which an object can move.
+        owners: The Flux Kustomizations and Argo CD Applications that apply it, even indirectly,
+            and its Namespace if Flux applies that. Each is a kind and a name: "Namespace shop".
+        pruning_owners: The owners whose removal makes Flux delete the cluster.
+    """
+
+    manifests: tuple[Text, ...] = ()
+    nearby: tuple[Text, ...] = ()
+    owners: frozenset[str] = frozenset()
+    pruning_owners: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True)

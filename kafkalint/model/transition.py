@@ -33,7 +33,7 @@ _SOURCES = frozenset(
 """Attributes that identify the source of a definition."""
 _SURROUNDINGS = frozenset({"index", "resolves", "moves", "released", "imported", "surroundings"})
 """Attributes that also list unrelated things, such as the other services of a Compose file."""
-_COMPARED_BY_RULES = frozenset({"infrastructure"})
+_COMPARED_BY_RULES = frozenset({"infrastructure", "inventory", "resource_types", "computed_paths"})
 """Attributes whose differences count only if they have an effect."""
 _IGNORED = _SOURCES | _SURROUNDINGS | _COMPARED_BY_RULES
 
@@ -50,6 +50,9 @@ class Transition(Entity):
         adopted_topics: The topics that other clusters of its environment newly declare.
         base_state: The state of the base. Only the comparison of two revisions determines it.
         head_state: The same for the head.
+        is_between_revisions: Whether both versions are revisions of the files, as opposed to a
+            running cluster, a plan or the result of a fix.
+        unread_edits: The changed files that were not loaded, but that its stacks may load.
     """
 
     base: Cluster = field(kw_only=True)
@@ -60,6 +63,8 @@ class Transition(Entity):
     kind: TransitionKind = "transition"
     base_state: State = "running"
     head_state: State = "running"
+    is_between_revisions: bool = False
+    unread_edits: tuple[str, ...] = ()
 
     @classmethod
     def between(

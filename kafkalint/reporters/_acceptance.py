@@ -20,6 +20,7 @@ _PROGRAMS: Mapping[CommitState, Sequence[str]] = {
     # A pre-commit hook runs before there is a message, so it would fail again.
     "staged": ["git commit --no-verify -m MESSAGE"],
     "unstaged": ["git commit --no-verify --all -m MESSAGE"],
+    "merged": [],
 }
 
 Results = Sequence[Finding | Gap]
@@ -39,8 +40,7 @@ def failing_results(report: Report) -> Results:
 
 def commands(report: Report, results: Results, separator: str = " ") -> list[str]:
     """Return alternative commands that each accept all effects and gaps, the preferred first."""
-    trailers = dict.fromkeys(filter(None, map(_trailer, results)))
-    options = [f"--trailer {shell_words.quote(trailer)}" for trailer in trailers]
+    options = [f"--trailer {shell_words.quote(trailer)}" for trailer in _trailers(results)]
     programs = _PROGRAMS[report.commit_state] if options else ()
     prefix = ""
     if report.untracked_paths:
@@ -69,6 +69,8 @@ def steps(report: Report, results: Results, separator: str = " \\\n  ") -> Itera
         yield Step(text, alternatives[0].split("\n"))
         yield from _trailer_remarks(report)
         yield from _after_merge(report, results)
+    elif trailers := _trailers(results):
+        yield Step(say("accept.keep-trailers"), trailers)
 
     findings = (result for result in results if isinstance(result, Finding))
     rules = listed(finding.rule.id for finding in findings if finding.comparison.must_be_fixed)
@@ -85,6 +87,10 @@ def brief(report: Report, finding: Finding) -> list[str]:
     """Return the preferred instruction and one line of code, for formats with one line each."""
     step = next(steps(report, [finding], " "), None)
     return [step.text, step.code[-1].strip()] if step else []
+
+
+def _trailers(results: Results) -> list[str]:
+    return list(dict.fromkeys(filter(None, map(_trailer, results))))
 
 
 def _trailer(result: Finding | Gap) -> str:

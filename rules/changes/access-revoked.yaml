@@ -60,6 +60,12 @@ problems:
     subject: ACL {item}
     message: The new ACL "{item}" overrides every ACL that allows this access.
     outcome: adds ACL "{item}"
+  no-credentials-left:
+    title: Change removes the last credentials
+    possible: "true"
+    message: Every listener requires credentials, and the files no longer declare any.
+    outcome: leaves clients no way to authenticate
+    fix: Keep the credentials, or first give the clients another way to authenticate.
 ko:
   title: 변경으로 기존 클라이언트의 접근이 차단됩니다
   why: 이 접근 권한에 의존하는 애플리케이션은 인증 또는 인가 오류로 실패합니다.
@@ -101,6 +107,11 @@ ko:
       title: 새 ACL이 기존 접근을 거부합니다
       message: 새 ACL "{item}" 항목이 이 접근을 허용하는 모든 ACL보다 우선합니다.
       outcome: ACL "{item}" 추가
+    no-credentials-left:
+      title: 변경으로 마지막 자격 증명이 제거됩니다
+      message: 모든 리스너에 자격 증명이 필요하지만 파일에 선언된 자격 증명이 남지 않습니다.
+      outcome: 클라이언트의 인증 수단이 모두 사라짐
+      fix: 자격 증명을 유지하거나, 먼저 클라이언트에 다른 인증 수단을 제공합니다.
 examples:
   - bad: server.properties
     name: no ACLs yet
@@ -461,3 +472,23 @@ examples:
             acls:
               - {resource: {type: topic, name: payments}, operations: [Read]}
               - {resource: {type: topic, name: payments}, operations: [Read], type: deny}
+  - bad: .
+    name: the last user
+    finds: ["cluster orders [no-credentials-left]", "user shop [user-removed]"]
+    files:
+      before/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, namespace: streams}
+        spec:
+          kafka:
+            replicas: 3
+            listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
+            storage: {type: persistent-claim, size: 100Gi}
+          zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}
+      before/user.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: KafkaUser
+        metadata: {name: shop, namespace: streams, labels: {strimzi.io/cluster: orders}}
+        spec: {authentication: {type: tls}}
+      user.yaml: ""

@@ -114,6 +114,13 @@ problems:
     why: *node-id-changed-why
     outcome: stops the nodes with a new cluster ID
     fix: Keep the cluster ID {before}.
+  owner-pruned:
+    title: Flux can delete the cluster with its owner
+    possible: is_possible
+    message: Flux no longer applies {before}, so it can prune the cluster and its volumes.
+    why: Deleting a Namespace deletes its contents. Deleting or renaming a Kustomization deletes what it applied.
+    outcome: lets Flux prune the cluster with {before}
+    fix: Keep {before}, or turn off pruning in an earlier change.
 ko:
   title: 변경으로 클러스터가 기존 데이터와 분리됩니다
   why: 노드가 기존 데이터 없이 시작됩니다. 다른 노드에 없는 레코드와 메타데이터는 유실됩니다.
@@ -200,6 +207,12 @@ ko:
       why: ID가 데이터 디렉터리의 meta.properties와 다르면 Kafka가 시작되지 않습니다.
       outcome: 클러스터 ID가 바뀐 노드 중단
       fix: 기존 클러스터 ID({before})를 유지합니다.
+    owner-pruned:
+      title: Flux가 상위 객체와 함께 클러스터를 삭제할 수 있습니다
+      message: Flux가 {before} 객체를 더 이상 적용하지 않으므로 클러스터와 볼륨이 삭제될 수 있습니다.
+      why: Namespace를 삭제하면 그 안의 객체가 삭제됩니다. Kustomization을 삭제하거나 이름을 바꾸면 적용했던 객체가 삭제됩니다.
+      outcome: Flux가 {before} 객체와 함께 클러스터 삭제
+      fix: "{before} 객체를 유지하거나, 먼저 별도의 변경으로 prune을 끕니다."
 examples:
   - bad: compose.yml
     name: another volume
@@ -574,3 +587,27 @@ examples:
             kafka-server-start.sh /etc/kafka/server.properties
           BOOT
         }
+  - bad: .
+    name: a renamed Flux Kustomization
+    finds: ["cluster orders [owner-pruned]"]
+    files:
+      before/streams/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, namespace: streams}
+        spec:
+          kafka:
+            replicas: 3
+            listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
+            storage: {type: persistent-claim, size: 100Gi}
+          zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}
+      before/flux/streams.yaml: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: {name: streams}
+        spec: {path: ./streams, prune: true}
+      flux/streams.yaml: |
+        apiVersion: kustomize.toolkit.fluxcd.io/v1
+        kind: Kustomization
+        metadata: {name: events}
+        spec: {path: ./streams, prune: true}

@@ -110,8 +110,8 @@ conclusion.with-notes:
   en: with {notes}
   ko: "참고: {notes}"
 conclusion.no-failure:
-  en: nothing in this change fails the check
-  ko: 이 변경에는 검사 실패 항목이 없음
+  en: no known harm found
+  ko: 알려진 위험을 찾지 못함
 conclusion.unaffected:
   en: no change to a checked cluster was found
   ko: 검사한 클러스터에서 변경을 찾지 못함
@@ -868,6 +868,9 @@ accept.with-empty-commit:
   ko: >-
     브랜치를 다시 쓸 수 없다면 같은 트레일러를 `{command}`에 넘기세요
     ("Rebase and merge"는 그 커밋을 버립니다). 스쿼시할 때는 트레일러를 메시지에 남기세요.
+accept.keep-trailers:
+  en: "A squash can drop trailers. To keep them, set the default commit message for squash merging to \"Pull request title and commit details\" (Settings, General, Pull Requests). No commit of this change has:"
+  ko: "스쿼시하면 트레일러가 사라질 수 있습니다. 트레일러를 유지하려면 스쿼시 병합의 기본 커밋 메시지를 \"Pull request title and commit details\"로 설정하세요(Settings, General, Pull Requests). 이 변경의 커밋에 없는 트레일러:"
 accept.skips-hooks:
   en: "`--no-verify` skips the hooks, because a pre-commit hook cannot see the message."
   ko: pre-commit 훅은 메시지를 볼 수 없으므로 `--no-verify`로 훅을 건너뜁니다.
@@ -4896,7 +4899,7 @@ hcl.expected-tuple:
 hcl.missing-attribute:
   en: missing attribute {name}
   ko: "{name} 속성이 없음"
-hcl.unsupported-pattern:
+hcl.unsupported-fileset:
   en: kafkalint does not evaluate this pattern of fileset
   ko: kafkalint가 이 fileset 패턴을 평가하지 않음
 hcl.file-unavailable:

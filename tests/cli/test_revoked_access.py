@@ -68,6 +68,7 @@ def test_effect_is_certain_only_for_a_deployed_client(
 
     status = run(["check", ".", "--since", base, "--format=json"])
 
-    (change,) = json.loads(capsys.readouterr().out)["changes"]
+    changes = json.loads(capsys.readouterr().out)["changes"]
+    (change,) = (item for item in changes if not item["subject"].startswith("cluster "))
     assert (change["effect"], change.get("possible", False)) == ("stops-clients", is_possible)
     assert status == (0 if is_possible else 1)

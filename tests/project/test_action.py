@@ -219,6 +219,17 @@ class TestHostileCheckout:
         assert "server.properties" not in job.log
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux needs the path")
+def test_python_that_is_set_up_gets_its_library_path(checkout: Path, tmp_path: Path) -> None:
+    runner = Runner(checkout, tmp_path)
+    _find, setup, key, *later = runner.action["runs"]["steps"]
+    with_python = [step for step in later if "INTERPRETER" in step.get("env", {})]
+    probes = [step | {"if": "true", "run": 'echo "$LD_LIBRARY_PATH"'} for step in with_python]
+    runner.action["runs"]["steps"] = [setup, key, *probes]
+    job = runner.run(tmp_path, environment={"LD_LIBRARY_PATH": "/opt/lib"})
+    assert set(job.log.split()) == {f"{Path(sys.executable).parents[1]}/lib:/opt/lib"}
+
+
 class TestCrash:
     """What the steps make of a kafkalint that ends in other ways than it should."""
 
@@ -705,6 +716,8 @@ class TestChanges:
         job = hosted.pull_request()
         assert job.status == 0, job.log
         assert "restarts 3 brokers" in hosted.comment
+        assert re.search(r"is \*\*NOT READY\*\*\. \d+ findings are older", job.summary)
+        assert "NOT READY" not in hosted.comment
 
     def test_require_ready_fails_for_old_violations(self, hosted: Hosted) -> None:
         hosted.commit(LARGER_BROKERS)
@@ -843,7 +856,22 @@ class TestEvents:
         hosted.base = hosted.commit("baseline: baseline.json\n", path=".kafkalint.yaml")
         hosted.commit("Notes", path="notes.txt")
         assert alerts(hosted.push()) == []
-        assert alerts(hosted.run({"merge_group": {"base_sha": hosted.base}})) == []
+
+    @pytest.mark.parametrize("event_name", ["merge_group", "push"])
+    def test_squash_needs_the_trailer(self, hosted: Hosted, event_name: str) -> None:
+        event: dict[str, Any] = {"merge_group": {"base_sha": hosted.base}}
+        if event_name == "push":
+            repository = {"default_branch": "main"}
+            event = {"ref": "refs/heads/main", "before": hosted.base, "repository": repository}
+        hosted.commit(RENAMED_RESOURCE, "Rename the resource (#7)")
+        job = hosted.run(event, event_name)
+        assert job.status == 1, job.log
+        assert "Pull request title and commit details" in job.summary
+        assert "git commit" not in job.summary + job.log
+        assert (UPLOAD in job.used) is (event_name == "push")
+
+        hosted.git("commit", "--amend", "-m", f"Rename the resource (#7)\n\n* {ACCEPTANCE}")
+        assert hosted.run(event, event_name).status == 0
 
     def test_fetch_sends_the_token_once(self, hosted: Hosted, api: Api) -> None:
         api.refuses = True

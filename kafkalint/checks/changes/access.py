@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.listeners import successor
 from kafkalint.checks.changes.provisioning import is_released
-from kafkalint.checks.changes.transitions import working_pairs
+from kafkalint.checks.changes.transitions import strimzi_kafka, working_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.regex import regex
@@ -98,12 +98,35 @@ def revocations(transition: Transition) -> Problems:
         users = [*_strimzi_changes(transition)]
         yield from users
         yield from _chart_users(transition)
-        yield from _credentials(transition)
+        credentials = [*_credentials(transition)]
+        yield from credentials
+        if (users or credentials) and _admits_nobody(transition.head):
+            yield Problem("no-credentials-left", ())
         yield from _role_bindings(transition)
         if _has_authorizer(transition.base) and _has_authorizer(transition.head):
             yield from _removed_acls(transition, {user.item for user in users})
     if _has_authorizer(transition.head):
         yield from _denials(transition)
+
+
+def _admits_nobody(cluster: Cluster) -> bool:
+    """Return whether all clients need an MSK secret or a KafkaUser, and the files declare none."""
+    if managed := cluster.managed:
+        methods = {
+            name
+            for name, is_on in managed.authentication.items()
+            if is_on.or_else(is_on.is_unknown)
+        }
+        has_secret = any(credential.kind != "inline" for credential in managed.credentials)
+        return methods == {"scram"} and not has_secret and not managed.unknown_credentials_reason
+    resource = strimzi_kafka(cluster)
+    if resource is None:
+        return False
+    needed = {listener.authentication.or_else("") for listener in resource.kafka.listeners}
+    declared = [_authentication(user) for user in _strimzi_users(cluster).values()]
+    if not needed <= {"tls", "scram-sha-512"} or any(method.is_unknown for method in declared):
+        return False
+    return needed.isdisjoint(method.or_else("").removesuffix("-external") for method in declared)
 
 
 def _has_authorizer(cluster: Cluster) -> bool:

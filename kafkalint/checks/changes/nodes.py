@@ -342,7 +342,7 @@ def _field_update(
 
     `is_partial` is whether a definition may have fields that the files do not show.
     """
-    default = _field_default(change.path)
+    default = field_default(change.path)
     before = _normalized(change.path, change.before.or_else(default))
     after = _normalized(change.path, change.after.or_else(default))
     if before == after or behaviour.action == "none":
@@ -360,7 +360,8 @@ def _field_update(
     return Update(behaviour.action, change.path, change.after.origins, is_certain)
 
 
-def _field_default(path: str) -> str | None:
+def field_default(path: str) -> str | None:
+    """Return the platform's default for a field of a definition, or None if none is listed."""
     defaults: Mapping[str, str] = json_table("changes", "containers.json")["defaults"]
     for pattern, default in defaults.items():
         if re.fullmatch(pattern, path):

@@ -58,6 +58,8 @@ def separation(transition: Transition) -> Problems:
     if base.running:
         problems += _possible_recreations(transition)
     problems += lost_disks(transition)
+    if all(problem.values.get("is_possible") for problem in problems):
+        problems += _prunings(transition)
     # Only the first problem of each code is reported.
     yield from sorted(problems, key=lambda problem: bool(problem.values.get("is_possible")))
 
@@ -75,6 +77,14 @@ def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> li
         losses += _host_changes(old, successors)
         losses += _destination_changes(old, new)
     return losses or list(_changed_ids(old, successors)) or list(_renames(old, new, updates))
+
+
+def _prunings(transition: Transition) -> Iterator[Problem]:
+    """Yield a problem if Flux deletes an object that contains or owns the cluster."""
+    base = transition.base
+    removed = base.source.inventory.pruning_owners - transition.head.source.inventory.owners
+    if removed and transition.is_between_revisions and (base.nodes or base.declared_topics):
+        yield Problem("owner-pruned", (), before=sorted(removed), is_possible=True)
 
 
 def _possible_recreations(transition: Transition) -> Iterator[Problem]:

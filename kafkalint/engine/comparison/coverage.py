@@ -12,7 +12,6 @@ from typing import NamedTuple
 
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.core.problems import Effect
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
@@ -102,8 +101,7 @@ def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _
     if comparison.is_stopped(base, head):
         return None  # Without brokers more is unknown, and the stop has an effect.
     for change in comparison.head.changes:
-        is_version_step = change.effect is Effect.UNCHECKED and not change.is_unchecked_argument
-        if change.cluster.id == head.id and is_version_step:
+        if change.cluster.id == head.id and change.is_unchecked_version_step:
             return None  # The effect reports that kafkalint has no data for the new version.
     return _loss_of_requirements(comparison, base, head)
 

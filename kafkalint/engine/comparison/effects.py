@@ -34,6 +34,8 @@ def analyze(
     )
     if not transition.can_restart or any(map(_refuses_whole_change, results)):
         results = [change for change in results if change.effect is not Effect.RESTARTS]
+    if any(change.is_harmful for change in results):
+        results = [change for change in results if not change.is_unchecked_difference]
     if transition.base.running is not None:  # the report lists it, not its description
         results = [change._replace(cluster=transition.base) for change in results]
     return sorted(map(_with_subject, results), key=_seriousness)

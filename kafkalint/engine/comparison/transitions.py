@@ -8,6 +8,7 @@ from typing import NamedTuple, TypeVar
 
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
 from kafkalint.engine.comparison.coverage import unchecked_input
+from kafkalint.engine.comparison.unchecked import ChangedPaths
 from kafkalint.engine.findings import Environment
 from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
 from kafkalint.model.cluster import Part
@@ -31,7 +32,9 @@ class _Succession(NamedTuple):
     successor: Cluster | None
 
 
-def cluster_changes(comparison: Comparison) -> Iterator[ClusterChange]:
+def cluster_changes(
+    comparison: Comparison, changed_paths: ChangedPaths = tuple
+) -> Iterator[ClusterChange]:
     """Yield the transition of every cluster that may differ or is removed.
 
     A cluster with an input that the head does not check has none: `coverage` reports it.
@@ -42,6 +45,9 @@ def cluster_changes(comparison: Comparison) -> Iterator[ClusterChange]:
         if successor and is_switched_off(base, successor):
             head = None
         if not _has_transition(comparison, base, head):
+            continue
+        unread_edits = _unread_edits(base, changed_paths)
+        if head and not unread_edits and not _may_differ(comparison, base, head):
             continue
 
         before = _existing_parts(comparison, base, successor)
@@ -56,6 +62,8 @@ def cluster_changes(comparison: Comparison) -> Iterator[ClusterChange]:
             adopted_topics=tuple(_adopted_topics(comparison, base, others)),
             base_state=comparison.deployment(base).state,
             head_state=comparison.deployment(head).state if head else "not-deployed",
+            is_between_revisions=True,
+            unread_edits=unread_edits,
         )
         yield ClusterChange(transition, comparison.base.environment_of(base))
 
@@ -114,8 +122,6 @@ def _has_transition(comparison: Comparison, base: Cluster, head: Cluster | None)
         return False  # Outputs record a deployment, and nothing applies them.
     if unchecked_input(comparison, base):
         return False
-    if head and not _may_differ(comparison, base, head):
-        return False
     latest = head or base
     is_plan = any(stack.prior for stack in latest.source.stacks)
     return not is_plan  # A plan has its own base.
@@ -124,6 +130,14 @@ def _has_transition(comparison: Comparison, base: Cluster, head: Cluster | None)
 def _may_differ(comparison: Comparison, base: Cluster, head: Cluster) -> bool:
     # The application that applies a directory is not among the files of its cluster.
     return base.source.destinations != head.source.destinations or comparison.may_differ(head)
+
+
+def _unread_edits(cluster: Cluster, changed_paths: ChangedPaths) -> tuple[str, ...]:
+    paths: set[str] = set()
+    for stack in cluster.source.stacks:
+        if stack.computed_paths:  # Only then is Git asked.
+            paths.update(filter(stack.may_load, changed_paths() or ()))
+    return tuple(sorted(paths.difference(cluster.files)))
 
 
 def _existing_parts(comparison: Comparison, base: Cluster, head: Cluster | None) -> Cluster:

@@ -10,6 +10,7 @@ from kafkalint.core.values import Value, any_of, known
 from kafkalint.knowledge import targets
 from kafkalint.model import Cluster, Container, Listener, Node, platform_of
 from kafkalint.model.facts import fact, once
+from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi import StrimziKafka
 from kafkalint.syntax.placeholders import placeholder
 
@@ -164,3 +165,12 @@ def strimzi_target(cluster: Cluster) -> dict[str, str]:
 def chart_protocol(listener: Listener) -> str:
     """Return the value under `auth` that sets its protocol in bitnami/kafka before chart 24."""
     return _CHART_PROTOCOLS.get(listener.name, "clientProtocol")
+
+
+def namespaces_of(cluster: Cluster) -> set[str]:
+    """Return the known namespaces of a cluster on Kubernetes: of its nodes, or else its topics."""
+    names = {node.definition().namespace for node in cluster.nodes if node.definition}
+    if not cluster.nodes:
+        resources = (item for item in cluster.resources if isinstance(item, KubernetesResource))
+        names = {resource.manifest.namespace for resource in resources}
+    return {name or cluster.source.default_namespace for name in names} - {""}

@@ -137,6 +137,7 @@ class Output(Rendering):
         unread: The unavailable values or incompletely rendered template of a unit.
         unread_templates: The same by template, for one whose literal parts are read by themselves.
         caveats: The open keys of the release of each unit.
+        texts: The rendered templates of each unit.
         digests: The `Source.manifests_digest` of each unit that has one.
         installers: The scripts and tools that pass values to Helm, but are not evaluated.
         without_brokers: The notice for each chart whose releases all omit its brokers, by the
@@ -154,6 +155,7 @@ class Output(Rendering):
     unread_templates: dict[str, UnreadInput] = field(default_factory=dict)
     caveats: dict[Unit, tuple[Caveat, ...]] = field(default_factory=dict)
     namespaces: dict[Unit, str] = field(default_factory=dict)
+    texts: dict[Unit, tuple[Text, ...]] = field(default_factory=dict)
     digests: dict[Unit, str] = field(default_factory=dict)
     installers: list[Installer] = field(default_factory=list)
     without_brokers: dict[str, Notice] = field(default_factory=dict)
@@ -189,9 +191,7 @@ class Output(Rendering):
             cluster = replace(cluster, files=(*cluster.files, values_file))
         if unit := cluster.unit:
             cluster = cluster.with_caveats(self.caveats.get(unit, ()))
-            if unit in self.digests:
-                source = replace(cluster.source, manifests_digest=self.digests[unit])
-                cluster = replace(cluster, source=source)
+            cluster = self._with_manifests(cluster, unit)
         for installer in self._installers_of_values(cluster):
             cluster = cluster.with_caveats(installer.caveats)
         if unread := self._unread_input(cluster):
@@ -199,6 +199,17 @@ class Output(Rendering):
                 cluster, gaps=replace(cluster.gaps, unread=(*cluster.gaps.unread, unread))
             )
         return cluster
+
+    def _with_manifests(self, cluster: Cluster, unit: Unit) -> Cluster:
+        if unit not in self.texts:
+            return cluster
+        inventory = cluster.source.inventory
+        source = replace(
+            cluster.source,
+            inventory=replace(inventory, manifests=inventory.manifests + self.texts[unit]),
+            manifests_digest=self.digests.get(unit, ""),
+        )
+        return replace(cluster, source=source)
 
     def _unread_input(self, cluster: Cluster) -> UnreadInput | None:
         if layered := self._layered_values(cluster):
@@ -815,6 +826,7 @@ class Units:
             self._output.digests[release.unit] = result.manifests_digest()
         self._output.caveats[release.unit] = self._caveats(release)
         self._output.namespaces[release.unit] = release.namespace
+        self._output.texts[release.unit] = tuple(chart.texts.values())
         self._output.charts.append(chart)
         self._installed.update(chart.texts)
         for path in chart.texts:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from kafkalint.core import paths
 from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster, Unit, platform_of
+from kafkalint.model.inputs import Inventory
 from kafkalint.readers.interface import Rendering
 from kafkalint.readers.kustomize.gitops import Applications
 from kafkalint.readers.kustomize.manifests import Manifest, with_manifests
@@ -27,15 +28,18 @@ class Overlays(Rendering):
 
     Attributes:
         replaced: The (reader name, path) pairs of inputs, which are not read by themselves.
+        builds: All objects of each overlay.
         built_sources: The source of Flux or Argo CD from which each unit was built.
         rendered_sources: The sources among the results of the builds, with the patches applied.
     """
 
     replaced: set[tuple[str, str]] = field(default_factory=set)
     notices: list[Notice] = field(default_factory=list)
+    builds: dict[Unit, Text] = field(default_factory=dict)
     built_sources: dict[Unit, Source] = field(default_factory=dict)
     rendered_sources: list[Source] = field(default_factory=list)
     applications: Applications | None = None
+    inventory_of: Callable[[Cluster], Inventory] = lambda cluster: Inventory()
 
     def completed(self, cluster: Cluster) -> Cluster:
         """Return a cluster with the tools that build and apply it, and their caveats."""
@@ -46,6 +50,7 @@ class Overlays(Rendering):
             cluster.source,
             destinations=tuple(dict.fromkeys(self.applications.destinations(sources))),
             gitops=self.applications.evidence(cluster),
+            inventory=self.inventory_of(cluster),
             omitted_files=self.applications.omitted_files(cluster),
         )
         cluster = replace(cluster, source=source).with_caveats(self.applications.caveats(cluster))

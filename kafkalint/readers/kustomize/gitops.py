@@ -79,6 +79,16 @@ class Applications:
         directory = local_paths.normalize(directory)
         return [item for item in self._candidates(directory) if self._reaches(item, directory)]
 
+    def owners(self, entry: str | Unit) -> list[Source]:
+        """Return the sources that apply a manifest, a directory or an overlay."""
+        if not self._files:
+            return []
+        if isinstance(entry, str):
+            return self._omissions.owners(entry)
+        if entry in self._built:
+            return [self._built[entry]]
+        return self._omissions.owners(entry.path)
+
     def destinations(self, sources: Sequence[Source]) -> Iterator[Destination]:
         """Yield the destinations of the sources that are deployed in this form."""
         rendered_origins = {source.spec.origin for source in self._rendered}

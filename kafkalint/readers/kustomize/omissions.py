@@ -44,6 +44,7 @@ class Omissions:
         self._sources_near = sources_near
         self._documents = cache(self._parse)
         self._users = cache(self._find_users)
+        self._direct_sources = cache(self._find_direct_sources)
         self.is_omitted = cache(self._is_omitted)
 
     def omits_manifest(self, path: str, unit: Unit | None) -> bool:
@@ -60,6 +61,16 @@ class Omissions:
             is_inside = directory.startswith(f"{entry}/") or entry == "."  # It may list "..".
             if (name in file.content or is_inside) and entry in self._listed(directory):
                 yield directory
+
+    def owners(self, entry: str) -> list[Source]:
+        """Return the deployed sources that apply an entry, or a kustomization that includes it."""
+        entries = [entry]
+        sources: list[Source] = []
+        for current in entries:
+            listers = (user for user in self._users(current) if user in self._kustomizations)
+            entries += [lister for lister in listers if lister not in entries]
+            sources += self._direct_sources(current)
+        return [source for source in sources if not self.is_omitted(source.spec.path)]
 
     def _deployers(self, path: str, unit: Unit | None) -> list[str]:
         if unit is None:
@@ -90,14 +101,16 @@ class Omissions:
 
     def _find_users(self, entry: str) -> list[str]:
         users = [*self.listers(entry)]
+        users += [source.spec.path for source in self._direct_sources(entry)]
+        return list(dict.fromkeys(users))
+
+    def _find_direct_sources(self, entry: str) -> list[Source]:
         is_directory = entry in self._kustomizations or bool(self._workspace.list(entry))
         directory = entry if is_directory else _parent(entry)
         if not is_directory and directory in self._kustomizations:
-            return users  # A source applies only what that kustomization lists.
-        for source in self._sources_near(directory):
-            if self._applies(source, directory) and source.spec.path != entry:
-                users.append(source.spec.path)
-        return list(dict.fromkeys(users))
+            return []  # A source applies only what that kustomization lists.
+        others = (source for source in self._sources_near(directory) if source.spec.path != entry)
+        return [source for source in others if self._applies(source, directory)]
 
     def _applies(self, source: Source, directory: str) -> bool:
         if self._names(source, directory) or source.has_component(directory):

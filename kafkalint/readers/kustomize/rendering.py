@@ -13,6 +13,7 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Selection, Traits, Workspace, read_or_none
 from kafkalint.readers.kustomize import PATCH_DEPTH, Overlays, mentions_kafka
 from kafkalint.readers.kustomize.gitops import Applications, may_change_manifests
+from kafkalint.readers.kustomize.inventories import Inventories
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Discovery
@@ -56,7 +57,8 @@ def render(
     applications = Applications(
         discovered.files, selection, workspace, overlays.built_sources, overlays.rendered_sources
     )
-    return replace(overlays, applications=applications)
+    inventories = Inventories(overlays.builds, applications, workspace)
+    return replace(overlays, applications=applications, inventory_of=inventories.of)
 
 
 def _may_reach_kafka(kustomizations: set[str], workspace: Workspace) -> bool:

@@ -27,12 +27,36 @@ class Source:
     Attributes:
         application: The name of the resource.
         destination: Where Argo CD applies it; None for Flux.
+        is_kept: Whether Flux leaves the resource in place when its manifest is removed.
     """
 
     spec: Mapping
     application: str
     is_flux: bool
     destination: Destination | None = None
+    is_kept: bool = False
+
+    @property
+    def label(self) -> str:
+        """The kind and name of the resource."""
+        kind = "Kustomization" if self.is_flux else "Application"
+        return f"{kind} {self.application}"
+
+    @property
+    def prunes(self) -> bool:
+        """Whether Flux deletes the objects that leave it."""
+        return self.is_flux and self.spec.word("prune") == "true"
+
+    @property
+    def prunes_on_deletion(self) -> bool:
+        """Whether Flux deletes its objects with it.
+
+        Source: `finalizerShouldDeleteResources` in fluxcd/kustomize-controller.
+        """
+        if self.spec.word("suspend") == "true":
+            return False
+        policy = self.spec.word("deletionPolicy")
+        return self.prunes if policy in ("", "MirrorPrune") else policy != "Orphan"
 
     @property
     def default_namespace(self) -> str:
@@ -98,9 +122,18 @@ def sources_of(document: Node) -> Iterator[Source]:
     api_version = document.word("apiVersion")
     spec = document.mapping("spec")
     if spec is not None and api_version.startswith(FLUX_API) and spec.word("path"):
-        yield Source(spec, document.word("metadata", "name"), is_flux=True)
+        name = document.word("metadata", "name")
+        yield Source(spec, name, is_flux=True, is_kept=disables_pruning(document))
     elif api_version.startswith(ARGO_API):
         yield from argo_sources(document)
+
+
+def disables_pruning(document: Node) -> bool:
+    """Return whether a label or an annotation exempts an object from Flux's garbage collection."""
+    key = "kustomize.toolkit.fluxcd.io/prune"
+    return any(
+        document.word("metadata", part, key) == "disabled" for part in ("labels", "annotations")
+    )
 
 
 def argo_sources(application: Node) -> Iterator[Source]:

@@ -147,6 +147,8 @@ class _Builder:
         if any(file.reader == helm.NAME for file in built_files):
             built_files += self._values_from_elsewhere(entry_point, build)
         unit = self._unit(entry_point, texts, built_files)
+        roots = tuple(resource.root for resource in build.resources)
+        result.builds[unit] = Text(entry_point.root.path, "", built=roots)
         if entry_point.source and built_files:
             result.built_sources[unit] = entry_point.source
         for resource in build.resources:

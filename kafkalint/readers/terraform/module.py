@@ -130,6 +130,7 @@ class RootModule:
         self.directories: set[str] = set()
         self.is_broken = False  # a file of some module could not be read
         self.read: dict[str, None] = {}
+        self.computed_paths: set[str] = set()
         self.notices: dict[Notice, None] = {}
         self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
         self.defaults: set[Origin] = set()  # the defaults of variables that are in use
@@ -359,6 +360,11 @@ class Module(EvaluationContext):
     def files(self, directory: str, pattern: str) -> list[str] | None:
         """Return the matching files of a directory relative to the root module, or None."""
         return self.root.matching_files(directory, pattern)
+
+    def record_computed_path(self, pattern: str) -> None:
+        """Record a path relative to the root module that is only partly known."""
+        if resolved := self.root.resolve(pattern):
+            self.root.computed_paths.add(paths.relative(resolved))
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from contextlib import suppress
+from dataclasses import replace
 from itertools import islice
 
 from kafkalint.core.limits import BudgetExceeded
@@ -77,7 +78,7 @@ def build_stack(root: RootModule) -> Stack:
     name = (root.unit.directory if root.unit else root.directory) or "."
     anchor = Origin(main, Span(1, 1, 1, 1))
     var_file = root.supplied.files[-1] if root.supplied.files else ""
-    state = _state(name, var_file, modules)
+    state = replace(_state(name, var_file, modules), computed_paths=frozenset(root.computed_paths))
     defaults = frozenset(root.defaults)
     has_machines = any(resource.type in MACHINE_TYPES for resource in resources)
     return Stack(

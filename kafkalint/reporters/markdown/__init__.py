@@ -30,7 +30,7 @@ _HEADINGS: Mapping[Level, str] = {
     "harm": "⚠️ kafkalint: {reason}",
     "unchecked": "⚠️ kafkalint: this change was not fully checked",
     "note": "ℹ️ kafkalint: passed, with {reason}",
-    "none": "✅ kafkalint: passed",
+    "none": "✅ kafkalint: passed, no known harm found",
 }
 _NOT_FOUND = "No Kafka cluster was found in the checked paths, before or after this change."
 

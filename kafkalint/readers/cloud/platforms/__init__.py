@@ -19,6 +19,7 @@ from typing import Protocol, cast
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Cluster, Gaps, Unit
 from kafkalint.readers.cloud import alerts
@@ -53,6 +54,9 @@ _OTHER_ENGINES = {
 }
 """Resource types for several products, with the argument that selects Kafka."""
 
+_READ_ONLY = regex(r"(?:module\.[\w-]++(?:\[[^\]]*+\])?\.)*+(?:data|provider|dependency)\.")
+"""The address of a block that deploys nothing."""
+
 
 class PlatformReader(Protocol):
     """The interface of a platform module."""
@@ -76,8 +80,9 @@ def load() -> tuple[PlatformReader, ...]:
 def clusters(stack: Stack) -> Reading:
     """Return the clusters and alerts that the resources of `stack` describe; raises nothing."""
     types = {resource.type for resource in stack.resources}
-    resources = tuple(replace(resource, state=stack.state) for resource in stack.resources)
-    stack = replace(stack, resources=resources)
+    state = replace(stack.state, resource_types=_resource_types(stack))
+    resources = tuple(replace(resource, state=state) for resource in stack.resources)
+    stack = replace(stack, resources=resources, state=state)
     reading = Reading()
     for platform in load():
         if not types.isdisjoint(platform.TYPES):
@@ -104,6 +109,12 @@ def clusters(stack: Stack) -> Reading:
         reading.clusters[:] = [replace(cluster, unit=unit) for cluster in reading.clusters]
     reading.alerts.extend(alerts.read(stack))
     return reading
+
+
+def _resource_types(stack: Stack) -> dict[str, str]:
+    types = dict.fromkeys(stack.other_blocks, "module")
+    types |= {item.address: item.type for item in stack.resources if not item.module}
+    return {address: type_ for address, type_ in types.items() if not _READ_ONLY.match(address)}
 
 
 def _in_stack(described: Iterable[Cluster], stack: Stack) -> Iterator[Cluster]:

@@ -58,6 +58,8 @@ _MIN_ZONES_PER_REGION = 3
 """The minimum number of zones assumed for a region that hosts brokers."""
 _UNSUPPORTED_IN_PATTERNS = ("{", "\\", "[!", "[^")
 """Alternatives, escapes and negated classes in a pattern of `fileset`."""
+_BRACED_PART = regex(r"\$?\{[^{}]*+\}")
+"""A placeholder in a path, or alternatives in a pattern."""
 
 TextPart = tuple[Value[Any], str]
 """A value and the placeholder to use if it is unknown; "" for literal text."""
@@ -440,8 +442,16 @@ def _unavailable(path: Value[Any]) -> Reason:
     return phrase("hcl.file-unavailable", path=str(path.data))
 
 
+def _path_pattern(path: Value[Any]) -> str:
+    """Return a path with `*` for each unknown part."""
+    text = path.known_part
+    return _BRACED_PART.sub("*", text) if isinstance(text, str) else "*"
+
+
 def read_file(path: Value[Any], scope: Scope) -> Text:
     """Return a file's text; raise NotKnown if it is missing or outside the workspace."""
+    if tf.find_unknown(path) is not None:
+        scope.world.record_computed_path(_path_pattern(path))
     tf.require_known(path)
     text = scope.world.file(tf.to_text(path.data))
     if text is None:
@@ -457,14 +467,23 @@ def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
 
 
 def _fileset(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
-    tf.require_known(directory, pattern)
+    files = _matching_files(scope, directory, pattern)
+    if not files.is_known:
+        scope.world.record_computed_path(f"{_path_pattern(directory)}/{_path_pattern(pattern)}")
+    return files
+
+
+def _matching_files(scope: Scope, directory: Value[Any], pattern: Value[Any]) -> Value[Any]:
+    unresolved = tf.find_unknown(directory, pattern)
+    if unresolved is not None:
+        return tf.unknown_from(unresolved.reason, unresolved, directory, pattern)
     start = tf.to_text(directory.data)
     wanted = posixpath.normpath(tf.to_text(pattern.data).lstrip("/"))
     if posixpath.basename(wanted) == "**":
         wanted += "/*"
     # Terraform joins both arguments, so the directory can be a pattern too.
     if has_wildcard(start) or any(mark in start + wanted for mark in _UNSUPPORTED_IN_PATTERNS):
-        return tf.unknown_from(phrase("hcl.unsupported-pattern"), directory, pattern)
+        return tf.unknown_from(phrase("hcl.unsupported-fileset"), directory, pattern)
     files = scope.world.files(start, wanted)
     if files is None:
         return tf.unknown_from(_unavailable(directory), directory, pattern)

@@ -40,6 +40,9 @@ class EvaluationContext:
     def files(self, directory: str, pattern: str) -> list[str] | None:
         """Return the matching files relative to a directory, or None outside the workspace."""
 
+    def record_computed_path(self, pattern: str) -> None:
+        """Record a path that is only partly known; `*` stands for any text."""
+
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings in `value` for redaction."""
 

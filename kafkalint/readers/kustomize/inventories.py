@@ -1,0 +1,140 @@
+"""The objects that are applied together with a cluster, and the GitOps objects that own it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+
+from kafkalint.core import paths
+from kafkalint.core.regex import regex
+from kafkalint.model import Cluster, Unit
+from kafkalint.model.facts.orchestrators import namespaces_of
+from kafkalint.model.inputs import Inventory
+from kafkalint.readers import file_search
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kustomize.gitops import Applications
+from kafkalint.readers.kustomize.sources import Source, disables_pruning
+from kafkalint.syntax import yaml
+from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node
+
+_NAMESPACE_KIND = regex(r"kind\W{1,4}Namespace\b")
+
+
+class Inventories:
+    """Finds the inventory of each cluster on Kubernetes.
+
+    Args:
+        builds: All objects of each overlay that was built.
+        applications: The sources of Flux and Argo CD.
+        workspace: Supplies the manifests that no overlay builds.
+    """
+
+    def __init__(
+        self, builds: Mapping[Unit, Text], applications: Applications, workspace: Workspace
+    ) -> None:
+        self._builds = builds
+        self._workspace = workspace
+        self._owners = cache(applications.owners)
+        self._manifests_in = cache(self._load_manifests)
+        self._namespace_objects = cache(self._find_namespace_objects)
+
+    def of(self, cluster: Cluster) -> Inventory:
+        """Return the inventory of a cluster, without the manifests of its chart."""
+        overlays = self._overlays(cluster)
+        entries: Sequence[str | Unit] = overlays or _entries(cluster)
+        direct = [source for entry in entries for source in self._owners(entry)]
+        inventory = self._ownership(cluster, direct)
+        if overlays:
+            return replace(inventory, manifests=tuple(self._builds[unit] for unit in overlays))
+        nearby = self._manifests_in(paths.parent(cluster.anchor.path))
+        manifests = tuple(text for text in nearby if direct or text.path in cluster.files)
+        return replace(inventory, manifests=manifests, nearby=nearby)
+
+    def _ownership(self, cluster: Cluster, direct: Sequence[Source]) -> Inventory:
+        owners = {source.label for source in self._with_ancestors(direct)}
+        deleting = self._with_ancestors(direct, lambda source: source.prunes_on_deletion)
+        pruning = {source.label for source in deleting if self._may_be_pruned(source)}
+        for label, is_pruned in self._namespaces(cluster, direct):
+            owners.add(label)
+            if is_pruned:
+                pruning.add(label)
+        return Inventory(owners=frozenset(owners), pruning_owners=frozenset(pruning))
+
+    def _overlays(self, cluster: Cluster) -> list[Unit]:
+        """Return the overlay of a cluster, or those that build its Helm release."""
+        if cluster.unit is None:
+            return []
+        if cluster.unit in self._builds:
+            return [cluster.unit]
+        return [overlay for overlay in self._builds if set(overlay.files) <= set(cluster.files)]
+
+    def _load_manifests(self, directory: str) -> tuple[Text, ...]:
+        files = self._workspace.list(directory)
+        return tuple(self._manifests_with(files, lambda text: "apiVersion" in text))
+
+    def _manifests_with(
+        self, files: Iterable[str], has_keywords: Callable[[str], bool]
+    ) -> Iterator[Text]:
+        candidates = (path for path in files if "/templates/" not in f"/{path}")
+        visible = (path for path in candidates if not self._workspace.is_hidden(path))
+        texts = file_search.files_with(visible, has_keywords, self._workspace)
+        return (text for text in texts if not is_kustomization(text.path))
+
+    def _with_ancestors(
+        self, sources: Sequence[Source], is_included: Callable[[Source], bool] = lambda _: True
+    ) -> list[Source]:
+        """Return the included sources, the included ones that apply those, and so on."""
+        result = list(filter(is_included, sources))
+        for source in result:  # grows while it runs
+            parents = filter(is_included, self._owners(source.spec.path))
+            result += [parent for parent in parents if parent not in result]
+        return result
+
+    def _may_be_pruned(self, source: Source) -> bool:
+        parents = self._owners(source.spec.path)
+        # The Kustomization that `flux bootstrap` creates prunes, and need not be in these files.
+        is_pruned = not parents or any(parent.prunes for parent in parents)
+        return is_pruned and not source.is_kept
+
+    def _namespaces(self, cluster: Cluster, owners: Sequence[Source]) -> Iterator[tuple[str, bool]]:
+        """Yield a cluster's Namespace objects that Flux applies, and whether it prunes each."""
+        if not any(source.is_flux for source in owners):
+            return
+        repository = file_search.repository_root(cluster.anchor.path, self._workspace)
+        directories = self._directories(owners)
+        for name in namespaces_of(cluster):
+            for root, entry in self._namespace_objects(name, repository):
+                for source in self._owners(entry):
+                    # Other Kubernetes clusters may have a namespace of the same name.
+                    if not directories.isdisjoint(self._directories([source])):
+                        yield f"Namespace {name}", source.prunes and not disables_pruning(root)
+
+    def _directories(self, sources: Sequence[Source]) -> set[str]:
+        return {paths.parent(source.spec.path) for source in self._with_ancestors(sources)}
+
+    def _find_namespace_objects(self, name: str, repository: str) -> list[tuple[Node, str | Unit]]:
+        """Return the objects that define a namespace, each with its overlay or else its file."""
+
+        def may_define(text: str) -> bool:
+            return name in text and _NAMESPACE_KIND.search(text) is not None
+
+        objects: list[tuple[Node, str | Unit]] = []
+        for overlay, build in self._builds.items():
+            objects += [(root, overlay) for root in build.built]
+        built_paths = {root.path for root, _ in objects}
+        files = (path for path in self._workspace.below(repository) if path not in built_paths)
+        for text in self._manifests_with(files, may_define):
+            objects += [(root, text.path) for root in yaml.roots(text)]
+        return [(root, entry) for root, entry in objects if _is_namespace(root, name)]
+
+
+def _is_namespace(root: Node, name: str) -> bool:
+    return root.word("kind") == "Namespace" and root.word("metadata", "name") == name
+
+
+def _entries(cluster: Cluster) -> Sequence[str]:
+    """Return the manifest of a cluster without an overlay, or the files of its Helm release."""
+    return cluster.unit.files if cluster.unit else [cluster.anchor.path]

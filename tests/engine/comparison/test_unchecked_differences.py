@@ -1,0 +1,266 @@
+"""A change to production is green only if each of its differences is known to be routine."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import pytest
+from checked_changes import Check, Result
+
+COMPOSE = """\
+services:
+  kafka:
+    image: bitnamilegacy/kafka:4.0.0
+    cap_drop: [NET_RAW, MKNOD]
+    volumes: [data:/bitnami/kafka]
+    environment:
+      KAFKA_CFG_NODE_ID: 1
+      KAFKA_CFG_PROCESS_ROLES: broker,controller
+      KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_CFG_LOG_DIRS: /bitnami/kafka/a,/bitnami/kafka/b
+      KAFKA_CFG_NUM_IO_THREADS: 8
+      KAFKA_CLIENT_USERS: shop,till
+volumes: {data: {}}
+"""
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: bus, namespace: streams, labels: {team: a}}
+spec:
+  kafka:
+    replicas: 3
+    listeners:
+      - name: tls
+        port: 9093
+        type: internal
+        tls: true
+        authentication: {type: tls}
+        configuration: {brokers: [{broker: 0, advertisedHost: a.example.com}]}
+    storage: {type: persistent-claim, size: 10Gi}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 1Gi}}
+  clientsCa: {generateCertificateAuthority: true}
+  entityOperator: {topicOperator: {}, userOperator: {}}
+"""
+RELEASE = """\
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: bus, namespace: streams}
+spec:
+  chart:
+    spec: {chart: kafka, version: 32.4.2, sourceRef: {kind: HelmRepository, name: bitnami}}
+  values:
+    networkPolicy: {allowExternal: true}
+    controller: {resourcesPreset: large}
+"""
+POLICY = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\n"
+NAMESPACE = "apiVersion: v1\nkind: Namespace\nmetadata: {name: streams}\n"
+TOPIC = """\
+resource "kafka_topic" "orders" {
+  name               = "orders"
+  partitions         = 6
+  replication_factor = 3
+  config             = {}
+}
+"""
+
+
+def unchecked(result: Result) -> str:
+    """Return the names that the report lists as unchecked."""
+    messages = [str(item["message"]) for item in result.changes if item["effect"] == "unchecked"]
+    return "".join(messages).removeprefix("The effect of changing ").removesuffix(" is unknown.")
+
+
+def overlay(*resources: str) -> dict[str, str]:
+    return {"bus/kustomization.yaml": f"resources: [{', '.join(resources)}]\n"}
+
+
+def flux(name: str, path: str = "bus", options: str = "prune: true") -> str:
+    return (
+        "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\n"
+        f"metadata: {{name: {name}}}\nspec: {{path: ./{path}, {options}}}\n"
+    )
+
+
+class TestKeys:
+    FILES: Mapping[str, str] = {"compose": COMPOSE, "kafka": KAFKA, "release": RELEASE}
+
+    @pytest.mark.parametrize(
+        ("file", "old", "new", "names"),
+        [
+            ("compose", "a,/bitnami/kafka/b", "b,/bitnami/kafka/a", "log.dirs"),
+            ("compose", "shop,till", "shop", "KAFKA_CLIENT_USERS"),
+            ("compose", "MKNOD", "ALL", "cap_drop"),
+            ("compose", "NET_RAW, MKNOD", "MKNOD, NET_RAW", ""),
+            ("compose", "THREADS: 8", "THREADS: 16", ""),
+            ("compose", "broker,controller", "broker, controller", ""),
+            ("kafka", "10Gi}", "10Gi, deleteClaim: true}", "storage.deleteClaim"),
+            (
+                "kafka",
+                "ty: true",
+                "ty: false",
+                "clientsCa.generateCertificateAuthority (Kafka bus)",
+            ),
+            ("kafka", ", userOperator: {}", "", "entityOperator.userOperator (Kafka bus)"),
+            ("kafka", "team: a", "team: b", ""),
+            ("release", "true", "false", "networkPolicy.allowExternal"),
+            ("release", "32.4.2", "32.4.3", ""),
+            ("release", "large", "xlarge", ""),
+        ],
+    )
+    def test_edit(self, check: Check, file: str, old: str, new: str, names: str) -> None:
+        path = f"prod/{file}.yaml"
+        result = check({path: self.FILES[file]}, {path: self.FILES[file].replace(old, new)})
+        assert unchecked(result) == names
+        assert ("passed, no known harm found" in result.comment) is (not names)
+
+    def test_added_broker_may_get_its_own_address(self, check: Check) -> None:
+        larger = KAFKA.replace("replicas: 3\n", "replicas: 4\n")
+        larger = larger.replace("}]", "}, {broker: 3, advertisedHost: d.example.com}]")
+        assert not unchecked(check({"kafka.yaml": KAFKA}, {"kafka.yaml": larger}))
+
+    def test_list_is_bounded(self, check: Check) -> None:
+        options = "    sysctls: {a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1}\n    cap_drop"
+        edited = COMPOSE.replace("    cap_drop", options)
+        result = check({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
+        assert unchecked(result).endswith("sysctls.e and 2 more")
+
+    def test_only_production_is_compared(self, check: Check) -> None:
+        path = "staging/compose.yaml"
+        assert not unchecked(check({path: COMPOSE}, {path: COMPOSE.replace("MKNOD", "ALL")}))
+
+    def test_certain_harm_replaces_the_list(self, check: Check) -> None:
+        result = check({"kafka.yaml": KAFKA}, {"kafka.yaml": KAFKA.replace("9093", "9094")})
+        assert (result.status, unchecked(result)) == (1, "")
+
+    def test_list_does_not_lift_the_guard_on_incompleteness(self, check: Check) -> None:
+        edited = COMPOSE.replace("    cap_drop", "    volume_driver: other\n    cap_drop")
+        result = check({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
+        assert (result.status, unchecked(result)) == (3, "volume_driver")
+
+
+@pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
+class TestObjects:
+    def test_existing_file_joins_the_overlay(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY} | overlay("kafka.yaml")
+        assert unchecked(check(base, overlay("kafka.yaml", "deny.yaml"))) == "NetworkPolicy deny"
+
+    def test_object_joins_an_applied_directory(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
+        assert unchecked(check(base, {"bus/deny.yaml": POLICY})) == "NetworkPolicy deny"
+
+    def test_object_of_another_namespace_is_unrelated(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
+        policy = POLICY.replace("deny", "deny, namespace: web")
+        assert not check(base, {"bus/deny.yaml": policy}).effects
+
+    def test_object_moves_to_another_file(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": f"{cluster}---\n{POLICY}"}
+        assert not check(base, {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}).effects
+
+    def test_directory_becomes_an_overlay(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}
+        assert not check(base, overlay("kafka.yaml", "deny.yaml")).effects
+
+
+def test_object_joins_a_chart(check: Check) -> None:
+    chart = {"bus/Chart.yaml": "name: bus\nversion: 1.0.0\n", "bus/templates/kafka.yaml": KAFKA}
+    assert unchecked(check(chart, {"bus/templates/deny.yaml": POLICY})) == "NetworkPolicy deny"
+
+
+@pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
+class TestPruning:
+    def effects(self, result: Result) -> list[str]:
+        assert result.status == 0
+        return [effect for effect, _ in result.effects]
+
+    @pytest.mark.parametrize(
+        ("options", "effect"),
+        [
+            ("prune: true", "deletes-data"),
+            ("prune: false", "unchecked"),
+            ("prune: true, deletionPolicy: Orphan", "unchecked"),
+        ],
+    )
+    def test_renamed_owner(self, check: Check, cluster: str, options: str, effect: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus", options=options)}
+        head = {"flux/bus.yaml": flux("events", options=options)}
+        assert self.effects(check(base | overlay("kafka.yaml"), head))[0] == effect
+
+    def test_renamed_owner_of_the_owner(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "apps/bus.yaml": flux("bus")}
+        base["flux/apps.yaml"] = flux("apps", "apps")
+        assert "deletes-data" in self.effects(check(base, {"flux/apps.yaml": flux("all", "apps")}))
+
+    def test_owner_moves_to_another_file(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
+        assert not check(base, {"flux/bus.yaml": "", "flux/events.yaml": flux("bus")}).effects
+
+    @pytest.mark.parametrize(
+        ("labels", "effect"),
+        [("", "deletes-data"), ("kustomize.toolkit.fluxcd.io/prune: disabled", "unchecked")],
+    )
+    def test_namespace_leaves(self, check: Check, cluster: str, labels: str, effect: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
+        base["bus/ns.yaml"] = NAMESPACE.replace("streams", f"streams, labels: {{{labels}}}")
+        result = check(base | overlay("ns.yaml", "kafka.yaml"), overlay("kafka.yaml"))
+        assert self.effects(result) == [effect]
+
+    @pytest.mark.parametrize(("site", "effects"), [("east", ["deletes-data"]), ("west", [])])
+    def test_namespace_of_another_kustomization(
+        self, check: Check, cluster: str, site: str, effects: list[str]
+    ) -> None:
+        base = {"bus/kafka.yaml": cluster, "east/bus.yaml": flux("bus")}
+        base |= {"tenants/all.yaml": NAMESPACE, f"{site}/tenants.yaml": flux("tenants", "tenants")}
+        head = {"tenants/all.yaml": NAMESPACE.replace("streams", "web")}
+        assert self.effects(check(base, head)) == effects
+
+
+class TestStacks:
+    ROUTE = 'resource "aws_route" "peer" {}\n'
+
+    @pytest.mark.parametrize(
+        ("successor", "names"),
+        [
+            ("", "aws_route.peer"),
+            (ROUTE.replace("{}", "{ count = 1 }"), ""),
+            (
+                'resource "aws_route" "b" {}\nmoved {\nfrom = aws_route.peer\nto = aws_route.b\n}',
+                "",
+            ),
+        ],
+        ids=["removed", "counted", "moved"],
+    )
+    def test_resource_leaves(self, check: Check, successor: str, names: str) -> None:
+        base = {"main.tf": TOPIC + self.ROUTE + 'data "aws_region" "here" {}\n'}
+        assert unchecked(check(base, {"main.tf": TOPIC + successor})) == names
+
+    @pytest.mark.parametrize(
+        "expression",
+        [
+            'yamldecode(file("${path.module}/sites/${terraform.workspace}.yaml"))',
+            'yamldecode(templatefile(format("sites/%s.yaml", terraform.workspace), {}))',
+            '{for name in fileset(".", "sites/*.{yaml,yml}") : name => file(name)}',
+        ],
+    )
+    def test_file_with_a_computed_path(self, check: Check, expression: str) -> None:
+        paths = ["infra/sites/east.yaml", "infra/owners.yaml"]
+        base = {"infra/main.tf": TOPIC.replace("{}", expression)} | dict.fromkeys(paths, "a: 1\n")
+        assert unchecked(check(base, dict.fromkeys(paths, "a: 2\n"))) == "infra/sites/east.yaml"
+
+
+@pytest.mark.parametrize(("remaining", "is_warning"), [("tls", False), ("scram-sha-512", True)])
+def test_warning_if_no_user_can_authenticate(
+    check: Check, remaining: str, is_warning: bool
+) -> None:
+    def user(name: str, method: str) -> str:
+        return (
+            "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaUser\n"
+            f"metadata: {{name: {name}, namespace: streams, labels: {{strimzi.io/cluster: bus}}}}\n"
+            f"spec: {{authentication: {{type: {method}}}}}\n"
+        )
+
+    users = {"shop.yaml": user("shop", "tls"), "till.yaml": user("till", remaining)}
+    result = check({"kafka.yaml": KAFKA} | users, {"shop.yaml": ""})
+    assert (result.status, result.comment.startswith("### ⚠️")) == (0, is_warning)
