@@ -31,6 +31,11 @@ def is_routine_kind(kind: str) -> bool:
     return _is_listed(kind, "routine-kinds") and not _is_listed(kind, "reported-kinds")
 
 
+def is_ordered(key: str) -> bool:
+    """Return whether the order of the items matters in a list with this key."""
+    return _is_listed(key, "ordered-keys")
+
+
 def is_per_node(name: str) -> bool:
     """Return whether a setting, a key or a kind gets a further item for each added node."""
     return _has_listed_part(name, "per-node")

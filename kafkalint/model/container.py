@@ -206,6 +206,8 @@ def flatten(
         path, node, origin = pending.pop()
         if isinstance(node, tree_node.Mapping):
             pending += [(f"{path}.{entry.key.text}", entry.value, entry.origin) for entry in node]
+            if not node.entries and path.endswith((".podSelector", ".namespaceSelector")):
+                fields[path.removeprefix(".")] = Value("{}", (origin,))  # It selects everything.
         elif isinstance(node, tree_node.Sequence):
             for index, item in enumerate(node):
                 pending.append((f"{path}.{item.word('id') or index}", item, item.origin))

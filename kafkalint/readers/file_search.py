@@ -13,6 +13,9 @@ from kafkalint.core.limits import Budget
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.text import Text
 
+_UNSUPPORTED = ("{", "}", "\\", "[!", "[^")
+_MAX_ALTERNATIVES = 100
+
 
 def resolve(directory: str, path: str) -> str:
     """Return the report path of `path` relative to `directory`; "" is the working directory."""
@@ -68,3 +71,17 @@ def glob(
 def has_wildcard(pattern: str) -> bool:
     """Return whether a pattern has `*`, `?` or a class of characters."""
     return any(character in pattern for character in "*?[")
+
+
+def alternatives(pattern: str) -> list[str] | None:
+    """Return the patterns that `*.{yaml,yml}` stands for in the glob libraries of Go.
+
+    Returns None for what is not supported: escapes, negated classes and several groups.
+    """
+    patterns = [pattern]
+    before, _, rest = pattern.partition("{")
+    group, brace, after = rest.partition("}")
+    if brace and group.count(",") < _MAX_ALTERNATIVES:
+        patterns = [before + choice + after for choice in group.split(",")]
+    is_supported = not any(mark in item for item in patterns for mark in _UNSUPPORTED)
+    return patterns if is_supported else None

@@ -198,7 +198,7 @@ def test_trailer_counts_in_a_squashed_message(check: Check) -> None:
 @pytest.mark.parametrize(("reason", "status"), [("copied last night", 0), ("", 1), ("REASON", 1)])
 def test_wrapped_trailer_ends_at_the_next_trailer(check: Check, reason: str, status: int) -> None:
     wrapped = "\n".join(trailer(check, reason).split())
-    commit_message(f"{wrapped}\nSigned-off-by: ops")
+    commit_message(f"{wrapped}\nCloses #12\nSigned-off-by: ops")
     assert check("json")[0] == status
 
 

@@ -184,7 +184,7 @@ def _changed_paths(transition: Transition, old: _Fields, new: _Fields) -> list[s
 
 
 def _values_by_key(fields: _Fields) -> defaultdict[_Key, Counter[object]]:
-    """Return the values that are not defaults, in a form that ignores the order of lists."""
+    """Return the values that are not defaults, in a form that ignores the order of most lists."""
     values: defaultdict[_Key, Counter[object]] = defaultdict(Counter)
     for path, value in fields.items():
         if not value.is_known or value.data != field_default(path):
@@ -200,7 +200,8 @@ def _key(path: str, fields: _Fields) -> _Key:
     for position, part in enumerate(parts, start=1):
         if part.isdecimal():
             name = fields.get(".".join([*parts[:position], "name"]), absent())
-            items.append(name.or_else(""))
+            is_ordered = bool(names) and routine_changes.is_ordered(names[-1])
+            items.append(name.or_else(part if is_ordered else ""))
             outer_list = ".".join(names)
         else:
             names.append(part)

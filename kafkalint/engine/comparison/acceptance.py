@@ -27,7 +27,8 @@ from kafkalint.syntax.placeholders import REASON
 
 _KEY = "Kafkalint-Accept"
 _TRAILER = regex(rf"(?im)^[ \t*-]*+{_KEY}:")  # squashing indents messages or lists them
-_OTHER_ITEM = regex(r"[A-Za-z-]++: |[*-] |---")  # another trailer, a list item or a rule
+_OTHER_ITEM = regex(r"[A-Za-z-]++(?:: | #\d)|\(cherry picked|[*-] |---")
+"""Another trailer, a footer such as `Closes #12`, a list item or a rule."""
 _UNUSED = phrase("accept.unused")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import product
 
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
@@ -105,12 +106,20 @@ class Inventories:
             return
         repository = file_search.repository_root(cluster.anchor.path, self._workspace)
         directories = self._directories(owners)
+        unowned = [
+            item for item in self._with_ancestors(owners) if not self._owners(item.spec.path)
+        ]
+        bootstrapped = self._directories(unowned)
         for name in namespaces_of(cluster):
             for root, entry in self._namespace_objects(name, repository):
-                for source in self._owners(entry):
+                is_kept = disables_pruning(root)
+                sources = self._owners(entry)
+                if not sources and paths.parent(root.path) in bootstrapped:
+                    yield f"Namespace {name}", not is_kept
+                for source in sources:
                     # Other Kubernetes clusters may have a namespace of the same name.
-                    if not directories.isdisjoint(self._directories([source])):
-                        yield f"Namespace {name}", source.prunes and not disables_pruning(root)
+                    if _overlap(directories, self._directories([source])):
+                        yield f"Namespace {name}", source.prunes and not is_kept
 
     def _directories(self, sources: Sequence[Source]) -> set[str]:
         return {paths.parent(source.spec.path) for source in self._with_ancestors(sources)}
@@ -129,6 +138,11 @@ class Inventories:
         for text in self._manifests_with(files, may_define):
             objects += [(root, text.path) for root in yaml.roots(text)]
         return [(root, entry) for root, entry in objects if _is_namespace(root, name)]
+
+
+def _overlap(directories: set[str], others: set[str]) -> bool:
+    pairs = product(directories, others)
+    return any(paths.is_within(one, other) or paths.is_within(other, one) for one, other in pairs)
 
 
 def _is_namespace(root: Node, name: str) -> bool:

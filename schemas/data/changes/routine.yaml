@@ -47,7 +47,10 @@ routine-keys: [
 reported-keys: [
   spec.selector, nodeSelector, networkPolicyPeers, labels.strimzi.io/*, "*Service.metadata.annotations",
   strimzi.io/managed, strimzi.io/pause-reconciliation, strimzi.io/force-*, strimzi.io/delete-*,
+  secretKeyRef, secretRef, provisioning.*command*, provisioning.*Script, provisioning.args,
 ]
+# The lists in which the order of the items matters
+ordered-keys: [entrypoint, command, args, users, clientUsers, "*passwords"]
 
 # The kinds of Kubernetes objects, and the types of a stack's resources.
 routine-kinds: [

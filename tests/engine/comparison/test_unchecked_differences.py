@@ -36,6 +36,8 @@ spec:
         port: 9093
         type: internal
         tls: true
+        networkPolicyPeers:
+          - podSelector: {}
         authentication: {type: tls}
         configuration: {brokers: [{broker: 0, advertisedHost: a.example.com}]}
     storage: {type: persistent-claim, size: 10Gi}
@@ -52,6 +54,7 @@ spec:
     spec: {chart: kafka, version: 32.4.2, sourceRef: {kind: HelmRepository, name: bitnami}}
   values:
     networkPolicy: {allowExternal: true}
+    sasl: {client: {users: [shop, till]}}
     controller: {resourcesPreset: large}
 """
 POLICY = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\n"
@@ -103,6 +106,14 @@ class TestKeys:
                 "clientsCa.generateCertificateAuthority (Kafka bus)",
             ),
             ("kafka", ", userOperator: {}", "", "entityOperator.userOperator (Kafka bus)"),
+            ("kafka", "10Gi}", "10Gi, deleteClaim: false}", ""),
+            (
+                "kafka",
+                "podSelector: {}",
+                "podSelector: null",
+                "listeners.networkPolicyPeers.podSelector",
+            ),
+            ("release", "shop, till", "till, shop", "sasl.client.users"),
             ("kafka", "team: a", "team: b", ""),
             ("release", "true", "false", "networkPolicy.allowExternal"),
             ("release", "32.4.2", "32.4.3", ""),
@@ -193,6 +204,10 @@ class TestPruning:
         base["flux/apps.yaml"] = flux("apps", "apps")
         assert "deletes-data" in self.effects(check(base, {"flux/apps.yaml": flux("all", "apps")}))
 
+    def test_namespace_beside_the_owner_leaves(self, check: Check, cluster: str) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus"), "flux/ns.yaml": NAMESPACE}
+        assert self.effects(check(base, {"flux/ns.yaml": ""})) == ["deletes-data"]
+
     def test_owner_moves_to_another_file(self, check: Check, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         assert not check(base, {"flux/bus.yaml": "", "flux/events.yaml": flux("bus")}).effects
@@ -241,7 +256,7 @@ class TestStacks:
         [
             'yamldecode(file("${path.module}/sites/${terraform.workspace}.yaml"))',
             'yamldecode(templatefile(format("sites/%s.yaml", terraform.workspace), {}))',
-            '{for name in fileset(".", "sites/*.{yaml,yml}") : name => file(name)}',
+            '{for name in fileset(".", "sites/[^_]*.yaml") : name => file(name)}',
         ],
     )
     def test_file_with_a_computed_path(self, check: Check, expression: str) -> None:

@@ -23,6 +23,7 @@ MATCHES = {
     (".", "**.yaml"): ["a.yaml"],
     (".", "*/*/*"): ["topics/eu/e.yaml"],
     (".", "topic?/c[0-9].*"): ["topics/c1.json"],
+    (".", "topics/[a-d]*.{yaml,json}"): ["topics/c1.json", "topics/d.yaml"],
     (".", "missing/*"): [],
     ("topics", "*"): [".b.yaml", "c1.json", "d.yaml"],
     ("topics/", "**"): [".b.yaml", "c1.json", "d.yaml", "eu/e.yaml"],
@@ -57,7 +58,7 @@ def test_matching_files(directory: str, pattern: str) -> None:
 @pytest.mark.parametrize(
     ("directory", "pattern", "reason"),
     [
-        (".", "topics/*.{yaml,yml}", "this pattern of fileset"),
+        (".", "{a,b}.{yaml,yml}", "this pattern of fileset"),
         (".", "[^b].yaml", "this pattern of fileset"),
         ("top*", "*.yaml", "this pattern of fileset"),
         (".", "../shared/*.yaml", "outside the checked directory"),

@@ -37,7 +37,7 @@ from kafkalint.readers.cloud.resource import (
     referenced_name,
 )
 from kafkalint.readers.cloud.typed_arguments import document
-from kafkalint.readers.file_search import has_wildcard
+from kafkalint.readers.file_search import alternatives, has_wildcard
 from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.readers.terraform.evaluation.values import (
@@ -56,10 +56,8 @@ _MAX_RANGE_ITEMS = 1024
 """The maximum length of a `range` result."""
 _MIN_ZONES_PER_REGION = 3
 """The minimum number of zones assumed for a region that hosts brokers."""
-_UNSUPPORTED_IN_PATTERNS = ("{", "\\", "[!", "[^")
-"""Alternatives, escapes and negated classes in a pattern of `fileset`."""
-_BRACED_PART = regex(r"\$?\{[^{}]*+\}")
-"""A placeholder in a path, or alternatives in a pattern."""
+_VARIABLE_PART = regex(r"\$?\{[^{}]*+\}|\[[^\[\]]*+\]|\\.")
+"""A placeholder in a path, or a group, a class or an escape in a pattern."""
 
 TextPart = tuple[Value[Any], str]
 """A value and the placeholder to use if it is unknown; "" for literal text."""
@@ -445,7 +443,7 @@ def _unavailable(path: Value[Any]) -> Reason:
 def _path_pattern(path: Value[Any]) -> str:
     """Return a path with `*` for each unknown part."""
     text = path.known_part
-    return _BRACED_PART.sub("*", text) if isinstance(text, str) else "*"
+    return _VARIABLE_PART.sub("*", text) if isinstance(text, str) else "*"
 
 
 def read_file(path: Value[Any], scope: Scope) -> Text:
@@ -478,15 +476,19 @@ def _matching_files(scope: Scope, directory: Value[Any], pattern: Value[Any]) ->
     if unresolved is not None:
         return tf.unknown_from(unresolved.reason, unresolved, directory, pattern)
     start = tf.to_text(directory.data)
-    wanted = posixpath.normpath(tf.to_text(pattern.data).lstrip("/"))
-    if posixpath.basename(wanted) == "**":
-        wanted += "/*"
+    patterns = alternatives(tf.to_text(pattern.data))
     # Terraform joins both arguments, so the directory can be a pattern too.
-    if has_wildcard(start) or any(mark in start + wanted for mark in _UNSUPPORTED_IN_PATTERNS):
+    if patterns is None or has_wildcard(start) or "{" in start:
         return tf.unknown_from(phrase("hcl.unsupported-fileset"), directory, pattern)
-    files = scope.world.files(start, wanted)
-    if files is None:
-        return tf.unknown_from(_unavailable(directory), directory, pattern)
+    files: set[str] = set()
+    for wanted in patterns:
+        wanted = posixpath.normpath(wanted.lstrip("/"))
+        if posixpath.basename(wanted) == "**":
+            wanted += "/*"
+        matches = scope.world.files(start, wanted)
+        if matches is None:
+            return tf.unknown_from(_unavailable(directory), directory, pattern)
+        files.update(matches)
     names = tf.Set(tf.known_from(name, directory) for name in sorted(files))
     return tf.known_from(names, directory, pattern)
 
