@@ -71,5 +71,5 @@ def _fill(platform: str, template: str, values: Mapping[str, object]) -> str:
 
 @cache
 def _load(platform: str) -> Mapping[str, Mapping[str, str]]:
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    return dict(yaml.load(read_data("schemas", "data", "targets", f"{platform}.yaml"), loader))
+    content = read_data("schemas", "data", "targets", f"{platform}.yaml")
+    return dict(yaml.load(content, yaml.CSafeLoader))

@@ -345,7 +345,6 @@ class Endpoint(Part):
     broker: int = -1
     listener: str = ""
     protocol: Value[str] = absent()
-    is_reachable: Value[bool] = absent()
     error: str = ""
     serves_anonymous: Value[bool] = absent()
     client_certificate: Value[str] = absent()  # "none", "requested", "required"

@@ -53,8 +53,6 @@ MAX_REFINED = 100_000
 
 _TOO_DEEP = phrase("limit.levels", limit=MAX_DEPTH)
 _OTHER_BREAK = regex(r"[\x85\u2028\u2029]")
-# Without libyaml PyYAML's own parser gives the same events, about ten times slower.
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _PROPERTIES = regex(r"(?:[&!]\S*|#[^\r\n]*|\s)*")
 _FIRST_LINE = regex(r"^( *+)[ \t]*+[^ \t\r\n]", re.MULTILINE)
 _BREAK = regex(r"\r\n|\n|\r")
@@ -97,7 +95,7 @@ def read(text: Text) -> list[Document]:
         if _differ(content, with_line_breaks):
             raise _hidden_line(text, content, breaks.start())
     try:
-        documents = _Builder(text, content, _LOADER(content).get_event).documents()
+        documents = _Builder(text, content, yaml.CSafeLoader(content).get_event).documents()
         if text.places is not None:
             _move_keys(documents, text.path)
         return documents
@@ -162,7 +160,7 @@ def _differ(content: str, other: str) -> bool:
 
 
 def _outline(content: str) -> Iterator[tuple[type, list[str]]]:
-    for event in yaml.parse(content, _LOADER):
+    for event in yaml.parse(content, yaml.CSafeLoader):
         yield type(event), (getattr(event, "value", None) or "").split()
 
 

@@ -13,8 +13,9 @@ from kafkalint import audit
 from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
 from kafkalint.core.errors import raise_all
 from kafkalint.engine import requirements
+from kafkalint.engine.expression import checker
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.rules import rule_validation
+from kafkalint.engine.rules import rule_validation, vocabulary
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Example, Rule
 
@@ -109,11 +110,18 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
     outcome = _outcome(rule, report)
     for finding in _results(report):
         if finding.rule.id == rule.id:
-            code = finding.problem.code
-            raise_all(rule_validation.problem_errors(rule, code, finding.subjects[0]))
+            _validate_templates(rule, finding)
         elif is_strict and finding.rule.group == rule.group and finding.severity >= Severity.HIGH:
             outcome.problems.append(f"a good example has {finding.name}: {finding.message}")
     return outcome
+
+
+def _validate_templates(rule: Rule, finding: Finding) -> None:
+    """Check all variants and translations against the values that the check has yielded."""
+    vocabulary.load()
+    scope = dict.fromkeys(finding.subjects[0], checker.ANY)
+    scope.update(checker.scope(rule.kind, rule.variable) or {})
+    raise_all(rule_validation._problem_errors(rule, finding.problem.code, scope))
 
 
 def _results(report: Report) -> list[Finding]:

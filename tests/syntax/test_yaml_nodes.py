@@ -149,15 +149,6 @@ def test_a_key_that_is_a_collection_is_its_source() -> None:
     ]
 
 
-def test_the_pure_python_parser_gives_the_same_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
-    content = "a: &x {b: 'c'}\nd: |\n  e\nf: [*x, !t g]\n"
-    expected = plain(root(content))
-
-    monkeypatch.delattr("yaml.CSafeLoader")
-
-    assert plain(root(content)) == expected
-
-
 def test_json_in_a_yaml_file_is_read_as_yaml() -> None:
     assert plain(root('{"Resources": {"A": [1, true, null, "x"]}}')) == {
         "Resources": {"A": ["1", "true", "null", "x"]}

@@ -5,7 +5,7 @@ The file need not fit its schema. Values of the wrong type are skipped: the sche
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from difflib import get_close_matches
 
 from kafkalint import checks
@@ -26,7 +26,7 @@ def errors(rule: Rule) -> Iterator[FileError]:
     """Yield the syntax errors, unknown names and type errors of a rule.
 
     The variables of a check's problems are only known when it runs, so only the syntax of their
-    templates is checked here: see `problem_errors`.
+    templates is checked here.
     """
     vocabulary.load()
     root = Field(rule.prose, rule.error)
@@ -46,20 +46,6 @@ def errors(rule: Rule) -> Iterator[FileError]:
         yield check.error(f"unknown check '{check.text}'; write a condition under 'require'")
     for code, _ in root["problems"].items():
         yield from _problem_errors(rule, code, scope=None)
-
-
-def problem_errors(rule: Rule, code: str, variables: Iterable[str]) -> Iterator[FileError]:
-    """Yield the errors in all variants and translations of one problem of a check.
-
-    Args:
-        rule: The rule of the check.
-        code: The problem code.
-        variables: The names of the values that the check yields with that code.
-    """
-    vocabulary.load()
-    scope = dict.fromkeys(variables, checker.ANY)
-    scope.update(_scope(rule) or {})
-    return _problem_errors(rule, code, scope)
 
 
 def _scope(rule: Rule) -> checker.Scope | None:

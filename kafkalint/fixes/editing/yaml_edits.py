@@ -26,7 +26,6 @@ from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import Replacement
 from kafkalint.fixes.editing.written_entry import LITERAL, needs_quotes
 
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _FLOW_INDICATOR = regex(r"[,\[\]{}?]")
 _NUMBER_LIKE = regex(r"[-+]?[\d.:_]+(?:[eE][-+]?\d+)?|[yYnN]")
 """Scalars that are strings to PyYAML, but not to all parsers."""
@@ -102,7 +101,7 @@ class Node:
 @lru_cache(maxsize=8)
 def parse(content: str) -> list[Node]:
     """Return the root of each document. Raises yaml.YAMLError."""
-    loader = _LOADER(content)
+    loader = yaml.CSafeLoader(content)
     roots = []
     while (event := loader.get_event()) is not None:
         if isinstance(event, yaml.DocumentStartEvent):
@@ -187,7 +186,7 @@ def _can_be_plain(text: str) -> bool:
     if needs_quotes(text) or _NUMBER_LIKE.fullmatch(text):
         return False
     try:
-        return bool(yaml.load(text, _LOADER) == text)
+        return bool(yaml.load(text, yaml.CSafeLoader) == text)
     except (yaml.YAMLError, ValueError):
         return False
 

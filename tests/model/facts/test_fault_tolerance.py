@@ -47,7 +47,6 @@ NOTHING_SET = "topics using broker defaults"
 
 def test_three_zones_three_replicas_two_in_sync_survive_everything() -> None:
     good = three("3", "2")
-    assert failure_outcomes.survives_broker_loss(good).data is True
     for what in ("any broker", "any zone"):
         for subject in (NOTHING_SET, "topic __consumer_offsets", "the controller quorum"):
             assert outcome(good, what, subject).writes.data is True
@@ -86,7 +85,6 @@ def test_an_unknown_number_leaves_the_verdict_unknown_and_others_decided() -> No
     unclear = three("${RF}", "2")
     assert outcome(unclear, "any broker", NOTHING_SET).writes.is_unknown
     assert outcome(unclear, "any broker", "topic __consumer_offsets").writes.data is True
-    assert failure_outcomes.survives_broker_loss(unclear).is_unknown
 
 
 def test_a_broker_without_a_rack_makes_zones_unknown() -> None:

@@ -11,7 +11,7 @@ from kafkalint.engine.rules import vocabulary
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import settings
-from kafkalint.model.facts.availability.failure_outcomes import survives_broker_loss
+from kafkalint.model.facts.availability.failure_outcomes import unseen_topics
 from kafkalint.model.facts.availability.racks import host_count, rack, zone_count
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, kafka_version
@@ -469,10 +469,11 @@ class TestTopicsThatAreNotShown:
             broker(number, configs=own | static(node__id=str(number))) for number in (1, 2, 3)
         ]
 
-        assert survives_broker_loss(of(*members, topics=())).data is True
+        assert not unseen_topics(of(*members, topics=()))
         hidden = of(*members, topics=(), refusals=(self.REFUSED,))
-        assert survives_broker_loss(hidden).is_unknown
-        assert "Describe on them" in str(survives_broker_loss(hidden).reason)
+        (unseen,) = unseen_topics(hidden)
+        assert unseen.is_unknown
+        assert "Describe on them" in str(unseen.reason)
 
 
 def test_node_without_visible_settings_or_quorum_is_a_broker() -> None:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.values import Value, all_of, all_origins, derive, known, unknown
+from kafkalint.core.values import Value, all_origins, derive, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability import failure_formulas as failure
@@ -101,17 +101,6 @@ def _broker_loss_cause(topic: Topic) -> Reason:
     if required < failure.DURABLE_COPIES:
         return phrase("loss.low-min-isr", replicas=replicas, min_isr=required)
     return NO_REASON
-
-
-@fact
-def survives_broker_loss(cluster: Cluster) -> Value[bool]:
-    """Return whether writes to all topics and the quorum continue while any one broker is down."""
-    conditions = [writes_survive_broker_loss(topic) for topic in used_topics(cluster)]
-    conditions += unseen_topics(cluster)
-    combined_quorum = quorum_of_brokers(cluster)
-    if combined_quorum is not None:
-        conditions.append(survives_voter_loss(combined_quorum))
-    return all_of(conditions)
 
 
 def topics_surviving_broker_loss(cluster: Cluster) -> list[Topic]:

@@ -317,7 +317,6 @@ def _endpoint(probe: Probe) -> Endpoint:
         broker=probe.broker,
         listener=visible(probe.listener or name),
         protocol=or_absent(probe.protocol),
-        is_reachable=or_absent(probe.reachable),
         error=probe.error,
         serves_anonymous=or_absent(probe.accepts_unauthenticated),
         client_certificate=or_absent(probe.client_certificate),
