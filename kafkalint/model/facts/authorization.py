@@ -111,8 +111,12 @@ def is_authorizing(cluster: Cluster) -> Value[bool]:
 
 @fact
 def sets_allow_everyone(node: Node) -> bool:
-    """Return whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access."""
-    return is_set(node, ALLOW_EVERYONE_KEY)
+    """Return whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access.
+
+    A chart's default counts, because the chart writes it to the configuration.
+    """
+    is_in_chart = node.cluster.platform == "helm" and ALLOW_EVERYONE_KEY in node.settings
+    return is_in_chart or is_set(node, ALLOW_EVERYONE_KEY)
 
 
 @fact

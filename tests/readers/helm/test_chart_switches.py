@@ -1,0 +1,65 @@
+"""No switch of a known chart causes an internal error, in any release that the data describes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kafkalint.audit import Options, audit_paths
+from kafkalint.core.package_data import json_table
+from kafkalint.knowledge import charts
+
+REFERENCES = {charts.BITNAMI: "bitnami/kafka", charts.CONFLUENT: "confluentinc/cp-helm-charts"}
+CHOICES: dict[str, list[object]] = {
+    "Protocol": ["tls", "mtls", "sasl", "sasl_tls"],
+    ".protocol": ["PLAINTEXT", "SSL", "SASL_SSL"],
+    "authorizerClassName": ["kafka.security.authorizer.AclAuthorizer"],
+    "sslClientAuth": ["none"],
+    "AntiAffinityPreset": ["hard"],
+    "processRoles": ["broker", "controller"],
+    "replicaCount": [0, 3],
+    "ReplicationFactor": [3],
+}
+"""The values of the switches that are not booleans, by the end of their path."""
+
+
+def releases() -> Iterator[tuple[str, str]]:
+    """Yield each chart with each version in which a value or a default changes."""
+    for name in REFERENCES:
+        data = json_table("charts", f"{name}.json")
+        versions = set().union(*data["defaults"].values(), *data["keys"].values()) - {""}
+        yield from ((name, version) for version in sorted(versions))
+
+
+def switches(chart: charts.Chart) -> Iterator[tuple[str, object]]:
+    for path in json_table("charts", f"{chart.name}.json")["defaults"]:
+        (default,) = chart.defaults(path) or [None]
+        if isinstance(default, bool):
+            yield path, not default
+        for ending, values in CHOICES.items():
+            if default is not None and path.endswith(ending):
+                yield from ((path, value) for value in values)
+
+
+@pytest.mark.conformance
+@pytest.mark.parametrize(("name", "version"), list(releases()))
+def test_each_switch_alone_and_all_together(
+    name: str, version: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    chart = charts.chart(name, version)
+    parameters = [{"name": path, "value": value} for path, value in switches(chart)]
+    variants = [*([parameter] for parameter in parameters), parameters]
+    items = [
+        {"name": f"bus-{number}", "chart": REFERENCES[name], "version": version, "set": variant}
+        for number, variant in enumerate(variants)
+    ]
+    monkeypatch.chdir(tmp_path)
+    Path("helmfile.yaml").write_text(yaml.safe_dump({"releases": items}))
+
+    report = audit_paths(["."], Options(environment="production", pedantic=True))
+
+    assert [notice.message for notice in report.crashes] == []
+    assert len(report.clusters) > len(items) / 2  # A few switches remove the brokers.
