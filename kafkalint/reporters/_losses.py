@@ -135,6 +135,8 @@ def _affected_partitions(loss: Loss) -> str:
 def _grouped(cluster: Cluster, checklist: Checklist) -> dict[str, list[Outcome]]:
     if cluster.published_metrics and cluster.published_metrics.is_degraded:
         return {}  # The predictions assume that all replicas are in sync.
+    if cluster.unread_values:
+        return {}  # The model has defaults that the deployment may replace.
     groups: dict[str, list[Outcome]] = {}
     for outcome in outcomes(cluster):
         groups.setdefault(outcome.failure, []).append(_with_caveats(outcome, cluster, checklist))
