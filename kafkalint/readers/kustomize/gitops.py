@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import cache
 
@@ -12,8 +13,10 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, Destination, GitOps
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.readers.interface import Selection, Workspace, read_or_none
+from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kustomize.omissions import Omissions
 from kafkalint.readers.kustomize.sources import Source, argo_sources, has_parameter, sources_of
 from kafkalint.syntax import tree_node, yaml
@@ -73,6 +76,19 @@ class Applications:
             yield from source.open_keys()
             if not is_built:
                 yield from source.patch_keys()
+        yield from self._rejecting_filters(cluster, directory)
+
+    def _rejecting_filters(self, cluster: Cluster, directory: str) -> Iterator[Caveat]:
+        """Yield the filters because of which no source may apply a manifest of a cluster."""
+        for path in cluster.files:
+            parent = local_paths.parent(path)
+            if cluster.unit:  # Its other files are the inputs of Helm or Kustomize.
+                if path not in cluster.unit.files[:1] or not local_paths.is_within(path, directory):
+                    continue
+                parent = directory
+            filters = [source.rejecting_filter(path) for source in self.sources(parent)]
+            if all(filters):
+                yield from filter(None, filters)
 
     def _applying_sources(self, directory: str) -> list[Source]:
         """Return the sources that apply a directory."""
@@ -199,8 +215,9 @@ class Applications:
 
     def _parse_sources(self, file: ClaimedFile) -> list[Source]:
         sources: list[Source] = []
-        for document in self._documents(file):
-            sources += sources_of(document)
+        for resource in self._objects(file):
+            for source in sources_of(resource.root):
+                sources.append(replace(source, is_conditional=bool(resource.conditional)))
         return sources
 
     def _generate_sources(self, file: ClaimedFile) -> list[Source]:
@@ -210,9 +227,9 @@ class Applications:
         sources: list[Source] = []
         budget = Budget()
         with suppress(BudgetExceeded):  # The Helm reader reports that.
-            for document in self._documents(file):
-                spec = document.mapping("spec")
-                if spec is None or document.word("kind") != "ApplicationSet":
+            for resource in self._objects(file):
+                spec = resource.root.mapping("spec")
+                if spec is None or resource.kind != "ApplicationSet":
                     continue
                 for application in ApplicationSet(spec, self._workspace, budget).applications():
                     sources += argo_sources(application)
@@ -221,9 +238,10 @@ class Applications:
     def _is_listed(self, path: str) -> bool:
         return any(self._omissions.listers(path))
 
-    def _documents(self, file: ClaimedFile) -> list[tree_node.Node]:
+    def _objects(self, file: ClaimedFile) -> list[KubernetesObject]:
+        """Return the resources of a file, or the literal parts of those in a template."""
         text = read_or_none(self._workspace, file.path)
-        return list(yaml.roots(text)) if text else []
+        return objects.read(text).objects if text else []
 
 
 def _mentions(file: ClaimedFile, path: str) -> bool:

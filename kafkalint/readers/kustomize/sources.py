@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.model.inputs import Caveat, Destination
+from kafkalint.readers.file_search import alternatives
 from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API
@@ -28,6 +29,7 @@ class Source:
         application: The name of the resource.
         destination: Where Argo CD applies it; None for Flux.
         is_kept: Whether Flux leaves the resource in place when its manifest is removed.
+        is_conditional: Whether it is in a template that adds or omits lines.
     """
 
     spec: Mapping
@@ -35,6 +37,7 @@ class Source:
     is_flux: bool
     destination: Destination | None = None
     is_kept: bool = False
+    is_conditional: bool = False
 
     @property
     def label(self) -> str:
@@ -106,8 +109,29 @@ class Source:
     def patch_keys(self) -> Iterator[Caveat]:
         """Yield its patches and components, which are caveats unless it was built."""
         for entry in self.changes:
-            if entry.key.text in _PATCH_KEYS and has_effect(entry.value):
+            if entry.key.text in _PATCH_KEYS and (self.is_conditional or has_effect(entry.value)):
                 yield Caveat(entry.key.text, entry.origin)
+        options = self.spec.entry("kustomize")
+        if options and self.is_conditional and not isinstance(options.value, Mapping):
+            yield Caveat("kustomize", options.origin)
+
+    def rejecting_filter(self, path: str) -> Caveat | None:
+        """Return the `directory.include` or `exclude` that may leave out a file below its path.
+
+        A pattern matches the relative path, and its `*` also matches slashes
+        (`getPotentiallyValidManifestFile` in Argo CD's repository server).
+        """
+        directory = next(filter(self.names, paths.parents(path)), ".")
+        name = paths.relative(path, directory)
+        for key, must_match in (("exclude", False), ("include", True)):
+            entry = self.spec.entry("directory", key)
+            if entry is None or not has_effect(entry.value):
+                continue
+            text = self.spec.word("directory", key)
+            patterns = alternatives(text) if text and not has_parameter(text) else None
+            if patterns is None or any(fnmatchcase(name, item) for item in patterns) != must_match:
+                return Caveat(f"directory.{key}", entry.origin)
+        return None
 
 
 def _may_be(path: str, directory: str) -> bool:

@@ -4,6 +4,7 @@ read: [
   repoURL, path, chart, targetRevision, ref, helm.releaseName, helm.valueFiles,
   helm.ignoreMissingValueFiles, helm.values.*, helm.valuesObject.*, helm.parameters.name,
   helm.parameters.value, helm.parameters.forceString, kustomize.patches.*, kustomize.components,
+  directory.exclude, directory.include,
 ]
 irrelevant: [
   name, directory.recurse, helm.apiVersions, helm.kubeVersion, helm.passCredentials, helm.skipCrds,
@@ -15,8 +16,6 @@ irrelevant: [
 ]
 open:
   plugin: all
-  directory.exclude: all
-  directory.include: all
   directory.jsonnet: all
   helm.fileParameters: all
   helm.namespace: [monitoring]
