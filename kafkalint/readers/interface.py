@@ -37,6 +37,7 @@ class SourceFile(NamedTuple):
     chart: str | None = None
     unit: Unit | None = None  # the unit that built this text; each unit is read separately
     release: Unit | None = None  # the Helm release that rendered it, even with default values
+    namespace: str = ""  # the `.Release.Namespace` with which it was rendered
 
     @property
     def directory(self) -> str:

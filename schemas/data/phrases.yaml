@@ -3210,6 +3210,9 @@ template.generated-value:
 template.invalid-or-unrendered:
   en: "{problem}; if this is a template, render it and pipe the result to `kafkalint check -`"
   ko: "{problem}; 템플릿이라면 렌더링한 결과를 `kafkalint check -`에 파이프로 전달하세요"
+template.invalid-output:
+  en: with the values in these files, its rendered output is {problem}
+  ko: "이 파일들의 값으로 렌더링한 결과를 읽을 수 없습니다: {problem}"
 template.not-read:
   en: this template is not read
   ko: 이 템플릿은 읽지 않습니다
@@ -3845,6 +3848,9 @@ chart.variables-declared:
 chart.unnamed:
   en: nothing names the chart of these values; for Kafka, {advice}
   ko: 이 값을 어느 차트가 사용하는지 알 수 없습니다; Kafka라면 {advice}
+chart.enabled-in-remote:
+  en: this enables Kafka in a chart that is not in the repository
+  ko: 저장소에 없는 차트의 Kafka를 켭니다
 chart.enabled-in-dependency:
   en: this enables Kafka in the dependency {name}, which is not in the repository
   ko: 저장소에 없는 의존 차트({name})의 Kafka를 켭니다

@@ -15,7 +15,7 @@ _MARKS = regex(
     rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
     rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
 )
-_NESTED_KAFKA = regex(rb"\n ++kafka:")
+_KAFKA_SECTION = regex(rb"(?m)^ *+kafka:")
 _KEY_START = regex(rb"(?<![^\s{,\"'])")  # at the start of _MARKS, it would be tried at every byte
 _KAFKA_HINTS = (b"kafka", b"sentry-kubernetes", b"offsetsTopicReplicationFactor")
 """Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
@@ -96,7 +96,7 @@ def may_hold_values(path: str, content: bytes) -> bool:
         return False
     if not any(hint in content for hint in _KAFKA_HINTS) and "kafka" not in path:
         return _may_deploy_local_chart(content)
-    if "values" in path and b"enabled: true" in content and _NESTED_KAFKA.search(content):
+    if "values" in path and b"enabled: true" in content and _KAFKA_SECTION.search(content):
         return True  # It may enable Kafka in a dependency.
     keys = (_KEY_START.match(content, mark.start()) for mark in _MARKS.finditer(content))
     return path.endswith(_DEPENDENCIES) or any(keys) or _may_deploy_local_chart(content)

@@ -136,7 +136,7 @@ class ChartValues(NamedTuple):
     replaced_templates: frozenset[str] = frozenset()  # of a local chart that does not render fully
     caveats: tuple[Caveat, ...] = ()  # those of the release, as opposed to its values
     parent_keys: tuple[str, ...] = ()
-    advice: Reason = NO_REASON  # how to check what the templates of a private chart make of them
+    advice: Reason = NO_REASON  # how to check what the templates of a chart without data render
 
     def below(self, key: str) -> ChartValues:
         """Return them as a parent chart sets them, under `key`."""

@@ -39,7 +39,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 _DEFAULT = "default"
 _MAX_DEPTH = 8
 _PART_START = regex(r"(?m)^(?=---[ \t\r]*$)")
-_ENVIRONMENTS = regex(r"(?m)^(?:environments|bases):.*\n(?:[ \t#-].*\n?|\r?\n)*+")
+_ENVIRONMENTS = regex(r"(?m)^(?:environments|bases|values):.*\n(?:[ \t#-].*\n?|\r?\n)*+")
 _KAFKA_CHART = regex(r"(?m)^[ {-]{0,20}(?:chart|name):.{0,200}kafka(?:-cluster)?(?![\w-])")
 _CHART = regex(r"(?m)^[ -]{0,20}chart: *[\"']?([^\s\"'{]*)(\{\{)?")
 _EXTERNAL = ("requiredEnv", "exec", "envExec", "fetchSecretValue")
@@ -350,9 +350,9 @@ class _State:
         self._variables = variables | self._variables
 
     def _preload_environments(self, part: Text, depth: int) -> None:
-        """Load the values of the literal `environments` and `bases` of a part before rendering it.
+        """Load the literal `values`, `environments` and `bases` of a part before rendering it.
 
-        Before version 1, a part could use the values of the environments that it defines.
+        Before version 1, a part could use the values that it defines itself.
         """
         for block in _ENVIRONMENTS.finditer(part.content):
             if "{{" in block[0] or "*" in block[0]:

@@ -8,11 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from kafkalint.core.obstacles import Obstacle
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Container, Node, Pod, RelatedService, Topic
-from kafkalint.model.inputs import Caveat
+from kafkalint.model.inputs import Caveat, UnreadInput
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.readers.helm import (
@@ -55,6 +56,9 @@ def cluster(values: ChartValues) -> Cluster | None:
         return None
     path = values.place.path
     chart = values.chart
+    if not chart.is_covered:
+        templates = UnreadInput(values.unseen, values.advice or Obstacle().offer(), frozenset())
+        nodes = tuple(replace(node, unread=(*node.unread, templates)) for node in nodes)
     release = HelmRelease(
         chart.title,
         values.place,

@@ -43,6 +43,7 @@ _SERVER_KEYS = frozenset(
 )
 """Values of a chart that runs Kafka. Those of a client name topics, addresses or credentials."""
 _VALUE = regex(r"(?<!not )\.Values\.([\w.]+)")
+_TOP_LEVEL_VALUE = regex(r"\.Values\.(\w+)")
 
 
 class _Installation(NamedTuple):
@@ -146,6 +147,8 @@ class KnownCharts:
         applies only to a copy of its Chart.yaml and values alone.
         """
         directory, description, values, dependencies = installation
+        if any(map(is_kafka, self._index.dependencies(directory))):
+            return  # It only wraps the chart that gets these values.
         files = self.files(directory)
         original = installations.upstream_chart(description)
         if original is not None and not self._has_templates(directory):
@@ -171,6 +174,12 @@ class KnownCharts:
         names = ("values.yaml", "Chart.yaml", "requirements.yaml")
         paths = (posixpath.join(directory, name) for name in names)
         return tuple(path for path in paths if releases.exists(path, self._workspace))
+
+    def keys_without_defaults(self, directory: str) -> set[str]:
+        """Return the top-level values that a chart's templates use, if it has no defaults."""
+        if self.defaults(directory).entries:
+            return set()
+        return set(_TOP_LEVEL_VALUE.findall(self._source(directory)))
 
     def has_alert_templates(self, directory: str) -> bool:
         """Return whether a chart's templates may render alerting rules."""

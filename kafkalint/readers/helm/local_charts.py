@@ -50,6 +50,9 @@ from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace.workspace import Files
 
+DEFAULT_NAMESPACE = "default"
+"""The value of `.Release.Namespace` if the files do not show it."""
+
 _OTHER_NAME = "qzjxwvk-name"
 _OTHER_NAMESPACE = "kvwxjzq"
 """Names that occur in no chart. They have the shape of Helm's defaults, as charts cut them."""
@@ -63,7 +66,7 @@ _DEPENDS = phrase("chart.depends-on-cluster")
 
 _INSTALL = {
     "Name": RELEASE_NAME,
-    "Namespace": "default",
+    "Namespace": DEFAULT_NAMESPACE,
     "Service": "Helm",
     "Revision": 1,
     "IsInstall": True,

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import cache
-from itertools import chain, islice, product
+from itertools import chain, filterfalse, islice, product
 from typing import NamedTuple
 
 from kafkalint.core import crashes, render_commands
@@ -31,6 +31,7 @@ from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.helm import (
     chart_values,
     deployed_charts,
+    embedded_brokers,
     helmfiles,
     installations,
     installers,
@@ -142,6 +143,7 @@ class Output(Rendering):
         installers: The scripts and tools that pass values to Helm, but are not evaluated.
         without_brokers: The notice for each chart whose releases all omit its brokers, by the
             path of its Chart.yaml.
+        switches: Where values enable the brokers of a chart that is not a local one.
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
@@ -159,6 +161,7 @@ class Output(Rendering):
     digests: dict[Unit, str] = field(default_factory=dict)
     installers: list[Installer] = field(default_factory=list)
     without_brokers: dict[str, Notice] = field(default_factory=dict)
+    switches: list[Origin] = field(default_factory=list)
 
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the releases replace."""
@@ -252,6 +255,11 @@ class Output(Rendering):
         archives = list(filter(is_kafka_archive, self.packed))
         yield from self._charts_without_brokers(audited, archives)
         yield from self._archives_without_cluster(audited, archives)
+        audited_files = {path for cluster in audited for path in cluster.files}
+        for switch in self.switches:
+            if switch.path not in audited_files:
+                message = joined("; ", (phrase("chart.enabled-in-remote"), Obstacle().offer()))
+                yield Notice("unreadable", switch.path, switch.line, message)
 
     def _charts_without_brokers(
         self, audited: Sequence[Cluster], archives: Sequence[str]
@@ -318,7 +326,33 @@ class Units:
             if path not in self._output.values_files:
                 self._report(path, phrase("chart.unused-values"))
         self._output.switched_off.update(self._known.switched_off)
+        with crashes.contained(self._notices, "searching values for brokers"):
+            self._output.switches.extend(self._remote_switches(discovered, built))
         return self._output
+
+    def _remote_switches(
+        self, discovered: Discovery, built: Sequence[SourceFile]
+    ) -> Iterator[Origin]:
+        """Yield where the selected values enable brokers, unless a local chart may take them."""
+        paths = (file.path for file in discovered.files if file.named and helm.NAME in file.sources)
+        texts = [read_or_none(self._files, path) for path in paths]
+        texts += [file.text for file in built if file.named]
+        used = {path for unit in self._output.texts for path in unit.files}
+        used.update(filterfalse(helm.is_helmfile, self._output.values_files))
+        for text in filter(None, texts):
+            if text.path in used or helm.enclosing_chart(text.path, self._files) is not None:
+                continue
+            is_values_file = self._may_be_remote_values(text.path)
+            if switch := embedded_brokers.find_switch(text, is_values_file=is_values_file):
+                yield switch
+
+    def _may_be_remote_values(self, path: str) -> bool:
+        if any("kafka" in self._known.defaults(chart.directory) for chart in self._output.charts):
+            return False
+        name = posixpath.basename(path)
+        is_passed = any(name in installer.words for installer in self._output.installers)
+        is_named_so = "values" in path and not releases.is_example(path)
+        return is_passed or is_named_so or bool(self._helmfiles)
 
     def _report_other_releases(self, directory: str) -> None:
         """Add a notice if a chart depends on a published release of a local chart with brokers."""
@@ -691,7 +725,7 @@ class Units:
 
     def _conventional_stacks(self, directory: str) -> list[tuple[Layer, ...]]:
         defaults = self._known.defaults(directory)
-        chart_keys = set(defaults.entries)
+        chart_keys = {*defaults.entries, *self._known.keys_without_defaults(directory)}
         chart_keys.update(dependency.key for dependency in self._index.dependencies(directory))
         fixtures = self._test_fixtures(directory)
         return self._values_files.stacks(directory, defaults, chart_keys, fixtures)
@@ -746,6 +780,7 @@ class Units:
         The file of an optional feature is a release only if it changes Kafka.
         """
         evaluate = cache(lambda stack: self._evaluate(self._release(directory, stack)))
+        needs_values = bool(self._known.keys_without_defaults(directory))
         needs_defaults = True
         for stack in stacks:
             if not self._is_selected(self._release(directory, stack)):
@@ -760,7 +795,9 @@ class Units:
             is_deployment = is_named or releases.names_deployment(stack, directory)
             if not is_deployment and result.fingerprint() == evaluate(stack[:-1]).fingerprint():
                 continue
-            if not is_empty_example and _may_be_production(result, path, directory):
+            if not is_empty_example and (
+                needs_values or _may_be_production(result, path, directory)
+            ):
                 needs_defaults = False
             yield result
         if needs_defaults and self._is_selected(self._release(directory, ())):
@@ -838,8 +875,9 @@ class Units:
 
     def _advice(self, result: _Result) -> Reason:
         """Return the next step for a release with all its values, unless it is fully evaluated."""
-        has_private_chart = any(values.chart.name == charts.PRIVATE for values in result.known)
-        if has_private_chart or result.unknown or result.problems:
+        known = (values.chart for values in result.known)
+        lacks_data = any(chart.name == charts.PRIVATE or not chart.is_covered for chart in known)
+        if lacks_data or result.unknown or result.problems:
             return self._offers.for_rendering(result.release, result.rendered)
         return NO_REASON
 
@@ -900,13 +938,14 @@ class Units:
         if known or (chart.texts and configures_brokers):
             claimed += unrendered
             self._output.unrendered.update(chart.failed)
+        namespace = release.namespace or local_charts.DEFAULT_NAMESPACE
         replaced = {path for values in known for path in values.replaced_templates}
         for reader, text in claimed:
             if reader == workloads.NAME and text.path in replaced:
                 continue
             if not self._selection.excluded.ignores(text.path):
                 file = SourceFile(text.path, text, True, chart.directory, unit, release.unit)
-                self._output.manifests.append((reader, file))
+                self._output.manifests.append((reader, file._replace(namespace=namespace)))
 
     def _unrendered_manifests(self, chart: RenderedChart) -> Iterator[tuple[str, Text]]:
         """Yield the source of each template that failed, with each reader that claims it."""

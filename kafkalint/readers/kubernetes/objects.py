@@ -36,6 +36,8 @@ class BrokenDocument(NamedTuple):
 
     def notice(self, path: str, workspace: Workspace) -> Notice:
         """Return a "skipped" notice for a template without brokers, otherwise "unreadable"."""
+        if self.text.places is not None and isinstance(self.problem, SyntaxProblem):
+            return self._rendering_notice(path, _chart_of_template(path, workspace))
         is_template = placeholders.placeholder(self.text.content) is not None
         line = self.problem.line
         if not is_template or not isinstance(self.problem, SyntaxProblem):
@@ -52,6 +54,14 @@ class BrokenDocument(NamedTuple):
         advice = Obstacle(uses_strimzi=has_strimzi_cluster(self.text.plain)).offer()
         message = joined("; ", (message, advice))
         return Notice(kind, path, line, message, deployment=chart, chart=chart)
+
+    def _rendering_notice(self, path: str, chart: str) -> Notice:
+        """Return the notice for rendered text, whose lines are not those of its template."""
+        reason = phrase("template.invalid-output", problem=self.problem.reason)
+        # With the same values, Helm would fail too.
+        advice = Obstacle(uses_strimzi="kafka.strimzi.io/" in self.text.plain).offer()
+        message = joined("; ", (reason, advice))
+        return Notice("unreadable", path, 0, message, deployment=chart, chart=chart)
 
 
 def _chart_of_template(path: str, workspace: Workspace) -> str:

@@ -56,7 +56,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         for file in directory_files:
             resources += _objects(file, workspace, reading)
         for applied in _deployments(resources):
-            deployed = Resources(applied, reading.notices)
+            deployed = Resources(applied, reading.notices, directory_files[0].namespace)
             clusters = _clusters(deployed)
             reading.clusters.extend(clusters or _configured_only(deployed, workspace))
     if any(file.text.built for file in files):  # generators load property files

@@ -34,10 +34,12 @@ def is_headless(service: KubernetesObject) -> bool:
 def names(pod: Pod, resources: Resources, configured: Iterable[Value[str]]) -> tuple[str, ...]:
     """Return every DNS name under which other pods may reach the pod.
 
-    If the manifest has no namespace, it is inferred from the addresses in `configured`.
+    If the manifest has no namespace, it is that of the release or of an address in `configured`.
     """
     short_names = _short_names(pod, resources)
     namespaces = [pod.namespace] if pod.namespace else _namespaces_in(configured)
+    if resources.release_namespace and not pod.namespace:
+        namespaces.append(resources.release_namespace)
     qualified_names = (
         f"{name}.{namespace}{domain}"
         for name, namespace, domain in product(short_names, namespaces, _DOMAINS)

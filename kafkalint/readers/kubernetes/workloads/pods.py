@@ -51,15 +51,18 @@ class Selector(NamedTuple):
 class Resources:
     """An index of resources that are applied together.
 
-    Skipped resources are reported in `notices`.
+    Skipped resources are reported in `notices`. `release_namespace` is where Helm installs those
+    without a namespace, or "" if Helm does not render them.
     """
 
     def __init__(
         self,
         objects: Sequence[KubernetesObject],
         notices: list[Notice],
+        release_namespace: str,
     ) -> None:
         self.objects = objects
+        self.release_namespace = release_namespace
         self.notices = notices
         self._by_name: dict[tuple[str, str], list[KubernetesObject]] = {}
         for resource in sorted(objects, key=lambda item: item.root.path.endswith(_APPLIED)):
