@@ -474,7 +474,6 @@ examples:
               - {resource: {type: topic, name: payments}, operations: [Read], type: deny}
   - bad: .
     name: the last user
-    finds: ["cluster orders [no-credentials-left]", "user shop [user-removed]"]
     files:
       before/kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
@@ -489,6 +488,18 @@ examples:
       before/user.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
         kind: KafkaUser
+        # finding: user-removed
         metadata: {name: shop, namespace: streams, labels: {strimzi.io/cluster: orders}}
         spec: {authentication: {type: tls}}
       user.yaml: ""
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, namespace: streams}
+        spec:
+          # finding: no-credentials-left
+          kafka:
+            replicas: 3
+            listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
+            storage: {type: persistent-claim, size: 100Gi}
+          zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}

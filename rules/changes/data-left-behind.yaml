@@ -589,7 +589,6 @@ examples:
         }
   - bad: .
     name: a renamed Flux Kustomization
-    finds: ["cluster orders [owner-pruned]"]
     files:
       before/streams/kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
@@ -611,3 +610,14 @@ examples:
         kind: Kustomization
         metadata: {name: events}
         spec: {path: ./streams, prune: true}
+      streams/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, namespace: streams}
+        spec:
+          # finding: owner-pruned
+          kafka:
+            replicas: 3
+            listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
+            storage: {type: persistent-claim, size: 100Gi}
+          zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}

@@ -381,7 +381,7 @@ class TestPullRequest:
     ) -> None:
         heading = comment({"web/index.html": "<p>"}).output.splitlines()[0]
 
-        assert heading == "### ✅ kafkalint: passed (1 deployment not checked)"
+        assert heading == "### ✅ kafkalint: passed, no known harm found (1 deployment not checked)"
 
     @pytest.mark.parametrize(
         ("directory", "trailer", "status"),
