@@ -86,8 +86,12 @@ class Applications:
                 if path not in cluster.unit.files[:1] or not local_paths.is_within(path, directory):
                     continue
                 parent = directory
-            filters = [source.rejecting_filter(path) for source in self.sources(parent)]
-            if all(filters):
+            by_server: dict[str, list[Caveat | None]] = {}
+            for source in self.sources(parent):
+                # One application renders a unit, but several can share plain manifests.
+                server = "" if cluster.unit else source.server
+                by_server.setdefault(server, []).append(source.rejecting_filter(path))
+            for filters in filter(all, by_server.values()):
                 yield from filter(None, filters)
 
     def _applying_sources(self, directory: str) -> list[Source]:

@@ -67,6 +67,13 @@ class Source:
         return self.destination.namespace if self.destination else ""
 
     @property
+    def server(self) -> str:
+        """The URL or the name of the Kubernetes cluster to which Argo CD applies it, or ""."""
+        if self.destination is None:
+            return ""
+        return self.destination.server or self.destination.name
+
+    @property
     def path(self) -> str:
         """The applied directory, relative to the root of its repository."""
         return posixpath.normpath(self.spec.word("path").strip("/"))
