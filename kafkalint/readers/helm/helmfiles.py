@@ -28,6 +28,7 @@ from kafkalint.readers.helm.published_charts import with_local_source
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.key_tables import key_table
+from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.syntax import Template, TemplateError, parse
@@ -354,13 +355,15 @@ class _State:
 
         Before version 1, a part could use the values that it defines itself.
         """
+        part_count = len(self._parts)
         for block in _ENVIRONMENTS.finditer(part.content):
-            if "{{" in block[0] or "*" in block[0]:
+            if "{{" in block[0]:
                 continue
             line = part.line + part.content.count("\n", 0, block.start())
-            part_count = len(self._parts)
-            self._add_part(releases.parse_values(Text(part.path, block[0], line)), depth)
-            del self._parts[part_count:]  # The rendered part adds them again.
+            # With an alias of an anchor in another block, it does not parse.
+            if section := yaml.mapping(Text(part.path, block[0], line)):
+                self._add_part(section, depth)
+        del self._parts[part_count:]  # The rendered part adds them again.
 
     def _add_part(self, part: Mapping, depth: int) -> None:
         self._run.budget.spend(20)

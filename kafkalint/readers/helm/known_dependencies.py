@@ -175,11 +175,13 @@ class KnownCharts:
         paths = (posixpath.join(directory, name) for name in names)
         return tuple(path for path in paths if releases.exists(path, self._workspace))
 
-    def keys_without_defaults(self, directory: str) -> set[str]:
-        """Return the top-level values that a chart's templates use, if it has no defaults."""
-        if self.defaults(directory).entries:
-            return set()
+    def template_keys(self, directory: str) -> set[str]:
+        """Return the top-level values that a chart's templates use."""
         return set(_TOP_LEVEL_VALUE.findall(self._source(directory)))
+
+    def needs_values(self, directory: str) -> bool:
+        """Return whether a chart's templates use values, although it has no defaults."""
+        return not self.defaults(directory).entries and bool(self.template_keys(directory))
 
     def has_alert_templates(self, directory: str) -> bool:
         """Return whether a chart's templates may render alerting rules."""

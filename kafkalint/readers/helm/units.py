@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import cache
-from itertools import chain, filterfalse, islice, product
+from itertools import chain, islice, product
 from typing import NamedTuple
 
 from kafkalint.core import crashes, render_commands
@@ -52,6 +52,7 @@ from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
+from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import unknown_function
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, plain
@@ -143,7 +144,7 @@ class Output(Rendering):
         installers: The scripts and tools that pass values to Helm, but are not evaluated.
         without_brokers: The notice for each chart whose releases all omit its brokers, by the
             path of its Chart.yaml.
-        switches: Where values enable the brokers of a chart that is not a local one.
+        remote_brokers: The notices for loose values that enable the brokers of a remote chart.
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
@@ -161,7 +162,7 @@ class Output(Rendering):
     digests: dict[Unit, str] = field(default_factory=dict)
     installers: list[Installer] = field(default_factory=list)
     without_brokers: dict[str, Notice] = field(default_factory=dict)
-    switches: list[Origin] = field(default_factory=list)
+    remote_brokers: list[Notice] = field(default_factory=list)
 
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the releases replace."""
@@ -256,10 +257,7 @@ class Output(Rendering):
         yield from self._charts_without_brokers(audited, archives)
         yield from self._archives_without_cluster(audited, archives)
         audited_files = {path for cluster in audited for path in cluster.files}
-        for switch in self.switches:
-            if switch.path not in audited_files:
-                message = joined("; ", (phrase("chart.enabled-in-remote"), Obstacle().offer()))
-                yield Notice("unreadable", switch.path, switch.line, message)
+        yield from (notice for notice in self.remote_brokers if notice.path not in audited_files)
 
     def _charts_without_brokers(
         self, audited: Sequence[Cluster], archives: Sequence[str]
@@ -327,32 +325,57 @@ class Units:
                 self._report(path, phrase("chart.unused-values"))
         self._output.switched_off.update(self._known.switched_off)
         with crashes.contained(self._notices, "searching values for brokers"):
-            self._output.switches.extend(self._remote_switches(discovered, built))
+            self._report_remote_brokers(discovered, built)
         return self._output
 
-    def _remote_switches(
-        self, discovered: Discovery, built: Sequence[SourceFile]
-    ) -> Iterator[Origin]:
-        """Yield where the selected values enable brokers, unless a local chart may take them."""
-        paths = (file.path for file in discovered.files if file.named and helm.NAME in file.sources)
-        texts = [read_or_none(self._files, path) for path in paths]
-        texts += [file.text for file in built if file.named]
-        used = {path for unit in self._output.texts for path in unit.files}
-        used.update(filterfalse(helm.is_helmfile, self._output.values_files))
-        for text in filter(None, texts):
-            if text.path in used or helm.enclosing_chart(text.path, self._files) is not None:
+    def _report_remote_brokers(self, discovered: Discovery, built: Sequence[SourceFile]) -> None:
+        """Record the releases and the loose values that enable brokers in an unknown chart."""
+        texts = list(self._texts_with_switch(discovered))
+        overlaid = [file for file in built if embedded_brokers.may_have_switch(file.text)]
+        if not texts and not overlaid:
+            return
+        used: set[str] = set()
+        for release in self._all_releases(texts, built if overlaid else ()):
+            used.update(release.unit.files)
+            if release.chart.directory is None and not installations.is_kafka(release.chart):
+                advice = offers.for_remote_release(release)
+                self._notices.extend(embedded_brokers.notices(release.values, advice))
+        for text in texts:
+            if text.path not in used and self._may_be_remote_values(text.path):
+                notices = embedded_brokers.notices(yaml.mapping(text), Obstacle().offer())
+                self._output.remote_brokers.extend(notices)
+
+    def _texts_with_switch(self, discovered: Discovery) -> Iterator[Text]:
+        for file in discovered.files:
+            if not file.named or helm.NAME not in file.sources:
                 continue
-            is_values_file = self._may_be_remote_values(text.path)
-            if switch := embedded_brokers.find_switch(text, is_values_file=is_values_file):
-                yield switch
+            if helm.enclosing_chart(file.path, self._files) is None:
+                text = read_or_none(self._files, file.path)
+                if text and embedded_brokers.may_have_switch(text):
+                    yield text
+
+    def _all_releases(
+        self, texts: Sequence[Text], built: Sequence[SourceFile]
+    ) -> Iterator[Release]:
+        """Yield the releases of any chart, which are otherwise not worth evaluating."""
+        for helmfile in self._helmfiles:
+            yield from helmfiles.evaluate(helmfile.path, self._files, lambda _: True).releases
+        for text in texts:
+            yield from deployed_charts.read(text, self._files, [], lambda _: True)
+        for file in built:
+            applied = [other.text for other in built if other.unit is file.unit]
+            yield from deployed_charts.read(file.text, self._files, [], lambda _: True, applied)
 
     def _may_be_remote_values(self, path: str) -> bool:
-        if any("kafka" in self._known.defaults(chart.directory) for chart in self._output.charts):
+        if path in self._output.values_files:
             return False
-        name = posixpath.basename(path)
-        is_passed = any(name in installer.words for installer in self._output.installers)
-        is_named_so = "values" in path and not releases.is_example(path)
-        return is_passed or is_named_so or bool(self._helmfiles)
+        local = [chart.directory for chart in self._output.charts]
+        for installer in self._output.installers:
+            if posixpath.basename(path) in installer.words:
+                return not any(map(installer.mentions, local))
+        if self._helmfiles or any("kafka" in self._known.defaults(chart) for chart in local):
+            return False
+        return "values" in path and not releases.is_example(path)
 
     def _report_other_releases(self, directory: str) -> None:
         """Add a notice if a chart depends on a published release of a local chart with brokers."""
@@ -725,7 +748,7 @@ class Units:
 
     def _conventional_stacks(self, directory: str) -> list[tuple[Layer, ...]]:
         defaults = self._known.defaults(directory)
-        chart_keys = {*defaults.entries, *self._known.keys_without_defaults(directory)}
+        chart_keys = {*defaults.entries, *self._known.template_keys(directory)}
         chart_keys.update(dependency.key for dependency in self._index.dependencies(directory))
         fixtures = self._test_fixtures(directory)
         return self._values_files.stacks(directory, defaults, chart_keys, fixtures)
@@ -780,7 +803,7 @@ class Units:
         The file of an optional feature is a release only if it changes Kafka.
         """
         evaluate = cache(lambda stack: self._evaluate(self._release(directory, stack)))
-        needs_values = bool(self._known.keys_without_defaults(directory))
+        needs_values = self._known.needs_values(directory)
         needs_defaults = True
         for stack in stacks:
             if not self._is_selected(self._release(directory, stack)):

@@ -81,8 +81,15 @@ def test_future_chart_is_offered_to_helm() -> None:
     assert "helm template" in str(checklist["quorum"].values["command"])
 
 
-def test_helmfile_uses_its_own_values() -> None:
-    helmfile = "values: [{size: 3}]\nreleases:\n- name: bus\n  chart: ./bus\n"
+@pytest.mark.parametrize(
+    "values",
+    [
+        "values: [{size: 3, domain: '*.example.com'}]",
+        "environments: {default: {values: [{size: 3}]}}\nvalues: [{size: 1}]",
+    ],
+)
+def test_helmfile_uses_its_own_values(values: str) -> None:
+    helmfile = f"{values}\nreleases:\n- name: bus\n  chart: ./bus\n"
     helmfile += "  values:\n  - nodes: {{ .Values.size }}\n"
     assert statuses_of(CHART | {"helmfile.yaml": helmfile})["quorum"] == "met"
 
@@ -164,6 +171,7 @@ def test_brokers_of_a_remote_chart_are_not_checked(
 )
 def test_application_in_a_template_may_patch_the_cluster(options: str, status: str) -> None:
     template = APPLICATION.replace("name: bus", "name: {{ .Release.Name }}-bus")
+    template = "{{- /* The application of Kafka */}}\n" + template
     files = {
         "root/Chart.yaml": "name: root\n",
         "root/templates/bus.yaml": f"{template}    {options}\n",
@@ -187,3 +195,16 @@ def test_directory_filter_counts_if_it_may_omit_a_manifest(option: str, status: 
     assert (
         statuses_of({"app.yaml": application, "bus/east/kafka.yaml": MANIFEST})["quorum"] == status
     )
+
+
+def test_later_values_switch_off_the_brokers_of_a_remote_chart() -> None:
+    release = "{name: shop, chart: vendor/shop, values: [values.yaml, {kafka: {enabled: false}}]}"
+    values = "kafka: {enabled: true, replicaCount: 3}\n"
+    assert not unchecked({"helmfile.yaml": f"releases: [{release}]\n", "values.yaml": values})
+
+
+def test_another_kubernetes_cluster_does_not_supply_an_omitted_manifest() -> None:
+    east = f"{APPLICATION}    directory: {{exclude: kafka.yaml}}\n  destination: {{name: east}}\n"
+    west = f"{APPLICATION}  destination: {{name: west}}\n"
+    files = {"east.yaml": east, "west.yaml": west, "bus/kafka.yaml": MANIFEST}
+    assert statuses_of(files)["quorum"] == "unknown: directory.exclude"
