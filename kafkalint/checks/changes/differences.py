@@ -172,7 +172,7 @@ def _changed_paths(transition: Transition, old: _Fields, new: _Fields) -> list[s
     before = _values_by_key(old)
     after = _values_by_key(new)
     common_items = {()} | ({key.items for key in before} & {key.items for key in after})
-    paths = []
+    paths: list[str] = []
     for key in sorted({*before, *after}):
         if before[key] == after[key] or routine_changes.is_routine_key(key.path):
             continue
@@ -180,7 +180,8 @@ def _changed_paths(transition: Transition, old: _Fields, new: _Fields) -> list[s
             continue
         path = key.path if key.items in common_items else key.outer_list
         paths.append(path.removeprefix("spec.template.").removeprefix("spec."))
-    return paths
+    parents = tuple({f"{path}." for path in paths})
+    return [path for path in paths if not path.startswith(parents)]
 
 
 def _values_by_key(fields: _Fields) -> defaultdict[_Key, Counter[object]]:
