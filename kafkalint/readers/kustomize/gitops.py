@@ -79,7 +79,7 @@ class Applications:
         yield from self._rejecting_filters(cluster, directory)
 
     def _rejecting_filters(self, cluster: Cluster, directory: str) -> Iterator[Caveat]:
-        """Yield the filters because of which no source may apply a manifest of a cluster."""
+        """Yield Argo CD's filters that may keep a manifest from one of its Kubernetes clusters."""
         for path in cluster.files:
             parent = local_paths.parent(path)
             if cluster.unit:  # Its other files are the inputs of Helm or Kustomize.
@@ -91,8 +91,10 @@ class Applications:
                 # One application renders a unit, but several can share plain manifests.
                 server = "" if cluster.unit else source.server
                 by_server.setdefault(server, []).append(source.rejecting_filter(path))
-            for filters in filter(all, by_server.values()):
-                yield from filter(None, filters)
+            for rejections in by_server.values():
+                is_applied = None in rejections
+                if not is_applied:
+                    yield from filter(None, rejections)
 
     def _applying_sources(self, directory: str) -> list[Source]:
         """Return the sources that apply a directory."""
