@@ -357,9 +357,10 @@ class Units:
     def _all_releases(
         self, texts: Sequence[Text], built: Sequence[SourceFile]
     ) -> Iterator[Release]:
-        """Yield the releases of any chart, which are otherwise not worth evaluating."""
+        """Yield the releases of all charts, including those that are not known to have Kafka."""
         for helmfile in self._helmfiles:
-            yield from helmfiles.evaluate(helmfile.path, self._files, lambda _: True).releases
+            evaluated = helmfiles.evaluate(helmfile.path, self._files, is_wanted=lambda _: True)
+            yield from filter(self._is_selected, evaluated.releases)
         for text in texts:
             yield from deployed_charts.read(text, self._files, [], lambda _: True)
         for file in built:
@@ -818,9 +819,8 @@ class Units:
             is_deployment = is_named or releases.names_deployment(stack, directory)
             if not is_deployment and result.fingerprint() == evaluate(stack[:-1]).fingerprint():
                 continue
-            if not is_empty_example and (
-                needs_values or _may_be_production(result, path, directory)
-            ):
+            replaces_defaults = needs_values or _may_be_production(result, path, directory)
+            if replaces_defaults and not is_empty_example:
                 needs_defaults = False
             yield result
         if needs_defaults and self._is_selected(self._release(directory, ())):

@@ -208,3 +208,13 @@ def test_another_kubernetes_cluster_does_not_supply_an_omitted_manifest() -> Non
     west = f"{APPLICATION}  destination: {{name: west}}\n"
     files = {"east.yaml": east, "west.yaml": west, "bus/kafka.yaml": MANIFEST}
     assert statuses_of(files)["quorum"] == "unknown: directory.exclude"
+
+
+def test_excluded_remote_release_is_not_reported(capsys: pytest.CaptureFixture[str]) -> None:
+    items = [f"{{name: {name}, chart: vendor/shop, values: [{name}/values.yaml]}}" for name in "ab"]
+    values = "kafka: {enabled: true, replicaCount: 3}\n"
+    write(Path(), {"helmfile.yaml": f"releases: [{', '.join(items)}]\n"})
+    write(Path(), {"a/values.yaml": values, "b/values.yaml": values})
+    write(Path(), {".kafkalint.yaml": "exclude: [b/values.yaml]\n"})
+    assert run(["check"]) == 3
+    assert "1 deployment not checked" in capsys.readouterr().out
