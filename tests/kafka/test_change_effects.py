@@ -275,11 +275,14 @@ def test_moved_listener_stops_clients_until_it_is_restored(cluster: Cluster, top
 
 def test_authorizer_that_allows_everyone_only_restarts(cluster: Cluster, topic: str) -> None:
     changed = AUTHORIZER | {"allow.everyone.if.no.acl.found": "true"}
+    report = compare_files(cluster, property_files(cluster, {}), property_files(cluster, changed))
     with workload(cluster, topic) as clients:
-        predicted = predict_properties(cluster, changed)
+        _, live_effect = predict_properties(cluster, changed)
         deploy(cluster, changed)
         assert_unharmed(clients)
-    assert predicted == (Effect.RESTARTS, None)
+    # Between revisions, every changed security setting is also listed for the reviewer.
+    assert {change.effect for change in report.changes} == {Effect.RESTARTS, Effect.UNCHECKED}
+    assert live_effect is None
 
 
 def test_authorizer_without_acls_stops_clients(cluster: Cluster, topic: str) -> None:
