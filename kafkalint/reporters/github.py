@@ -14,6 +14,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _acceptance, _changes
+from kafkalint.reporters._conclusion import required_readiness
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._locations import Repository, address, origins
@@ -32,7 +33,7 @@ _PROPERTY = {**_DATA, **str.maketrans({":": "%3A", ",": "%2C"})}
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the annotations that GitHub shows, and how many findings have none."""
     used = Counter({"notice": 1})  # reserved for the number of findings without an annotation
-    for level, title, text in _run_annotations(report):
+    for level, title, text in _run_annotations(report, style):
         stream.write(_command(level, {"title": title}, text))
         used[level] += 1
 
@@ -51,7 +52,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         stream.write(_command("notice", {"title": "kafkalint"}, text))
 
 
-def _run_annotations(report: Report) -> Iterator[tuple[str, str, str]]:
+def _run_annotations(report: Report, style: Style) -> Iterator[tuple[str, str, str]]:
     """Yield the level, title and text of the annotations that are about no single finding."""
     for notice in report.notices:
         if notice.kind == "base":
@@ -63,6 +64,9 @@ def _run_annotations(report: Report) -> Iterator[tuple[str, str, str]]:
         lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
         lines += _acceptance.lines(report, gaps)
         yield "error", "The check is incomplete", _as_text(lines)
+    is_comparison = report.affected is not None
+    if is_comparison and (verdict := required_readiness(report, style)):
+        yield "error", "Readiness is required", visible(verdict)
     if lines := [f"{change.cluster.id}: {change.message}" for change in _changes.remarks(report)]:
         yield "notice", _changes.title(report), _as_text(lines)
 

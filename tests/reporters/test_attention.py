@@ -120,6 +120,16 @@ def test_verdict_explains_a_failure_that_only_require_ready_causes(check: Check)
     assert "FAILED: after the change, not ready" in conclusion
 
 
+@pytest.mark.parametrize("is_required", [True, False])
+def test_annotation_explains_a_failure_that_only_require_ready_causes(
+    check: Check, is_required: bool
+) -> None:
+    options = ["--require-ready"] if is_required else []
+    check(CLUSTER.replace("m5.large", "m5.xlarge"), "--format", "github=commands.txt", *options)
+    annotation = "::error title=Readiness is required::after the change, not ready"
+    assert (annotation in Path("commands.txt").read_text()) is is_required
+
+
 def test_no_all_clear_stands_above_a_finding_of_data_loss(check: Check) -> None:
     comment, _ = check(CLUSTER + UNREPLICATED_TOPIC)
     assert "replication-factor-below-two" in comment
