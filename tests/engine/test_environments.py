@@ -179,6 +179,18 @@ def test_names_of_automated_tests(tmp_path: Path, path: str, expected: str) -> N
     assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
 
 
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [
+        ("Shop-DevOps/compose.yml", "production"),
+        ("DevSecOps/compose.yml", "production"),
+        ("DevOps/kafkaDev/compose.yml", "development"),
+    ],
+)
+def test_devops_is_not_an_environment(tmp_path: Path, path: str, expected: str) -> None:
+    assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
+
+
 def test_values_for_ci_do_not_replace_the_defaults(tmp_path: Path) -> None:
     dependency = "{name: kafka, version: 32.1.0, repository: 'https://charts.bitnami.com/bitnami'}"
     chart = {
