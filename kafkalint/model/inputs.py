@@ -43,6 +43,27 @@ class Destination:
 
 
 @dataclass(frozen=True)
+class Owner:
+    """An object that applies or contains a cluster. Its namespace is "" if not set or unknown."""
+
+    kind: str
+    name: str
+    namespace: str = ""
+
+    @property
+    def label(self) -> str:
+        """Its name in reports: "Namespace shop" or "Kustomization flux-system/apps"."""
+        name = f"{self.namespace}/{self.name}" if self.namespace else self.name
+        return f"{self.kind} {name}"
+
+    def may_be(self, other: Owner) -> bool:
+        """Return whether both can be the same object, because an overlay can add a namespace."""
+        if self.namespace and other.namespace:
+            return self == other
+        return (self.kind, self.name) == (other.kind, other.name)
+
+
+@dataclass(frozen=True)
 class Inventory:
     """The Kubernetes objects that are applied with a cluster. Only a comparison parses the texts.
 
@@ -51,14 +72,18 @@ class Inventory:
             its own files.
         nearby: The other manifests of its directory, to and from which an object can move.
         owners: The Flux Kustomizations and Argo CD Applications that apply it, even indirectly,
-            and its Namespace if Flux applies that. Each is a kind and a name: "Namespace shop".
+            and its Namespace if Flux applies that.
         pruning_owners: The owners whose removal makes Flux delete the cluster.
     """
 
     manifests: tuple[Text, ...] = ()
     nearby: tuple[Text, ...] = ()
-    owners: frozenset[str] = frozenset()
-    pruning_owners: frozenset[str] = frozenset()
+    owners: frozenset[Owner] = frozenset()
+    pruning_owners: frozenset[Owner] = frozenset()
+
+    def pruned_by(self, head: Inventory) -> set[Owner]:
+        """Return the pruning owners that a later revision no longer has."""
+        return {owner for owner in self.pruning_owners if not any(map(owner.may_be, head.owners))}
 
 
 @dataclass(frozen=True)

@@ -250,12 +250,12 @@ def _changed_objects(transition: Transition) -> Iterator[str]:
     namespaces = namespaces_of(transition.base) | namespaces_of(transition.head)
     before = _objects(base.manifests, namespaces)
     after = _objects(head.manifests, namespaces)
-    names = base.owners ^ head.owners
+    names = {owner.label for owner in base.owners ^ head.owners}
     if before != after:
         names |= before - after - _objects(head.nearby, namespaces)
         added = after - before - _objects(base.nearby, namespaces)
         names |= {name for name in added if not _may_grow(transition, name.split()[0])}
-    pruned = base.pruning_owners - head.owners  # These have an effect of their own.
+    pruned = {owner.label for owner in base.pruned_by(head)}  # These have an effect of their own.
     yield from sorted(names - pruned)
 
 

@@ -82,9 +82,10 @@ def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> li
 def _prunings(transition: Transition) -> Iterator[Problem]:
     """Yield a problem if Flux deletes an object that contains or owns the cluster."""
     base = transition.base
-    removed = base.source.inventory.pruning_owners - transition.head.source.inventory.owners
+    owners = base.source.inventory.pruned_by(transition.head.source.inventory)
+    removed = sorted(owner.label for owner in owners)
     if removed and transition.is_between_revisions and (base.nodes or base.declared_topics):
-        yield Problem("owner-pruned", (), before=sorted(removed), is_possible=True)
+        yield Problem("owner-pruned", (), before=removed, is_possible=True)
 
 
 def _possible_recreations(transition: Transition) -> Iterator[Problem]:

@@ -11,7 +11,7 @@ from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.orchestrators import namespaces_of
-from kafkalint.model.inputs import Inventory
+from kafkalint.model.inputs import Inventory, Owner
 from kafkalint.readers import file_search
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kustomize.gitops import Applications
@@ -55,13 +55,13 @@ class Inventories:
         return replace(inventory, manifests=manifests, nearby=nearby)
 
     def _ownership(self, cluster: Cluster, direct: Sequence[Source]) -> Inventory:
-        owners = {source.label for source in self._with_ancestors(direct)}
+        owners = {source.identity for source in self._with_ancestors(direct)}
         deleting = self._with_ancestors(direct, lambda source: source.prunes_on_deletion)
-        pruning = {source.label for source in deleting if self._may_be_pruned(source)}
-        for label, is_pruned in self._namespaces(cluster, direct):
-            owners.add(label)
+        pruning = {source.identity for source in deleting if self._may_be_pruned(source)}
+        for namespace, is_pruned in self._namespaces(cluster, direct):
+            owners.add(namespace)
             if is_pruned:
-                pruning.add(label)
+                pruning.add(namespace)
         return Inventory(owners=frozenset(owners), pruning_owners=frozenset(pruning))
 
     def _overlays(self, cluster: Cluster) -> list[Unit]:
@@ -100,7 +100,9 @@ class Inventories:
         is_pruned = not parents or any(parent.prunes for parent in parents)
         return is_pruned and not source.is_kept
 
-    def _namespaces(self, cluster: Cluster, owners: Sequence[Source]) -> Iterator[tuple[str, bool]]:
+    def _namespaces(
+        self, cluster: Cluster, owners: Sequence[Source]
+    ) -> Iterator[tuple[Owner, bool]]:
         """Yield a cluster's Namespace objects that Flux applies, and whether it prunes each."""
         if not any(source.is_flux for source in owners):
             return
@@ -115,11 +117,11 @@ class Inventories:
                 is_kept = disables_pruning(root)
                 sources = self._owners(entry)
                 if not sources and paths.parent(root.path) in bootstrapped:
-                    yield f"Namespace {name}", not is_kept
+                    yield Owner("Namespace", name), not is_kept
                 for source in sources:
                     # Other Kubernetes clusters may have a namespace of the same name.
                     if _overlap(directories, self._directories([source])):
-                        yield f"Namespace {name}", source.prunes and not is_kept
+                        yield Owner("Namespace", name), source.prunes and not is_kept
 
     def _directories(self, sources: Sequence[Source]) -> set[str]:
         return {paths.parent(source.spec.path) for source in self._with_ancestors(sources)}

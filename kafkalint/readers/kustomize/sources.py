@@ -9,7 +9,7 @@ from fnmatch import fnmatchcase
 
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
-from kafkalint.model.inputs import Caveat, Destination
+from kafkalint.model.inputs import Caveat, Destination, Owner
 from kafkalint.readers.file_search import alternatives
 from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.readers.kubernetes.destinations import destination_of
@@ -28,6 +28,7 @@ class Source:
     Attributes:
         application: The name of the resource.
         destination: Where Argo CD applies it; None for Flux.
+        namespace: The `metadata.namespace` of a Flux Kustomization; "" if not set or unknown.
         is_kept: Whether Flux leaves the resource in place when its manifest is removed.
         is_conditional: Whether it is in a template that adds or omits lines.
     """
@@ -36,14 +37,15 @@ class Source:
     application: str
     is_flux: bool
     destination: Destination | None = None
+    namespace: str = ""
     is_kept: bool = False
     is_conditional: bool = False
 
     @property
-    def label(self) -> str:
-        """The kind and name of the resource."""
+    def identity(self) -> Owner:
+        """The kind, name and namespace of the resource."""
         kind = "Kustomization" if self.is_flux else "Application"
-        return f"{kind} {self.application}"
+        return Owner(kind, self.application, self.namespace)
 
     @property
     def prunes(self) -> bool:
@@ -153,8 +155,14 @@ def sources_of(document: Node) -> Iterator[Source]:
     api_version = document.word("apiVersion")
     spec = document.mapping("spec")
     if spec is not None and api_version.startswith(FLUX_API) and spec.word("path"):
-        name = document.word("metadata", "name")
-        yield Source(spec, name, is_flux=True, is_kept=disables_pruning(document))
+        namespace = document.word("metadata", "namespace")
+        yield Source(
+            spec,
+            application=document.word("metadata", "name"),
+            is_flux=True,
+            namespace="" if has_parameter(namespace) else namespace,
+            is_kept=disables_pruning(document),
+        )
     elif api_version.startswith(ARGO_API):
         yield from argo_sources(document)
 

@@ -199,6 +199,20 @@ class TestPruning:
         head = {"flux/bus.yaml": flux("events", options=options)}
         assert self.effects(check(base | overlay("kafka.yaml"), head))[0] == effect
 
+    @pytest.mark.parametrize(
+        ("old", "new", "effect"),
+        [
+            ("bus, namespace: flux-system", "bus, namespace: streams", "deletes-data"),
+            ("bus, namespace: flux-system", "bus", "unchecked"),
+            ("bus", "bus, namespace: streams", "unchecked"),
+        ],
+    )
+    def test_owner_changes_its_namespace(
+        self, check: Check, cluster: str, old: str, new: str, effect: str
+    ) -> None:
+        base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux(old)}
+        assert self.effects(check(base, {"flux/bus.yaml": flux(new)}))[0] == effect
+
     def test_renamed_owner_of_the_owner(self, check: Check, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "apps/bus.yaml": flux("bus")}
         base["flux/apps.yaml"] = flux("apps", "apps")
