@@ -173,21 +173,12 @@ def test_strictest_evidence_of_a_unit_wins(path: str, declared: str, expected: s
         ("pci/compose.pci.yml", "production"),
         ("7e2e41f/compose.yml", "production"),
         ("prod/compose.ci.yml", "production"),
-    ],
-)
-def test_names_of_automated_tests(tmp_path: Path, path: str, expected: str) -> None:
-    assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
-
-
-@pytest.mark.parametrize(
-    ("path", "expected"),
-    [
         ("Shop-DevOps/compose.yml", "production"),
         ("DevSecOps/compose.yml", "production"),
         ("DevOps/kafkaDev/compose.yml", "development"),
     ],
 )
-def test_devops_is_not_an_environment(tmp_path: Path, path: str, expected: str) -> None:
+def test_development_names_and_their_lookalikes(tmp_path: Path, path: str, expected: str) -> None:
     assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
 
 
