@@ -44,7 +44,10 @@ class Destination:
 
 @dataclass(frozen=True)
 class Owner:
-    """An object that applies or contains a cluster. Its namespace is "" if not set or unknown."""
+    """An object that applies or contains a cluster. Its namespace is "" if not set or unknown.
+
+    Flux identifies what it prunes by these fields (`inventory.Diff` in kustomize-controller).
+    """
 
     kind: str
     name: str
@@ -57,7 +60,7 @@ class Owner:
         return f"{self.kind} {name}"
 
     def may_be(self, other: Owner) -> bool:
-        """Return whether both can be the same object, because an overlay can add a namespace."""
+        """Return whether both can be the same object. An unknown namespace matches any other."""
         if self.namespace and other.namespace:
             return self == other
         return (self.kind, self.name) == (other.kind, other.name)
