@@ -11,11 +11,12 @@ why: >-
   Kafka Connect, Schema Registry and similar applications keep their state in topics. One broker
   failure can stop them, and a lost disk can lose that state.
 fix:
-  summary: Set {auxiliary_topic.key} to {auxiliary_topic.needed}, with at least as many brokers
+  summary: >-
+    Set {auxiliary_topic.key} to {auxiliary_topic.advised_replicas}, with at least as many brokers
   short: "{assignment}, and reassign existing topics"
   set:
     "{auxiliary_topic.key}": >-
-      {is_known(cluster.broker_count) && cluster.broker_count < auxiliary_topic.needed ? "" : auxiliary_topic.needed}
+      {is_known(cluster.broker_count) && cluster.broker_count < auxiliary_topic.advised_replicas ? "" : auxiliary_topic.advised_replicas}
   effect: restart
   unsafe: true
   note:
@@ -27,12 +28,12 @@ problems:
   replicas-low:
     message: >-
       {auxiliary_topic.key}={replicas} on {auxiliary_topic.owner} is below the recommended
-      {auxiliary_topic.needed} replicas.
+      {auxiliary_topic.advised_replicas} replicas.
   mirrored-replicas-low:
     title: Mirrored topics have too few replicas
     message: >-
       {auxiliary_topic.owner} {creates|create} mirrored topics with
-      {auxiliary_topic.key}={replicas}, but they need {auxiliary_topic.needed} replicas.
+      {auxiliary_topic.key}={replicas}, but they need {auxiliary_topic.advised_replicas} replicas.
     why: >-
       MirrorMaker does not use the brokers' default replication factor. With too few replicas, one
       broker failure stops the mirror or loses its records.
@@ -52,7 +53,7 @@ ko:
     Kafka Connect, Schema Registry 등은 상태를 토픽에 보관합니다. 브로커 한 대의 장애로 멈출 수 있고
     디스크 장애 시 상태도 잃을 수 있습니다.
   fix:
-    summary: "{auxiliary_topic.key} 값을 {auxiliary_topic.needed}까지 높이고 브로커도 그 수 이상 실행합니다"
+    summary: "{auxiliary_topic.key} 값을 {auxiliary_topic.advised_replicas}까지 높이고 브로커도 그 수 이상 실행합니다"
     short: "{assignment}, 기존 토픽은 재할당합니다"
     note:
       - >-
@@ -63,12 +64,12 @@ ko:
     replicas-low:
       message: >-
         {auxiliary_topic.owner}의 {auxiliary_topic.key}={replicas} 값이 권장
-        복제본 수({auxiliary_topic.needed})보다 작습니다.
+        복제본 수({auxiliary_topic.advised_replicas})보다 작습니다.
     mirrored-replicas-low:
       title: 미러링된 토픽의 복제본이 너무 적습니다
       message: >-
         {auxiliary_topic.owner}에서 {auxiliary_topic.key}={replicas} 설정으로 토픽을 만들지만
-        복제본이 {auxiliary_topic.needed}개 필요합니다.
+        복제본이 {auxiliary_topic.advised_replicas}개 필요합니다.
       why: >-
         MirrorMaker는 브로커의 기본 복제 계수를 사용하지 않습니다. 복제본이 너무 적으면 브로커 한 대의 장애로
         미러링이 멈추거나 레코드가 유실됩니다.

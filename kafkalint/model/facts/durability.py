@@ -87,7 +87,11 @@ _STRICT_REPLICATION_PREFIXES = (
 
 
 class AuxiliaryTopic(Part):
-    """A topic with the state of an application next to Kafka or of a broker plug-in."""
+    """A topic with the state of an application next to Kafka or of a broker plug-in.
+
+    Attributes:
+        needed: The lowest replication factor that is not reported.
+    """
 
     key: str = ""
     owner: str = ""
@@ -157,19 +161,29 @@ def _mirror_flows(cluster: Cluster) -> Iterator[AuxiliaryTopic]:
 
 def _flow_topic(cluster: Cluster, service: RelatedService, flow: str) -> AuxiliaryTopic:
     replicas = _flow_replicas(service, flow)
-    # DefaultConfigPropertyFilter does not copy min.insync.replicas, so the brokers' value applies.
-    min_isr = common_broker_value(cluster, "min.insync.replicas").or_else(1)
     topic = AuxiliaryTopic(
         _MIRROR_REPLICAS_KEY,
         replicas.origins[0],
         key=_MIRROR_REPLICAS_KEY,
         owner=service.name,
-        needed=max(min_isr, cluster.configured.required_min_isr) + 1,
+        # DefaultConfigPropertyFilter does not copy min.insync.replicas, so the brokers' applies.
+        needed=_replicas_above_min_isr(cluster),
         replicas=_parse_int(replicas),
         brokers=broker_count(cluster),
         is_mirrored=True,
     )
     return topic.attach(cluster)
+
+
+def _replicas_above_min_isr(cluster: Cluster) -> int:
+    min_isr = common_broker_value(cluster, "min.insync.replicas").or_else(1)
+    return max(min_isr, cluster.configured.required_min_isr) + 1
+
+
+@fact
+def advised_replicas(auxiliary_topic: AuxiliaryTopic) -> int:
+    """Return the replication factor with which acks=all writes continue during a restart."""
+    return max(auxiliary_topic.needed, _replicas_above_min_isr(auxiliary_topic.cluster))
 
 
 def _flow_replicas(service: RelatedService, flow: str) -> Value[str]:
