@@ -26,6 +26,7 @@ StartupErrorKind = Literal[
     "mode-conflict",
     "mount-read-only",
     "myid-misplaced",
+    "pem-store-unsupported",
     "plaintext-not-allowed",
     "secret-file-missing",
     "server-prefix-missing",

@@ -35,6 +35,24 @@ problems:
           text: >-
             For a listener with SASL_ in its name, the image expects -Djava.security.auth.login.config
             in KAFKA_OPTS.
+  pem-store-unsupported:
+    title: Image requires a password for a PEM store
+    message: >-
+      The image of {node.name} requires a password for the PEM {item}, and Kafka rejects one.
+    fix:
+      summary:
+        - when: can_rename
+          text: >-
+            Rename each listener whose name ends in SSL and set the stores with
+            KAFKA_SSL_*STORE_LOCATION, or convert them to PKCS12
+        - Convert the stores to PKCS12
+      effect: restart
+      note:
+        - when: can_rename
+          text: >-
+            The start script requires the passwords if KAFKA_ADVERTISED_LISTENERS contains SSL://.
+            Map the new name to the same protocol in KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, and
+            select the listener with KAFKA_INTER_BROKER_LISTENER_NAME if the brokers use it.
   zookeeper-mode-removed:
     title: Image has no ZooKeeper mode
     message: >-
@@ -245,6 +263,20 @@ ko:
             생성합니다.
           - >-
             이름에 SASL_이 들어간 리스너가 있으면 이미지는 KAFKA_OPTS에 -Djava.security.auth.login.config가 있기를 기대합니다.
+    pem-store-unsupported:
+      title: 이미지가 PEM 스토어에 비밀번호를 요구합니다
+      message: "{node.name}의 이미지는 PEM {item}에 비밀번호를 요구하지만 Kafka는 이를 거부합니다."
+      fix:
+        summary:
+          - >-
+            이름이 SSL로 끝나는 리스너의 이름을 바꾸고 KAFKA_SSL_*STORE_LOCATION으로 스토어를 지정하거나,
+            스토어를 PKCS12로 변환합니다
+          - 스토어를 PKCS12로 변환합니다
+        note:
+          - >-
+            KAFKA_ADVERTISED_LISTENERS에 SSL://이 있으면 시작 스크립트가 비밀번호를 요구합니다.
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP에서 새 이름을 같은 프로토콜에 매핑하고, 브로커가 쓰는 리스너라면
+            KAFKA_INTER_BROKER_LISTENER_NAME으로 지정합니다.
     zookeeper-mode-removed:
       title: 이미지에 ZooKeeper 모드가 없습니다
       message: "{node.name} 노드는 ZooKeeper용으로 설정되었지만 이미지는 Kafka 4이며 {names} 변수를 요구합니다."
@@ -366,6 +398,21 @@ examples:
             # finding: zookeeper-mode-removed
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+  - bad: compose
+    name: a PEM keystore on a listener that is named SSL
+    by-hand: the listener needs another name
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          volumes: ["/srv/tls:/etc/kafka/secrets:ro"]
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: SSL://kafka:9092
+            KAFKA_INTER_BROKER_LISTENER_NAME: SSL
+            # finding: pem-store-unsupported
+            KAFKA_SSL_KEYSTORE_TYPE: PEM
+            KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/node.pem
   - bad: compose
     name: options without their dash
     by-hand: the values have to be chosen

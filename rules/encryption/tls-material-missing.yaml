@@ -58,7 +58,12 @@ problems:
       {item}.password is set for the PEM store of {listener.name:listener|listeners} {listener.name}
       on {listener.node.name}.
     fix:
-      summary: Remove {item}.password, or convert the store to PKCS12
+      summary:
+        - when: is_set_by_image
+          text: >-
+            Convert the store to PKCS12, or rename each listener whose name ends in SSL and set the
+            stores with KAFKA_SSL_*STORE_LOCATION
+        - Remove {item}.password, or convert the store to PKCS12
       effect: restart
   truststore-ignored:
     title: Image ignores the truststore
@@ -164,7 +169,11 @@ ko:
         {listener.node.name}의 {listener.name} 리스너의 PEM 스토어에 {item}.password가
         설정되어 있습니다.
       fix:
-        summary: "{item}.password를 제거하거나 스토어를 PKCS12로 변환합니다"
+        summary:
+          - >-
+            스토어를 PKCS12로 변환하거나, 이름이 SSL로 끝나는 리스너의 이름을 바꾸고
+            KAFKA_SSL_*STORE_LOCATION으로 스토어를 지정합니다
+          - "{item}.password를 제거하거나 스토어를 PKCS12로 변환합니다"
     truststore-ignored:
       title: 이미지가 트러스트스토어를 무시합니다
       message: >-

@@ -182,8 +182,10 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
         return None
     # Kafka rejects even an empty password, so it does not matter what a reference stands for.
     password = listener.node.settings.get(_effective_key(listener, f"{prefix}.password"), absent())
-    if password.known_part is not None or _is_set_by_image(password, listener.node):
-        return Problem("pem-with-password", store.password.origins, prefix)
+    is_set_by_image = _is_set_by_image(password, listener.node)
+    if password.known_part is not None or is_set_by_image:
+        origins = store.password.origins
+        return Problem("pem-with-password", origins, prefix, is_set_by_image=is_set_by_image)
     return None
 
 

@@ -22,21 +22,45 @@ def read_files(draft: ImageConfiguration, also_for_controllers: bool = False) ->
     """
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     enabled = mentions(advertised or known(""), "SSL://")
+    by_controller = known(False)
     if also_for_controllers and draft.at_least("4.0").or_else(False):
         mapped = draft.first_set("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP") or known("")
-        enabled = any_of([enabled, mentions(mapped, "CONTROLLER:SSL", "CONTROLLER:SASL_SSL")])
+        by_controller = mentions(mapped, "CONTROLLER:SSL", "CONTROLLER:SASL_SSL")
+        enabled = any_of([enabled, by_controller])
+    wanted = draft.first_set("KAFKA_SSL_CLIENT_AUTH") or known("")
+    verifies_clients = all_of([enabled, mentions(wanted, "required", "requested")])
+
+    for store, is_read in (("KEYSTORE", enabled), ("TRUSTSTORE", verifies_clients)):
+        if is_read.is_true and (store_type := _pem_type_without_password(draft, store)):
+            # Setting the missing variables would not help: Kafka rejects a PEM store's password.
+            can_rename = by_controller.is_false
+            draft.refuse(
+                "pem-store-unsupported",
+                store.lower(),
+                store_type,
+                advertised,
+                can_rename=can_rename,
+            )
+            return
+
     if enabled.is_true:
         _read_store(draft, "KEYSTORE", advertised)
         _read_password(draft, "ssl.key.password", "KAFKA_SSL_KEY_CREDENTIALS", advertised)
     elif enabled.is_unknown:
         _mark_store_unknown(draft, "KEYSTORE", enabled)
 
-    wanted = draft.first_set("KAFKA_SSL_CLIENT_AUTH") or known("")
-    verifies_clients = all_of([enabled, mentions(wanted, "required", "requested")])
     if verifies_clients.is_true:
         _read_store(draft, "TRUSTSTORE", wanted)
     elif verifies_clients.is_unknown:
         _mark_store_unknown(draft, "TRUSTSTORE", verifies_clients)
+
+
+def _pem_type_without_password(draft: ImageConfiguration, store: str) -> Value[str] | None:
+    """Return the type of a store if it is PEM and no file holds a password for it."""
+    store_type = draft.first_set(f"KAFKA_SSL_{store}_TYPE")
+    if store_type is None or draft.first_set(f"KAFKA_SSL_{store}_CREDENTIALS") is not None:
+        return None
+    return store_type if store_type.or_else("").strip() == "PEM" else None
 
 
 def _mark_store_unknown(draft: ImageConfiguration, store: str, is_read: Value[bool]) -> None:
