@@ -57,7 +57,7 @@ class ListenerMigration:
         """The successor's protocol. Controllers cannot rely on SCRAM (KAFKA-15513)."""
         if self.existing is not None:
             return self.existing.protocol.data
-        has_scram = not self.is_controller and _can_use_scram(self.old.node.cluster)
+        has_scram = not self.is_controller and can_use_scram(self.old.node.cluster)
         return "SASL_SSL" if has_scram or self.keeps_sasl else "SSL"
 
     @property
@@ -71,8 +71,8 @@ class ListenerMigration:
         return f"listener.name.{self.name.lower()}."
 
 
-@once
-def _can_use_scram(cluster: Cluster) -> bool:
+@fact
+def can_use_scram(cluster: Cluster) -> bool:
     """Return whether the first SCRAM users can be created (KIP-554, KIP-900).
 
     Images format their storage themselves, without users. Mutual TLS needs none.
@@ -104,7 +104,7 @@ def _needs_new_name(listener: Listener) -> bool:
     if any("listener" in key for peer in node.cluster.nodes for key in peer.scripted_keys):
         return False
     is_protocol = "PLAINTEXT" in listener.name or (
-        listener.name == "SSL" and _can_use_scram(node.cluster)
+        listener.name == "SSL" and can_use_scram(node.cluster)
     )
     is_used = any(key.startswith(listener.prefix) for key in node.settings)
     return is_protocol and not (is_used or f"{listener.name.lower()}." in node.jaas.or_else(""))

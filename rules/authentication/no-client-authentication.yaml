@@ -36,6 +36,10 @@ fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
   new: Use SASL_SSL or mutual TLS for the new listener, or do not add it
   short:
+    - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
+      text: Move clients and brokers to a new mutual TLS listener, then remove each anonymous one
+    - when: "!cluster.can_use_scram"
+      text: Move clients to a new mutual TLS listener, then remove each anonymous one
     - when: "!listener.node.encrypts_replication"
       text: Move clients and brokers to a new SASL_SSL listener, then remove each anonymous one
     - Move clients to a new SASL_SSL listener, then remove each anonymous one
@@ -47,6 +51,10 @@ fix:
       its clients and can stop replication.
     - Move the nodes and the clients to them, then remove the old listeners.
   note:
+    - when: "!cluster.can_use_scram"
+      text: >-
+        Clients without SASL get mutual TLS instead of SCRAM, because the brokers need their SCRAM
+        user before they first start, and most images and old Kafka versions cannot create it then.
     - >-
       `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
       users and ACLs, for the configuration files at PATH.
@@ -265,6 +273,10 @@ runbook:
         These steps lead to TLS, authentication and ACLs. Steps that the files show as done are
         omitted. Save this output, and finish each step on all nodes, including any that are not in
         these files, before you begin the next.
+      - when: plan.uses_client_certificates && !cluster.can_use_scram
+        text: >-
+          Clients get mutual TLS instead of SCRAM, because the brokers need their SCRAM user before
+          they first start, and most images and old Kafka versions cannot create it then.
       - >-
         Replace every value in angle brackets. Use long random passwords of letters and digits, and
         keep them out of version control and the shell history.
@@ -294,9 +306,9 @@ runbook:
     when: size(plan.file_commands) > 0
     note:
       - text: >-
-          These commands need OpenSSL 3 and keytool. Add any other name under which a node is
-          reached, and renew the certificates within a year. Keep tls/ca.key off the nodes, because
-          its owner can act as a node.
+          These commands need OpenSSL 3 and keytool, and the stores need Java 8u301, 11.0.12 or
+          later. Add any other name under which a node is reached, and renew the certificates within
+          a year. Keep tls/ca.key off the nodes, because its owner can act as a node.
         code: "{plan.file_commands}"
       - when: "!change.needs_keystore"
         text: Append the certificate of the CA of the existing keystores to tls/ca.crt.
@@ -494,6 +506,8 @@ ko:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
     new: 새 리스너에 SASL_SSL 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
     short:
+      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
+      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
     stages:
@@ -502,6 +516,9 @@ ko:
         있습니다.
       - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
     note:
+      - >-
+        SASL을 쓰지 않는 클라이언트에는 SCRAM 대신 상호 TLS를 적용합니다. 브로커의 SCRAM 사용자는 첫 시작 전에 있어야
+        하는데, 대부분의 이미지와 오래된 Kafka 버전은 그 시점에 사용자를 만들 수 없기 때문입니다.
       - >-
         `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
         파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
@@ -632,6 +649,9 @@ ko:
           출력을 저장해 두고, 이 파일들에 없는 노드를 포함해 모든 노드에서 한 단계를 마친 뒤 다음 단계로
           넘어가십시오.
         - >-
+          클라이언트에는 SCRAM 대신 상호 TLS를 적용합니다. 브로커의 SCRAM 사용자는 첫 시작 전에 있어야 하는데, 대부분의
+          이미지와 오래된 Kafka 버전은 그 시점에 사용자를 만들 수 없기 때문입니다.
+        - >-
           꺾쇠괄호 안의 값은 모두 바꾸십시오. 비밀번호는 영문자와 숫자로 길고 무작위하게 만들고, 버전 관리와 셸 기록에
           남기지 마십시오.
         - >-
@@ -651,7 +671,8 @@ ko:
     - title: 인증서와 비밀번호 생성
       note:
         - >-
-          이 명령에는 OpenSSL 3과 keytool이 필요합니다. 노드에 접속할 때 쓰는 다른 이름이 있으면
+          이 명령에는 OpenSSL 3과 keytool이, 스토어에는 Java 8u301, 11.0.12 이상이 필요합니다.
+          노드에 접속할 때 쓰는 다른 이름이 있으면
           추가하고, 인증서는 1년 안에 갱신하십시오. tls/ca.key가 있으면 노드를 사칭할 수 있으므로
           노드에 두지 마십시오.
         - 기존 키스토어의 CA 인증서를 tls/ca.crt에 덧붙입니다.

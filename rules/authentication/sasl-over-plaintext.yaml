@@ -27,6 +27,11 @@ fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
   new: Use SASL_SSL for the new listener, or do not add it
   short:
+    - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
+      text: >-
+        Move clients and brokers to a new SASL_SSL or mutual TLS listener, then remove each plaintext one
+    - when: "!cluster.can_use_scram"
+      text: Move clients to a new SASL_SSL or mutual TLS listener, then remove each plaintext one
     - when: "!listener.node.encrypts_replication"
       text: Move clients and brokers to a new SASL_SSL listener, then remove each plaintext one
     - Move clients to a new SASL_SSL listener, then remove each plaintext one
@@ -160,6 +165,8 @@ ko:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
     new: 새 리스너에 SASL_SSL을 사용하거나 리스너를 추가하지 않습니다
     short:
+      - SASL_SSL 또는 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
+      - SASL_SSL 또는 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
     stages:

@@ -34,6 +34,10 @@ fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
   new: Use SASL_SSL or mutual TLS for the new listener, or do not add it
   short:
+    - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
+      text: Move clients and brokers to a new mutual TLS listener, then remove each plaintext one
+    - when: "!cluster.can_use_scram"
+      text: Move clients to a new mutual TLS listener, then remove each plaintext one
     - when: "!listener.node.encrypts_replication"
       text: Move clients and brokers to a new SASL_SSL listener, then remove each plaintext one
     - Move clients to a new SASL_SSL listener, then remove each plaintext one
@@ -45,6 +49,10 @@ fix:
       its clients and can stop replication.
     - Move the nodes and the clients to them, then remove the old listeners.
   note:
+    - when: "!cluster.can_use_scram"
+      text: >-
+        Clients without SASL get mutual TLS instead of SCRAM, because the brokers need their SCRAM
+        user before they first start, and most images and old Kafka versions cannot create it then.
     - >-
       `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
       users and ACLs, for the configuration files at PATH.
@@ -226,6 +234,8 @@ ko:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
     new: 새 리스너에 SASL_SSL 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
     short:
+      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
+      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
     stages:
@@ -234,6 +244,9 @@ ko:
         있습니다.
       - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
     note:
+      - >-
+        SASL을 쓰지 않는 클라이언트에는 SCRAM 대신 상호 TLS를 적용합니다. 브로커의 SCRAM 사용자는 첫 시작 전에 있어야
+        하는데, 대부분의 이미지와 오래된 Kafka 버전은 그 시점에 사용자를 만들 수 없기 때문입니다.
       - >-
         `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
         파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
