@@ -18,6 +18,7 @@ from kafkalint.audit.solutions import with_assignments, with_outlines
 from kafkalint.core import crashes, log
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import HIDDEN, Origin
 from kafkalint.engine import environments, evaluation, readiness, requirements
 from kafkalint.engine.comparison import effects
@@ -170,9 +171,8 @@ def _unredacted_report(
         )
         chosen_environments = choice.by_cluster
         compose_default = choice.compose_default
-    if options.is_new and not _has_production_cluster(options, chosen_environments):
-        options = replace(options, environment="production", environment_chosen_by="--env")
-        chosen_environments = None
+    if options.is_new:
+        options, chosen_environments = _aimed_at_production(options, chosen_environments, notices)
 
     suppressions = _load_suppressions(options, files)
     is_in_repository = cache(files.is_in_repository)
@@ -222,6 +222,23 @@ def _unredacted_report(
         is_in_repository=is_in_repository,
         texts=_quotable_texts(clusters, results, options, files),
     )
+
+
+def _aimed_at_production(
+    options: Options, chosen: dict[Cluster, Environment] | None, notices: Sequence[Notice]
+) -> tuple[Options, dict[Cluster, Environment] | None]:
+    """Return the options and environments with which `fix --new` edits the production clusters."""
+    local = environments.likely_local_compose(chosen or {}, notices)
+    if chosen is None or not local:
+        if _has_production_cluster(options, chosen):
+            return options, chosen
+        return replace(options, environment="production", environment_chosen_by="--env"), None
+
+    # `--env production` in the next commands would include the Compose clusters.
+    others = {cluster: chosen[cluster] for cluster in chosen if cluster not in local}
+    if not _has_production_cluster(options, others):
+        others = dict.fromkeys(others, Environment("production", phrase("detection.default")))
+    return options, others | dict.fromkeys(local, environments.DEVELOPMENT_COMPOSE)
 
 
 def _has_production_cluster(options: Options, chosen: Mapping[Cluster, Environment] | None) -> bool:

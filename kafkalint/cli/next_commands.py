@@ -115,8 +115,8 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
         if violations and cluster.running is not None:
             return [_for_running_cluster(run, cluster, violations)]
         if violations:
-            return list(_for_files(run, violations))
-    return [_safe_edits(run)]
+            return list(_for_requirement(run, violations))
+    return [_safe_edits(run) or _for_other_failure(run)]
 
 
 def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:
@@ -206,25 +206,51 @@ def _is_at(cluster: Cluster, path: str) -> bool:
     return any(PurePosixPath(own_path).is_relative_to(path) for own_path in own_paths)
 
 
-def _for_files(run: Run, violations: Sequence[Finding]) -> Iterator[NextCommand]:
+def _for_requirement(run: Run, violations: Sequence[Finding]) -> Iterator[NextCommand]:
     """Yield one command for a new cluster and one for a running one: files do not show which."""
     requirement = _worst_requirement(violations)
-    files = run.files
     invocation = _for_covered_clusters(run)
-    if files is None or invocation is None:
+    if run.files is None or invocation is None:
         yield _documentation(requirement)
         return
+
+    label = phrase("next.explain", requirement=requirement)
+    if command := _for_new_cluster(run, invocation, violations):
+        yield command
+        label = phrase("next.running-cluster")
+    yield NextCommand(label, invocation.explaining(requirement))
+
+
+def _for_other_failure(run: Run) -> NextCommand | None:
+    """Return the command for the findings that fail the run, but violate no requirement."""
+    failures = [finding for finding in run.failures if finding.effect is None]
+    invocation = _for_covered_clusters(run)
+    if run.files is None or invocation is None or not failures:
+        return None
+    worst = max(failures, key=lambda finding: finding.severity)
+    # Elsewhere, `fix --new` would also add all that only production requires.
+    is_production = run.report.environment_of(worst.cluster).is_production
+    if is_production and (command := _for_new_cluster(run, invocation, [worst])):
+        return command
+    return NextCommand(phrase("next.plan"), invocation.explaining(worst.rule.id))
+
+
+def _for_new_cluster(
+    run: Run, invocation: Invocation, findings: Sequence[Finding]
+) -> NextCommand | None:
+    """Return `fix --new` if it has an edit, and does not skip the clusters of the findings."""
+    files = run.files
+    if files is None or _shares_files_with_unaffected(run.report):
+        return None
     if invocation != run.invocation:  # The edit must be one for the selected clusters.
         (name,) = invocation.options.get("--cluster", ("",))
         files = files.sources.audit_part(invocation.arguments, name)
-
-    label = phrase("next.explain", requirement=requirement)
-    is_isolated = not _shares_files_with_unaffected(run.report)
-    if is_isolated and editability.has_edit_for_new_cluster(files, run.select, run.ignore):
-        as_new = invocation.with_option("--new")
-        yield NextCommand(phrase("next.new-cluster"), as_new.command_line("fix"))
-        label = phrase("next.running-cluster")
-    yield NextCommand(label, invocation.explaining(requirement))
+    cluster_ids = {finding.cluster.id for finding in findings}
+    if not editability.has_edit_for_new_cluster(files, run.select, run.ignore, cluster_ids):
+        return None
+    return NextCommand(
+        phrase("next.new-cluster"), invocation.with_option("--new").command_line("fix")
+    )
 
 
 def _shares_files_with_unaffected(report: Report) -> bool:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.hosts import is_local
+from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.engine.findings import Environment
 from kafkalint.model import Cluster, platform_of
@@ -77,6 +78,24 @@ def choose(
         compose_default = DEVELOPMENT_COMPOSE if has_production else PRODUCTION_COMPOSE
     by_cluster = {cluster: decided.get(cluster, compose_default) for cluster in clusters}
     return Choice(by_cluster, compose_default)
+
+
+def likely_local_compose(
+    chosen: Mapping[Cluster, Environment], notices: Iterable[Notice]
+) -> list[Cluster]:
+    """Return the Compose clusters that are assumed to be production beside another deployment.
+
+    That deployment may be in any environment, and need not be checked. `check` keeps its strict
+    assumption for these clusters, but it is too weak a reason for `fix --new` to edit them.
+    """
+    others = (cluster for cluster in chosen if cluster.platform != "compose")
+    unchecked = (posixpath.basename(notice.deployment) for notice in notices)
+    has_other_kind = any(map(_is_deployment, others))
+    has_other_kind |= any(name and "compose" not in name.lower() for name in unchecked)
+    if not has_other_kind:
+        return []
+    assumed = (cluster for cluster in chosen if chosen[cluster].is_compose_default)
+    return [cluster for cluster in assumed if cluster.is_kafka and chosen[cluster].is_production]
 
 
 def detect(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment | None:

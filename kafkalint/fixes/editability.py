@@ -15,11 +15,11 @@ from functools import partial
 from kafkalint.core import crashes, log
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
-from kafkalint.engine import requirements
-from kafkalint.engine.findings import Finding
+from kafkalint.engine import environments, requirements
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.fixes import rounds
 from kafkalint.fixes.changes import changes
-from kafkalint.fixes.new_cluster import NewClusterScope, target_clusters
+from kafkalint.fixes.new_cluster import NewClusterScope, skipped_clusters, target_clusters
 from kafkalint.fixes.review import guesses
 from kafkalint.fixes.solver import Audit
 
@@ -32,10 +32,16 @@ def has_safe_edit(audit: Audit, findings: Iterable[Finding]) -> bool:
 
 
 def has_edit_for_new_cluster(
-    audit: Audit, select: Collection[str], ignore: Collection[str]
+    audit: Audit,
+    select: Collection[str],
+    ignore: Collection[str],
+    cluster_ids: Collection[str] = (),
 ) -> bool:
-    """Return whether `fix --new` resolves a finding, given `--select` and `--ignore`."""
-    return _ask(partial(_has_edit_for_new_cluster, audit, select, ignore))
+    """Return whether `fix --new` resolves a finding, given `--select` and `--ignore`.
+
+    It also must not skip any of the clusters with these ids.
+    """
+    return _ask(partial(_has_edit_for_new_cluster, audit, select, ignore, cluster_ids))
 
 
 def _ask(question: Callable[[], bool]) -> bool:
@@ -71,9 +77,11 @@ def _may_have_edit(finding: Finding) -> bool:
 
 
 def _has_edit_for_new_cluster(
-    audit: Audit, select: Collection[str], ignore: Collection[str]
+    audit: Audit, select: Collection[str], ignore: Collection[str], cluster_ids: Collection[str]
 ) -> bool:
     audit = _as_fix_sees(audit, is_new=True)
+    if any(cluster.id in cluster_ids for cluster in skipped_clusters(audit.report)):
+        return False
     consent = rounds.Consent(unsafe=True, selected=select, scope=NewClusterScope.of(audit.report))
     if rounds.has_edit(audit, consent, filter(_may_have_edit, audit.report.active)):
         return True
@@ -94,10 +102,16 @@ def _audit_if_edited(audit: Audit, contents: Mapping[str, bytes], /) -> Audit:
 
 
 def _as_fix_sees(audit: Audit, *, is_new: bool) -> Audit:
-    has_target = any(cluster.nodes for cluster in target_clusters(audit.report))
-    changes_environment = is_new and not has_target
+    changes_environment = is_new and _has_other_environments_if_new(audit.report)
     if changes_environment or not audit.sources.suffices_for_fix:
         return audit.sources.audit_for_fix({}, is_new=is_new, all_rules=False)
     # The review of an edit adds its crashes to the notices.
     report = replace(audit.report, notices=[*audit.report.notices])
     return Audit(report, replace(audit.sources, is_new=is_new))
+
+
+def _has_other_environments_if_new(report: Report) -> bool:
+    if not any(cluster.nodes for cluster in target_clusters(report)):
+        return True
+    chosen = {cluster: report.environment_of(cluster) for cluster in report.clusters}
+    return bool(environments.likely_local_compose(chosen, report.notices))

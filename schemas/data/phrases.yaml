@@ -756,8 +756,8 @@ fixing.see:
   en: "see: {command}"
   ko: "참고: {command}"
 fixing.skipped:
-  en: Skipped outside production (`fix --new --env production` includes them)
-  ko: 프로덕션이 아니어서 건너뛴 클러스터 (`fix --new --env production`으로 포함)
+  en: Skipped, as nothing shows production (`fix --new --env production` includes them)
+  ko: 프로덕션이라는 근거가 없어 건너뛴 클러스터 (`fix --new --env production`으로 포함)
 fixing.shared-files:
   en: It also uses the edited {paths}.
   ko: 이 클러스터도 수정된 {paths} 파일을 사용합니다.
@@ -839,6 +839,9 @@ objection.unknown-replicas:
 objection.unknown-zones:
   en: "A min ISR of {count} needs brokers in three zones, but the subnets are unknown."
   ko: "min ISR {count}에는 가용 영역 3개의 브로커가 필요하지만 서브넷을 알 수 없습니다."
+objection.undeclared-volume:
+  en: "{path} would use a volume that it does not declare, so Compose would reject it. Declare the volume in each file that extends the service."
+  ko: "{path} 파일이 선언하지 않은 볼륨을 사용하게 되어 Compose가 거부합니다. 서비스를 extends하는 모든 파일에 볼륨을 선언하십시오."
 objection.image-defaults:
   en: A single variable makes the image discard all its default settings. Write those out too.
   ko: 변수를 하나만 지정해도 이미지가 기본 설정을 모두 버립니다. 기본 설정도 함께 명시하십시오.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+import shutil
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from unittest.mock import Mock
@@ -50,6 +51,10 @@ resource "aws_msk_cluster" "orders" {
     }
   }
 }
+"""
+PULUMI = """\
+import * as aws from "@pulumi/aws";
+new aws.msk.Cluster("bus", {numberOfBrokerNodes: 3});
 """
 STATE = """\
 {
@@ -279,11 +284,44 @@ def test_harmless_change_offers_fix(tree: Tree) -> None:
     assert "\n+num.network.threads=3\n" in output_of("fix dev")
 
 
-def test_change_that_recreates_a_container_with_its_data_offers_nothing(tree: Tree) -> None:
+def test_change_that_recreates_a_container_with_its_data_is_only_explained(tree: Tree) -> None:
     tree({"dev/compose.yml": COMPOSE.replace("FACTOR: 1", "FACTOR: 3")})
 
     assert "[rf-exceeds-brokers/used-topic]" in output_of("check dev")
-    assert offered("check dev") == []
+    assert offered("check dev") == ["kafkalint explain rf-exceeds-brokers dev"]
+
+
+@pytest.mark.slow
+def test_failure_beyond_the_requirements_offers_new_if_it_has_an_edit(
+    tree: Tree, checkout: Path
+) -> None:
+    shutil.copytree(checkout / "examples/vms", tree({}), dirs_exist_ok=True)
+    for path in Path().glob("*/server.properties"):
+        setting = "rlmm.config.remote.log.metadata.topic.replication.factor=1\n"
+        path.write_text(path.read_text() + setting)
+
+    assert "all 9 requirements are met" in output_of("check")
+    assert offered("check") == ["kafkalint fix --new"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "other",
+    [
+        {"staging/main.tf": MSK},
+        {"staging/Pulumi.yaml": "name: bus\nruntime: nodejs\n", "staging/index.ts": PULUMI},
+    ],
+    ids=["checked", "not checked"],
+)
+def test_compose_beside_another_deployment_is_neither_offered_nor_edited(
+    tree: Tree, other: dict[str, str]
+) -> None:
+    tree({"compose.yml": COMPOSE, **other})
+
+    assert not any("fix" in command for command in offered("check --full"))
+    output = output_of("fix --new --write")
+    assert Path("compose.yml").read_text() == COMPOSE
+    assert "--env production` includes them)\n  compose.yml\n" in output
 
 
 def test_accepted_violations_need_no_command(tree: Tree) -> None:
