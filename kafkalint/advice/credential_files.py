@@ -16,6 +16,8 @@ NODE_USER = "kafka-node"
 ADMIN_USER = "kafka-admin"
 CREATED_ADMIN_FILE = "tls/admin.properties"
 """The administrator's client settings, which exist only if the plan adds SCRAM."""
+HOST_CLIENT_FILE = "host.properties"
+"""The client settings beside each certificate, for the machine on which it was issued."""
 ADMIN_FILE_PLACEHOLDER = "<admin-properties>"
 PASSWORD_VARIABLE = "TLS_STORE_PASSWORD"  # Images would turn a name with KAFKA_ into a setting.
 _fragment = partial(fragment, "brokers")
@@ -103,7 +105,10 @@ class CredentialFiles:
     def _client_file_command(self) -> str:
         pairs = " \\\n  ".join(f"{key} {text}" for key, text in self.client_settings().items())
         pairs = pairs.replace(self.password("store"), '"$(cat tls/store.secret)"')
-        return _fragment("client-file", pairs=pairs)
+        for store in ("keystore", "truststore"):
+            pairs = pairs.replace(self.path(store), f'"$1/{self._name(store)}"')
+        values = {"directory": self.directory, "host_file": HOST_CLIENT_FILE}
+        return _fragment("client-file", pairs=indent(pairs, "  ").lstrip(), **values)
 
     def _name(self, store: str) -> str:
         return f"kafka.{store}.jks" if self.is_bitnami else f"kafka-{store}.p12"

@@ -7,7 +7,7 @@ The wording is in `rules/authentication/no-client-authentication.yaml`. Properti
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from kafkalint.advice.compose_commands import command_for, in_project_directory
@@ -25,7 +25,7 @@ from kafkalint.advice.listener_migration import MECHANISM, ListenerMigration, mo
 from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
-from kafkalint.model import Cluster, Listener, Node, platform_of
+from kafkalint.model import Cluster, Container, Listener, Node, platform_of
 from kafkalint.model.facts import authorization, once
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners
@@ -396,7 +396,7 @@ class SecurityPlan:
         groups: dict[str, list[str]] = {}
         for move in self._broker_moves():
             heading = visible(f"# {move.old.name} -> {move.name} ({move.protocol})")
-            groups.setdefault(heading, []).append(_address(move.old, move.port))
+            groups.setdefault(heading, []).append(advertised_address(move.old, move.port))
         return "\n".join(
             f"{heading}\n{setting_lines({'bootstrap.servers': ','.join(dict.fromkeys(addresses))})}"
             for heading, addresses in groups.items()
@@ -518,7 +518,7 @@ class SecurityPlan:
     def current_connection_argument(self) -> str:
         """The options with which Kafka's tools connect before the migration."""
         move = min(self._broker_moves(), key=lambda move: not move.old.is_inter_broker.data)
-        words = ["--bootstrap-server", _address(move.old, move.old_port)]
+        words = ["--bootstrap-server", advertised_address(move.old, move.old_port)]
         if move.old.protocol.or_else(None) != "PLAINTEXT":
             words += ["--command-config", "<current-admin-properties>"]
         return shell_words.join(words)
@@ -558,11 +558,11 @@ class SecurityPlan:
 
     def _admin_address(self) -> str:
         if move := self._admin_move():
-            return _address(move.old, move.port)
+            return advertised_address(move.old, move.port)
         for node in self.nodes:
             for listener in listeners(node):
                 if listener.is_client.is_true:
-                    return _address(listener, listener.advertised_port.or_else(0))
+                    return advertised_address(listener, listener.advertised_port.or_else(0))
         return "<host>:<port>"
 
     def _admin_move(self) -> ListenerMigration | None:
@@ -607,11 +607,19 @@ def compose_tool(node: Node, tool: str) -> str:
     path = family.tools + (tool if family.tools == "/usr/bin/" else f"{tool}.sh")
     command = "exec -T" if tool == "kafka-console-producer" else "exec"  # It reads from a pipe.
     service = shell_words.quote(container.service)
-    # The broker's options may start an agent, whose port is taken.
-    return f"{command_for([node])} {command} -e KAFKA_OPTS= {service} {path}"
+    cleared = " ".join(f"-e {name}=" for name in _variables_with_ports(node, container))
+    return f"{command_for([node])} {command} {cleared} {service} {path}"
 
 
-def shows_listeners(node: Node, unmapped: Container[str] = ()) -> bool:
+def _variables_with_ports(node: Node, container: Container) -> list[str]:
+    """Return the inherited variables with which a tool may open a port that the broker has."""
+    names = {variable.name for variable in container.variables}
+    may_set_others = container.is_built or bool(node.incomplete_reason)
+    jmx = [name for name in ("JMX_PORT", "KAFKA_JMX_OPTS") if may_set_others or name in names]
+    return ["KAFKA_OPTS", *jmx]
+
+
+def shows_listeners(node: Node, unmapped: Collection[str] = ()) -> bool:
     """Return whether its listeners are known, except for the protocols of those in `unmapped`."""
     keys = (_ADVERTISED, PROTOCOL_MAP)
     lists = [listeners_setting(node), *(node.settings[key] for key in keys if key in node.settings)]
@@ -641,7 +649,7 @@ def _alternative_name(host: str) -> str:
     return f"IP:{host}" if is_ip_address else f"DNS:{host}"
 
 
-def _without_listeners(entries: Iterable[str], names: Container[str]) -> str:
+def _without_listeners(entries: Iterable[str], names: Collection[str]) -> str:
     """Join the entries of a list of listeners or protocols, except those with these names."""
     kept = (entry for entry in entries if entry.partition(":")[0].strip().upper() not in names)
     return ",".join(entry.strip() for entry in kept)
@@ -656,7 +664,8 @@ def _service_host(node: Node) -> str:
     return host_name(node) if is_unique and has_own_network(container) else ""
 
 
-def _address(listener: Listener, port: int) -> str:
+def advertised_address(listener: Listener, port: int) -> str:
+    """Return `host:port` for a listener's clients, with unknown parts in angle brackets."""
     host = _host(listener)
     if ":" in host:
         host = f"[{host}]"

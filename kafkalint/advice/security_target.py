@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from kafkalint.advice.credential_files import CredentialFiles, local_directory
 from kafkalint.advice.listener_migration import MECHANISM, ListenerMigration, moves_in_place
 from kafkalint.advice.security_plan import (
     STORES,
@@ -14,6 +17,8 @@ from kafkalint.advice.security_plan import (
     setting_lines,
     shows_listeners,
 )
+from kafkalint.core import paths
+from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Node, platform_of
@@ -26,9 +31,11 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners_setting,
     mapped_names,
 )
+from kafkalint.model.facts.settings import text_of
 
 INTER_BROKER_PROTOCOL = "security.inter.broker.protocol"
 INTER_BROKER_NAME = "inter.broker.listener.name"
+_GENERATED_DIRECTORY = regex(r"tls/[\w-]+")
 _NAME_KEYS = (
     INTER_BROKER_NAME,
     "controller.listener.names",
@@ -166,6 +173,64 @@ def security_target(cluster: Cluster) -> SecurityPlan | None:
     targets = node_targets(cluster)
     moves = tuple(move for target in targets.values() for move in target.moves)
     return replace(plan, nodes=targets, moves=moves) if plan and targets else None
+
+
+@dataclass(frozen=True)
+class _WrittenTarget(NodePlan):
+    """A node that already has the settings of its target, and perhaps no certificate yet."""
+
+    @property
+    def needs_keystore(self) -> bool:
+        return True
+
+    @property
+    def files(self) -> CredentialFiles:
+        return replace(super().files, is_bitnami=self.is_bitnami)
+
+    @property
+    def directory_argument(self) -> str:
+        """The directory that it mounts; the copy of a service may keep that of the original."""
+        project = posixpath.dirname(self.node.anchor.path)
+        for mount in self.node.container.mounts if self.node.container else ():
+            if mount.target.or_else("") == self.files.directory:
+                return paths.relative(mount.source.or_else(""), project)
+        return local_directory(self.node)
+
+    @property
+    def has_generated_stores(self) -> bool:
+        location = text_of(self.node, "ssl.keystore.location").or_else("")
+        is_in_project = _GENERATED_DIRECTORY.fullmatch(self.directory_argument) is not None
+        return is_in_project and location == self.files.path("keystore")
+
+
+def written_target(cluster: Cluster, *, has_scram: bool) -> SecurityPlan | None:
+    """Return the plan that an earlier `fix --new` wrote, including the nodes added since then.
+
+    Its moves lead from each secure listener to itself. The result is None unless all nodes use the
+    stores of the certificate script. `has_scram` is whether that script has SCRAM passwords.
+    """
+    plan = security_target(cluster)
+    if plan is None or plan.moves:
+        return None
+    targets: dict[Node, NodePlan] = {}
+    for node in plan.nodes:
+        target = _WrittenTarget(node, tuple(_written_moves(node, has_scram)), ())
+        if not target.has_generated_stores:
+            return None
+        targets[node] = target
+    moves = tuple(move for target in targets.values() for move in target.moves)
+    return replace(plan, nodes=targets, moves=moves)
+
+
+def _written_moves(node: Node, has_scram: bool) -> Iterator[ListenerMigration]:
+    for listener in listeners(node):
+        protocol = listener.protocol.or_else("")
+        mechanisms = text_of(node, f"{listener.prefix}sasl.enabled.mechanisms").or_else("")
+        keeps_sasl = protocol == "SASL_SSL" and not (has_scram and mechanisms == MECHANISM)
+        port = listener.advertised_port.or_else(0) or listener.port.or_else(0)
+        move = ListenerMigration(listener, port, listener.name, port, None, keeps_sasl)
+        if move.protocol == protocol:
+            yield move
 
 
 def authorizer_target(cluster: Cluster) -> dict[str, str]:

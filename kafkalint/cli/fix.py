@@ -205,7 +205,7 @@ def _new_cluster_summary(fixed: Outcome, invocation: Invocation, paint: Paint) -
     report = localized(fixed.left)
     yield from _open_requirements(report, invocation, paint, has_edits=bool(fixed.contents))
     yield from proposed_edits.skipped_lines(fixed, paint)
-    last_steps = [*_unknown_steps(report), *fixed.first_writes, *_finding_steps(fixed)]
+    last_steps = [*_unknown_steps(report), *_finding_steps(fixed)]
     yield from proposed_edits.open_items(fixed, paint, last_steps)
 
 

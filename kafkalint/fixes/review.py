@@ -65,7 +65,7 @@ class Reviewer:
         obstacles: list[Finding] = []
         with crashes.contained(notices, "reviewing an edit"):
             for base_cluster, head_cluster in zip(base, head, strict=True):
-                if objection := replication_objection(base_cluster, head_cluster):
+                if objection := model_objection(base_cluster, head_cluster):
                     return Solution(objection=objection)
                 if not self.is_new:
                     transition = Transition.between(base_cluster, head_cluster, head)
@@ -128,6 +128,18 @@ class Reviewer:
             _identity(finding) for finding in self.report.findings if finding.cluster is cluster
         }
         return [finding for finding in findings if _identity(finding) not in reported]
+
+
+def model_objection(base: Cluster, head: Cluster) -> Reason:
+    """Return a harm of the edits from `base` to `head` that no rule reports, or NO_REASON."""
+    if _undeclared_volumes(head) > _undeclared_volumes(base):
+        return phrase("objection.undeclared-volume", path=head.path)
+    return replication_objection(base, head)
+
+
+def _undeclared_volumes(cluster: Cluster) -> int:
+    containers = (node.container for node in cluster.nodes if node.container)
+    return sum(mount.is_undeclared for container in containers for mount in container.mounts)
 
 
 @dataclass(frozen=True)

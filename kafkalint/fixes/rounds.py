@@ -70,10 +70,9 @@ class Outcome(NamedTuple):
         left: The report after all edits.
         sources: The files after all edits.
         edited: The findings for which an edit was made.
-        instructions: What the user must supply for the target configurations.
+        instructions: What the user must supply for the target configurations, in order.
         obstacles: Why parts of the target configurations were not written.
         unsupported: A notice for each cluster whose target configuration cannot be written at all.
-        first_writes: The instructions to create a topic and write to it, for new clusters.
     """
 
     contents: Mapping[str, bytes]
@@ -84,7 +83,6 @@ class Outcome(NamedTuple):
     instructions: tuple[str, ...] = ()
     obstacles: tuple[str, ...] = ()
     unsupported: tuple[str, ...] = ()
-    first_writes: tuple[str, ...] = ()
 
 
 def fix(check: Check, consent: Consent) -> Outcome:

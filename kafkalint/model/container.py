@@ -54,6 +54,7 @@ class Mount(Record):
     size: Value[int] = absent()
     file_system: str = ""  # "ext4" where the volume is a disk of its own
     is_scoped: bool = False  # `source` is prefixed with an unknown project name
+    is_undeclared: bool = False  # a named volume that is missing from its project's `volumes`
 
 
 class Port(Record):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from enum import IntEnum, auto
 from itertools import count
 from pathlib import PurePosixPath
 
@@ -18,6 +19,16 @@ from kafkalint.workspace import disk
 
 class EditError(KafkalintError):
     """A step cannot edit the files as they are written. The message says why, for the user."""
+
+
+class Phase(IntEnum):
+    """When the user follows an instruction. The members are in that order."""
+
+    PREPARATION = auto()
+    START = auto()
+    FIRST_WRITE = auto()
+    RUNNING = auto()
+    AUDIT = auto()
 
 
 class Draft:
@@ -34,7 +45,7 @@ class Draft:
         language: The language of the instructions.
         skipped: The clusters that get no steps, and must keep working with any shared files.
         contents: The files that this step changed or created.
-        instructions: What the user must still supply.
+        instructions: What the user must still supply, and when.
         first_write: How to create a topic and write to it, if the step knows the credentials.
     """
 
@@ -56,7 +67,7 @@ class Draft:
         self._texts: dict[tuple[str, bytes | None], SourceText | None] = {}
         self.is_new = is_new
         self.contents: dict[str, bytes] = {}
-        self.instructions: list[str] = []
+        self.instructions: dict[str, Phase] = {}
         self.first_write: Instruction | None = None
 
     def source(self, path: str) -> SourceText:
@@ -111,14 +122,29 @@ class Draft:
         return path
 
     def append(self, path: str, text: str) -> None:
-        """Add text to the end of a file that a step created."""
+        """Add text to the end of a file that a step created or reopened."""
         self.contents[path] = (self.source(path).content + text).encode()
 
-    def ask(self, instruction: Instruction | str) -> None:
+    def reopen(self, path: str, marker: str) -> bool:
+        """Make a file of an earlier run editable if it contains `marker`, and return whether."""
+        if path in self.contents or path in self._earlier:
+            return marker in self.source(path).content
+        if not disk.is_rewritable(path, [posixpath.dirname(path) or "."]):
+            return False
+        try:
+            text = SourceText(path, disk.content(path))
+        except (OSError, KafkalintError):
+            return False
+        if marker not in text.content:
+            return False
+        self._texts[path, None] = text
+        return True
+
+    def ask(self, instruction: Instruction | str, phase: Phase = Phase.PREPARATION) -> None:
         """Add an item to the list of what the user must supply. A string is in `language`."""
         if isinstance(instruction, Instruction):
             instruction = instruction.render(self.language)
-        self.instructions.append(instruction.strip("\n"))
+        self.instructions[instruction.strip("\n")] = phase
 
 
 @dataclass(frozen=True)

@@ -16,13 +16,15 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
-from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
+from kafkalint.fixes.editing.draft import Draft, EditError, Phase, TargetStep
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.new_cluster import NewClusterScope, skipped_clusters, target_clusters
+from kafkalint.fixes.review import model_objection
 from kafkalint.fixes.targets import (
     brokers,
     compose_monitoring,
     confluent_cloud,
+    first_start,
     image_defaults,
     monitoring,
     msk,
@@ -31,7 +33,6 @@ from kafkalint.fixes.targets import (
     scripts,
     strimzi,
 )
-from kafkalint.fixes.unknown_inputs import replication_objection
 from kafkalint.knowledge.targets import Instruction, instruction
 from kafkalint.model import Cluster, platform_of
 from kafkalint.workspace import disk
@@ -104,9 +105,12 @@ def reach_targets(
 
     for report in (outcome.first, outcome.left):  # Either may decide the exit status.
         report.notices.extend(bug for bug in writer.bugs if bug not in report.notices)
-    if is_new and "acls" in requirements:
-        return outcome._replace(first_writes=writer.first_writes())
-    return outcome
+    if is_new and "acls" in requirements and not is_preview:
+        writer.ask_for_first_writes()
+    if is_new:
+        writer.ask_for_start()
+    instructions = sorted(writer.instructions, key=writer.instructions.__getitem__)
+    return outcome._replace(instructions=tuple(instructions))
 
 
 def _with_steps(
@@ -115,7 +119,6 @@ def _with_steps(
     """Add the results of the steps, and the edits of rules that follow from them."""
     bugs = dict.fromkeys(before.first.hide(bug.message) for bug in writer.bugs)
     outcome = before._replace(
-        instructions=tuple(writer.instructions),
         obstacles=tuple(writer.obstacles | bugs),
         unsupported=tuple(writer.unsupported),
     )
@@ -243,7 +246,7 @@ class _Writer:
         self._var_files = sources.var_files
         self.bugs: list[Notice] = []
         self.unsupported: list[str] = []
-        self.instructions: dict[str, None] = {}
+        self.instructions: dict[str, Phase] = {}
         self.obstacles: dict[str, None] = {}
         self._first_writes: dict[str, Instruction] = {}
         self._rejected: list[_Rejection] = []
@@ -301,13 +304,22 @@ class _Writer:
             skipped=self._skipped,
         )
 
-    def first_writes(self) -> tuple[str, ...]:
-        """Return how to test the clusters, in general terms if no step gave instructions."""
+    def ask_for_first_writes(self) -> None:
+        """List how to test the clusters, in general terms if no step gave instructions."""
         general = instruction("general", "first-write")
-        clusters = filter(_has_brokers, target_clusters(self.report))
-        steps = (self._first_writes.get(cluster.id, general) for cluster in clusters)
-        texts = (step.render(self._language) for step in steps)
-        return tuple(dict.fromkeys(map(self.report.hide, texts)))
+        for cluster in filter(_has_brokers, target_clusters(self.report)):
+            self._ask(self._first_writes.get(cluster.id, general), Phase.FIRST_WRITE)
+
+    def ask_for_start(self) -> None:
+        """List how to start the clusters, if an instruction needs one that runs."""
+        if all(phase < Phase.START for phase in self.instructions.values()):
+            return
+        for cluster in filter(_has_brokers, target_clusters(self.report)):
+            self._ask(first_start.start_instruction(cluster), Phase.START)
+
+    def _ask(self, step: Instruction, phase: Phase) -> None:
+        text = step.render(self._language).strip("\n")
+        self.instructions[self.report.hide(text)] = phase
 
     def apply(self, step: TargetStep, cluster_id: str) -> None:
         """Keep the edits of a step, unless they break something."""
@@ -342,7 +354,8 @@ class _Writer:
             self.obstacles[obstacle] = None
             self._rejected.append(_Rejection(step, cluster_id, obstacle, self.report))
         else:
-            self.instructions |= dict.fromkeys(map(self.report.hide, draft.instructions))
+            for text, phase in draft.instructions.items():
+                self.instructions[self.report.hide(text)] = phase
             if draft.first_write:
                 self._first_writes[cluster_id] = draft.first_write
 
@@ -424,13 +437,13 @@ def _would_cause(finding: Finding, report: Report) -> str:
 
 
 def _verify(before: Report, after: Report) -> None:
-    """Raise EditError if edits lose a cluster or a requirement, or assume an unknown value."""
+    """Raise EditError if edits lose a cluster or a requirement, or have an objection."""
     clusters = {cluster.id: cluster for cluster in after.kafka_clusters}
     is_lost = clusters.keys() != {cluster.id for cluster in before.kafka_clusters}
     if is_lost or _unreadable(after) - _unreadable(before):
         raise EditError("the edit could not be verified")
     for cluster in before.kafka_clusters:
-        if objection := replication_objection(cluster, clusters[cluster.id]):
+        if objection := model_objection(cluster, clusters[cluster.id]):
             raise EditError(str(objection))
         checklist = after.checklist_of(clusters[cluster.id])
         for name, assessment in before.checklist_of(cluster).items():

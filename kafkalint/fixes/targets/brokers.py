@@ -4,13 +4,8 @@ from __future__ import annotations
 
 import posixpath
 from functools import partial
-from textwrap import indent
 
-from kafkalint.advice.credential_files import (
-    PASSWORD_VARIABLE,
-    local_directory,
-    scram_user_commands,
-)
+from kafkalint.advice.credential_files import CREATED_ADMIN_FILE
 from kafkalint.advice.security_plan import SecurityPlan
 from kafkalint.advice.security_target import (
     INTER_BROKER_PROTOCOL,
@@ -18,25 +13,28 @@ from kafkalint.advice.security_target import (
     authorizer_target,
     node_targets,
     security_target,
+    written_target,
 )
-from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
 from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.source_text import Replacement
-from kafkalint.fixes.targets import certificate_script, inter_broker
-from kafkalint.fixes.targets.compose_clients import connect_clients
+from kafkalint.fixes.targets import certificate_script, first_start, inter_broker
+from kafkalint.fixes.targets.compose_clients import ask_again_for_clients, connect_clients
 from kafkalint.fixes.targets.node_files import (
     Service,
     Values,
+    require_files_in_place,
     variable_name,
     write_settings,
     written_variable,
 )
-from kafkalint.knowledge.targets import Instruction, fragment, instruction
+from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster, Directory, Node, platform_of
 from kafkalint.model.facts import authorization
 from kafkalint.model.facts.availability.racks import max_machines_by_address
-from kafkalint.model.facts.nodes import broker_count, brokers, is_kraft
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import broker_count, brokers
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.settings import is_set, setting_text, text_of
 from kafkalint.model.facts.storage.data_directories import (
@@ -62,6 +60,10 @@ _PRODUCING_REPORTERS = {
 _MIN_NODES = 3
 _FEW_REPLICAS = regex(r"""(--replication-factor[\s\0="']{1,80})[12]\b""")
 _LOW_MIN_ISR = regex(r"\b(min\.insync\.replicas=)1\b")
+_STORE_KEY = regex(
+    r"(?:listener\.name\.[^.]+\.)?ssl\.(?:key|trust)store\.(?:location|key|certificates)"
+)
+_USE_RUNBOOK = "follow `kafkalint explain no-client-authentication PATH` instead"
 _instruction = partial(instruction, "brokers")
 
 
@@ -170,12 +172,9 @@ def _write_security(cluster: Cluster, draft: Draft) -> None:
     if plan.lacks_controllers:
         raise EditError("the controllers have to change too; pass their files as well")
     if not plan.moves and all(map(_denies_by_default, targets)):
+        _continue_earlier_run(cluster, draft)
         return
-    if service := cluster.surroundings.mounted_by:
-        raise EditError(
-            f"the container of {service} mounts the property files, and would not start without "
-            "its key stores; follow `kafkalint explain no-client-authentication PATH` instead"
-        )
+    _require_new_files_to_work(cluster, plan)
     authorizer = authorizer_target(cluster)
     users = authorizer["super.users"].split(";")
     if "<current-super-users>" in users:
@@ -185,17 +184,51 @@ def _write_security(cluster: Cluster, draft: Draft) -> None:
         draft, {node: _settings(draft, target, authorizer) for node, target in targets.items()}
     )
     script = certificate_script.create(cluster, plan, draft)
-    if script:
-        _provide_files(cluster, plan, draft)
-        _ask_for_copies(plan, script, draft)
+    _mount_files(plan, draft)
     if any(map(blank_to_fill_in, users)):
         draft.ask(_instruction("principals"))
-    if plan.adds_scram:
-        draft.ask(_first_users(brokers(cluster)[0]))
+    first_start.ask_for_credentials(cluster, plan, script, draft)
     connect_clients(cluster, plan, draft, script)
     _ask_for_reporter_settings(plan, draft)
-    draft.ask(_applications(plan, script))
-    draft.first_write = _first_write(plan)
+    first_start.ask_for_first_use(cluster, plan, script, draft)
+
+
+def _continue_earlier_run(cluster: Cluster, draft: Draft) -> None:
+    """Give certificates to the nodes that were added since, and list the steps again."""
+    script = certificate_script.reopen(cluster, draft)
+    if not script:
+        return
+    plan = written_target(cluster, has_scram=CREATED_ADMIN_FILE in draft.source(script).content)
+    if plan is None:
+        return
+    certificate_script.add_nodes(script, plan, draft)
+    _mount_files(plan, draft)
+    first_start.ask_for_credentials(cluster, plan, script, draft)
+    ask_again_for_clients(cluster, plan, draft, script)
+    first_start.ask_for_first_use(cluster, plan, script, draft)
+
+
+def _require_new_files_to_work(cluster: Cluster, plan: SecurityPlan) -> None:
+    """Raise EditError unless the certificates and passwords of the script are all it takes."""
+    if service := cluster.surroundings.mounted_by:
+        raise EditError(
+            f"the container of {service} mounts the property files, and would not start without "
+            f"its key stores; {_USE_RUNBOOK}"
+        )
+    if not any(change.needs_keystore for change in plan.nodes.values()):
+        return
+    require_files_in_place(cluster)
+    if path := cluster.surroundings.extended_by:
+        raise EditError(f"{path} extends its service, and would lack the password; {_USE_RUNBOOK}")
+    if node := next(filter(_has_stores, plan.nodes), None):
+        raise EditError(
+            f"{node.name} already has TLS stores, which would not trust a new CA; {_USE_RUNBOOK}"
+        )
+
+
+def _has_stores(node: Node) -> bool:
+    has_tls = any(uses_tls(listener).is_true for listener in listeners(node))
+    return has_tls or any(map(_STORE_KEY.fullmatch, node.settings))
 
 
 def _denies_by_default(node: Node) -> bool:
@@ -225,36 +258,13 @@ def _settings(draft: Draft, target: NodeTarget, authorizer: Values) -> Values:
     return settings
 
 
-def _provide_files(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> None:
-    directory = plan.files.directory
-    is_mounted = cluster.platform == "compose"
+def _mount_files(plan: SecurityPlan, draft: Draft) -> None:
     for node, change in plan.nodes.items():
-        if node.container and change.needs_keystore:
-            if any(mount.target.or_else(None) == directory for mount in node.container.mounts):
-                is_mounted = False
-            else:
-                Service(draft, node).mount(change.files.mount(node))
-    if not is_mounted:
-        draft.ask(_instruction("copy", directory=directory))
-    if cluster.platform == "compose":
-        draft.ask(_instruction("environment-file"))
-    if any("ssl.keystore." in key for node in plan.nodes for key in node.settings):
-        draft.ask(_instruction("existing-authority"))
-
-
-def _ask_for_copies(plan: SecurityPlan, script: str, draft: Draft) -> None:
-    """Ask for the files of the Compose projects that are not beside the script."""
-    source = posixpath.dirname(script)
-    for node in plan.nodes:
-        if node.container and posixpath.dirname(node.anchor.path) != source:
-            step = _instruction(
-                "copy-to-project",
-                source=source or ".",
-                directory=local_directory(node),
-                variable=PASSWORD_VARIABLE,
-                file=node.anchor.path,
-            )
-            draft.ask(step)
+        if not (node.container and change.needs_keystore):
+            continue
+        targets = [mount.target.or_else(None) for mount in node.container.mounts]
+        if change.files.directory not in targets:
+            Service(draft, node).mount(change.files.mount(node))
 
 
 def _ask_for_reporter_settings(plan: SecurityPlan, draft: Draft) -> None:
@@ -263,39 +273,6 @@ def _ask_for_reporter_settings(plan: SecurityPlan, draft: Draft) -> None:
         for name, prefix in _PRODUCING_REPORTERS.items():
             if name in reporters and not move.is_controller:
                 draft.ask(_instruction("reporter-settings", name=name, prefix=prefix))
-
-
-def _first_users(broker: Node) -> Instruction:
-    if is_kraft(broker).or_else(True):
-        is_static = is_set(broker, "controller.quorum.voters")
-        return _instruction("format", quorum="" if is_static else _instruction("dynamic-quorum"))
-    servers = shell_words.quote(text_of(broker, "zookeeper.connect").or_else("<zookeeper>"))
-    return _with_commands("zookeeper-users", scram_user_commands(f"--zookeeper {servers}"))
-
-
-def _applications(plan: SecurityPlan, script: str) -> Instruction:
-    if plan.adds_scram:
-        user = fragment("brokers", "application-user", connection=plan.connection_argument)
-        return _with_commands("scram-applications", user + plan.grant_command)
-    if plan.issues_client_certificates:
-        commands = f"{certificate_script.command(script, '<user>')}\n{plan.grant_command}"
-        return _with_commands("certificate-applications", commands, directory=plan.files.directory)
-    return _with_commands("applications", plan.grant_command)
-
-
-def _first_write(plan: SecurityPlan) -> Instruction:
-    connection = plan.connection_argument
-    return _instruction(
-        "first-write",
-        topics=plan.tool("kafka-topics"),
-        connection=connection,
-        producer=plan.tool("kafka-console-producer"),
-        producer_connection=connection.replace("--command-config", "--producer.config"),
-    )
-
-
-def _with_commands(key: str, commands: str, **values: str) -> Instruction:
-    return _instruction(key, commands=indent(commands, "    "), **values)
 
 
 STEPS = (

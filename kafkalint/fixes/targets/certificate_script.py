@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Sequence
 
-from kafkalint.advice.credential_files import PASSWORD_VARIABLE
+from kafkalint.advice.credential_files import NODE_USER, PASSWORD_VARIABLE, certificate_command
 from kafkalint.advice.security_plan import SecurityPlan
 from kafkalint.core import shell_words
 from kafkalint.fixes.editing.draft import Draft
-from kafkalint.knowledge.targets import fragment, instruction
+from kafkalint.fixes.editing.source_text import Replacement
+from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster
 
-NAME = "create-certificates.sh"
+_STEM = "create-certificates"
+NAME = f"{_STEM}.sh"
+UNKNOWN_HOST = "DNS:<host>"
+"""The name in a certificate that the user must replace."""
 
 
 def create(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> str:
-    """Write the script, ask to run it, and return its path; "" if the plan needs no files.
+    """Write the script and return its path; "" if the plan needs no files.
 
     In a Compose project it creates ./tls beside the Compose file, which mounts it. Otherwise it
     uses the current directory, as the other steps do.
@@ -35,12 +40,43 @@ def create(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> str:
         parts.append(fragment("brokers", "password-variable", variable=PASSWORD_VARIABLE))
     if certificates:
         parts += [fragment("brokers", "script-application"), certificates]
-    path = draft.create(posixpath.join(directory, NAME), "".join(parts))
+    return draft.create(posixpath.join(directory, NAME), "".join(parts))
 
-    if "<host>" in certificates:
-        draft.ask(instruction("brokers", "host-names", script=path))
-    draft.ask(instruction("brokers", "certificates", command=command(path)))
-    return path
+
+def reopen(cluster: Cluster, draft: Draft) -> str:
+    """Return the path of the script with a CA that an earlier run wrote, or ""."""
+    nodes = (node for node in cluster.nodes if node.software == "kafka")
+    directories = [posixpath.dirname(node.anchor.path) for node in nodes]
+    for directory in dict.fromkeys((*directories, posixpath.commonpath(directories))):
+        for path in draft.files_in(directory):
+            is_named = posixpath.basename(path).startswith(_STEM)
+            if is_named and draft.reopen(path, fragment("brokers", "script-application")):
+                return path
+    return ""
+
+
+def add_nodes(path: str, plan: SecurityPlan, draft: Draft) -> None:
+    """Make a script cover the nodes and host names that were added after it was written."""
+    for node in plan.nodes.values():
+        directory = node.directory_argument
+        password_file = fragment("brokers", "password-file", directory=directory)
+        if node.reads_password_file and password_file not in draft.source(path).content:
+            draft.append(path, password_file)
+        _add_names(path, directory, node.certificate_names.split(","), draft)
+
+
+def _add_names(path: str, directory: str, names: Sequence[str], draft: Draft) -> None:
+    script = draft.source(path).content
+    call = certificate_command(directory, NODE_USER).rstrip()
+    start = script.find(f"\n{call} ") + 1
+    if not start:
+        draft.append(path, certificate_command(directory, NODE_USER, ",".join(names)))
+        return
+    line = script[start:].partition("\n")[0]
+    present = line.removeprefix(call).strip(" '\"").split(",")
+    if missing := [name for name in names if name not in (*present, UNKNOWN_HOST)]:
+        extended = certificate_command(directory, NODE_USER, ",".join((*present, *missing)))
+        draft.replace([Replacement(path, start, start + len(line), extended.rstrip())])
 
 
 def command(path: str, *arguments: str) -> str:

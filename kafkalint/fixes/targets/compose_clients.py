@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 from re import Match
@@ -17,7 +17,7 @@ from kafkalint.advice.listener_migration import ListenerMigration
 from kafkalint.advice.security_plan import NodePlan, SecurityPlan
 from kafkalint.core import shell_words
 from kafkalint.core.regex import regex
-from kafkalint.fixes.editing.draft import Draft
+from kafkalint.fixes.editing.draft import Draft, Phase
 from kafkalint.fixes.editing.yaml_edits import KeyPath
 from kafkalint.fixes.targets.node_files import Service, write_variables
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
@@ -67,9 +67,36 @@ def connect_clients(cluster: Cluster, plan: SecurityPlan, draft: Draft, script: 
             draft.append(script, certificate_command(local_directory(client), container.service))
             if _is_mutual(moves):
                 roles[container.service] = client.role
+    _ask_for_access(cluster, plan, draft, roles, handled)
+
+
+def ask_again_for_clients(cluster: Cluster, plan: SecurityPlan, draft: Draft, script: str) -> None:
+    """List the ACLs of the services whose certificates an existing script issues."""
+    text = draft.source(script).content
+    roles = {}
+    for client in cluster.related_services:
+        name = client.container.service if client.container else client.name
+        calls = (
+            certificate_command(local_directory(client), name),
+            fragment("prometheus", "exporter-certificate", user=name),
+        )
+        if plan.uses_client_certificates and any(call in text for call in calls):
+            roles[name] = client.role
+    _ask_for_access(cluster, plan, draft, roles, handled=roles)
+
+
+def _ask_for_access(
+    cluster: Cluster,
+    plan: SecurityPlan,
+    draft: Draft,
+    roles: Mapping[str, str],
+    handled: Collection[str],
+) -> None:
+    """Ask for the ACLs of the services in `roles`, and for credentials for the unhandled ones."""
     if roles:
         grants = indent(_grants(plan, roles), "    ")
-        draft.ask(_instruction("service-acls", services=", ".join(roles), commands=grants))
+        step = _instruction("service-acls", services=", ".join(roles), commands=grants)
+        draft.ask(step, Phase.RUNNING)
     others = [name for name in cluster.surroundings.find_referrers() if name not in handled]
     ask_for_client_credentials(cluster, draft, others)
 

@@ -20,7 +20,12 @@ from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.fixes.targets import certificate_script, monitoring
 from kafkalint.fixes.targets.monitoring import JMX, LAG_EXPORTER, fragment, instruction
-from kafkalint.fixes.targets.node_files import Service, Values, write_variables
+from kafkalint.fixes.targets.node_files import (
+    Service,
+    Values,
+    require_files_in_place,
+    write_variables,
+)
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.model.facts.monitoring import agent_port, exporter_of, unscraped_exporters
 from kafkalint.model.facts.nodes import brokers, kafka_nodes
@@ -146,6 +151,7 @@ def _ask_for_credentials(connection: Connection, draft: Draft, project: str) -> 
 def _write(cluster: Cluster, draft: Draft) -> None:
     if is_monitored(cluster) and not unscraped_exporters(cluster).or_else(()):
         return
+    require_files_in_place(cluster)
     broker = _Service.of(brokers(cluster)[0], draft)
     monitoring.check_alert_system(cluster, draft, broker.directory)
     if broker.get("network_mode"):
@@ -220,8 +226,6 @@ def _add_agents(cluster: Cluster, draft: Draft) -> dict[Node, int]:
         if service.directory not in files:
             path = join(service.directory, monitoring.AGENT_FILE)
             files[service.directory] = basename(draft.create(path, fragment("agent-configuration")))
-            directory = shell_words.quote(service.directory or ".")
-            draft.ask(instruction("agent-compose", directory=directory))
         file = files[service.directory]
         default = monitoring.SERVER_ARGUMENTS
         value = fragment("agent-arguments", arguments=default, port=monitoring.JMX_PORT, file=file)
@@ -285,4 +289,17 @@ def _add_prometheus(broker: _Service, draft: Draft) -> _Service:
     return server
 
 
-STEPS = (TargetStep(("monitoring",), applies, _write),)
+def _ask_for_agent(cluster: Cluster, draft: Draft) -> None:
+    """Ask for the jar that this run or an earlier one mounted, unless it is there."""
+    for node in kafka_nodes(cluster):
+        for mount in node.container.mounts if node.container else ():
+            source = mount.source.or_else("")
+            is_agent = mount.target.or_else("") == fragment("agent-jar")
+            if is_agent and mount.kind == "bind" and source and not draft.exists(source):
+                draft.ask(instruction("agent-compose", path=shell_words.quote(source)))
+
+
+STEPS = (
+    TargetStep(("monitoring",), applies, _write),
+    TargetStep(("monitoring",), applies, _ask_for_agent, only_asks=True),
+)

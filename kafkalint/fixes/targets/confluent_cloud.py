@@ -8,7 +8,7 @@ from functools import partial
 from kafkalint.checks.confluent_cloud import multi_zone_availability
 from kafkalint.core.values import absent
 from kafkalint.fixes.editing import hcl_edits
-from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
+from kafkalint.fixes.editing.draft import Draft, EditError, Phase, TargetStep
 from kafkalint.fixes.targets import monitoring
 from kafkalint.fixes.targets.terraform_module import Module
 from kafkalint.knowledge import targets
@@ -91,7 +91,7 @@ def _alerts(cluster: Cluster, draft: Draft) -> None:
     directory = monitoring.entry_directory(cluster)
     monitoring.check_alert_system(cluster, draft, directory)
     paths = monitoring.write_alerts(cluster, draft, directory, [_PLATFORM])
-    draft.ask(_instruction("scrape", paths=", ".join(paths)))
+    draft.ask(_instruction("scrape", paths=", ".join(paths)), Phase.RUNNING)
     draft.ask(_instruction("stopped-consumers"))
 
 

@@ -20,7 +20,7 @@ from kafkalint.checks.monitoring.emission import runs_exporter
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.shell_words import quote
-from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
+from kafkalint.fixes.editing.draft import Draft, EditError, Phase, TargetStep
 from kafkalint.fixes.editing.edits import alerting_rule
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.knowledge import signals, targets
@@ -125,15 +125,19 @@ def ask_for_credentials(
         "configs": _admin_command(connection, "kafka-configs", draft),
         "acls": _admin_command(connection, "kafka-acls", draft),
     }
+    has_scram = connection.mechanism.startswith("SCRAM")
     for key, is_needed in (
         ("exporter-ca", bool(connection.files) and not has_certificate),
         ("exporter-certificate", has_certificate and not has_script),
-        ("exporter-scram", connection.mechanism.startswith("SCRAM")),
+        ("exporter-scram", has_scram),
         ("exporter-plain", connection.mechanism == "PLAIN"),
-        ("exporter-acls", is_authorizing(listener.node.cluster).or_else(True)),
     ):
         if is_needed:
             draft.ask(instruction(key, **values))
+    if has_scram:
+        draft.ask(instruction("exporter-user", **values), Phase.RUNNING)
+    if is_authorizing(listener.node.cluster).or_else(True):
+        draft.ask(instruction("exporter-acls", **values), Phase.RUNNING)
 
 
 def _admin_command(connection: Connection, tool: str, draft: Draft) -> str:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import Process
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.edits import delete_lines
 from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.editing.yaml_edits import KeyPath, YamlDocument
-from kafkalint.model import Node
+from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.settings import has_mounted_config, variable_of
 from kafkalint.syntax import dotenv, properties
 from kafkalint.syntax.text import Text
@@ -18,6 +19,8 @@ from kafkalint.syntax.text import Text
 Values = Mapping[str, str | None]
 """New values by key or variable name. None removes one."""
 
+_BLANK = regex(r"<[a-z][a-z-]*>")
+"""A part that advice leaves to the reader, such as <authorizer-class>."""
 _YAML = (".yml", ".yaml", ".json")
 
 
@@ -101,6 +104,15 @@ def _values_of(process: Process, name: str) -> list[Value[str]]:
     return [variable.value for variable in process.container.variables if variable.name == name]
 
 
+def require_files_in_place(cluster: Cluster) -> None:
+    """Raise EditError if files beside its Compose file would not be there at the start."""
+    if template := cluster.surroundings.template:
+        raise EditError(
+            f"{template} is a template, and its tool would not deploy the files that this needs "
+            "beside it; run `kafkalint fix --new` on the rendered file to see them"
+        )
+
+
 def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
     """Write the settings of nodes to their property files or variables. Raises EditError."""
     variables: dict[Process, Values] = {}
@@ -108,6 +120,8 @@ def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
     for node, values in settings.items():
         if not values:
             continue
+        if unknown := ", ".join(key for key, text in values.items() if _BLANK.search(text or "")):
+            raise EditError(f"the files do not show enough to set {unknown} on {node.name}")
         if scripted := ", ".join(key for key in values if key in node.scripted_keys):
             raise EditError(f"the start command of {node.name} sets {scripted}; change it there")
         if node.container and not (node.ignores_environment or has_mounted_config(node)):

@@ -25,7 +25,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import known
 from kafkalint.fixes.changes import REPLICAS
-from kafkalint.fixes.editing.draft import Draft, EditError, TargetStep
+from kafkalint.fixes.editing.draft import Draft, EditError, Phase, TargetStep
 from kafkalint.fixes.editing.yaml_edits import KeyPath, Style, YamlDocument, documents, plain_value
 from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
@@ -91,8 +91,8 @@ class _Deployment:
         except yaml.YAMLError:
             raise EditError("the name of a resource is not a literal Kubernetes name") from None
 
-    def ask(self, key: str, **values: object) -> None:
-        self._draft.ask(self.instruction(key, **values))
+    def ask(self, key: str, phase: Phase = Phase.PREPARATION, /, **values: object) -> None:
+        self._draft.ask(self.instruction(key, **values), phase)
 
     def instruction(self, key: str, **values: object) -> targets.Instruction:
         return targets.instruction("strimzi", key, **self._values, **values)
@@ -252,7 +252,7 @@ def _tls(deployment: _Deployment) -> None:
             continue
         deployment.manifests.set(listener.field, ("tls",), True)
         deployment.ask_for_client_credentials()
-        deployment.ask("trust")
+        deployment.ask("trust", Phase.RUNNING)
         for client in deployment.clients(listener):
             _configure_client(deployment, client, "client_trust")
 
@@ -288,7 +288,7 @@ def _preferred_authentication(*kinds: str) -> str:
 
 def _configure_client(deployment: _Deployment, client: StrimziClient, fragment: str) -> bool:
     if not share_namespace(client.manifest, deployment.described.resource):
-        deployment.ask("client_secrets", client=client.name)
+        deployment.ask("client_secrets", Phase.RUNNING, client=client.name)
     target = deployment.target(fragment, user=client.manifest.name)["spec"]
     return deployment.manifests.complete(client.target, target, *target)
 

@@ -20,6 +20,9 @@ from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
 _TEMPLATE_TAG = regex(r"\{[{%#]|<[%#]")
+_TEMPLATE_PATH = regex(r"\.(?:j2|tmpl|tpl|template|erb|in)(?:\.|\Z)|(?:\A|/)roles/[^/]+/")
+_FOREIGN_TAG = regex(r"\{\{-? *[A-Za-z_]|\{%|<%")
+"""A tag of Jinja or ERB. Those that Docker evaluates itself start with a dot."""
 # Keys of CI jobs, Kubernetes objects and Ansible plays, which can otherwise resemble services.
 _NON_SERVICE_KEYS = frozenset(
     {"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"}
@@ -106,6 +109,13 @@ class Documents:
     def has(self, path: str) -> bool:
         """Return whether a file exists at `path` inside the audited directory."""
         return path in self.workspace.list(posixpath.dirname(path) or ".")
+
+    def is_template(self, path: str) -> bool:
+        """Return whether a tool must render a file, or an Ansible role copies it to its hosts."""
+        if _TEMPLATE_PATH.search(path):
+            return True
+        text = self.perhaps(path)
+        return text is not None and _FOREIGN_TAG.search(text.content) is not None
 
     def beside(self, path: str) -> Sequence[str]:
         """Return the files in the directory of `path` whose names allow a Compose file."""

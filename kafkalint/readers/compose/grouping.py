@@ -168,6 +168,8 @@ def command_options(stack: Stack, documents: Documents) -> dict[str, tuple[str, 
     paths = [path for path, _ in stack.layers]
     if stack.env_file == ".env" or paths[0].startswith(PIPED) or paths[0] in documents.workflows:
         return dict.fromkeys(paths, ())
+    if any(map(documents.is_template, paths)):
+        return dict.fromkeys(paths, _file_options(["FILE"]))
     if not stack.own_directories:
         env_file = ("--env-file", stack.env_file) if stack.env_file else ()
         return dict.fromkeys(paths, (*env_file, *_file_options(paths)))
@@ -328,6 +330,18 @@ def _templates(roots: dict[str, Mapping]) -> set[str]:
         reached |= newly_reached
         pending.extend(newly_reached)
     return candidates & reached
+
+
+def distant_extenders(stacks: Iterable[Stack]) -> dict[tuple[str, str], str]:
+    """Return a file in another directory that extends each service, by its file and name."""
+    extenders = {}
+    for path, root in (layer for stack in stacks for layer in stack.layers):
+        directory = posixpath.dirname(path)
+        for file, service in map(_extended, _services(root)):
+            target = join(directory, file)
+            if file and posixpath.dirname(target) != directory:
+                extenders[target, service] = path
+    return extenders
 
 
 def _extended(entry: MappingEntry) -> tuple[str, str]:

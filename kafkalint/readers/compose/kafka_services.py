@@ -70,7 +70,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Return the clusters of every Compose project among `files`."""
     reading = Reading()
     documents = Documents(workspace)
-    for stack in grouping.stacks(files, documents):
+    stacks = grouping.stacks(files, documents)
+    extenders = grouping.distant_extenders(stacks)
+    for stack in stacks:
         first_notice = len(documents.notices)
         project = load_project(documents, stack.layers, stack.own_directories)
         project.overlay = stack.overlay
@@ -89,7 +91,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
         for cluster in clusters:
             if stack.touched is None or any(node.name in stack.touched for node in cluster.nodes):
-                reading.clusters.append(_in_unit(cluster, stack, project))
+                reading.clusters.append(_in_unit(cluster, stack, project, extenders))
         reading.consumed.update(project.used)
         reading.mounted_paths.update(project.mounted_paths)
     reading.notices.extend(dict.fromkeys(documents.notices))
@@ -108,7 +110,9 @@ def _env_file_notices(project: Project, clusters: Sequence[Cluster]) -> Iterator
             yield notice
 
 
-def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Cluster:
+def _in_unit(
+    cluster: Cluster, stack: grouping.Stack, project: Project, extenders: dict[tuple[str, str], str]
+) -> Cluster:
     base = project.files[0]
     documents = project.documents
     if base in documents.playbooks or base in documents.workflows:
@@ -127,12 +131,18 @@ def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Clust
         reason = phrase("container.compose-file", path=stack.env_file)
         advice = phrase("advice.add-file")
         unread = (UnreadInput(reason, advice, default_files=frozenset(unit.files)),)
+    node_services = ((node.anchor.path, node.name) for node in cluster.nodes)
+    surroundings = Surroundings(
+        find_referrers=lambda: _referrers(project, cluster),
+        template=next(filter(documents.is_template, project.files), ""),
+        extended_by=next(filter(None, map(extenders.get, node_services)), ""),
+    )
     return replace(
         cluster,
         unit=unit,
         gaps=replace(cluster.gaps, unread=unread),
         files=(*cluster.files, *env_files),
-        surroundings=Surroundings(lambda: _referrers(project, cluster)),
+        surroundings=surroundings,
     )
 
 
@@ -147,8 +157,24 @@ def _referrers(project: Project, cluster: Cluster) -> Iterator[str]:
         texts = [value.or_else("") for value in variables.values()]
         texts += [project.plain(word) for _, word in reader.command_line()]
         texts += [file.content for file in _mounted_configurations(reader)]
+        texts += [file.content for file in _mounted_scripts(reader)]
         if any(mentions_broker(text, cluster) for text in texts):
             yield name
+
+
+def _mounted_scripts(reader: Reader) -> Iterator[Text]:
+    """Yield the mounted shell scripts, and the mounted files that the command names."""
+    documents = reader.project.documents
+    command = " ".join(scalar.text for _, scalar in reader.command_line())
+    for mount in reader.mounts:
+        source = mount.source.or_else("")
+        target = mount.target.or_else("")
+        if mount.kind != "bind" or not source or not target:
+            continue
+        scripts = [path for path in documents.workspace.list(source) if basename(path) in command]
+        if source.endswith(".sh") or basename(target) in command:
+            scripts.append(source)
+        yield from filter(None, map(documents.perhaps, filter(documents.has, scripts)))
 
 
 def _record_mounts(reader: Reader) -> None:

@@ -168,8 +168,12 @@ def _named_volume(project: Project, name: str, point: _MountPoint) -> Mount:
     scoped_name = f"{project.name}_{name}" if project.name else name
     volume = project.section("volumes").mapping(name)
     if volume is None:
-        source = Value(scoped_name, point.origins)
-        return replace(point.mount("volume"), source=source, is_scoped=not project.name)
+        return replace(
+            point.mount("volume"),
+            source=Value(scoped_name, point.origins),
+            is_scoped=not project.name,
+            is_undeclared=name not in project.section("volumes"),
+        )
 
     driver = _driver(project, volume)
     is_external = _is_external(project, volume)

@@ -6,6 +6,7 @@ fragments:
     #!/bin/sh
     # Creates the certificates and passwords of the Kafka cluster in ./tls, which Git ignores.
     # Needs OpenSSL 3 and keytool. Keep tls/ca.key off the nodes: its owner can act as a node.
+    # The stores need Java 8u301, 11.0.12 or later on the nodes and the clients.
     # Certificates expire after a year. Another run renews them, and keeps the CA and the passwords.
     set -eu
   script-directory: |
@@ -52,8 +53,12 @@ fragments:
     @{client_file}  chmod -R a+rX "$1"
     }
   client-file: |
-    printf '%s=%s\n' > "$1/client.properties" \
-      @{pairs}
+    client_settings() {
+      printf '%s=%s\n' \
+        @{pairs}
+    }
+    client_settings @{directory} > "$1/client.properties"
+    client_settings "$PWD/$1" > "$1/@{host_file}"
   certificate: |
     issue_certificate @{arguments}
   admin-file: |
@@ -96,9 +101,9 @@ supply:
   platform: |
     Zones: Compose runs on one machine. For production, use VMs, Strimzi or Amazon MSK.
   brokers: |
-    Brokers: add @{count} more, then run `kafkalint fix --new` again.
+    Brokers: add @{count} more like the first, each with its own ID, addresses and storage, then run `kafkalint fix --new` again.
   controllers: |
-    Controllers: add @{count} more, then run `kafkalint fix --new` again.
+    Controllers: add @{count} more, list all of them in the quorum of every node, then run `kafkalint fix --new` again.
   zookeeper-servers: |
     ZooKeeper servers: add @{count} more, then run `kafkalint fix --new` again.
   inter-broker-listener: |
@@ -108,7 +113,7 @@ supply:
   host-names: |
     The host name of each node, in place of <host> in @{script}.
   certificates: |
-    Certificates, keystores and passwords, which need OpenSSL 3 and keytool:
+    Certificates, keystores and passwords. The script needs OpenSSL 3 and keytool, and the keystores need Java 8u301, 11.0.12 or later:
         @{command}
   copy: |
     Each node's files from tls/, copied to its @{directory} and readable only by Kafka.
@@ -118,8 +123,6 @@ supply:
     Beside @{file}, a copy of @{directory} from @{source}, in a tls directory with mode 700, and its @{variable} in .env. Keep both out of Git.
   reporter-settings: |
     Client settings for the metrics reporter @{name}, which connects from inside each broker and now needs TLS and credentials: @{prefix}security.protocol, and the ssl and sasl settings with that prefix.
-  existing-authority: |
-    Trust in your existing certificates, which some listeners keep using: append the certificate of their CA to tls/ca.crt, and add it to the truststores of their clients.
   principals: |
     Super users: the files do not show all principals of the nodes and the administrator. Add the missing ones to super.users on every node, or the nodes reject each other. A principal is `User:` with a SASL user name or the subject of a certificate.
   format: |
@@ -133,13 +136,13 @@ supply:
     The first SCRAM users. Create them in ZooKeeper before the brokers start.
     @{commands}
   scram-applications: |
-    Once it runs, a user and ACLs for each application (client settings: see tls/admin.properties):
+    A user and ACLs for each application (client settings: see tls/admin.properties):
     @{commands}
   certificate-applications: |
-    Once it runs, a certificate and ACLs for each application (mount tls/<user> at @{directory}):
+    A certificate and ACLs for each application. Clients use mutual TLS instead of SCRAM, because most images and old Kafka versions cannot create SCRAM users before the first start. Mount tls/<user> at @{directory}, or use its host.properties on this machine:
     @{commands}
   applications: |
-    Once it runs, ACLs for each application (<admin-properties> is your file with a super user's client settings):
+    ACLs for each application (<admin-properties> is your file with a super user's client settings):
     @{commands}
   first-write: |
     A first topic and a test write, as the administrator:
@@ -149,8 +152,14 @@ supply:
         echo test | @{producer} \
           @{producer_connection} \
           --sync --topic first-topic
+  start: |
+    Then start the cluster, and wait until all brokers run:
+    @{commands}
+  audit: |
+    An audit of the running cluster from this machine, with the administrator's client settings:
+        kafkalint live @{arguments}
   service-acls: |
-    Once it runs, ACLs for @{services} (narrow them as needed), and a restart of each:
+    ACLs for @{services} (narrow them as needed), and a restart of each:
     @{commands}
   health-check-settings: |
     Client settings for the health check of @{node}, which now needs TLS and credentials.
@@ -161,14 +170,14 @@ supply:
 ko:
   zones: "가용 영역: 브로커를 가용 영역 3개에 배치하고, 각각 broker.rack에 자신의 영역을 지정합니다."
   platform: "가용 영역: Compose는 머신 1대에서 실행됩니다. 프로덕션에는 VM, Strimzi, Amazon MSK를 쓰십시오."
-  brokers: "브로커: @{count}대를 추가하고 `kafkalint fix --new`를 다시 실행합니다."
-  controllers: "컨트롤러: @{count}대를 추가하고 `kafkalint fix --new`를 다시 실행합니다."
+  brokers: "브로커: 첫 브로커와 같게, ID와 주소, 스토리지만 달리하여 @{count}대를 추가하고 `kafkalint fix --new`를 다시 실행합니다."
+  controllers: "컨트롤러: @{count}대를 추가하고 모든 노드의 쿼럼에 나열한 뒤 `kafkalint fix --new`를 다시 실행합니다."
   zookeeper-servers: "ZooKeeper 서버: @{count}대를 추가하고 `kafkalint fix --new`를 다시 실행합니다."
   inter-broker-listener: >-
     @{name} 리스너를 통한 브로커 간 네트워크 접근. 브로커 간 리스너가 잘못되어 있어 이제 이 리스너로 복제합니다.
   disk: 노드를 실행하는 사용자가 쓸 수 있는 @{paths} 경로의 영구 디스크. Kafka는 lost+found를 거부하므로 상위 디렉터리에 마운트합니다.
   host-names: "@{script}의 <host> 자리에 넣을 각 노드의 호스트 이름."
-  certificates: "인증서, 키스토어, 비밀번호 (OpenSSL 3과 keytool 필요):"
+  certificates: "인증서, 키스토어, 비밀번호 (스크립트에는 OpenSSL 3과 keytool이, 키스토어에는 Java 8u301, 11.0.12 이상이 필요):"
   copy: tls/ 아래의 노드별 파일을 해당 노드의 @{directory}에 복사하고 Kafka만 읽을 수 있게 합니다.
   environment-file: >-
     스크립트가 .env에 키스토어 비밀번호를 기록하므로 .gitignore에 .env를 추가합니다. --env-file은 .env를 대체하므로,
@@ -179,9 +188,6 @@ ko:
   reporter-settings: >-
     브로커 안에서 접속하는 메트릭 리포터 @{name}의 클라이언트 설정. 이제 TLS와 인증 정보가 필요합니다:
     @{prefix}security.protocol 및 같은 접두사의 ssl, sasl 설정.
-  existing-authority: >-
-    일부 리스너가 계속 사용하는 기존 인증서에 대한 신뢰: 그 CA 인증서를 tls/ca.crt에 덧붙이고 클라이언트의
-    트러스트스토어에도 추가합니다.
   principals: >-
     슈퍼 사용자: 노드와 관리자의 principal 중 파일에서 알 수 없는 것이 있습니다. 모든 노드의 super.users에
     추가하지 않으면 노드가 서로를 거부합니다. principal은 `User:` 뒤에 SASL 사용자 이름이나 인증서의 subject를
@@ -191,11 +197,15 @@ ko:
     각 노드를 처음 시작하기 전에 두 비밀번호 파일이 있는 곳에서 다음을 실행합니다.@{quorum}
   dynamic-quorum: " 동적 쿼럼이므로 컨트롤러에서는 --initial-controllers를 추가합니다."
   zookeeper-users: 첫 SCRAM 사용자. 브로커를 시작하기 전에 ZooKeeper에 만듭니다.
-  scram-applications: "실행 후, 애플리케이션별 사용자와 ACL (클라이언트 설정은 tls/admin.properties 참고):"
-  certificate-applications: "실행 후, 애플리케이션별 인증서와 ACL (tls/<user>를 @{directory}에 마운트):"
-  applications: "실행 후, 애플리케이션별 ACL (<admin-properties>는 슈퍼 사용자의 클라이언트 설정 파일):"
+  scram-applications: "애플리케이션별 사용자와 ACL (클라이언트 설정은 tls/admin.properties 참고):"
+  certificate-applications: >-
+    애플리케이션별 인증서와 ACL. 대부분의 이미지와 오래된 Kafka 버전은 첫 시작 전에 SCRAM 사용자를 만들 수 없어
+    인증서를 씁니다. tls/<user>를 @{directory}에 마운트하거나, 이 머신에서는 그 안의 host.properties를 사용합니다:
+  applications: "애플리케이션별 ACL (<admin-properties>는 슈퍼 사용자의 클라이언트 설정 파일):"
   first-write: "관리자 권한으로 첫 토픽 생성과 쓰기 테스트:"
-  service-acls: "실행 후, @{services}의 ACL (필요한 범위로 좁히고 서비스 재시작):"
+  start: "그다음 클러스터를 시작하고 모든 브로커가 실행될 때까지 기다립니다:"
+  audit: "관리자의 클라이언트 설정으로 이 머신에서 실행 중인 클러스터 검사:"
+  service-acls: "@{services}의 ACL (필요한 범위로 좁히고 서비스 재시작):"
   health-check-settings: "@{node} 헬스 체크의 클라이언트 설정. 이제 TLS와 인증 정보가 필요합니다."
   service-settings: "@{service}의 클라이언트 설정. 이제 접속에 TLS와 인증 정보가 필요합니다.@{files}"
   service-files: " 인증서와 client.properties는 @{directory}에 있습니다."

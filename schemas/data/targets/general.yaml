@@ -34,6 +34,7 @@ supply:
   source: The input is set at @{location}.
   prerequisite: >-
     A change that avoids @{problem}; until then `fix --new` omits these edits. @{message}
+  start: Then deploy the cluster, and wait until it runs.
   first-write: |
     A first topic and a test write, with the settings of an authorized user in client.properties:
         kafka-topics.sh --bootstrap-server '<host>:<port>' \
@@ -59,4 +60,5 @@ ko:
     설정도 제어합니다.
   source: "입력은 @{location}에 설정되어 있습니다."
   prerequisite: "@{problem} 문제를 피하는 변경. 그 전까지 `fix --new`는 이 수정을 생략합니다. @{message}"
+  start: 그다음 클러스터를 배포하고 실행될 때까지 기다립니다.
   first-write: "권한이 있는 사용자의 설정을 client.properties에 저장한 뒤, 첫 토픽 생성과 쓰기 테스트:"

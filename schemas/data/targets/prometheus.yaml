@@ -11,6 +11,7 @@ defaults:
   agent_directory: /opt/jmx-exporter
 
 fragments:
+  agent-jar: "@{agent_directory}/@{jar}"
   agent-arguments: >-
     @{arguments} -javaagent:@{agent_directory}/@{jar}=@{port}:@{agent_directory}/@{file}
   agent-volumes: |
@@ -75,7 +76,7 @@ supply:
   agent-compose: |
     The JMX exporter's jar, without which the brokers do not start:
 
-        curl -fLo @{directory}/@{jar} @{jar_url}
+        curl -fLo @{path} @{jar_url}
   every-node: every node
   agent-vm: |
     The JMX exporter on @{hosts}. Install it, and set EXTRA_ARGS in the environment of Kafka's service:
@@ -104,7 +105,9 @@ supply:
           -keyout @{directory}/@{user}.key -out @{directory}/@{user}.crt
         sudo chown @{owner} @{directory}/@{user}.key
   exporter-scram: |
-    A password for the exporter, as @{variable} in @{file}. Keep that file out of Git. Once the cluster runs, create the user:
+    A password for the exporter, as @{variable} in @{file}. Keep that file out of Git.
+  exporter-user: |
+    The exporter's SCRAM user:
 
         . @{file}
         @{configs} \
@@ -113,7 +116,7 @@ supply:
   exporter-plain: |
     A password for the exporter, as @{variable} in @{file}. Keep that file out of Git, and add the user @{user} to the PLAIN users of the listener @{listener}.
   exporter-acls: |
-    The exporter's ACLs, without which it sees no topics or groups. Once the cluster runs:
+    The exporter's ACLs, without which it sees no topics or groups:
 
         @{acls} \
           --add --allow-principal @{principal} --operation Describe \
@@ -137,12 +140,12 @@ ko:
   exporter-ca: exporter가 사용할 PEM 형식의 브로커 CA 인증서 (@{directory}/ca.crt).
   exporter-certificate: "브로커 CA 인증서(@{directory}/ca.crt) 옆에 둘 exporter의 클라이언트 인증서:"
   exporter-scram: >-
-    exporter의 비밀번호 (@{file}의 @{variable}). 이 파일은 Git에 넣지 마십시오. 클러스터 실행 후 사용자를
-    만듭니다:
+    exporter의 비밀번호 (@{file}의 @{variable}). 이 파일은 Git에 넣지 마십시오.
+  exporter-user: "exporter의 SCRAM 사용자:"
   exporter-plain: >-
     exporter의 비밀번호 (@{file}의 @{variable}). 이 파일은 Git에 넣지 말고, @{listener} 리스너의 PLAIN
     사용자에 @{user} 사용자를 추가합니다.
-  exporter-acls: "실행 후, exporter의 ACL. 없으면 토픽과 그룹을 볼 수 없습니다:"
+  exporter-acls: "exporter의 ACL. 없으면 토픽과 그룹을 볼 수 없습니다:"
   prometheus: "@{files} 파일을 읽고 수집 대상에 접속할 수 있는 Prometheus."
   rules: "@{path} 파일을 읽고 클러스터의 exporter를 수집하는 Prometheus."
   receiver: "@{path}의 `alerting`에 지정할 Alertmanager. 없으면 알람이 아무에게도 전달되지 않습니다."

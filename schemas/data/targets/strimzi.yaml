@@ -157,7 +157,7 @@ supply:
     The volume size that @{name} needs (@{size} for now), and a default StorageClass that binds with WaitForFirstConsumer:
       kubectl get storageclass
   trust: |
-    The cluster's CA certificate for each client, after you deploy:
+    The cluster's CA certificate for each client:
       kubectl -n @{namespace} get secret @{name}-cluster-ca-cert \
         -o 'jsonpath={.data.ca\.crt}' | base64 -d > ca.crt
   users: |
@@ -246,7 +246,7 @@ ko:
   zones: "가용 영역 3개의 Kubernetes 노드. 그보다 적으면 파드가 Pending 상태로 남습니다. 레이블 확인:"
   third_zone: "@{name}의 노드 어피니티에 추가할 세 번째 가용 영역 (현재 @{zones}만 허용)."
   storage: "@{name}에 필요한 볼륨 크기(현재 @{size})와 WaitForFirstConsumer로 바인딩하는 기본 StorageClass:"
-  trust: "배포 후, 각 클라이언트에 줄 클러스터 CA 인증서:"
+  trust: "각 클라이언트에 줄 클러스터 CA 인증서:"
   users: >-
     애플리케이션별로 ACL이 있는 KafkaUser. 그 밖의 클라이언트는 거부됩니다. Strimzi는 인증 정보를 같은 이름의
     Secret에 저장합니다:

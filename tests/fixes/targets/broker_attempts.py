@@ -31,16 +31,13 @@ controller.quorum.voters=1@10.4.0.1:9093,2@10.4.0.2:9093,3@10.4.0.3:9093
 controller.listener.names=CONTROLLER
 listeners=APPS://10.4.0.§:9092,CONTROLLER://10.4.0.§:9093,\\
   PEERS://10.4.0.§:9094
-listener.security.protocol.map=APPS:SSL,CONTROLLER:PLAINTEXT,PEERS:PLAINTEXT
+listener.security.protocol.map=APPS:PLAINTEXT,CONTROLLER:PLAINTEXT,PEERS:PLAINTEXT
 inter.broker.listener.name=PEERS
 config.providers=env
 config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users=User:ops;User:ANONYMOUS
 allow.everyone.if.no.acl.found=true
-ssl.keystore.location=/etc/pki/kafka.jks
-ssl.keystore.password=${env:STORE_PASSWORD}
-ssl.key.password=${env:KEY_PASSWORD}
 """
 
 _BITNAMI = (

@@ -24,11 +24,7 @@ EXPECTED = {
         "\r\nlisteners = SECURE://:9092\r\n",
         "--zookeeper",
     ),
-    "partly-secured": (
-        "config.providers=env,file",
-        "users=User:ops;User:CN=",
-        "/etc/pki/kafka.jks",
-    ),
+    "partly-secured": ("config.providers=env,file", "users=User:ops;User:CN="),
     "bitnami": (
         "FROM_LAN://${HOST:-bus.lan}:19094",
         '"--bootstrap-server", "localhost:9092", "--command-config"',
@@ -172,3 +168,25 @@ def test_missing_protocol_does_not_replace_that_of_other_nodes() -> None:
     write_node(2, "SASL_SSL")
     run(["fix", "--new", "--write", "--select", "tls"])
     assert "RAFT:SSL" not in contents()
+
+
+def test_new_authority_is_not_mixed_with_existing_stores(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    stores = "ssl.keystore.location=/etc/pki/node.jks\nssl.truststore.location=/etc/pki/ca.jks\n"
+    for number in (1, 2):
+        write_node(number, "SSL", stores)
+    run(["fix", "--new", "--write", "--select", "tls"])
+    assert "/etc/kafka/tls" not in contents()
+    assert "would not trust a new CA" in " ".join(capsys.readouterr().err.split())
+
+
+def test_placeholder_is_not_written_for_an_unknown_authorizer(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    Path("server.properties").write_text(
+        "broker.id=1\nlisteners=PLAINTEXT://k1:9092\nlog.dirs=/srv/kafka\nnum.partitions=3\n"
+    )
+    run(["fix", "--new", "--write"])
+    assert "<authorizer-class>" not in contents()
+    assert "enough to set authorizer.class.name" in " ".join(capsys.readouterr().err.split())

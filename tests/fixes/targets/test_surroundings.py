@@ -46,6 +46,7 @@ APPLICATIONS = """\
   tickets: {image: acme/tickets, environment: [BUS=ferry2:9092]}
   gates: {image: acme/gates, env_file: gates.env}
   boards: {image: acme/boards, entrypoint: [boards, "--from=ferry1:9092"]}
+  topics: {image: acme/tools, entrypoint: [sh, /jobs/topics], volumes: ["./jobs:/jobs"]}
   graphs: {image: acme/graphs, environment: [SCRAPE=ferry1:7071]}
 """
 STRIMZI = """\
@@ -86,7 +87,7 @@ def kafkalint(
 
     def run_on(files: Mapping[str, str], *arguments: str) -> str:
         for path, text in files.items():
-            Path(path).parent.mkdir(exist_ok=True)
+            Path(path).parent.mkdir(parents=True, exist_ok=True)
             Path(path).write_text(text)
         run([*arguments])
         return " ".join("".join(capsys.readouterr()).split())
@@ -109,8 +110,12 @@ def is_secured() -> bool:
     ("files", "referrers"),
     [
         (
-            {"compose.yml": project() + APPLICATIONS, "gates.env": "BUS=ferry3:9092\n"},
-            "tickets, gates, boards",
+            {
+                "compose.yml": project() + APPLICATIONS,
+                "gates.env": "BUS=ferry3:9092\n",
+                "jobs/topics": "kafka-topics.sh --bootstrap-server ferry1:9092 --list\n",
+            },
+            "tickets, gates, boards, topics",
         ),
         (
             {
@@ -209,3 +214,36 @@ def test_mounted_property_files_are_not_secured(
     assert ("bus in compose.yml mounts the property files" in printed) == is_declined
     assert ("systemctl" in printed) != is_declined
     assert is_secured() != is_declined
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("path", "host"),
+    [
+        ("compose.yml.j2", "port.lan"),
+        ("compose.yml", "{{ inventory_hostname }}"),
+        ("roles/bus/files/compose.yml", "port.lan"),
+    ],
+)
+def test_template_does_not_depend_on_new_files(kafkalint: Run, path: str, host: str) -> None:
+    printed = kafkalint({path: project().replace("port.lan", host)}, *FIX)
+
+    assert "- ./" not in Path(path).read_text()
+    assert f"{path} is a template" in printed
+    assert "docker compose" not in printed
+
+
+@pytest.mark.slow
+def test_extended_service_gets_nothing_that_the_extending_project_lacks(kafkalint: Run) -> None:
+    extending = "  ferry§:\n    extends: {file: ../compose.yml, service: ferry§}\n"
+    files = {"compose.yml": project(), "night/compose.yml": project(extending)}
+
+    printed = kafkalint(files, "fix", "--new", "--write", "--select", "storage,tls")
+
+    assert "TLS_STORE_PASSWORD" not in Path("compose.yml").read_text()
+    assert "night/compose.yml extends its service" in printed
+    report = audit.audit_paths(["."], audit.Options())
+    containers = [node.container for cluster in report.clusters for node in cluster.nodes]
+    mounts = [mount for container in containers if container for mount in container.mounts]
+    assert mounts
+    assert not any(mount.is_undeclared for mount in mounts)

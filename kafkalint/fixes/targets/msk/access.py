@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from kafkalint.core.values import Value
 from kafkalint.fixes.editing import hcl_edits
-from kafkalint.fixes.editing.draft import Draft
+from kafkalint.fixes.editing.draft import Draft, Phase
 from kafkalint.fixes.editing.source_text import Replacement, SourceText, indent_of
 from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.targets.msk.configuration import allows_everyone
@@ -57,7 +57,7 @@ def secure(cluster: Cluster, draft: Draft) -> None:
 
     if "iam" in methods:
         if not managed.grants:
-            draft.ask(instruction("msk", "iam", cluster=cluster.name))
+            draft.ask(instruction("msk", "iam", cluster=cluster.name), Phase.RUNNING)
         draft.first_write = instruction("msk", "first_write", cluster=cluster.name)
     if "scram" in methods and not managed.credentials:
         draft.ask(instruction("msk", "scram", cluster=cluster.name))

@@ -9,7 +9,7 @@ from textwrap import indent
 
 from kafkalint.core.values import Value, absent
 from kafkalint.fixes.editing import hcl_edits
-from kafkalint.fixes.editing.draft import Draft, EditError
+from kafkalint.fixes.editing.draft import Draft, EditError, Phase
 from kafkalint.fixes.editing.source_text import SourceText, indent_of
 from kafkalint.fixes.targets.terraform_module import Module, skipped_instances, with_arguments
 from kafkalint.fixes.unknown_inputs import has_unknown_msk_zones
@@ -108,7 +108,15 @@ def deny_by_default(cluster: Cluster, draft: Draft) -> None:
         if allows_everyone(cluster):
             _write(cluster, draft, settings)
         if not cluster.acls:
-            draft.ask(instruction("msk", "acls", cluster=cluster.name))
+            _ask_for_first_acls(cluster, draft)
+
+
+def _ask_for_first_acls(cluster: Cluster, draft: Draft) -> None:
+    iam = managed_settings(cluster).authentication.get("iam", absent())
+    if not iam.is_true:
+        draft.ask(instruction("msk", "enable_iam", cluster=cluster.name))
+    draft.first_write = instruction("msk", "first_write", cluster=cluster.name)
+    draft.ask(instruction("msk", "acls", cluster=cluster.name), Phase.RUNNING)
 
 
 def allows_everyone(cluster: Cluster) -> bool:
