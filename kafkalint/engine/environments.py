@@ -83,10 +83,10 @@ def choose(
 def likely_local_compose(
     chosen: Mapping[Cluster, Environment], notices: Iterable[Notice]
 ) -> list[Cluster]:
-    """Return the Compose clusters that are assumed to be production beside another deployment.
+    """Return the Compose clusters without evidence of their environment, beside another deployment.
 
-    That deployment may be in any environment, and need not be checked. `check` keeps its strict
-    assumption for these clusters, but it is too weak a reason for `fix --new` to edit them.
+    That deployment may be in any environment, and need not be checked. `check` may assume that
+    these clusters are for production, but that is too weak a reason for `fix --new` to edit them.
     """
     others = (cluster for cluster in chosen if cluster.platform != "compose")
     unchecked = (posixpath.basename(notice.deployment) for notice in notices)
@@ -94,8 +94,9 @@ def likely_local_compose(
     has_other_kind |= any(name and "compose" not in name.lower() for name in unchecked)
     if not has_other_kind:
         return []
-    assumed = (cluster for cluster in chosen if chosen[cluster].is_compose_default)
-    return [cluster for cluster in assumed if cluster.is_kafka and chosen[cluster].is_production]
+    return [
+        cluster for cluster in chosen if cluster.is_kafka and chosen[cluster].is_compose_default
+    ]
 
 
 def detect(cluster: Cluster, env_files: Sequence[str] = ()) -> Environment | None:

@@ -114,4 +114,5 @@ def _has_other_environments_if_new(report: Report) -> bool:
     if not any(cluster.nodes for cluster in target_clusters(report)):
         return True
     chosen = {cluster: report.environment_of(cluster) for cluster in report.clusters}
-    return bool(environments.likely_local_compose(chosen, report.notices))
+    local = environments.likely_local_compose(chosen, report.notices)
+    return any(chosen[cluster].is_production for cluster in local)

@@ -310,18 +310,20 @@ def test_failure_beyond_the_requirements_offers_new_if_it_has_an_edit(
     [
         {"staging/main.tf": MSK},
         {"staging/Pulumi.yaml": "name: bus\nruntime: nodejs\n", "staging/index.ts": PULUMI},
+        {"infra/Pulumi.yaml": "name: bus\nruntime: nodejs\n", "infra/index.ts": PULUMI},
     ],
-    ids=["checked", "not checked"],
+    ids=["checked", "not checked", "production that is not checked"],
 )
 def test_compose_beside_another_deployment_is_neither_offered_nor_edited(
-    tree: Tree, other: dict[str, str]
+    tree: Tree, other: dict[str, str], capsys: pytest.CaptureFixture[str]
 ) -> None:
     tree({"compose.yml": COMPOSE, **other})
 
-    assert not any("fix" in command for command in offered("check --full"))
-    output = output_of("fix --new --write")
+    run(["check", "--full"])
+    assert "Not running yet?" not in capsys.readouterr().out
+    run(["fix", "--new", "--write"])
     assert Path("compose.yml").read_text() == COMPOSE
-    assert "--env production` includes them)\n  compose.yml\n" in output
+    assert "--env production` includes them)\n  compose.yml\n" in capsys.readouterr().err
 
 
 def test_accepted_violations_need_no_command(tree: Tree) -> None:

@@ -123,7 +123,10 @@ class Draft:
 
     def append(self, path: str, text: str) -> None:
         """Add text to the end of a file that a step created or reopened."""
-        self.contents[path] = (self.source(path).content + text).encode()
+        content = self.source(path).content
+        if content and not content.endswith("\n"):
+            content += "\n"
+        self.contents[path] = (content + text).encode()
 
     def reopen(self, path: str, marker: str) -> bool:
         """Make a file of an earlier run editable if it contains `marker`, and return whether."""

@@ -307,8 +307,11 @@ class _Writer:
     def ask_for_first_writes(self) -> None:
         """List how to test the clusters, in general terms if no step gave instructions."""
         general = instruction("general", "first-write")
+        rejected = (entry for entry in self._rejected if entry.obstacle in self.obstacles)
+        unsecured = {entry.cluster_id for entry in rejected if "acls" in entry.step.requirements}
         for cluster in filter(_has_brokers, target_clusters(self.report)):
-            self._ask(self._first_writes.get(cluster.id, general), Phase.FIRST_WRITE)
+            if cluster.id in self._first_writes or cluster.id not in unsecured:
+                self._ask(self._first_writes.get(cluster.id, general), Phase.FIRST_WRITE)
 
     def ask_for_start(self) -> None:
         """List how to start the clusters, if an instruction needs one that runs."""

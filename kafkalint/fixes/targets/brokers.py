@@ -205,6 +205,8 @@ def _continue_earlier_run(cluster: Cluster, draft: Draft) -> None:
     _mount_files(plan, draft)
     first_start.ask_for_credentials(cluster, plan, script, draft)
     ask_again_for_clients(cluster, plan, draft, script)
+    if cluster.platform != "compose" and cluster.monitoring.scrape_targets:
+        draft.ask(_instruction("earlier-monitoring"))
     first_start.ask_for_first_use(cluster, plan, script, draft)
 
 

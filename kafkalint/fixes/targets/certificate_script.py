@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Sequence
 
 from kafkalint.advice.credential_files import NODE_USER, PASSWORD_VARIABLE, certificate_command
 from kafkalint.advice.security_plan import SecurityPlan
 from kafkalint.core import shell_words
-from kafkalint.fixes.editing.draft import Draft
+from kafkalint.core.regex import regex
+from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.source_text import Replacement
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster
@@ -17,6 +19,8 @@ _STEM = "create-certificates"
 NAME = f"{_STEM}.sh"
 UNKNOWN_HOST = "DNS:<host>"
 """The name in a certificate that the user must replace."""
+_PLAIN_NAME = regex(r"[\w.:-]+")
+"""A name that needs no quotes in the script."""
 
 
 def create(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> str:
@@ -66,17 +70,17 @@ def add_nodes(path: str, plan: SecurityPlan, draft: Draft) -> None:
 
 
 def _add_names(path: str, directory: str, names: Sequence[str], draft: Draft) -> None:
-    script = draft.source(path).content
-    call = certificate_command(directory, NODE_USER).rstrip()
-    start = script.find(f"\n{call} ") + 1
-    if not start:
+    call = re.escape(certificate_command(directory, NODE_USER).rstrip())
+    argument = re.search(rf"""(?m)^{call} +['"]?([^\s'"]+)""", draft.source(path).content)
+    if argument is None:
         draft.append(path, certificate_command(directory, NODE_USER, ",".join(names)))
         return
-    line = script[start:].partition("\n")[0]
-    present = line.removeprefix(call).strip(" '\"").split(",")
-    if missing := [name for name in names if name not in (*present, UNKNOWN_HOST)]:
-        extended = certificate_command(directory, NODE_USER, ",".join((*present, *missing)))
-        draft.replace([Replacement(path, start, start + len(line), extended.rstrip())])
+    present = (*argument[1].split(","), UNKNOWN_HOST)
+    if missing := [name for name in names if name not in present]:
+        if not all(map(_PLAIN_NAME.fullmatch, missing)):
+            raise EditError(f"add the host names of the new nodes to {path} manually")
+        addition = "".join(f",{name}" for name in missing)
+        draft.replace([Replacement(path, argument.end(), argument.end(), addition)])
 
 
 def command(path: str, *arguments: str) -> str:

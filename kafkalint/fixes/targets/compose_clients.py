@@ -80,7 +80,7 @@ def ask_again_for_clients(cluster: Cluster, plan: SecurityPlan, draft: Draft, sc
             certificate_command(local_directory(client), name),
             fragment("prometheus", "exporter-certificate", user=name),
         )
-        if plan.uses_client_certificates and any(call in text for call in calls):
+        if plan.uses_client_certificates and any(call.rstrip() in text for call in calls):
             roles[name] = client.role
     _ask_for_access(cluster, plan, draft, roles, handled=roles)
 

@@ -63,10 +63,13 @@ def ask_for_credentials(cluster: Cluster, plan: SecurityPlan, script: str, draft
 def ask_for_first_use(cluster: Cluster, plan: SecurityPlan, script: str, draft: Draft) -> None:
     """List the first write, the credentials of applications, and an audit from the host."""
     draft.first_write = _first_write(plan)
-    draft.ask(_applications(plan, script), Phase.RUNNING)
-    if not (script and HOST_CLIENT_FILE in draft.source(script).content):
-        return
-    if addresses := _published_listener(cluster, plan):
+    has_host_file = bool(script) and HOST_CLIENT_FILE in draft.source(script).content
+    addresses = _published_listener(cluster, plan) if has_host_file else {}
+    draft.ask(_applications(plan, script, is_published=bool(addresses)), Phase.RUNNING)
+    if plan.uses_client_certificates and any(move.keeps_sasl for move in plan.moves):
+        grant = fragment("brokers", "application-acls", command=plan.acl_command, user="<user>")
+        draft.ask(_with_commands("sasl-users", grant), Phase.RUNNING)
+    if addresses:
         directory = plan.nodes[next(iter(addresses)).old.node].directory_argument
         client_file = posixpath.join(posixpath.dirname(script), directory, HOST_CLIENT_FILE)
         draft.ask(_audit(cluster, addresses, client_file), Phase.AUDIT)
@@ -106,13 +109,16 @@ def _first_users(broker: Node) -> Instruction:
     return _with_commands("zookeeper-users", scram_user_commands(f"--zookeeper {servers}"))
 
 
-def _applications(plan: SecurityPlan, script: str) -> Instruction:
+def _applications(plan: SecurityPlan, script: str, *, is_published: bool) -> Instruction:
     if plan.adds_scram:
         user = fragment("brokers", "application-user", connection=plan.connection_argument)
         return _with_commands("scram-applications", user + plan.grant_command)
     if plan.issues_client_certificates:
         commands = f"{certificate_script.command(script, '<user>')}\n{plan.grant_command}"
-        return _with_commands("certificate-applications", commands, directory=plan.files.directory)
+        on_host = _instruction("on-host") if is_published else ""
+        return _with_commands(
+            "certificate-applications", commands, directory=plan.files.directory, on_host=on_host
+        )
     return _with_commands("applications", plan.grant_command)
 
 
@@ -170,5 +176,5 @@ def _redirections(addresses: dict[ListenerMigration, str]) -> Iterator[Sequence[
             yield "--connect-to", f"{advertised_address(move.old, move.port)}={address}"
 
 
-def _with_commands(key: str, commands: str, **values: str) -> Instruction:
+def _with_commands(key: str, commands: str, **values: object) -> Instruction:
     return _instruction(key, commands=indent(commands, "    "), **values)

@@ -344,7 +344,8 @@ def _lag_exporter(cluster: Cluster, draft: Draft, directory: str | None) -> None
     connection = exporter_connection(cluster)
     arguments = " \\\n    ".join(connection.arguments)
     home = lag_exporter.DIRECTORY
-    if directory is None or draft.exists(join(directory, _UNIT)):
+    is_installed = directory is None or draft.exists(join(directory, _UNIT))
+    if directory is None or is_installed:
         draft.ask(instruction("exporter-arguments", arguments=arguments))
     else:
         unit = fragment(
@@ -361,6 +362,8 @@ def _lag_exporter(cluster: Cluster, draft: Draft, directory: str | None) -> None
         variable=lag_exporter.PASSWORD_VARIABLE,
         file=f"{home}/environment",
     )
+    if not is_installed:
+        draft.ask(instruction("exporter-start"), Phase.RUNNING)
 
 
 VM_STEPS = (TargetStep(("monitoring",), applies_to_vms, _write),)

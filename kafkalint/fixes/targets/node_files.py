@@ -35,6 +35,8 @@ class Service:
         self.name = process.container.service if process.container else process.name
         self.path: KeyPath = ("services", self.name)
         files = [origin.path for origin in origins if origin.path.endswith(_YAML)]
+        if unit := process.cluster.unit:  # Other projects may extend the same base.
+            files = [file for file in files if file in unit.files]
         for file in (*files, process.anchor.path):
             self.document = YamlDocument(draft, file)
             if self.document.get(self.path):

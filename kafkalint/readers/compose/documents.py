@@ -21,8 +21,8 @@ _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
 _TEMPLATE_TAG = regex(r"\{[{%#]|<[%#]")
 _TEMPLATE_PATH = regex(r"\.(?:j2|tmpl|tpl|template|erb|in)(?:\.|\Z)|(?:\A|/)roles/[^/]+/")
-_FOREIGN_TAG = regex(r"\{\{-? *[A-Za-z_]|\{%|<%")
-"""A tag of Jinja or ERB. Those that Docker evaluates itself start with a dot."""
+_FOREIGN_TAG = regex(r"\{\{-? ?[A-Za-z_](?![^{}]{0,200} \.)|\{%-? ?(?:if|for|set) |<%=")
+"""A tag of Jinja or ERB. Go templates, which Docker and Traefik evaluate, refer to `.Field`."""
 # Keys of CI jobs, Kubernetes objects and Ansible plays, which can otherwise resemble services.
 _NON_SERVICE_KEYS = frozenset(
     {"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"}
@@ -115,7 +115,10 @@ class Documents:
         if _TEMPLATE_PATH.search(path):
             return True
         text = self.perhaps(path)
-        return text is not None and _FOREIGN_TAG.search(text.content) is not None
+        if text is None or not _TEMPLATE_TAG.search(text.content):
+            return False
+        lines = (line.partition("#")[0] for line in text.content.splitlines())
+        return any(map(_FOREIGN_TAG.search, lines))
 
     def beside(self, path: str) -> Sequence[str]:
         """Return the files in the directory of `path` whose names allow a Compose file."""

@@ -139,8 +139,14 @@ supply:
     A user and ACLs for each application (client settings: see tls/admin.properties):
     @{commands}
   certificate-applications: |
-    A certificate and ACLs for each application. Clients use mutual TLS instead of SCRAM, because most images and old Kafka versions cannot create SCRAM users before the first start. Mount tls/<user> at @{directory}, or use its host.properties on this machine:
+    A certificate and ACLs for each application. Clients use mutual TLS instead of SCRAM, because most images and old Kafka versions cannot create SCRAM users before the first start. Mount tls/<user> at @{directory}@{on_host}:
     @{commands}
+  on-host: ", or use its host.properties on this machine"
+  sasl-users: |
+    ACLs for each SASL user that you have defined:
+    @{commands}
+  earlier-monitoring: |
+    The monitoring steps of the first run, which are not repeated here. Install the JMX exporter on each added node too, and add the node to the scrape targets.
   applications: |
     ACLs for each application (<admin-properties> is your file with a super user's client settings):
     @{commands}
@@ -200,7 +206,12 @@ ko:
   scram-applications: "애플리케이션별 사용자와 ACL (클라이언트 설정은 tls/admin.properties 참고):"
   certificate-applications: >-
     애플리케이션별 인증서와 ACL. 대부분의 이미지와 오래된 Kafka 버전은 첫 시작 전에 SCRAM 사용자를 만들 수 없어
-    인증서를 씁니다. tls/<user>를 @{directory}에 마운트하거나, 이 머신에서는 그 안의 host.properties를 사용합니다:
+    인증서를 씁니다. tls/<user>를 @{directory}에 마운트합니다@{on_host}:
+  on-host: " (이 머신에서는 그 안의 host.properties 사용)"
+  sasl-users: "직접 정의한 SASL 사용자별 ACL:"
+  earlier-monitoring: >-
+    첫 실행에서 안내한 모니터링 단계 (여기서는 반복하지 않습니다). 추가한 노드에도 JMX exporter를 설치하고 수집
+    대상에 넣습니다.
   applications: "애플리케이션별 ACL (<admin-properties>는 슈퍼 사용자의 클라이언트 설정 파일):"
   first-write: "관리자 권한으로 첫 토픽 생성과 쓰기 테스트:"
   start: "그다음 클러스터를 시작하고 모든 브로커가 실행될 때까지 기다립니다:"

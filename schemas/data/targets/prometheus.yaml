@@ -90,6 +90,9 @@ supply:
         useradd --system kafka-exporter
         install kafka_exporter /usr/local/bin/
         install -m644 @{path} /etc/systemd/system/kafka-exporter.service
+  exporter-start: |
+    The start of kafka_exporter:
+
         systemctl enable --now kafka-exporter
   exporter-arguments: |
     The connection settings of your kafka_exporter:
@@ -136,6 +139,7 @@ ko:
   agent-vm: "@{hosts}의 JMX exporter. 설치한 뒤 Kafka 서비스의 환경에 EXTRA_ARGS를 설정합니다:"
   exporter-vm: >-
     Prometheus 머신에 설치할 kafka_exporter 1.9.0 이상 (github.com/danielqsj/kafka_exporter/releases):
+  exporter-start: "kafka_exporter 시작:"
   exporter-arguments: "사용 중인 kafka_exporter의 접속 설정:"
   exporter-ca: exporter가 사용할 PEM 형식의 브로커 CA 인증서 (@{directory}/ca.crt).
   exporter-certificate: "브로커 CA 인증서(@{directory}/ca.crt) 옆에 둘 exporter의 클라이언트 인증서:"

@@ -94,6 +94,7 @@ def test_second_run_gives_added_brokers_certificates(
     tree({"compose.yml": COMPOSE})
     steps_of_fix()
     add_brokers(own_directories=own_directories)
+    SCRIPT.write_text(SCRIPT.read_text().rstrip())  # as some editors save it
 
     steps = steps_of_fix()
 

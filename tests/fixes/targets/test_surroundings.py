@@ -247,3 +247,23 @@ def test_extended_service_gets_nothing_that_the_extending_project_lacks(kafkalin
     mounts = [mount for container in containers if container for mount in container.mounts]
     assert mounts
     assert not any(mount.is_undeclared for mount in mounts)
+
+
+@pytest.mark.slow
+def test_base_of_an_extending_service_is_not_half_secured(kafkalint: Run) -> None:
+    extending = "  ferry§:\n    extends: {file: ../common/compose.yml, service: ferry§}\n"
+    files = {"common/compose.yml": project(), "prod/compose.yml": project(extending)}
+
+    kafkalint(files, "fix", "--new", "--write", "--select", "tls")
+
+    assert "QUORUM:SSL" in Path("prod/compose.yml").read_text()
+    assert "QUORUM:SSL" not in Path("common/compose.yml").read_text()
+
+
+@pytest.mark.slow
+def test_go_template_in_a_command_makes_no_template(kafkalint: Run) -> None:
+    proxy = "  proxy: {image: traefik, command: '--rule={{ normalize .Name }}'} # {{ json }}\n"
+
+    kafkalint({"compose.yml": project() + proxy}, *FIX)
+
+    assert is_secured()
