@@ -319,10 +319,10 @@ def separation(pod: Field, labels: Mapping[str, str]) -> Value[Separation]:
     Constraints that do not select these pods are ignored.
     """
     by_strength: dict[Separation, list[Value[bool]]] = {}
-    for strength, field, selector in _constraints(pod):
+    for strength, field, term in _constraints(pod):
         if field.reason:
             return unknown(field.reason, field.place)
-        selects = selectors.selects(selector, labels)
+        selects = selectors.selects_own_pods(term, labels)
         if selects.or_else(True):
             by_strength.setdefault(strength, []).append(selects.at((field.place,)))
     strongest_first: tuple[Separation, ...] = ("required", "preferred")
@@ -342,10 +342,10 @@ def zone_placement(
     """Return the constraints of a pod's spec on the zones of pods with these `labels`."""
     spreading = []
     even_spreads = []
-    for strength, constraint, selector in _constraints(pod):
+    for strength, constraint, term in _constraints(pod):
         if strength != "required" or not is_zone_label(constraint.get("topologyKey").word):
             continue
-        if selectors.selects(selector, labels).or_else(False):
+        if selectors.selects_own_pods(term, labels).or_else(False):
             is_even = _spreads_evenly(constraint, labels)
             spreading.append(is_even)
             if is_even.is_true:
@@ -368,18 +368,18 @@ def _spreads_evenly(constraint: Field, labels: Mapping[str, str]) -> Value[bool]
 
 
 def _constraints(pod: Field) -> Iterator[tuple[Separation, Field, Field]]:
-    """Yield the strength, field and selector of each spread or anti-affinity constraint."""
+    """Yield the strength, field and selecting term of each spread or anti-affinity constraint."""
     for item in pod.get("topologySpreadConstraints").items():
         policy = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule")
         strength: Separation = "required" if policy == "DoNotSchedule" else "preferred"
-        yield strength, item, item.get("labelSelector")
+        yield strength, item, item
     anti_affinity = pod.get("affinity", "podAntiAffinity")
     for term in anti_affinity.get(_REQUIRED).items():
         key = term.get("topologyKey").text().or_else(_HOST_LABEL)
         if key == _HOST_LABEL or is_zone_label(key):
-            yield "required", term, term.get("labelSelector")
+            yield "required", term, term
     for item in anti_affinity.get(_PREFERRED).items():
-        yield "preferred", item, item.get("podAffinityTerm", "labelSelector")
+        yield "preferred", item, item.get("podAffinityTerm")
 
 
 def machine_labels(pod: Field) -> Iterator[Value[str]]:
