@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.nodes import all_containers, copies
+from kafkalint.model.facts.nodes import all_containers, brokers, copies, is_scaled_to_zero
 from kafkalint.model.facts.settings import effective, setting_text
 from kafkalint.model.kinds import DirectoryPurpose, MountKind, StorageKind
 from kafkalint.syntax.placeholders import placeholder
@@ -117,9 +117,11 @@ def _literal_parent(setting: Value[str] | None) -> str:
 
 @subject("directory")
 def all_directories(cluster: Cluster) -> Iterable[Directory]:
-    """Return every data directory of every node."""
+    """Return the data directories of all nodes, except an empty pool beside running brokers."""
+    is_stopped = all(map(is_scaled_to_zero, brokers(cluster)))
     for node in cluster.nodes:
-        yield from directories(node)
+        if is_stopped or not is_scaled_to_zero(node):
+            yield from directories(node)
 
 
 @fact
