@@ -24,6 +24,10 @@ problems:
     title: Strimzi resource has a misspelt field
     message: "{resource.name} {sets|set} {item}, but the field is called {similar}."
     fix: Rename {item} to {similar}. Review its value first, because it has had no effect so far.
+  field-of-kubernetes:
+    title: Strimzi resource has a field of Kubernetes
+    message: "{resource.name} {sets|set} {item}, for which Strimzi has {target}."
+    fix: Use {target} instead. Review the value first, because it has had no effect so far.
   field-unknown:
     impact: upkeep
     severity: {production: medium, test: medium, development: low}
@@ -41,6 +45,10 @@ ko:
       title: Strimzi 리소스의 필드 이름에 오타가 있습니다
       message: "{resource.name}에 있는 {item} 필드의 올바른 이름은 {similar}입니다."
       fix: "{item} 필드를 {similar} 필드로 바꿉니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
+    field-of-kubernetes:
+      title: Strimzi 리소스에 Kubernetes의 필드가 있습니다
+      message: "{resource.name}의 {item} 필드 대신 Strimzi에서는 {target} 필드를 씁니다."
+      fix: "대신 {target} 필드를 사용합니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
     field-unknown:
       message: "{resource.name}에 Strimzi CRD에 정의되지 않은 {item} 필드가 있습니다."
       fix: "{item} 필드를 제거하거나 `kubectl explain`으로 의도한 필드를 찾습니다."
@@ -126,7 +134,35 @@ examples:
           # finding: field-misspelt
           authorisation: {type: simple}
           # finding: field-unknown
-          nodeSelector: {pool: kafka}
+          autoscaling: {enabled: true}
+  - bad: strimzi
+    name: the names of a PersistentVolumeClaim and a pod
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: orders
+      spec:
+        kafka:
+          template:
+            pod:
+              # finding: field-of-kubernetes
+              nodeSelector: {pool: kafka}
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: nodes
+        labels: {strimzi.io/cluster: orders}
+      spec:
+        replicas: 3
+        roles: [broker, controller]
+        storage:
+          type: persistent-claim
+          size: 100Gi
+          # finding: field-of-kubernetes
+          storageClassName: fast
   - good: strimzi
     text: |
       apiVersion: kafka.strimzi.io/v1

@@ -41,6 +41,12 @@ _FORMATS = {
     "requests": "quantity-invalid",
 }
 """The problems that explain a pattern in words, by the parent of the field."""
+_STRIMZI_NAMES = {
+    "nodeSelector": "template.pod.affinity.nodeAffinity",
+    "storageClass": "storage.class",
+    "storageClassName": "storage.class",
+}
+"""The fields with which Strimzi does what these do in Kubernetes and in Helm charts."""
 _UNRESOLVED = object()
 """Stands for a value that is present, but cannot be validated."""
 _LITERAL = regex(r"[\w.,/ -]*")
@@ -86,7 +92,8 @@ def _api_version(resource: OperatedResource, code: str, is_removed: bool) -> Pro
 @check
 def unknown_fields(resource: DeclaredResource) -> Problems:
     """Yield the fields that no CRD defines at their position."""
-    yield from violations(resource, "field-misplaced", "field-misspelt", "field-unknown")
+    yield from violations(resource, "field-misplaced", "field-misspelt")
+    yield from violations(resource, "field-of-kubernetes", "field-unknown")
 
 
 @fact
@@ -253,6 +260,8 @@ class _Validator:
             return Problem("field-misspelt", origins, item, similar=similar)
         if target := self._correct_path(names, path, enclosing):
             return Problem("field-misplaced", origins, item, target=target)
+        if target := _STRIMZI_NAMES.get(path[-1], ""):
+            return Problem("field-of-kubernetes", origins, item, target=target)
         return Problem("field-unknown", origins, item, may_be_new=True)
 
     def _schema_of(self, api: str) -> Schema | None:
