@@ -21,6 +21,7 @@ from kafkalint.engine.settings_syntax import fragile_defaults
 from kafkalint.fixes.changes import REPLICAS, Change
 from kafkalint.fixes.unknown_inputs import replication_objection
 from kafkalint.model import Cluster, Transition
+from kafkalint.model.facts.listeners.container_ports import opened_listeners
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers
 from kafkalint.syntax.scalar import whole_number
 
@@ -134,6 +135,9 @@ def model_objection(base: Cluster, head: Cluster) -> Reason:
     """Return a harm of the edits from `base` to `head` that no rule reports, or NO_REASON."""
     if _undeclared_volumes(head) > _undeclared_volumes(base):
         return phrase("objection.undeclared-volume", path=head.path)
+    adds_brokers = broker_count(head).or_else(0) > broker_count(base).or_else(0)
+    if adds_brokers and (opened := opened_listeners(base, head)):
+        return phrase("objection.public-brokers", name=opened[0].written_name or opened[0].name)
     return replication_objection(base, head)
 
 

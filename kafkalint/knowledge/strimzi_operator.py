@@ -95,6 +95,12 @@ class Operator:
         """
         return self.is_at_least("0.46")
 
+    @property
+    def oldest_kafka(self) -> str:
+        """The oldest Kafka version that the first release supports; "" if it is not in the data."""
+        first = releases().get(self.releases[0])
+        return first.kafka[0] if first else ""
+
     def is_at_least(self, release: str) -> bool:
         """Return whether the whole range is `release` or later."""
         return _numbers(self.releases[0]) >= _numbers(release)

@@ -48,6 +48,7 @@ METADATA_LEVELS = {
     "4.4": 33,
 }
 """The newest metadata.version of a release (MetadataVersion.LATEST_PRODUCTION)."""
+_LAST_PREVIEW_LEVEL = 3  # 3.2-IV0
 
 _NUMBERS = regex(r"\d{1,9}(?:\.\d{1,9}){1,3}")
 _ANY_PATCH = 1 << 30
@@ -214,3 +215,15 @@ def notable_releases() -> tuple[str, ...]:
     for defect in (*known_vulnerabilities(), *known_bugs()):
         releases.update(defect.fixed)
     return tuple(sorted(releases, key=release_numbers))
+
+
+def newest_metadata_step(release: str) -> int | None:
+    """Return N of a minor release's last metadata.version, X.Y-IVN; None without data.
+
+    Each step has the next feature level (MetadataVersion, Kafka 4.4).
+    """
+    level = METADATA_LEVELS.get(release)
+    if level is None:
+        return None
+    earlier = (other for other in METADATA_LEVELS.values() if other < level)
+    return level - max(earlier, default=_LAST_PREVIEW_LEVEL) - 1

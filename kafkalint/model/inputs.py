@@ -186,6 +186,7 @@ class Caveat:
         blocks_pull_request: Whether a pull request that adds it is incomplete. A key that no table
             lists, or a command outside the cluster's files, only gets a notice.
         is_syntax_error: Whether its file does not parse. Monitoring is then not said to be missing.
+        is_reference: Whether it is a resource that the cluster needs, and that the files lack.
     """
 
     name: str
@@ -193,15 +194,15 @@ class Caveat:
     requirements: tuple[RequirementId, ...] = REQUIREMENT_IDS
     blocks_pull_request: bool = True
     is_syntax_error: bool = False
+    is_reference: bool = False
 
     @property
     def reason(self) -> Reason:
         """The evidence of the requirements that it leaves unknown."""
         if self.is_syntax_error:
             return syntax_error_reason(self.origin.path, self.origin.line)
-        return phrase(
-            "unknown.caveat", name=self.name, path=self.origin.path, line=self.origin.line
-        )
+        key = "unknown.reference" if self.is_reference else "unknown.caveat"
+        return phrase(key, name=self.name, path=self.origin.path, line=self.origin.line)
 
 
 def syntax_error_reason(path: str, line: int) -> Reason:

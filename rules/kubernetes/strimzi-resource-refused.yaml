@@ -71,6 +71,14 @@ problems:
     title: Metadata version is too old
     message: "{resource.name} {has|have} metadataVersion {version}, which is older than 3.3-IV3."
     fix: Remove metadataVersion, or set it to status.kafkaMetadataVersion if the cluster is running.
+  metadata-version-unknown:
+    title: Metadata version does not exist
+    message: "{resource.name} {has|have} metadataVersion {version}, which Kafka does not define."
+    fix: Use {newest}, or status.kafkaMetadataVersion if the cluster is running.
+  version-without-patch:
+    title: Kafka version lacks its patch number
+    message: "{resource.name} {sets|set} version {version}, but Strimzi needs an exact release."
+    fix: Write a release that the operator supports with all three numbers, such as {version}.0.
   zookeeper-unsupported:
     title: ZooKeeper is no longer supported
     message: "{resource.name} {uses|use} ZooKeeper, which {software} {version} does not support."
@@ -112,9 +120,12 @@ problems:
     message: >-
       {resource.name} {has|have} no KafkaNodePool, and Strimzi {release} ignores
       spec.kafka.replicas.
-    why: Since Strimzi 0.46, only node pools define brokers and controllers, so no node starts.
+    why: >-
+      With the annotation strimzi.io/node-pools, and always since Strimzi 0.46, only node pools
+      define brokers and controllers. Without one, no node starts.
     fix: >-
-      Move replicas and storage to KafkaNodePool resources with the roles broker and controller.
+      Move replicas and storage to KafkaNodePool resources with the role broker, and in KRaft mode
+      controller.
   pool-without-roles:
     title: Node pool has no roles
     message: In {resource.name}, {item} has no roles.
@@ -206,6 +217,12 @@ problems:
       {resource.name} {sets|set} transaction.state.log.min.isr to {min_isr}, but
       {resource.name:its|their} broker count is {brokers}.
     fix: Add brokers, or set transaction.state.log.min.isr to {brokers} or less.
+  replicas-exceed-brokers:
+    title: Transaction log has more replicas than brokers
+    message: >-
+      {resource.name} {sets|set} transaction.state.log.replication.factor to {replicas}, but
+      {resource.name:its|their} broker count is {brokers}.
+    fix: Add brokers, or set transaction.state.log.replication.factor to {brokers} or less.
   cruise-control-single-broker:
     title: Cruise Control needs at least two brokers
     message: "{resource.name} {enables|enable} Cruise Control with fewer than two brokers."
@@ -282,6 +299,14 @@ ko:
       title: 메타데이터 버전이 너무 낮습니다
       message: "{resource.name}의 metadataVersion({version})이 3.3-IV3보다 낮습니다."
       fix: metadataVersion을 제거하거나, 운영 중인 클러스터라면 status.kafkaMetadataVersion 값으로 설정합니다.
+    metadata-version-unknown:
+      title: 존재하지 않는 메타데이터 버전입니다
+      message: "{resource.name}의 metadataVersion({version})은 Kafka에 정의되어 있지 않습니다."
+      fix: "{newest} 버전을 사용하거나, 운영 중인 클러스터라면 status.kafkaMetadataVersion 값을 사용합니다."
+    version-without-patch:
+      title: Kafka 버전에 패치 번호가 없습니다
+      message: "{resource.name}의 version은 {version}이지만 Strimzi에는 정확한 릴리스가 필요합니다."
+      fix: 오퍼레이터가 지원하는 릴리스를 {version}.0처럼 숫자 세 개로 씁니다.
     zookeeper-unsupported:
       title: ZooKeeper가 더 이상 지원되지 않습니다
       message: "{resource.name}에서 쓰는 ZooKeeper는 {software} {version}에서 지원되지 않습니다."
@@ -307,8 +332,8 @@ ko:
     node-pools-missing:
       title: 클러스터에 노드 풀이 없습니다
       message: "{resource.name}에 KafkaNodePool이 없으며 Strimzi {release}에서는 spec.kafka.replicas가 무시됩니다."
-      why: Strimzi 0.46부터는 노드 풀만 브로커와 컨트롤러를 정의하므로 어떤 노드도 시작되지 않습니다.
-      fix: replicas와 storage를 broker 및 controller 역할의 KafkaNodePool 리소스로 옮깁니다.
+      why: strimzi.io/node-pools 어노테이션이 있거나 Strimzi 0.46 이상이면 노드 풀만 브로커와 컨트롤러를 정의하므로 어떤 노드도 시작되지 않습니다.
+      fix: replicas와 storage를 broker 역할(KRaft 모드에서는 controller 역할도)의 KafkaNodePool 리소스로 옮깁니다.
     pool-without-roles:
       title: 노드 풀에 역할이 없습니다
       message: "{resource.name}의 {item}에 roles가 없습니다."
@@ -395,6 +420,10 @@ ko:
       title: 트랜잭션 로그에 필요한 브로커가 부족합니다
       message: "{resource.name}의 transaction.state.log.min.isr은 {min_isr}이지만 브로커는 {brokers}대입니다."
       fix: 브로커를 추가하거나 transaction.state.log.min.isr을 {brokers} 이하로 설정합니다.
+    replicas-exceed-brokers:
+      title: 트랜잭션 로그의 복제본이 브로커보다 많습니다
+      message: "{resource.name}의 transaction.state.log.replication.factor는 {replicas}이지만 브로커는 {brokers}대입니다."
+      fix: 브로커를 추가하거나 transaction.state.log.replication.factor를 {brokers} 이하로 설정합니다.
     cruise-control-single-broker:
       title: Cruise Control에는 브로커가 두 대 이상 필요합니다
       message: "{resource.name}에서 브로커 두 대 미만으로 Cruise Control을 사용합니다."
@@ -776,6 +805,96 @@ examples:
           listeners: [{name: tls, port: 9093, type: internal, tls: true}]
         # finding: operator-not-pinned
         zookeeper: {replicas: 3, storage: {type: ephemeral}}
+  - bad: strimzi
+    name: a metadata version that Kafka 4.3 does not have
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: orders
+      spec:
+        kafka:
+          version: 4.3.1
+          # finding: metadata-version-unknown
+          metadataVersion: 4.3-IV1
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: nodes
+        labels: {strimzi.io/cluster: orders}
+      spec:
+        replicas: 3
+        roles: [broker, controller]
+        storage: {type: persistent-claim, size: 100Gi}
+  - bad: strimzi
+    name: only the minor version
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: orders
+      spec:
+        kafka:
+          # finding: version-without-patch
+          version: "4.3"
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: nodes
+        labels: {strimzi.io/cluster: orders}
+      spec:
+        replicas: 3
+        roles: [broker, controller]
+        storage: {type: persistent-claim, size: 100Gi}
+  - bad: strimzi
+    name: an unused transaction log with five replicas
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: orders
+      spec:
+        kafka:
+          config:
+            # finding: replicas-exceed-brokers
+            transaction.state.log.replication.factor: 5
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: nodes
+        labels: {strimzi.io/cluster: orders}
+      spec:
+        replicas: 3
+        roles: [broker, controller]
+        storage: {type: persistent-claim, size: 100Gi}
+  - good: strimzi
+    name: a metadata version that is newer than Kafka, which the operator ignores
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata:
+        name: orders
+      spec:
+        kafka:
+          version: 4.2.0
+          metadataVersion: 4.3-IV1
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata:
+        name: nodes
+        labels: {strimzi.io/cluster: orders}
+      spec:
+        replicas: 3
+        roles: [broker, controller]
+        storage: {type: persistent-claim, size: 100Gi}
   - good: strimzi
     name: a ZooKeeper cluster needs no controllers
     text: |

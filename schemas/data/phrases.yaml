@@ -512,6 +512,9 @@ comparison.set-environment:
 comparison.supply-values:
   en: put the values in the files or pass them with --var-file
   ko: 값을 파일에 넣거나 --var-file로 전달하세요
+comparison.restore-reference:
+  en: restore it, because the operator stops without it
+  ko: 이 리소스가 없으면 오퍼레이터가 멈추므로 복원하세요
 comparison.remove-key:
   en: remove `{name}` at {location}, which kafkalint does not evaluate
   ko: kafkalint가 평가하지 않는 {location}의 `{name}` 항목을 제거하세요
@@ -842,6 +845,9 @@ objection.unknown-zones:
 objection.undeclared-volume:
   en: "{path} would use a volume that it does not declare, so Compose would reject it. Declare the volume in each file that extends the service."
   ko: "{path} 파일이 선언하지 않은 볼륨을 사용하게 되어 Compose가 거부합니다. 서비스를 extends하는 모든 파일에 볼륨을 선언하십시오."
+objection.public-brokers:
+  en: "The added brokers would get public load balancers for listener {name}. Give all of them the internal annotation first, in template.perPodService."
+  ko: "추가되는 브로커에는 {name} 리스너의 공개 로드 밸런서가 생깁니다. 먼저 template.perPodService에서 모든 브로커에 내부용 어노테이션을 지정하십시오."
 objection.image-defaults:
   en: A single variable makes the image discard all its default settings. Write those out too.
   ko: 변수를 하나만 지정해도 이미지가 기본 설정을 모두 버립니다. 기본 설정도 함께 명시하십시오.
@@ -1259,6 +1265,9 @@ unknown.syntax-error:
 unknown.caveat:
   en: "`{name}` at {path}:{line} may change this"
   ko: "{path}:{line}의 `{name}` 때문에 달라질 수 있음"
+unknown.reference:
+  en: "the {name} that {path}:{line} refers to is not in these files"
+  ko: "{path}:{line}에서 참조하는 {name} 리소스가 이 파일들에 없음"
 unknown.not-set-here:
   en: "{key} is not set here: {reason}"
   ko: "{key} 설정이 여기에 없음: {reason}"

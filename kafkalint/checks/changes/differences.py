@@ -24,6 +24,7 @@ from kafkalint.model import Cluster, Node, Transition
 from kafkalint.model.cluster import Provisioned, StackState, is_within, without_keys
 from kafkalint.model.container import flatten
 from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.container_ports import opened_listeners
 from kafkalint.model.facts.nodes import described_process_count, operator_of
 from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.facts.settings import effective
@@ -93,6 +94,10 @@ def _differences(transition: Transition) -> Iterator[_Difference]:
         yield from _changed_settings(transition, old, new)
         yield from _changed_variables(old, new)
         yield from _changed_definition(transition, old, new)
+    if _adds_nodes(transition):  # Otherwise an edit of the listener is listed.
+        for listener in opened_listeners(transition.base, transition.head):
+            name = listener.written_name or listener.name
+            yield _Difference("public LoadBalancer", "added", (listener.anchor,), name)
     yield from _changed_strimzi_resources(transition)
     yield from _changed_operator_values(transition)
     yield from _changed_objects(transition)

@@ -25,10 +25,14 @@ from kafkalint.model.kubernetes.strimzi import (
     StrimziResource,
     volumes,
 )
+from kafkalint.syntax import scalar
 from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.tree_node import Scalar
 
 _INVALID_IN_NAME = regex(r"[A-Z_\s]")
 _OLDEST_METADATA = (3, 3)
+_MINOR_VERSION = regex(r"\d{1,4}\.\d{1,4}")
+_METADATA_STEP = regex(r"\d{1,4}\.\d{1,4}-IV(\d{1,4})")
 _EXCLUSIVE_QUOTAS = ("minAvailableBytesPerVolume", "minAvailableRatioPerVolume")
 
 _CRD_VIOLATIONS = (
@@ -70,6 +74,8 @@ def rejected(resource: DeclaredResource) -> Problems:
         yield from _invalid_listeners(cluster.listeners)
         yield from _missing_broker_hosts(cluster)
         yield from unsupported_version(resource, cluster.kafka.get("version").text())
+        yield from _version_format(cluster)
+        yield from _metadata_version(cluster)
         yield from _zookeeper(resource)
         yield from _kraft(cluster)
         yield from _node_pools(cluster)
@@ -146,10 +152,38 @@ def _is_disabled(cluster: DescribedKafka, annotation: str) -> bool:
     return cluster.resource.annotations.get(annotation, "disabled") == "disabled"
 
 
-def _kraft(cluster: DescribedKafka) -> Problems:
-    version, metadata = (cluster.kafka.get(key).text() for key in ("version", "metadataVersion"))
-    if (versions.parts(metadata.or_else("")) or _OLDEST_METADATA) < _OLDEST_METADATA:
+def _version_format(cluster: DescribedKafka) -> Problems:
+    """Yield a version without a patch number (KafkaVersion.Lookup.supportedVersion)."""
+    field = cluster.kafka.get("version")
+    is_text = isinstance(field.node, Scalar) and isinstance(scalar.data(field.node), str)
+    if is_text and _MINOR_VERSION.fullmatch(field.word):  # The CRD rejects a number.
+        yield Problem("version-without-patch", [field.place], version=field.word)
+
+
+def _metadata_version(cluster: DescribedKafka) -> Problems:
+    """Yield a metadata version that KafkaCluster.validateMetadataVersion rejects."""
+    metadata = cluster.kafka.get("metadataVersion").text()
+    minor = versions.parts(metadata.or_else(""))
+    if minor is None:
+        return
+    if minor < _OLDEST_METADATA:
         yield Problem("metadata-version-too-old", metadata.origins, version=metadata)
+        return
+    # The operator ignores one that is newer than Kafka (KRaftVersionChangeCreator).
+    kafka = versions.parts(cluster.kafka.get("version").word or cluster.operator.oldest_kafka)
+    newest = versions.newest_metadata_step(versions.minor(metadata.data))
+    step = _METADATA_STEP.fullmatch(metadata.data)
+    if not (cluster.is_kraft and kafka and step) or newest is None:
+        return
+    if minor <= kafka and int(step[1]) > newest:
+        suggestion = f"{versions.minor(metadata.data)}-IV{newest}"
+        yield Problem(
+            "metadata-version-unknown", metadata.origins, version=metadata, newest=suggestion
+        )
+
+
+def _kraft(cluster: DescribedKafka) -> Problems:
+    version = cluster.kafka.get("version").text()
     # KRaft is opt-in up to Strimzi 0.47 (KafkaAssemblyOperator.reconcile).
     is_opt_in = version.is_known and cluster.operator.is_at_most("0.47")
     missing = tuple(key for key in (KRAFT, NODE_POOLS) if _is_disabled(cluster, key))
@@ -163,7 +197,11 @@ def _node_pools(cluster: DescribedKafka) -> Problems:
     # Without spec.kafka.replicas, the pools are evidently in files that are not checked.
     operator = cluster.operator
     replicas = cluster.kafka.get("replicas")
-    if operator.needs_node_pools and cluster.is_kraft and replicas.is_known and not cluster.pools:
+    # Up to Strimzi 0.39, the CRD requires that field beside the pools.
+    is_enabled = cluster.resource.annotations.get(NODE_POOLS) == "enabled"
+    needs_pools = operator.needs_node_pools and cluster.is_kraft
+    needs_pools |= is_enabled and operator.is_at_least("0.40")
+    if needs_pools and replicas.is_known and not cluster.pools:
         yield Problem("node-pools-missing", (replicas.place, *operator.pins), release=str(operator))
 
 
@@ -214,6 +252,10 @@ def _limits(cluster: DescribedKafka) -> Problems:
     if brokers.is_known and min_isr.is_known and min_isr.data > brokers.data:
         origins = all_origins((min_isr, brokers))
         yield Problem("min-isr-exceeds-brokers", origins, min_isr=min_isr, brokers=brokers)
+    replicas = cluster.kafka.get("config", "transaction.state.log.replication.factor").integer()
+    if 0 < brokers.or_else(0) < replicas.or_else(0):  # whether or not a client uses transactions
+        origins = all_origins((replicas, brokers))
+        yield Problem("replicas-exceed-brokers", origins, replicas=replicas, brokers=brokers)
     if cruise_control.is_known and brokers.or_else(2) < 2:
         yield Problem("cruise-control-single-broker", [cruise_control.place])
     quotas = [cluster.kafka.get("quotas", key).text() for key in _EXCLUSIVE_QUOTAS]
@@ -222,17 +264,15 @@ def _limits(cluster: DescribedKafka) -> Problems:
 
 
 def _metrics_key(resource: StrimziKafka) -> Problems:
-    reference = resource.get("spec", "kafka", "metricsConfig", "valueFrom", "configMapKeyRef")
+    reference = resource.kafka.metrics_reference
     name = reference.get("name").text()
     key = reference.get("key").text()
     if not (name.is_known and key.is_known):
         return
-    entries = [
-        root(config_map).get("data", key.data)
-        for config_map in resource.index.of_kind("ConfigMap")
-        if config_map.name == name.data
-    ]
-    if entries and all(entry.is_absent for entry in entries):
+    config_maps = resource.index.config_maps(resource.manifest, name.data)
+    entries = [root(config_map).get("data", key.data) for config_map in config_maps]
+    is_in_files = any(config_map.name == name.data for config_map in config_maps)
+    if is_in_files and all(entry.is_absent for entry in entries):
         origins = (*key.origins, entries[0].place)
         yield Problem("metrics-key-missing", origins, config_map=name, key=key)
 

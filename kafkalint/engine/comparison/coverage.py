@@ -21,6 +21,7 @@ from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import is_sample
 from kafkalint.model.inputs import Caveat
+from kafkalint.model.kubernetes.strimzi import described_kafka
 
 
 class _Loss(NamedTuple):
@@ -98,12 +99,24 @@ def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _
             cause=phrase("comparison.demoted", environment=environment.name),
             fix=phrase("comparison.set-environment"),
         )
+    if caveat := _lost_reference(base, head):
+        return _Loss(cause=caveat.reason, fix=phrase("comparison.restore-reference"))
     if comparison.is_stopped(base, head):
         return None  # Without brokers more is unknown, and the stop has an effect.
     for change in comparison.head.changes:
         if change.cluster.id == head.id and change.is_unchecked_version_step:
             return None  # The effect reports that kafkalint has no data for the new version.
     return _loss_of_requirements(comparison, base, head)
+
+
+def _lost_reference(base: Cluster, head: Cluster) -> Caveat | None:
+    """Return the caveat about a metrics ConfigMap that only the files of the base have."""
+    kafka = described_kafka(base)
+    if kafka is None or not kafka.metrics_reference.get("name").word:
+        return None
+    if any(caveat.is_reference for caveat in base.gaps.caveats):
+        return None
+    return next((caveat for caveat in head.gaps.caveats if caveat.is_reference), None)
 
 
 def _loss_of_requirements(comparison: Comparison, base: Cluster, head: Cluster) -> _Loss | None:

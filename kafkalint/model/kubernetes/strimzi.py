@@ -133,6 +133,21 @@ class StrimziIndex:
             self._closest[key] = nearest
         return self._closest[key]
 
+    def config_maps(self, kafka: KubernetesObject, name: str) -> list[KubernetesObject]:
+        """Return the ConfigMaps that a `Kafka` may refer to by a name.
+
+        Those of a unit with another `Kafka` are for that one.
+        """
+        other_units = [other.unit for other in self.clusters if other.unit is not kafka.unit]
+        config_maps = []
+        for config_map in self.of_kind("ConfigMap"):
+            if config_map.unit is not None and config_map.unit in other_units:
+                continue
+            is_near = share_namespace(config_map, kafka) and share_environment(config_map, kafka)
+            if is_near and may_be_same_name(config_map.name, name):
+                config_maps.append(config_map)
+        return config_maps
+
     def addressed(self, resource: KubernetesObject, host: str) -> KubernetesObject | None:
         """Return the `Kafka` whose bootstrap Service is `host`, or None.
 
@@ -314,6 +329,11 @@ class DescribedKafka(NamedTuple):
         return self.spec.get("kafka")
 
     @property
+    def metrics_reference(self) -> Field:
+        """The `name` and `key` of the ConfigMap with the rules of the JMX exporter."""
+        return self.kafka.get("metricsConfig", "valueFrom", "configMapKeyRef")
+
+    @property
     def is_kraft(self) -> bool:
         """Whether the cluster runs in KRaft mode."""
         has_zookeeper = self.spec.get("zookeeper").is_known and not self.has_leftover_zookeeper
@@ -331,17 +351,21 @@ class DescribedKafka(NamedTuple):
         return any("controller" in pool.roles.or_else(()) for pool in self.pools)
 
     def pod_template(self, pool: Pool, software: Software = "kafka") -> Field:
-        """Return the `template.pod` that applies to a pool.
+        """Return the `template.pod` that applies to a pool."""
+        return self.template(pool, "pod", software)
+
+    def template(self, pool: Pool, key: str, software: Software = "kafka") -> Field:
+        """Return the part of `template` that applies to a pool, such as "perPodService".
 
         Up to Strimzi 0.48, a pool's `template` replaces that of the `Kafka`. Since 0.49, it
         replaces only the keys that it has (KafkaPool.processTemplate).
         """
         template = pool.field.get("template")
-        shared = self.spec.get(software, "template", "pod")
-        override = template if self.operator.is_at_most("0.48") else template.get("pod")
+        shared = self.spec.get(software, "template", key)
+        override = template if self.operator.is_at_most("0.48") else template.get(key)
         if override.is_absent and not shared.is_absent:
             return shared
-        return template.get("pod")
+        return template.get(key)
 
     def may_hide_pod_template(self, pool: Pool) -> bool:
         """Return whether only some of the possible operators apply a pool's `pod_template`."""
@@ -355,12 +379,12 @@ class DescribedKafka(NamedTuple):
     ) -> dict[str, str]:
         """Return the labels of the pods of "kafka", "zookeeper" or "kafka-exporter".
 
-        `template` is their `template.pod`. Source: Labels.generateDefaultLabels, Strimzi 1.2.
+        `template` is their `template.pod`. The `pool_labels` of a `KafkaNodePool` replace those of
+        the `Kafka`. Sources: Labels.generateDefaultLabels and KafkaPool, Strimzi 0.36 to 1.2.
         """
         name = self.resource.name
         return {
-            **inherited_labels(self.resource),
-            **pool_labels,
+            **(pool_labels or inherited_labels(self.resource)),
             **{key: field.word for key, field in template.get("metadata", "labels").entries()},
             "app.kubernetes.io/name": component,
             "app.kubernetes.io/instance": name,

@@ -13,15 +13,18 @@ _API = b"kafka.strimzi.io/"  # the slash excludes the large CRD files
 
 _ADDRESS = b"-kafka-bootstrap"  # the Service that clients connect to
 _OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
+_EXPORTER_RULES = (b"pattern", b"lowercaseOutput")  # in the ConfigMap of a JMX exporter
 _STATIC_STORAGE = regex(rb"kind\"?: *[\"']?PersistentVolume\b|kubernetes\.io/no-provisioner")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file may define or refer to Strimzi resources, or hold their volumes."""
+    """Return whether the file may define or refer to Strimzi resources, or hold what they use."""
     if path.endswith(".tf"):
         return b"helm_release" in content and _OPERATOR[0] in content
     if not is_named_manifest(path):
         return False
+    if b"ConfigMap" in content and any(mark in content for mark in _EXPORTER_RULES):
+        return True
     marks = (_API, _ADDRESS, *_OPERATOR)
     return any(mark in content for mark in marks) or _STATIC_STORAGE.search(content) is not None
 

@@ -37,6 +37,10 @@ def cluster_caveats(kafka: DescribedKafka, index: StrimziIndex) -> Iterator[Cave
         # The operator then makes ANONYMOUS a super user (KafkaBrokerConfigurationBuilder, 1.3).
         yield Caveat(INTERNAL_SECURITY, authentication.origins[0], ("acls",))
 
+    config_map = kafka.metrics_reference.get("name")
+    if config_map.word and not index.config_maps(kafka.resource, config_map.word):
+        yield Caveat("metrics ConfigMap", config_map.place, ("monitoring",), is_reference=True)
+
     for pool in kafka.pools:
         yield from _open_fields(pool.field.owner)
         if kafka.may_hide_pod_template(pool):

@@ -5,8 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
-from ipaddress import IPv4Network
-from operator import eq
 from typing import Literal
 
 from kafkalint.core.phrases import NO_REASON, phrase
@@ -15,12 +13,9 @@ from kafkalint.core.values import (
     Origin,
     Value,
     absent,
-    all_of,
-    any_of,
     collect,
     derive,
     known,
-    negate,
     unknown,
 )
 from kafkalint.knowledge import strimzi_operator, versions
@@ -43,6 +38,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     ListenerSpec,
     supplied,
 )
+from kafkalint.readers.strimzi.load_balancers import is_external
 from kafkalint.syntax.placeholders import literal
 
 _ZOOKEEPER_SETTINGS = {
@@ -67,15 +63,6 @@ _SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "authorizer.class.nam
 """Settings that the operator generates or derives from fields other than `config`."""
 _GENERATED_SETTINGS = {"rack": "broker.rack", "metricsConfig": "metric.reporters"}
 
-_INTERNAL = ("internal", "cluster-ip")
-_PRIVATE = {
-    "service.beta.kubernetes.io/aws-load-balancer-internal": "true",
-    "service.beta.kubernetes.io/aws-load-balancer-scheme": "internal",
-    "service.beta.kubernetes.io/azure-load-balancer-internal": "true",
-    "networking.gke.io/load-balancer-type": "internal",
-}
-"""Annotations with which a cloud gives a load balancer no public address."""
-_PRIVATE_RANGES = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")
 _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (9094, True)}
 """The port and default TLS setting of each fixed listener in v1beta1."""
 
@@ -122,7 +109,7 @@ def kafka_nodes(
         yield node_parts.node(
             pool.name,
             origin,
-            _node_listeners(cluster.listeners, role_names, cluster.resource, origin),
+            _node_listeners(cluster, pools, role_names, origin),
             _directories("kafka", pool.field.get("storage"), storage_resources),
             definition=partial(_definition, cluster, kafka, pool.field),
             settings=settings,
@@ -385,54 +372,13 @@ def _read_listeners(listeners: Field) -> list[StrimziListener]:
     return parsed
 
 
-def _is_external(listener: StrimziListener) -> Value[bool]:
-    """Return whether it is reachable from outside, and not only from private networks."""
-    if listener.kind.or_else("") == "loadbalancer":
-        is_private = _is_private(listener.field.get("configuration"))
-        if not is_private.is_false:
-            return negate(is_private).at(listener.kind.origins)
-    return listener.kind.map(lambda kind: kind not in _INTERNAL)
-
-
-def _is_private(configuration: Field) -> Value[bool]:
-    """Return whether the bootstrap and broker load balancers serve only private networks."""
-    ranges = configuration.get("loadBalancerSourceRanges")
-    if ranges.reason:
-        return unknown(ranges.reason, ranges.place)
-    if ranges.items():
-        return all_of(literal(item.text()).map(_is_private_range) for item in ranges.items())
-    services = [configuration.get("bootstrap"), *configuration.get("brokers").items()]
-    if len(services) == 1:
-        return known(False)
-    return all_of(map(_has_private_annotation, services))
-
-
-def _has_private_annotation(service: Field) -> Value[bool]:
-    matches = []
-    for key, word in _PRIVATE.items():
-        annotation = service.get("annotations", key).text()
-        if not annotation.is_absent:
-            matches.append(derive(eq, annotation.map(str.lower), known(word)))
-    return any_of(matches)
-
-
-def _is_private_range(text: str) -> bool:
-    try:
-        network = IPv4Network(text, strict=False)
-    except ValueError:
-        return False
-    return any(network.subnet_of(IPv4Network(private)) for private in _PRIVATE_RANGES)
-
-
 def _node_listeners(
-    listeners: list[StrimziListener],
-    roles: Collection[str],
-    kafka: KubernetesObject,
-    origin: Origin,
+    cluster: DescribedKafka, pools: Sequence[Pool], roles: Collection[str], origin: Origin
 ) -> Iterator[ListenerSpec]:
     """Yield the listeners of a node with `roles`; generated ones are located at `origin`."""
+    kafka = cluster.resource
     if "broker" in roles:
-        for listener in listeners:
+        for listener in cluster.listeners:
             protocol = derive(node_parts.protocol, listener.tls, _uses_sasl(listener))
             yield ListenerSpec(
                 listener.identifier,
@@ -440,7 +386,7 @@ def _node_listeners(
                 protocol,
                 listener.port,
                 listener.field.place,
-                _is_external(listener),
+                is_external(listener, cluster, pools),
                 authentication_removal=listener.field.removed.get("authentication"),
                 written_name=listener.name.or_else(""),
             )

@@ -84,11 +84,13 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     reading = Reading()
     scopes = list(_read_scopes(files, workspace, reading))
     all_scopes = _combined_index(scopes)
+    shared_config_maps = _shared_config_maps(scopes)
     for scope in scopes:
         installers = scope.installers or operator_releases.shared_installers(
             scope.resources, scope.release, all_scopes
         )
-        index = StrimziIndex(scope.resources, installers)
+        shared = shared_config_maps if _has_kafka(scope) else []
+        index = StrimziIndex([*scope.resources, *shared], installers)
         for cluster, resource in _clusters(index):
             if resource.kind == "Kafka":
                 cluster = _with_operator_values(cluster, resource, index, workspace)
@@ -131,6 +133,16 @@ def _combined_index(scopes: Iterable[_Scope]) -> StrimziIndex:
         kafkas += [resource for resource in scope.resources if resource.kind == "Kafka"]
         installers += scope.installers
     return StrimziIndex(kafkas, installers)
+
+
+def _has_kafka(scope: _Scope) -> bool:
+    return any(resource.kind == "Kafka" for resource in scope.resources)
+
+
+def _shared_config_maps(scopes: Iterable[_Scope]) -> list[KubernetesObject]:
+    """Return the ConfigMaps that are deployed apart from any `Kafka`, and so may serve each."""
+    others = (scope for scope in scopes if not _has_kafka(scope))
+    return [item for scope in others for item in scope.resources if item.kind == "ConfigMap"]
 
 
 def _by_scope(files: Sequence[SourceFile]) -> dict[Hashable, list[SourceFile]]:

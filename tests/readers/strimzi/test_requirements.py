@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 import yaml
+from directories import commit
 from ready_clusters import open_requirements
 from ready_strimzi import member, open_with, resource
 
@@ -245,3 +246,83 @@ def test_operator_outside_a_chart_decides_how_templates_merge(
     Path("events/Chart.yaml").write_text("apiVersion: v2\nname: events\nversion: 1.0.0\n")
     Path("kafka.yaml").rename("events/templates/kafka.yaml")
     assert open_requirements() == expected
+
+
+def test_pods_of_a_pool_have_its_labels_and_not_those_of_the_kafka() -> None:
+    kafka = resource("Kafka", {"metadata.labels": {"app": "bus"}})
+    spread = {f"{SPREAD}.labelSelector": {"matchLabels": {"app": "bus"}}}
+
+    assert open_with(kafka, resource("KafkaNodePool", spread)) == ZONES_UNKNOWN
+    assert open_with(resource("KafkaNodePool", {**spread, "metadata.labels.app": "bus"})) == {}
+
+
+@pytest.mark.parametrize(
+    ("scope", "expected"),
+    [
+        ({}, {}),
+        ({"namespaces": ["default", "kafka"]}, {}),
+        ({"namespaces": ["default"], "namespaceSelector": {}}, {}),
+        ({"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kafka"}}}, {}),
+        ({"namespaces": ["default"]}, ZONES_UNKNOWN),
+        ({"namespaceSelector": {"matchLabels": {"team": "data"}}}, ZONES_UNKNOWN),
+    ],
+)
+def test_anti_affinity_must_include_the_namespace_of_the_pods(
+    scope: dict[str, object], expected: object
+) -> None:
+    term = {
+        "topologyKey": "topology.kubernetes.io/zone",
+        "labelSelector": {"matchLabels": {"strimzi.io/name": "events-kafka"}},
+        **scope,
+    }
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
+    pod = {"affinity": {"podAntiAffinity": required}}
+    assert open_with(resource("KafkaNodePool", {"spec.template.pod": pod})) == expected
+
+
+@pytest.mark.parametrize("change", [{"metadata.name": "other"}, {"metadata.namespace": "other"}])
+def test_monitoring_needs_the_metrics_config_map(change: dict[str, object]) -> None:
+    assert open_with(resource("ConfigMap", change)) == {"monitoring": "unknown"}
+    assert fixes_of("strimzi-resource-refused") == []
+
+
+@pytest.mark.slow
+def test_pull_request_that_removes_the_metrics_config_map_fails(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    cluster = [resource("Kafka"), resource("KafkaNodePool")]
+    Path("kafka.yaml").write_text(yaml.safe_dump_all(cluster))
+    Path("metrics.yaml").write_text(yaml.safe_dump(resource("ConfigMap")))
+    commit()
+    Path("metrics.yaml").unlink()
+
+    assert run(["check", "--since", "HEAD"]) == 3
+    assert "the operator stops without it" in " ".join(capsys.readouterr().out.split())
+
+
+def test_name_from_kubernetes_is_reported_and_costs_no_requirement() -> None:
+    changes = {"spec.storage.storageClass": "fast", "spec.template.pod.nodeSelector": {"a": "b"}}
+
+    assert open_with(resource("KafkaNodePool", changes)) == {}
+    assert len(fixes_of("strimzi-field-misplaced")) == 2
+
+
+@pytest.mark.parametrize(("replicas", "is_reported"), [(0, False), (1, True)])
+def test_ephemeral_pool_counts_only_with_replicas(replicas: int, is_reported: bool) -> None:
+    spare = pool(
+        "spare", "broker", {"spec.replicas": replicas, "spec.storage": {"type": "ephemeral"}}
+    )
+
+    assert ("storage" in open_with(resource("KafkaNodePool"), spare)) == is_reported
+
+
+@pytest.mark.parametrize(("version", "is_rejected"), [("3.8.0", True), ("3.6.1", False)])
+def test_enabled_node_pools_must_exist_unless_the_crd_may_require_replicas(
+    version: str, is_rejected: bool
+) -> None:
+    changes = {"metadata.annotations": ANNOTATIONS, "spec.kafka.version": version}
+    kafka = resource("Kafka", {**V1BETA2, **changes, "spec.kafka.replicas": 3})
+    Path("kafka.yaml").write_text(yaml.safe_dump(kafka))
+
+    names = [finding.name for finding in audit_paths(["."], Options()).findings]
+    assert ("strimzi-resource-refused/node-pools-missing" in names) == is_rejected

@@ -348,7 +348,7 @@ _ANNOTATED = "annotations: {service.beta.kubernetes.io/aws-load-balancer-interna
         ("{loadBalancerSourceRanges: [10.0.0.0/8]}", "network"),
         ("{loadBalancerSourceRanges: [10.0.0.0/8, 0.0.0.0/0]}", "public"),
         (f"{{bootstrap: {{{_ANNOTATED}}}}}", "public"),
-        (f"{{bootstrap: {{{_ANNOTATED}}}, brokers: [{{broker: 0, {_ANNOTATED}}}]}}", "network"),
+        (f"{{bootstrap: {{{_ANNOTATED}}}, brokers: [{{broker: 0, {_ANNOTATED}}}]}}", "public"),
     ],
 )
 def test_load_balancer_of_a_private_network_is_not_public(

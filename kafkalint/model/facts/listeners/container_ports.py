@@ -241,6 +241,18 @@ def exposure(listener: Listener) -> Value[Exposure]:
     return reach
 
 
+def opened_listeners(base: Cluster, head: Cluster) -> list[Listener]:
+    """Return the listeners that the platform kept private in `base`, and may expose in `head`."""
+    before = [listener for node in base.nodes for listener in listeners(node)]
+    private = {listener.name for listener in before if listener.is_external.is_false}
+    after = (listener for node in head.nodes for listener in listeners(node))
+    return [
+        listener
+        for listener in after
+        if listener.name in private and not listener.is_external.is_false
+    ]
+
+
 def _port_exposure(
     number: Value[int], container: Container, spans_machines: bool
 ) -> Value[Exposure]:
