@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache
+from math import comb
 from typing import NamedTuple
 
 from kafkalint.core.errors import ReasonError
@@ -56,6 +57,43 @@ class PatternError(ReasonError, ValueError):
 @lru_cache(maxsize=256)
 def compile_bounded(pattern: str) -> Pattern:
     """Compile a pattern for an unanchored search. Raises PatternError if it could be slow."""
+    compiled, scan = _compile(pattern)
+    return Pattern(compiled, scan.longest(), scan.unbounded, scan.choices)
+
+
+def compile_for_text(pattern: str, text: str, max_steps: int) -> re.Pattern[str]:
+    """Compile a pattern for a match at the start of one text.
+
+    It admits more repetitions than `compile_bounded`, because one that precedes a delimiter, as in
+    `(.*?),`, can end only where the text has that delimiter.
+
+    Raises:
+        PatternError: The pattern is not in the subset, or could take more than `max_steps`.
+    """
+    compiled, scan = _compile(pattern)
+    delimiters = list(_delimiters(pattern))
+    stops = sum(text.count(delimiter) for delimiter in set(delimiters))
+    undelimited = scan.unbounded - len(delimiters)
+    paths = comb(stops + len(delimiters), stops) * comb(len(text) + undelimited, undelimited)
+    if paths * (len(text) + len(pattern)) > max_steps / scan.choices:
+        raise PatternError(phrase("pattern.too-slow"))
+    return compiled
+
+
+def _delimiters(pattern: str) -> Iterator[str]:
+    """Yield the literal that must follow each `*` or `+` that has one; a newline stands for `$`."""
+    pieces = [piece for piece in _PIECE.finditer(pattern) if not piece["close"]]
+    for index, piece in enumerate(pieces[:-1]):
+        following, *rest = pieces[index + 1 : index + 3]
+        if piece["repeat"] not in ("*", "+") or (rest and rest[0]["repeat"]):
+            continue
+        if following[0] == "$":
+            yield "\n"
+        elif following["plain"] and following[0] != ".":
+            yield following[0]
+
+
+def _compile(pattern: str) -> tuple[re.Pattern[str], _Scan]:
     if len(pattern) > MAX_PATTERN:
         raise PatternError(phrase("pattern.too-long", limit=MAX_PATTERN))
     scan = _Scan()
@@ -74,7 +112,7 @@ def compile_bounded(pattern: str) -> Pattern:
         regex = re.compile("".join(translated), re.ASCII)
     except re.error as error:
         raise PatternError(verbatim(str(error))) from None
-    return Pattern(regex, scan.longest(), scan.unbounded, scan.choices)
+    return regex, scan
 
 
 def matches_whole(pattern: str, text: str) -> bool | None:

@@ -1,6 +1,7 @@
 """TLS and JAAS settings, compared with Kafka's SslFactory and JaasContext in one JVM.
 
 KafkaConfig accepts all of these. Kafka rejects the wrong ones only when it opens a listener.
+The same JVM compares principal mapping rules with SslPrincipalMapper.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from harness.host import Host
 from harness.releases import NEWEST
 
 from kafkalint import audit
+from kafkalint.knowledge.principal_mapping import mapped_name
 
 Settings = Mapping[str, str | None]
 
@@ -118,6 +120,29 @@ VALUES: list[tuple[Settings, str, str, str | None]] = [
     ({}, "ssl.cipher.suites", f"TLS_AES_256_GCM_SHA384:{SUITE}", f"TLS_AES_256_GCM_SHA384,{SUITE}"),
 ]
 
+MAPPING_RULES = [
+    "DEFAULT",
+    "RULE:^CN=(.*?),.*$/$1/",
+    "RULE:^CN=(.*?),OU=Data.*$/$1/U, DEFAULT",
+    "DEFAULT,RULE:^CN=(.*)$/$1/",
+    "RULE:^CN=(.*?),OU=(.*?),O=(.*?),L=(.*?),ST=(.*?),C=(.*?)$/$1@$2/L,RULE:^CN=(.*)$/$1/,DEFAULT",
+    "RULE:^.*[Cc][Nn]=([a-zA-Z0-9.]*).*$/$1/L",
+    "RULE:^CN=([^,]+)(,.*)?$/CN=$1$2/",
+    "RULE:.*CN=([^,]*)(,.*|$)/$1/,",
+    r"RULE:^CN=(\w+)\/(\w{1,9}),.*$/$2\/$1\$/,DEFAULT",
+    r"RULE:CN=kafka-(\d+).*/node$1/",
+    "RULE:(.*)/$1/L",
+    "RULE:.*/node/",
+    "RULE:^.*$/$0/U",
+]
+SUBJECTS = [
+    "CN=kafka",
+    "CN=kafka-1,OU=Data,O=Acme",
+    "CN=Kafka.example.com,OU=Data Platform,O=Acme,L=Seoul,ST=Seoul,C=KR",
+    "CN=kafka/node,O=Acme",
+    r"O=Shop\, Inc.,CN=admin",
+]
+
 
 class Broker:
     """Variants of one broker's file, with real stores."""
@@ -167,9 +192,14 @@ def one_line(file: Path) -> str:
 
 
 @pytest.fixture(scope="module")
-def broker(directory: Path) -> Iterator[Broker]:
-    with closing(Host(kafka_of(NEWEST), directory / "log")) as host:
-        yield Broker(host, directory)
+def host(directory: Path) -> Iterator[Host]:
+    with closing(Host(kafka_of(NEWEST), directory / "log")) as started:
+        yield started
+
+
+@pytest.fixture(scope="module")
+def broker(host: Host, directory: Path) -> Broker:
+    return Broker(host, directory)
 
 
 @pytest.mark.parametrize(("others", "key", "rejected", "accepted"), VALUES)
@@ -188,3 +218,11 @@ def test_ignored_jaas_key_is_reported_unless_the_right_one_is_set(broker: Broker
     error, codes = broker.verdicts({key: ENTRY, JAAS_KEY: None})
     assert "Could not find a 'KafkaServer'" in error
     assert codes == ["jaas-key-ignored"]
+
+
+@pytest.mark.parametrize("rules", MAPPING_RULES)
+def test_subjects_are_mapped_as_in_kafka(host: Host, rules: str) -> None:
+    for subject in SUBJECTS:
+        answer = host.fetch("map", rules, subject)
+        expected = "" if answer.startswith("NoMatchingRule") else answer.removeprefix("ok\t")
+        assert mapped_name(rules, subject) == expected, subject

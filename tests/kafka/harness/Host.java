@@ -27,6 +27,7 @@ import kafka.server.KafkaConfig;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.ssl.SslFactory;
+import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
 /**
  * A JVM that does with Kafka's own classes what it is told on its standard input, line by line,
@@ -36,6 +37,7 @@ import org.apache.kafka.common.security.ssl.SslFactory;
  * <pre>
  * check   LINE...         would Kafka take these properties? (its config classes alone)
  * secure  FILE LISTENER   would SslFactory and JaasContext take the settings of this listener?
+ * map     RULES SUBJECT   the name that SslPrincipalMapper gives to a certificate's subject
  * format  ARGUMENT...     StorageTool format
  * start   FILE SECONDS    start the server that kafka.Kafka would start
  * stop    SECONDS         stop it again, cleanly
@@ -94,6 +96,8 @@ public final class Host {
             case "secure":
                 configureSecurity(propertiesOf(order[1]), ListenerName.normalised(order[2]));
                 return "ok";
+            case "map":
+                return "ok\t" + SslPrincipalMapper.fromRules(order[1]).getName(order[2]);
             case "format":
                 return format(Arrays.copyOfRange(order, 1, order.length));
             case "start":
