@@ -22,7 +22,7 @@ from kafkalint.core.values import (
     unknown,
 )
 from kafkalint.core.visible import visible
-from kafkalint.knowledge import versions
+from kafkalint.knowledge import principal_mapping, versions
 from kafkalint.model import Acl, Cluster, Listener, Node, Part, Topic, platform_of
 from kafkalint.model.acl_patterns import FILTER_PATTERN_TYPES, intended_pattern, spelled_type
 from kafkalint.model.authorizer import CLUSTER_RESOURCE, EVERY_CLIENT, AclEntry, Resource
@@ -36,6 +36,7 @@ from kafkalint.model.facts.authorization import (
     authorizer,
     broker_principal,
     controller_principal,
+    enforces_acls,
     is_authorizing,
     is_for_all_resources,
     is_super_user,
@@ -53,14 +54,16 @@ from kafkalint.model.facts.nodes import (
     anchors_of,
     brokers,
     connects_to_brokers,
+    controllers,
     is_broker,
     is_controller,
     is_kraft,
     kafka_nodes,
+    process_count,
     runs,
 )
 from kafkalint.model.facts.quorum import quorum
-from kafkalint.model.facts.settings import is_set
+from kafkalint.model.facts.settings import is_set, text_of
 from kafkalint.model.facts.tool_options import admin_options
 
 # Our choice: super users bypass all ACLs, and five allow for three brokers and two administrators.
@@ -76,12 +79,13 @@ _COMMON_NAME_OR_KERBEROS_PRIMARY = regex(r"(?i)(?<=\bCN=)[^,]+|^[^/@=]++(?=[^@=]
 _ATTRIBUTE = r'(?:CN|OU|O|L|STREET|ST|C|DC|UID|[\d.]++)=(?:\\.|[^,+"\\])*+'
 _CERTIFICATE_PRINCIPAL = regex(rf"User:{_ATTRIBUTE}(?:[,+]{_ATTRIBUTE})*+")
 """A subject in the form of X500Principal.getName (RFC 2253), which has no space after a comma."""
+_BUILDER_KEY = "principal.builder.class"
 _PRINCIPAL_DEFAULTS = {
-    "ssl.principal.mapping.rules": "DEFAULT",
-    "principal.builder.class": (
-        "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"
-    ),
+    principal_mapping.RULES_KEY: "DEFAULT",
+    _BUILDER_KEY: "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
 }
+# Our limit on the subjects to which mapping rules are applied, since each may be slow.
+_MAX_MAPPED_SUBJECTS = 32
 _QUOTES = ('"', "'")
 _WORD = regex(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+")
 # Our list of common tools that read all topics, often without a consumer group.
@@ -159,6 +163,67 @@ def super_user_list(node: Node) -> Problems:
         yield Problem(code, setting.origins, entries=tuple(entries))
     if len(users) > _MAX_SUPER_USERS:
         yield Problem("too-many", setting.origins, count=len(users), limit=_MAX_SUPER_USERS)
+    yield from _rewritten_everywhere(node)
+
+
+def _rewritten_everywhere(node: Node) -> Problems:
+    """Yield the subjects in super.users that the mapping rules of every listener rewrite."""
+    setting = super_users(node)
+    common: dict[str, str] | None = None
+    for listener in _certificate_listeners(node.cluster):
+        rewritten = _rewritten_subjects(listener, setting.need())
+        if not rewritten.is_known:
+            yield rewritten
+            return
+        if common is None:
+            common = rewritten.data
+        common = {user: name for user, name in common.items() if user in rewritten.data}
+        if not common:
+            return
+    if common:
+        names = tuple(dict.fromkeys(common.values()))
+        yield Problem("subject-rewritten", setting.origins, entries=tuple(common), names=names)
+
+
+@once
+def _certificate_listeners(cluster: Cluster) -> list[Listener]:
+    """Return the listeners that may identify clients by certificate; none without brokers."""
+    if not brokers(cluster):
+        return []
+    result = []
+    for node in kafka_nodes(cluster):
+        for listener in listeners(node):
+            may_be_ssl = listener.protocol.or_else("SSL") == "SSL"
+            if may_be_ssl and client_auth(listener).or_else("") != "none":
+                result.append(listener)
+    return result
+
+
+def _rewritten_subjects(listener: Listener, users: tuple[str, ...]) -> Value[dict[str, str]]:
+    """Return the subjects whose principal on a listener is not in `users`, with that principal."""
+    subjects = [user for user in users if _CERTIFICATE_PRINCIPAL.fullmatch(user)]
+    if not subjects or _may_override(listener, _BUILDER_KEY):
+        return known({})
+    if not _may_override(listener, principal_mapping.RULES_KEY):
+        return known({})
+    rules = text_of(listener.node, _key_for(listener, principal_mapping.RULES_KEY))
+    if not rules.is_known:
+        return rules.propagate()
+    not_evaluated = unknown(phrase("security.mapping-rules"), *rules.origins)
+    is_list_setting = versions.at_least(listener.node.version, "2.4").is_false  # KAFKA-8860
+    if is_list_setting or len(subjects) > _MAX_MAPPED_SUBJECTS:
+        return not_evaluated
+
+    rewritten = {}
+    for user in subjects:
+        subject_name = user.removeprefix("User:")
+        name = principal_mapping.mapped_name(rules.data, subject_name)
+        if name is None:
+            return not_evaluated
+        is_unlisted = bool(name) and f"User:{name}" not in users
+        if is_unlisted and not principal_mapping.may_produce(rules.data, subject_name):
+            rewritten[user] = f"User:{name}"
+    return known(rewritten, *rules.origins)
 
 
 def _super_user_problem_code(user: str, uses_subjects: bool) -> str | None:
@@ -177,12 +242,20 @@ def _super_user_problem_code(user: str, uses_subjects: bool) -> str | None:
 
 def _may_map_subjects(listener: Listener) -> bool:
     """Return whether a certificate's principal on a listener may be other than its subject."""
-    settings = listener.node.settings
-    for key, default in _PRINCIPAL_DEFAULTS.items():
-        value = settings.get(listener.prefix + key) or settings.get(key)
-        if value is not None and value.or_else("").strip() != default:
-            return True
+    return any(_may_override(listener, key) for key in _PRINCIPAL_DEFAULTS)
+
+
+def _may_override(listener: Listener, key: str) -> bool:
+    """Return whether a key of `_PRINCIPAL_DEFAULTS` may have another value on a listener."""
+    value = listener.node.settings.get(_key_for(listener, key))
+    if value is not None and value.or_else("").strip() != _PRINCIPAL_DEFAULTS[key]:
+        return True
     return bool(listener.node.incomplete_reason)
+
+
+def _key_for(listener: Listener, key: str) -> str:
+    prefixed_key = listener.prefix + key
+    return prefixed_key if prefixed_key in listener.node.settings else key
 
 
 @once
@@ -209,7 +282,7 @@ def broker_access(node: Node) -> Problems:
     """Yield the principals of a node that are not super users.
 
     An ACL may allow them as well, except on a controller listener, which must work before the
-    ACLs are loaded.
+    ACLs are loaded. With allow.everyone.if.no.acl.found, only that listener is checked.
 
     Raises:
         Undecided: An entry of super.users is unknown.
@@ -218,6 +291,9 @@ def broker_access(node: Node) -> Problems:
         return  # It could not have registered otherwise.
     if is_broker(node).is_false and not _has_several_voters(node.cluster):
         return  # It elects itself, and an ACL may allow the brokers.
+    if not enforces_acls(node).is_true:
+        yield from _quorum_access(node)
+        return
     users = super_users(node).need()
     rejected = []
     for connection in _broker_connections(node):
@@ -227,6 +303,66 @@ def broker_access(node: Node) -> Problems:
         yield from _rejected_connections(node, rejected)
     if not any(connection.listener.is_controller.is_true for connection in rejected):
         yield from _unusable_super_users(node, users)
+
+
+@fact
+def authorizes_votes(node: Node) -> bool:
+    """Return whether the node is one of several voters, and accepts votes only from super users.
+
+    Until it has loaded the ACLs, which needs a leader, StandardAuthorizer rejects everybody else,
+    even with allow.everyone.if.no.acl.found (StandardAuthorizerData.authorize, KAFKA-13649).
+    """
+    if authorizer(node).or_else("") != STANDARD or not is_controller(node).is_true:
+        return False
+    return _has_several_voters(node.cluster) and not versions.at_least(node.version, "3.3").is_false
+
+
+def _quorum_access(node: Node) -> Problems:
+    """Yield a voter's problems if they prevent an election although everyone may be allowed."""
+    voters = quorum(node.cluster)
+    if voters is None or voters.kind == "kraft-running":
+        return
+    super_users(node).need()
+    problems = _rejected_votes(node)
+    if not problems or _may_elect_leader(node.cluster):
+        enforces_acls(node).need()
+    elif voters.kind == "kraft-dynamic":  # A standalone controller elects itself.
+        yield unknown(phrase("security.initial-voters"), voters.anchor)
+    else:
+        yield from problems
+
+
+@once
+def _may_elect_leader(cluster: Cluster) -> bool:
+    """Return whether the described voters that may accept votes are a majority."""
+    voters = quorum(cluster)
+    accepting = process_count([node for node in controllers(cluster) if not _rejected_votes(node)])
+    if voters is None or not accepting.is_known:
+        return True
+    return 2 * accepting.data > voters.size.or_else(1)
+
+
+@once
+def _rejected_votes(node: Node) -> list[Problem]:
+    """Return the problems that make a voter reject the other voters."""
+    if not authorizes_votes(node) or not super_users(node).is_known:
+        return []
+    users = super_users(node).data
+    listener = _quorum_listener(node)
+    results = _unusable_super_users(node, users)
+    if listener and listener.protocol.is_known and not _may_override(listener, _BUILDER_KEY):
+        principal = controller_principal(listener)
+        if principal.is_known and principal.data in users:
+            return []
+        if principal.is_known:
+            results = _rejected_connections(node, [_Connection(listener, principal)])
+    return [result for result in results if isinstance(result, Problem)]
+
+
+def _quorum_listener(node: Node) -> Listener | None:
+    """Return the controller listener that the nodes connect to, which is the first one."""
+    used_names = controller_listener_names(node).or_else(())[:1]
+    return next((listener for listener in listeners(node) if listener.name in used_names), None)
 
 
 def _unusable_super_users(node: Node, users: tuple[str, ...]) -> Problems:
@@ -254,6 +390,8 @@ def _unmatched_subjects(node: Node) -> Problem | None:
         return None
     setting = super_users(node)
     users = setting.need()
+    if _may_map_subjects(listener):
+        return _rewritten_node_subjects(listener, setting)
     subjects = [user for user in users if "=" in user]
     malformed = [user for user in subjects if not _CERTIFICATE_PRINCIPAL.fullmatch(user)]
     if malformed == subjects:
@@ -268,15 +406,31 @@ def _unmatched_subjects(node: Node) -> Problem | None:
     return Problem("subject-malformed", setting.origins, excludes_node=excludes_node)
 
 
+def _rewritten_node_subjects(listener: Listener, setting: Value[tuple[str, ...]]) -> Problem | None:
+    """Return a problem if the mapping rules rewrite all super users, or all with a node's name."""
+    users = setting.need()
+    result = _rewritten_subjects(listener, users)
+    rewritten: dict[str, str] = result.or_else({})
+    own_entries = [user for user in users if _is_named_after(user, listener.node)]
+    if not rewritten or not set(own_entries or users).issubset(rewritten):
+        return None
+    names = tuple(dict.fromkeys(rewritten.values()))
+    origins = all_origins((setting, result))
+    return Problem("subject-rewritten", origins, listener=listener, names=names)
+
+
+def _is_named_after(principal: str, node: Node) -> bool:
+    """Return whether a subject or a mapped name contains the node's host as its name."""
+    as_subject = principal.replace("User:", "User:CN=", 1)
+    return _names_host(principal if "=" in principal else as_subject, node)
+
+
 def _listener_with_subjects(node: Node) -> Listener | None:
-    """Return the controller listener that nodes use, if their principals there are subjects."""
-    used_names = controller_listener_names(node).or_else(())[:1]
-    for listener in listeners(node):
-        if listener.name not in used_names or listener.protocol.or_else("") != "SSL":
-            continue
-        if client_auth(listener).or_else("") == "required" and not _may_map_subjects(listener):
-            return listener
-    return None
+    """Return the controller listener that nodes use, if it identifies them by certificate."""
+    listener = _quorum_listener(node)
+    if listener is None or listener.protocol.or_else("") != "SSL":
+        return None
+    return listener if client_auth(listener).or_else("") == "required" else None
 
 
 def _names_host(principal: str, node: Node) -> bool:
@@ -293,7 +447,7 @@ def _matches_nobody(entry: str) -> bool:
 
 
 def _broker_connections(node: Node) -> Iterator[_Connection]:
-    if is_kraft(node).is_true and not is_set(node, "principal.builder.class"):
+    if is_kraft(node).is_true and not is_set(node, _BUILDER_KEY):
         for listener in listeners(node):
             if listener.is_controller.is_true:
                 yield _Connection(listener, controller_principal(listener))

@@ -4,15 +4,16 @@ impact: broken
 severity: {production: critical, test: critical, development: high}
 about-files: true
 for: node
-when: node.shows_authorizer && node.enforces_acls
+when: node.shows_authorizer && (node.authorizes_votes || node.enforces_acls)
 check: authorization.broker_access
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://kafka.apache.org/documentation/#security_authz_primitives
 why: >-
-  A broker that is neither a super user nor allowed ClusterAction by an ACL gets
-  CLUSTER_AUTHORIZATION_FAILED. It cannot replicate, and in KRaft mode it never finishes starting.
+  A broker that is neither a super user nor allowed ClusterAction by an ACL cannot replicate, and in
+  KRaft mode it never finishes starting. Controllers elect a leader only if they are super users,
+  even with allow.everyone.if.no.acl.found=true.
 problems:
   not-listed:
     title: Broker principal is not a super user
@@ -68,6 +69,14 @@ problems:
     fix:
       summary: Remove the quotes around super.users
       effect: rolling-restart
+  subject-rewritten:
+    title: Mapping rules rewrite the nodes' subjects
+    message: >-
+      super.users on {node.name} lists full subjects, but ssl.principal.mapping.rules rewrites them
+      on listener {listener.name}.
+    fix:
+      summary: Replace the subjects in super.users with their mapped names ({names})
+      effect: rolling-restart
   needs-acl:
     title: Inter-broker user is not a super user
     severity: {production: medium, test: medium, development: low}
@@ -92,8 +101,8 @@ problems:
 ko:
   title: 인가자가 브로커 자신을 거부합니다
   why: >-
-    슈퍼 유저도 아니고 ClusterAction ACL도 없는 브로커는 CLUSTER_AUTHORIZATION_FAILED를
-    받습니다. 복제할 수 없고 KRaft 모드에서는 시작도 끝나지 않습니다.
+    슈퍼 유저도 아니고 ClusterAction ACL도 없는 브로커는 복제할 수 없고 KRaft 모드에서는 시작도 끝나지
+    않습니다. allow.everyone.if.no.acl.found=true여도 컨트롤러는 슈퍼 유저여야만 리더를 선출합니다.
   problems:
     not-listed:
       title: 브로커 주체가 슈퍼 유저가 아닙니다
@@ -132,6 +141,10 @@ ko:
       title: 따옴표가 슈퍼 유저 이름에 포함됩니다
       message: "{node.name}의 super.users가 따옴표로 묶여 있어 첫 항목과 마지막 항목이 {listener.name} 리스너의 인증서와 일치하지 않습니다."
       fix: super.users를 묶은 따옴표를 제거합니다
+    subject-rewritten:
+      title: 매핑 규칙이 노드의 subject를 바꿉니다
+      message: "{node.name}의 super.users에는 subject 전체가 있지만 {listener.name} 리스너에서 ssl.principal.mapping.rules가 이를 바꿉니다."
+      fix: super.users의 subject를 매핑된 이름({names})으로 바꿉니다
     needs-acl:
       title: 브로커 간 사용자가 슈퍼 유저가 아닙니다
       message: "{node.name}의 super.users에 브로커 간 사용자({item})가 없습니다."
@@ -308,3 +321,42 @@ examples:
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
       # finding: subject-malformed
       super.users=User:CN=kafka, O=Shop;User:CN=admin
+  - bad: server.properties
+    name: allowing everyone does not help voters
+    text: |
+      process.roles=controller
+      node.id=1
+      controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
+      listeners=CONTROLLER://:9093
+      controller.listener.names=CONTROLLER
+      authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      allow.everyone.if.no.acl.found=true
+      # finding: anonymous
+      super.users=User:admin
+  - bad: server.properties
+    name: full subjects beside rules that shorten them
+    text: |
+      process.roles=controller
+      node.id=1
+      controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
+      listeners=CONTROLLER://:9093
+      controller.listener.names=CONTROLLER
+      authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      listener.security.protocol.map=CONTROLLER:SSL
+      ssl.client.auth=required
+      ssl.principal.mapping.rules=RULE:^CN=(.*?),.*$/$1/,DEFAULT
+      # finding: subject-rewritten
+      super.users=User:CN=kafka,O=Shop
+  - good: server.properties
+    name: mapped names
+    text: |
+      process.roles=controller
+      node.id=1
+      controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
+      listeners=CONTROLLER://:9093
+      controller.listener.names=CONTROLLER
+      authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+      listener.security.protocol.map=CONTROLLER:SSL
+      ssl.client.auth=required
+      ssl.principal.mapping.rules=RULE:^CN=(.*?),.*$/$1/,DEFAULT
+      super.users=User:kafka

@@ -48,7 +48,17 @@ problems:
     fix:
       summary: Use the full subject of the certificate, such as User:CN=admin,O=Example
       effect: rolling-restart
-      platforms: *operator
+      platforms:
+        strimzi: Add CN= before the name in spec.kafka.authorization.superUsers, as in CN=admin
+  subject-rewritten:
+    title: Mapping rules rewrite a super user's subject
+    impact: broken
+    severity: {production: medium, test: medium, development: medium}
+    message: super.users on {node.name} lists {entries}, which ssl.principal.mapping.rules rewrites.
+    why: Kafka compares super.users with the mapped name, so the intended users are not super users.
+    fix:
+      summary: Replace the subjects in super.users with their mapped names ({names})
+      effect: rolling-restart
   anonymous:
     title: Clients without credentials are super users
     escalate:
@@ -107,7 +117,13 @@ ko:
       why: &ko-no-match 이 주체를 가진 클라이언트가 없으므로 의도한 사용자가 슈퍼 유저가 되지 않습니다.
       fix:
         summary: User:CN=admin,O=Example처럼 인증서의 subject 전체를 사용합니다
-        platforms: *ko-operator
+        platforms:
+          strimzi: spec.kafka.authorization.superUsers의 이름 앞에 CN=admin처럼 CN=을 붙입니다
+    subject-rewritten:
+      title: 매핑 규칙이 슈퍼 유저의 subject를 바꿉니다
+      message: "{node.name}의 super.users에 ssl.principal.mapping.rules가 바꾸는 항목({entries})이 있습니다."
+      why: Kafka는 super.users를 매핑된 이름과 비교하므로 의도한 사용자가 슈퍼 유저가 되지 않습니다.
+      fix: super.users의 subject를 매핑된 이름({names})으로 바꿉니다
     anonymous:
       title: 자격 증명 없는 클라이언트가 슈퍼 유저입니다
       message: super.users에 User:ANONYMOUS가 있습니다.
@@ -228,3 +244,28 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
       super.users=User:admin;${MORE_ADMINS}
+  - bad: server.properties
+    name: a full subject beside rules that shorten it
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
+      authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+      ssl.principal.mapping.rules=RULE:^CN=(.*?),.*$/$1/L,DEFAULT
+      # finding: subject-rewritten
+      super.users=User:kafka;User:CN=Admin,O=Example
+  - undecided: server.properties
+    name: a pattern in Java's own syntax
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
+      authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+      ssl.principal.mapping.rules=RULE:^CN=(?<name>.*?),.*$/$1/
+      super.users=User:CN=admin,O=Example

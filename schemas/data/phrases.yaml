@@ -2393,6 +2393,12 @@ security.inter-broker-listener:
 security.principal-in-certificate:
   en: the principal is the subject of the broker's certificate, which is not available
   ko: 브로커 인증서가 없어 principal을 알 수 없음
+security.mapping-rules:
+  en: ssl.principal.mapping.rules could not be evaluated
+  ko: ssl.principal.mapping.rules를 평가할 수 없음
+security.initial-voters:
+  en: voters that are not super users elect no leader, but a dynamic quorum may have only one voter
+  ko: 슈퍼 유저가 아닌 투표자는 리더를 선출하지 못하지만 동적 쿼럼의 투표자는 하나일 수 있음
 security.principal-at-runtime:
   en: with {mechanism}, the principal is known only after login
   ko: "{mechanism}에서는 인증한 뒤에만 principal을 알 수 있음"

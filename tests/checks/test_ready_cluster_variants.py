@@ -69,7 +69,6 @@ def test_controllers_with_certificates_need_a_subject(users: str, expected: set[
     [
         "ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/",
         "listener.name.controller.principal.builder.class=com.example.SpiffeBuilder",
-        "allow.everyone.if.no.acl.found=true",
     ],
 )
 def test_short_names_may_suffice_with_other_settings(setting: str) -> None:
@@ -98,6 +97,69 @@ def test_malformed_subject_is_critical_if_it_names_a_node(users: str, severity: 
     write(Path(), vms(f"super.users={users}"))
     report = audit_paths(["."], Options(select=("inter-broker-principal-unauthorized",)))
     assert max(finding.severity for finding in report.findings) is severity
+
+
+ACCESS_RULE = "inter-broker-principal-unauthorized"
+ALLOW_EVERYONE = "allow.everyone.if.no.acl.found=true"
+ANONYMOUS_VOTERS = f"{MAP},CONTROLLER:PLAINTEXT,BROKERS:SSL"
+DYNAMIC_QUORUM = ("controller.quorum.voters", "controller.quorum.bootstrap.servers=kafka-1:9093")
+RULES = "ssl.principal.mapping.rules"
+SHORTEN = "RULE:^CN=(.*?),.*$/$1/,DEFAULT"
+NODE_SUBJECTS = ";".join(f"User:CN=kafka-{number},O=Shop" for number in (1, 2, 3))
+
+
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ((ANONYMOUS_VOTERS,), {"anonymous"}),
+        (("super.users",), {"no-super-users"}),
+        (("super.users=User:kafka",), {"no-subject"}),
+        ((ANONYMOUS_VOTERS, "super.users=User:ANONYMOUS"), set()),
+        ((ANONYMOUS_VOTERS, "super.users=${SUPER_USERS}"), set()),
+        ((ANONYMOUS_VOTERS, "listener.name.controller.principal.builder.class=a.Builder"), set()),
+        ((ANONYMOUS_VOTERS, "controller.quorum.voters=1@kafka-1.example.com:9093"), set()),
+        ((ANONYMOUS_VOTERS, *DYNAMIC_QUORUM), set()),
+        (SASL_BETWEEN_BROKERS, set()),
+    ],
+)
+def test_allowing_everyone_does_not_help_voters(
+    settings: tuple[str, ...], expected: set[str]
+) -> None:
+    assert codes_of(vms(ALLOW_EVERYONE, *settings), ACCESS_RULE) == expected
+
+
+def test_majority_of_voters_elects_a_leader_if_everyone_is_allowed() -> None:
+    assert not codes_of(vms(ALLOW_EVERYONE, "super.users", node="kafka-2"), ACCESS_RULE)
+
+
+@pytest.mark.parametrize(
+    ("rules", "users", "is_rejected"),
+    [
+        (f"{RULES}={SHORTEN}", f"{NODE_SUBJECTS};User:admin", True),
+        (f"{RULES}={SHORTEN}", "User:CN=nodes,O=Shop", True),
+        (f"{RULES}=RULE:^CN=([^,]+).*$/CN=$1/", NODE_SUBJECTS, True),
+        (f"{RULES}=RULE:^(.*)$/$1/L", NODE_SUBJECTS, True),
+        (f"listener.name.controller.{RULES}={SHORTEN}", NODE_SUBJECTS, True),
+        (f"listener.name.clients.{RULES}={SHORTEN}", NODE_SUBJECTS, False),
+        (f"{RULES}={SHORTEN}", "User:nodes;User:CN=admin,O=Shop", False),
+        (f"{RULES}={SHORTEN}", "User:CN=nodes,O=Shop;User:nodes", False),
+        (f"{RULES}=RULE:^CN=(.*?),OU=Apps.*$/$1/,DEFAULT", NODE_SUBJECTS, False),
+        (f"{RULES}=RULE:^(.*),[^,]+$/$1/", NODE_SUBJECTS, False),
+        (f"{RULES}=RULE:^CN=(.*),O=Old$/CN=$1,O=Shop/,{SHORTEN}", NODE_SUBJECTS, False),
+        (f"{RULES}={SHORTEN}\nprincipal.builder.class=a.Builder", NODE_SUBJECTS, False),
+        (f"{RULES}=${{RULES}}", NODE_SUBJECTS, False),
+    ],
+)
+def test_subjects_of_nodes_must_survive_the_mapping_rules(
+    rules: str, users: str, is_rejected: bool
+) -> None:
+    codes = codes_of(vms(rules, f"super.users={users}"), ACCESS_RULE)
+    assert codes == ({"subject-rewritten"} if is_rejected else set())
+
+
+def test_subject_may_match_on_a_listener_without_mapping_rules() -> None:
+    files = vms(f"listener.name.brokers.{RULES}={SHORTEN}", f"super.users={NODE_SUBJECTS}")
+    assert not codes_of(files, "super-users-unsafe")
 
 
 def test_inter_broker_user_must_be_a_super_user() -> None:
