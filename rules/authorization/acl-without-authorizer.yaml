@@ -21,7 +21,7 @@ fix:
       text: >-
         Give brokers and clients credentials first, on the controller listener too. Without them,
         all are User:ANONYMOUS.
-    - List the brokers' principals and one administrator in super.users, never User:ANONYMOUS.
+    - List all controllers, all brokers and one administrator in super.users, never User:ANONYMOUS.
     - >-
       Set the authorizer on every controller and broker, with allow.everyone.if.no.acl.found=true
       for now. Restart one node at a time.
@@ -43,7 +43,7 @@ ko:
     summary: 브로커와 클라이언트가 차단되지 않도록 인가자를 활성화합니다
     stages:
       - 먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 자격 증명을 부여합니다. 없으면 모두 User:ANONYMOUS입니다.
-      - super.users에 브로커의 주체와 관리자 한 명을 적습니다. User:ANONYMOUS는 절대 넣지 마십시오.
+      - super.users에 모든 컨트롤러와 브로커의 주체와 관리자 한 명을 적습니다. User:ANONYMOUS는 절대 넣지 마십시오.
       - >-
         모든 컨트롤러와 브로커에 인가자를 설정하고 우선 allow.everyone.if.no.acl.found=true로 둡니다.
         노드를 한 대씩 재시작합니다.

@@ -23,7 +23,7 @@ fix:
   short:
     - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
       text: Authenticate nodes and clients, then add an authorizer and ACLs
-    - Enable an authorizer, and allow everyone until the ACLs exist
+    - Add an authorizer and super.users; allow everyone until ACLs exist
   settings: "{cluster.authorizer_settings}"
   stages:
     - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
@@ -80,7 +80,7 @@ ko:
     summary: 인가자를 켜고 애플리케이션마다 ACL을 부여합니다
     short:
       - 노드와 클라이언트를 인증한 뒤 인가자와 ACL을 추가합니다
-      - 인가자를 켜고, ACL을 만들 때까지는 모두 허용합니다
+      - 인가자와 super.users를 설정하고, ACL을 만들 때까지는 모두 허용합니다
     stages:
       - >-
         먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 인증 정보를 설정합니다. User:ANONYMOUS인 동안에는
