@@ -76,6 +76,12 @@ problems:
     message: The operator turns User:{item} in superUsers of Kafka {cluster.name} into User:User:{item}.
     why: No client has that principal, so the intended user is not a super user.
     fix: Write {item} without the prefix.
+  super-user-mismatch:
+    title: Super user does not match the user's principal
+    severity: {production: medium, test: medium, development: medium}
+    message: superUsers lists {item}, but the principal of {resource.name} is {principal}.
+    why: A TLS user is CN=NAME and a SCRAM user is NAME, so this user is not a super user.
+    fix: Replace {item} with {principal} in spec.kafka.authorization.superUsers.
   connector-resources-disabled:
     title: KafkaConnect ignores KafkaConnector resources
     message: >-
@@ -193,6 +199,11 @@ ko:
       message: 오퍼레이터가 Kafka {cluster.name}의 superUsers에 있는 User:{item} 항목을 User:User:{item} 형태로 바꿉니다.
       why: 그런 principal을 가진 클라이언트는 없으므로 의도한 사용자가 슈퍼 유저가 되지 못합니다.
       fix: 접두사 없이 {item}만 적습니다.
+    super-user-mismatch:
+      title: 슈퍼 유저가 사용자의 principal과 다릅니다
+      message: superUsers에는 {item} 항목이 있지만 {resource.name}의 principal은 {principal}입니다.
+      why: TLS 사용자는 CN=NAME, SCRAM 사용자는 NAME이므로 이 사용자는 슈퍼 유저가 되지 못합니다.
+      fix: spec.kafka.authorization.superUsers의 {item} 항목을 {principal} 값으로 바꿉니다.
     connector-resources-disabled:
       title: KafkaConnect가 KafkaConnector 리소스를 무시합니다
       message: >-
@@ -324,6 +335,75 @@ examples:
           listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
           # finding: super-user-prefixed
           authorization: {type: simple, superUsers: ["User:CN=admin"]}
+  - bad: strimzi
+    name: super users in the form of the other authentication type
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        entityOperator: {userOperator: {}}
+        kafka:
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}
+            - {name: scram, port: 9094, type: internal, tls: true, authentication: {type: scram-sha-512}}
+          authorization:
+            type: simple
+            superUsers:
+              # finding: super-user-mismatch
+              - CN=ops
+              # finding: super-user-mismatch
+              - admin
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: ops, labels: {strimzi.io/cluster: orders}}
+      spec:
+        authentication: {type: scram-sha-512}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: admin, labels: {strimzi.io/cluster: orders}}
+      spec:
+        authentication: {type: tls}
+  - good: strimzi
+    name: matching super users, and a certificate named like a SCRAM user with ACLs
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        entityOperator: {userOperator: {}}
+        kafka:
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}
+            - {name: scram, port: 9094, type: internal, tls: true, authentication: {type: scram-sha-512}}
+          authorization:
+            type: simple
+            superUsers:
+              - ops
+              - CN=ops
+              - CN=admin
+              - CN=shop
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: ops, labels: {strimzi.io/cluster: orders}}
+      spec:
+        authentication: {type: scram-sha-512}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: admin, labels: {strimzi.io/cluster: orders}}
+      spec:
+        authentication: {type: tls}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: shop, labels: {strimzi.io/cluster: orders}}
+      spec:
+        authentication: {type: scram-sha-512}
+        authorization: {type: simple, acls: [{resource: {type: topic, name: orders}, operations: [Write]}]}
   - bad: strimzi
     name: a user of a cluster without User Operator and authorization
     text: |

@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.model import DeclaredResource
-from kafkalint.model.kubernetes.objects import Field, root
+from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi import (
     CLUSTER_LABEL,
@@ -117,6 +117,43 @@ def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Proble
         yield Problem("authentication-not-offered", [kind.place], kind=required)
     if acls.is_known and cluster.kafka.get("authorization").is_absent:
         yield Problem("authorization-disabled", [acls.place])
+    yield from _mismatched_super_user(resource, cluster)
+
+
+def _mismatched_super_user(user: StrimziResource, cluster: DescribedKafka) -> Problems:
+    """Yield an entry of `superUsers` that names a user in the form of another authentication type.
+
+    A TLS user is CN=NAME, and a SCRAM user is NAME (KafkaUserModel.getUserName, 0.32 and 1.2).
+    """
+    name = user.manifest.name
+    kind = _user_authentication(user.manifest)
+    if kind is None or not cluster.kafka.get("config", "principal.builder.class").is_absent:
+        return
+    principal, mistaken = (f"CN={name}", name) if kind == "tls" else (name, f"CN={name}")
+    super_users = cluster.kafka.get("authorization", "superUsers").items()
+    entries = {entry.word: entry for entry in super_users}
+    if mistaken not in entries or principal in entries or "" in entries:
+        return
+    offered = {listener.authentication.or_else("") for listener in cluster.listeners}
+    if kind == "tls" and offered <= {"tls", ""}:
+        return  # The rule super-users-unsafe reports it.
+    if not _may_mean_other_client(user, offered):
+        origins = [entries[mistaken].place]
+        yield Problem("super-user-mismatch", origins, mistaken, principal=principal)
+
+
+def _may_mean_other_client(user: StrimziResource, offered: set[str]) -> bool:
+    """Return whether a super user with this user's name may authenticate in another way."""
+    kind = _user_authentication(user.manifest)
+    for other in user.index.of_kind("KafkaUser"):
+        if other.name == user.manifest.name and _user_authentication(other) != kind:
+            return True
+    # A user with ACLs works as it is, so the entry may be for a client of another listener.
+    return offered != {kind} and not user.get("spec", "authorization").is_absent
+
+
+def _user_authentication(user: KubernetesObject) -> str | None:
+    return _LISTENER_AUTHENTICATION.get(root(user).get("spec", "authentication", "type").word)
 
 
 def _connector(connector: StrimziConnector) -> Problems:
