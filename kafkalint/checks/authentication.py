@@ -628,9 +628,7 @@ def _jaas_file_secrets(node: Node) -> Iterator[Secret]:
     credentials: list[_Credential] = []
     for module in chain.from_iterable(jaas.sections(content).values()):
         credentials += _login_module_secrets(module.options)
-    # The value is not explicit, because `is_written` excludes secrets in a separate file.
-    text = known(content, *node.jaas.origins)
-    yield from _text_secrets(node, _JAAS_FILE, text, credentials)
+    yield from _text_secrets(node, _JAAS_FILE, node.jaas, credentials)
 
 
 def _command_secrets(owner: Node | RelatedService) -> Iterator[Secret]:
@@ -738,8 +736,10 @@ def _is_secret(text: str) -> bool:
 
 @fact
 def is_written(secret: Secret) -> Value[bool]:
-    """Return whether the secret is in the configuration, not in an image or a separate file."""
+    """Return whether the secret is a literal in the repository, not a default or a variable."""
     origins = secret.value.origins
+    if is_in_jaas_file(secret):
+        origins = origins[-1:]  # The others are the options that refer to the file.
     is_explicit = secret.value.provenance is Provenance.EXPLICIT
     if is_explicit and any(is_piped(origin.path) for origin in origins):
         return unknown(phrase("security.piped-secret"), *origins)
@@ -759,6 +759,12 @@ def is_well_known(secret: Secret) -> Value[bool]:
     is_guessable = any(_is_guessable(user, password) for user, password in secret.parts)
     value = secret.value
     return Value(is_guessable, value.origins, value.provenance, value.reason)
+
+
+@fact
+def is_in_jaas_file(secret: Secret) -> bool:
+    """Return whether the secret is in a JAAS file, where Kafka resolves no config providers."""
+    return secret.name == _JAAS_FILE
 
 
 @fact

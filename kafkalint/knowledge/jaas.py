@@ -13,6 +13,7 @@ from typing import NamedTuple
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
+from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Lines, Text
 
@@ -112,6 +113,15 @@ def bodies(text: str) -> Iterator[tuple[str, str]]:
             start = -1
         elif start < 0 and (match[4] or match[1] is not None):
             name = match[4] or match[1]
+
+
+def passwords(text: str) -> Iterator[str]:
+    """Yield the values of the secret options of a JAAS file, except placeholders."""
+    for _, body in bodies(text):
+        for module in modules(body):
+            for option, value in module.options.items():
+                if (option.startswith("user_") or is_sensitive(option)) and not placeholder(value):
+                    yield value
 
 
 def logins_from_options(

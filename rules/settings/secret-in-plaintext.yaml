@@ -22,6 +22,10 @@ why: >-
 fix:
   summary: Rotate the secret, and keep the new one outside the repository
   note:
+    - when: secret.is_in_jaas_file
+      text: >-
+        Keep the whole JAAS file outside the repository, or move its entries to sasl.jaas.config.
+        Config providers do not apply to a JAAS file.
     - when: secret.protects_store
       text: >-
         Change the password of the store or key itself first (keytool -storepasswd or -keypasswd),
@@ -82,6 +86,7 @@ ko:
   fix:
     summary: 비밀 값을 교체하고 새 값은 저장소 밖에 보관합니다
     note:
+      - JAAS 파일 전체를 저장소 밖에 두거나 항목을 sasl.jaas.config로 옮기십시오. JAAS 파일에는 config provider가 적용되지 않습니다.
       - >-
         먼저 스토어나 키 자체의 비밀번호를 바꾸십시오(keytool -storepasswd 또는 -keypasswd). 그렇지
         않으면 열 수 없습니다. 그다음 노드를 한 대씩 재시작합니다.
@@ -200,6 +205,41 @@ examples:
         KAFKA_CFG_PROCESS_ROLES=controller,broker
         # finding: secret-in-plaintext
         KAFKA_INTER_BROKER_PASSWORD=Kq0p2Zr7
+  - bad: compose
+    name: a JAAS file
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: wurstmeister/kafka:2.13-2.8.1
+            volumes: ["./jaas.conf:/etc/kafka/jaas.conf"]
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk:2181
+              KAFKA_LISTENERS: SASL_SSL://:9092
+              KAFKA_OPTS: -Djava.security.auth.login.config=/etc/kafka/jaas.conf
+      jaas.conf: |
+        KafkaServer {
+          org.apache.kafka.common.security.plain.PlainLoginModule required
+          # finding: secret-in-plaintext
+          username="broker" password="Kq0p2Zr7" user_broker="Kq0p2Zr7";
+        };
+  - good: compose
+    name: a JAAS file with placeholders
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: wurstmeister/kafka:2.13-2.8.1
+            volumes: ["./jaas.conf:/etc/kafka/jaas.conf"]
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk:2181
+              KAFKA_LISTENERS: SASL_SSL://:9092
+              KAFKA_OPTS: -Djava.security.auth.login.config=/etc/kafka/jaas.conf
+      jaas.conf: |
+        KafkaServer {
+          org.apache.kafka.common.security.plain.PlainLoginModule required
+          username="broker" password="${BROKER_PASSWORD}" user_broker="<password>";
+        };
   - bad: server.properties
     text: |
       broker.id=0
