@@ -122,10 +122,7 @@ def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
     for node, values in settings.items():
         if not values:
             continue
-        if unknown := ", ".join(key for key, text in values.items() if _BLANK.search(text or "")):
-            raise EditError(f"the files do not show enough to set {unknown} on {node.name}")
-        if scripted := ", ".join(key for key in values if key in node.scripted_keys):
-            raise EditError(f"the start command of {node.name} sets {scripted}; change it there")
+        _require_writable(node, values)
         if node.container and not (node.ignores_environment or has_mounted_config(node)):
             variables[node] = {variable_name(node, key): text for key, text in values.items()}
         elif files.setdefault(path := _property_file(node), values) != values:
@@ -133,6 +130,13 @@ def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:
     for path, values in files.items():
         _write_properties(draft, path, values)
     write_variables(draft, variables)
+
+
+def _require_writable(node: Node, values: Values) -> None:
+    if unknown := ", ".join(key for key, text in values.items() if _BLANK.search(text or "")):
+        raise EditError(f"the files do not show enough to set {unknown} on {node.name}")
+    if scripted := ", ".join(key for key in values if key in node.scripted_keys):
+        raise EditError(f"the start command of {node.name} sets {scripted}; change it there")
 
 
 def variable_name(node: Node, key: str) -> str:
