@@ -59,6 +59,7 @@ def findings_of(files: dict[str, str]) -> list[str]:
     ("password", "ignored", "expected"),
     [
         ("Kq0p2Zr7", "", ["secret-in-plaintext"]),
+        (r"Kq0p\\2Zr7", "", ["secret-in-plaintext"]),
         ("Kq0p2Zr7", "jaas.conf", []),
         ("broker-secret", "", ["default-credentials"]),
         ("broker-secret", "jaas.conf", ["default-credentials"]),

@@ -29,10 +29,10 @@ def selects(selector: Field, labels: Mapping[str, str]) -> Value[bool]:
 
 def selects_own_pods(term: Field, labels: Mapping[str, str]) -> Value[bool]:
     """Return whether a spread constraint or an affinity term selects the pods that have it."""
-    return all_of([selects(term.get("labelSelector"), labels), _includes_own_namespace(term)])
+    return all_of([selects(term.get("labelSelector"), labels), includes_own_namespace(term)])
 
 
-def _includes_own_namespace(term: Field) -> Value[bool]:
+def includes_own_namespace(term: Field) -> Value[bool]:
     """Evaluate `namespaces` and `namespaceSelector` (PodAffinityTerm of the Kubernetes API)."""
     listed = term.get("namespaces")
     selector = term.get("namespaceSelector")
@@ -44,6 +44,8 @@ def _includes_own_namespace(term: Field) -> Value[bool]:
     # Whoever applies a resource without a namespace chooses one.
     labels = {_NAMESPACE_NAME: term.owner.namespace or FROM_RELEASE}
     is_listed = any_of(_has_label(labels, _NAMESPACE_NAME, item) for item in listed.items())
+    if is_listed.is_unknown:
+        is_listed = unknown(Caveat("namespaces", listed.place).reason, listed.place)
     keys = [key for key, _ in selector.get("matchLabels").entries()]
     keys += [key.word for key in selector.find("matchExpressions[].key")]
     if set(keys) <= {_NAMESPACE_NAME}:

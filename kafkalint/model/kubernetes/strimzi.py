@@ -136,9 +136,10 @@ class StrimziIndex:
     def config_maps(self, kafka: KubernetesObject, name: str) -> list[KubernetesObject]:
         """Return the ConfigMaps that a `Kafka` may refer to by a name.
 
-        Those of a unit with another `Kafka` are for that one.
+        A unit with another `Kafka` of the same name is an alternative, such as a sibling overlay.
         """
-        other_units = [other.unit for other in self.clusters if other.unit is not kafka.unit]
+        namesakes = (other for other in self.clusters if other.name == kafka.name)
+        other_units = [other.unit for other in namesakes if other.unit is not kafka.unit]
         config_maps = []
         for config_map in self.of_kind("ConfigMap"):
             if config_map.unit is not None and config_map.unit in other_units:

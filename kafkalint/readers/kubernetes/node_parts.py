@@ -15,6 +15,7 @@ from kafkalint.core.values import (
     Provenance,
     Value,
     absent,
+    all_of,
     all_origins,
     any_of,
     collect,
@@ -345,8 +346,9 @@ def zone_placement(
     for strength, constraint, term in _constraints(pod):
         if strength != "required" or not is_zone_label(constraint.get("topologyKey").word):
             continue
-        if selectors.selects_own_pods(term, labels).or_else(False):
+        if selectors.selects(term.get("labelSelector"), labels).or_else(False):
             is_even = _spreads_evenly(constraint, labels)
+            is_even = all_of([is_even, selectors.includes_own_namespace(term)])
             spreading.append(is_even)
             if is_even.is_true:
                 even_spreads.append(constraint)

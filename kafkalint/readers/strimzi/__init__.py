@@ -13,7 +13,10 @@ _API = b"kafka.strimzi.io/"  # the slash excludes the large CRD files
 
 _ADDRESS = b"-kafka-bootstrap"  # the Service that clients connect to
 _OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
-_EXPORTER_RULES = (b"pattern", b"lowercaseOutput")  # in the ConfigMap of a JMX exporter
+_EXPORTER_RULES = regex(
+    rb"pattern|lowercaseOutput|name\"?: [\w\"'.-]{0,100}(?:metric|jmx|exporter)"
+)
+"""The content or the name of a ConfigMap for the JMX exporter."""
 _STATIC_STORAGE = regex(rb"kind\"?: *[\"']?PersistentVolume\b|kubernetes\.io/no-provisioner")
 
 
@@ -23,7 +26,7 @@ def claims(path: str, content: bytes) -> bool:
         return b"helm_release" in content and _OPERATOR[0] in content
     if not is_named_manifest(path):
         return False
-    if b"ConfigMap" in content and any(mark in content for mark in _EXPORTER_RULES):
+    if b"ConfigMap" in content and _EXPORTER_RULES.search(content):
         return True
     marks = (_API, _ADDRESS, *_OPERATOR)
     return any(mark in content for mark in marks) or _STATIC_STORAGE.search(content) is not None

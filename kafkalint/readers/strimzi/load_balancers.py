@@ -15,6 +15,7 @@ from operator import eq, ge
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, collect, derive, known, negate, unknown
+from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.strimzi import DescribedKafka, Pool, StrimziListener
 from kafkalint.readers.kubernetes.node_parts import replicas_or_unknown
@@ -85,24 +86,32 @@ def _has_private_brokers(
         _has_private_annotation(broker.get("annotations")) for broker in annotated
     )
     are_others_private = _has_private_annotation(configuration.get("perBrokerAnnotationsTemplate"))
-    are_all_listed = _are_all_listed(annotated, uncovered, has_pools=bool(cluster.pools))
+    are_all_listed = _are_all_listed(annotated, uncovered, pools)
     return all_of([are_listed_private, any_of([are_others_private, are_all_listed])])
 
 
 def _are_all_listed(
-    brokers: Sequence[Field], pools: Sequence[Pool], *, has_pools: bool
+    brokers: Sequence[Field], pools: Sequence[Pool], all_pools: Sequence[Pool]
 ) -> Value[bool]:
-    """Return whether entries of `configuration.brokers` cover all nodes of the pools.
+    """Return whether entries of `configuration.brokers` cover all nodes of some pools.
 
-    The node IDs of a `KafkaNodePool` depend on its history, so only their number is compared.
+    Which pool has which node IDs depends on its history, so only their number is compared.
     """
     if not brokers:
         return known(False)
     node_ids = collect(broker.get("broker").integer() for broker in brokers).map(set)
-    count = collect(replicas_or_unknown(pool.replicas) for pool in pools).map(sum)
-    if has_pools:
-        return derive(ge, node_ids.map(len), count)
-    return derive(lambda ids, total: sum(0 <= id < total for id in ids) == total, node_ids, count)
+    has_enough = derive(ge, node_ids.map(len), _node_count(pools))
+    if not has_enough.is_true:
+        return has_enough
+    # A new cluster numbers its nodes from 0. Only the running one shows whether it has other IDs.
+    total = _node_count(all_pools).or_else(0)
+    if sum(node_id < total for node_id in node_ids.data) < _node_count(pools).data:
+        return unknown(Caveat("broker", brokers[-1].place).reason, brokers[-1].place)
+    return has_enough
+
+
+def _node_count(pools: Sequence[Pool]) -> Value[int]:
+    return collect(replicas_or_unknown(pool.replicas) for pool in pools).map(sum)
 
 
 def _has_private_annotation(*layers: Field) -> Value[bool]:

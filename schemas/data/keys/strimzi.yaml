@@ -43,8 +43,7 @@ irrelevant: [
   storage.volumes.kraftMetadata, storage.volumes.size, storage.volumes.sizeLimit,
   storage.volumes.volumeAttributesClass,
   # Kubernetes' names, which are reported and have no effect.
-  storageClass*, storage.storageClass*, storage.volumes.storageClass*,
-  nodeSelector, template.nodeSelector, template.pod.nodeSelector,
+  "*nodeSelector", "*storageClass", "*storageClassName",
   listeners.configuration, listeners.networkPolicyPeers,
   # With any of these, an OAuth listener still validates each token.
   listeners.authentication.*EndpointUri, listeners.authentication.*Seconds*,

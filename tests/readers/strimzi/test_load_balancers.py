@@ -83,3 +83,11 @@ def test_pull_request_that_adds_such_a_broker_says_so() -> None:
 
     assert "public LoadBalancer" in comment
     assert "✅" not in comment
+
+
+def test_node_ids_that_a_new_cluster_lacks_prove_nothing() -> None:
+    listed = [{"broker": node_id, "annotations": INTERNAL} for node_id in (1, 2, 3)]
+    write({**BOOTSTRAP, "brokers": listed})
+
+    (cluster,) = audit_paths(["."], Options()).kafka_clusters
+    assert listeners(cluster.nodes[0])[0].is_external.is_unknown

@@ -313,7 +313,8 @@ def test_ephemeral_pool_counts_only_with_replicas(replicas: int, is_reported: bo
         "spare", "broker", {"spec.replicas": replicas, "spec.storage": {"type": "ephemeral"}}
     )
 
-    assert ("storage" in open_with(resource("KafkaNodePool"), spare)) == is_reported
+    open_statuses = open_with(resource("KafkaNodePool"), spare)
+    assert open_statuses == ({"storage": "not-met"} if is_reported else {})
 
 
 @pytest.mark.parametrize(("version", "is_rejected"), [("3.8.0", True), ("3.6.1", False)])

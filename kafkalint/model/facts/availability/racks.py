@@ -259,6 +259,8 @@ def are_spread(nodes: Sequence[Node]) -> bool:
     if described_process_count(nodes) < REQUIRED_ZONES:
         return False
     for node in nodes:
+        if node.replicas.or_else(None) == 0:
+            continue
         if not node.zone_placement.is_spread.is_true or spread_over_both_roles(node):
             return False
         allowed = allowed_zones(node)
