@@ -195,12 +195,12 @@ def _write_security(cluster: Cluster, draft: Draft) -> None:
 
 def _continue_earlier_run(cluster: Cluster, draft: Draft) -> None:
     """Give certificates to the nodes that were added since, and list the steps again."""
-    script = certificate_script.reopen(cluster, draft)
-    if not script:
-        return
-    plan = written_target(cluster, has_scram=CREATED_ADMIN_FILE in draft.source(script).content)
+    scripts = certificate_script.reopen(cluster, draft)
+    has_scram = any(CREATED_ADMIN_FILE in draft.source(path).content for path in scripts)
+    plan = written_target(cluster, has_scram=has_scram) if scripts else None
     if plan is None:
         return
+    script = certificate_script.of_plan(scripts, plan, draft)
     certificate_script.add_nodes(script, plan, draft)
     _mount_files(plan, draft)
     first_start.ask_for_credentials(cluster, plan, script, draft)

@@ -47,16 +47,29 @@ def create(cluster: Cluster, plan: SecurityPlan, draft: Draft) -> str:
     return draft.create(posixpath.join(directory, NAME), "".join(parts))
 
 
-def reopen(cluster: Cluster, draft: Draft) -> str:
-    """Return the path of the script with a CA that an earlier run wrote, or ""."""
+def reopen(cluster: Cluster, draft: Draft) -> list[str]:
+    """Return the paths of the scripts with a CA that an earlier run wrote beside the nodes."""
     nodes = (node for node in cluster.nodes if node.software == "kafka")
     directories = [posixpath.dirname(node.anchor.path) for node in nodes]
+    scripts = []
     for directory in dict.fromkeys((*directories, posixpath.commonpath(directories))):
         for path in draft.files_in(directory):
             is_named = posixpath.basename(path).startswith(_STEM)
             if is_named and draft.reopen(path, fragment("brokers", "script-application")):
-                return path
-    return ""
+                scripts.append(path)
+    return scripts
+
+
+def of_plan(scripts: Sequence[str], plan: SecurityPlan, draft: Draft) -> str:
+    """Return the script with most of the plan's certificates; each cluster has its own."""
+    calls = plan.node_certificate_commands.splitlines()
+
+    def coverage(path: str) -> tuple[int, int]:
+        content = draft.source(path).content
+        lines = content.splitlines()
+        return sum(call in lines for call in calls), sum(call in content for call in calls)
+
+    return max(scripts, key=coverage)
 
 
 def add_nodes(path: str, plan: SecurityPlan, draft: Draft) -> None:

@@ -152,3 +152,14 @@ def test_first_acls_on_msk_without_iam_begin_by_enabling_it(tree: Tree) -> None:
     steps = steps_of_fix()
 
     assert_in_order(steps, ["Set iam = true", "deploy the", "> iam.properties", "BROKER:9098"])
+
+
+def test_second_run_keeps_the_script_of_each_cluster(tree: Tree) -> None:
+    tree({"compose.yml": COMPOSE, "compose.tram.yml": COMPOSE.replace("bus1", "tram1")})
+    steps_of_fix()
+    scripts = {path: path.read_text() for path in Path().glob("*.sh")}
+
+    steps_of_fix()
+
+    assert len(scripts) == 2
+    assert {path: path.read_text() for path in scripts} == scripts
