@@ -201,8 +201,10 @@ class Caveat:
         """The evidence of the requirements that it leaves unknown."""
         if self.is_syntax_error:
             return syntax_error_reason(self.origin.path, self.origin.line)
-        key = "unknown.reference" if self.is_reference else "unknown.caveat"
-        return phrase(key, name=self.name, path=self.origin.path, line=self.origin.line)
+        path = self.origin.path
+        if self.is_reference:
+            return phrase("unknown.reference", name=self.name, path=path, line=self.origin.line)
+        return phrase("unknown.caveat", name=self.name, path=path, line=self.origin.line)
 
 
 def syntax_error_reason(path: str, line: int) -> Reason:

@@ -68,7 +68,7 @@ def test_lag_exporter_must_report_what_is_selected(
 @pytest.mark.parametrize(
     ("kind", "path", "expected"),
     [
-        ("Kafka", "metadata.labels", "met"),
+        ("Kafka", "metadata.labels", "the pods of nodes"),
         ("Kafka", "spec.kafkaExporter.template.pod.metadata.labels", "the pods of nodes"),
         ("KafkaNodePool", "spec.template.pod.metadata.labels", "the pods of events-kafka-exporter"),
     ],
@@ -79,6 +79,13 @@ def test_pods_need_the_label_that_their_monitor_selects(
     monitor = resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
     open_with(resource(kind, {path: {"scrape": "yes"}}), monitor)
     assert monitoring().endswith(expected)
+
+
+def test_label_on_the_kafka_and_its_pool_reaches_all_pods() -> None:
+    monitor = resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
+    label: dict[str, object] = {"metadata.labels.scrape": "yes"}
+    open_with(resource("Kafka", label), resource("KafkaNodePool", label), monitor)
+    assert monitoring() == "met"
 
 
 @pytest.mark.slow

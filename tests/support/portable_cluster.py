@@ -160,6 +160,8 @@ def _strimzi(spec: Spec) -> dict[str, str]:
         }
     resources = [_resource("Kafka", "bus", {"kafka": kafka, "kafkaExporter": {}})]
     resources += [_node_pool(spec, broker) for broker in spec.ids]
+    config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "metrics"}}
+    resources.append({**config_map, "data": {"config.yaml": "lowercaseOutputName: true"}})
     return {"kafka.yaml": yaml.dump_all(resources), **_alert_rules(spec)}
 
 
