@@ -128,13 +128,14 @@ def command(
     ],
     ids=["compose", "msk", "strimzi"],
 )
-def test_version_and_size_stay_and_the_steps_end_with_a_write_and_the_findings(
+def test_version_and_size_stay_and_the_steps_have_a_write_and_end_with_the_findings(
     command: Command, name: str, text: str, kept: str, creation: str
 ) -> None:
     _, errors = command("fix --new --write", {name: text})
 
     assert kept in Path(name).read_text()
-    first_write, findings = re.split(r"(?m)^ +\d+\. ", errors.partition("A first topic")[2])
+    steps = re.split(r"(?m)^ +\d+\. ", errors.partition("A first topic")[2])
+    first_write, *_, findings = steps
     assert first_write.index(creation) < first_write.index("kafka-console-producer")
     assert findings.startswith("Fixes for the findings that remain:")
     assert "[kafka-version-unsupported]" in findings
