@@ -403,7 +403,7 @@ def test_new_cluster_from_property_files_is_secure(
     newest: Kafka, tools: Tools, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     installer = Installer("kraft", tmp_path, tools, capsys)
-    installer.run(installer.commands("need OpenSSL"))
+    installer.run(installer.commands("needs OpenSSL"))
     for number in "123":
         with (installer.project / f"kafka-{number}/server.properties").open("a") as file:
             file.write(f"broker.rack=zone-{number}\n")
@@ -438,7 +438,7 @@ def test_new_cluster_with_the_settings_from_compose_is_secure(
 ) -> None:
     installer = Installer("apache", tmp_path, tools, capsys)
     certificate, _, grant = installer.commands("each application").partition("docker compose")
-    installer.run(installer.commands("need OpenSSL") + certificate)
+    installer.run(installer.commands("needs OpenSSL") + certificate)
     tls, broker = installer.project / "tls", next(iter(_described(installer.project)))
 
     def credentials(name: str) -> Settings:
