@@ -1,14 +1,15 @@
-"""What all tests share."""
+"""Fixtures and environment settings for all tests."""
 
 from __future__ import annotations
 
 import gc
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree, write
+from invocation import Audit, Cli, audit_files, run_cli
 from multitool import Multitool, install
 from real_kafka import (  # noqa: F401
     pytest_configure,
@@ -19,9 +20,9 @@ from real_kafka import (  # noqa: F401
 
 CHECKOUT = Path(__file__).parent.parent
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
-# Environments that tests make get the versions that the tests themselves run with.
+# Virtual environments that tests create get the pinned versions too.
 os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
-# Git does the same for everyone: whoever runs the tests may have no name, or sign every commit.
+# Ignore the user's Git configuration, which may lack a name or sign every commit.
 os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
 os.environ |= {f"GIT_{role}_NAME": "ops" for role in ("AUTHOR", "COMMITTER")}
 os.environ |= {f"GIT_{role}_EMAIL": "ops@example.com" for role in ("AUTHOR", "COMMITTER")}
@@ -33,39 +34,54 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--update",
         action="store_true",
-        help="write what came out into the files of expected output, then read the diff",
+        help="rewrite the files of expected output instead of comparing them; review the diff",
     )
 
 
 @pytest.fixture
 def update(request: pytest.FixtureRequest) -> bool:
-    """Whether expected output is to be rewritten instead of compared."""
+    """Return whether to rewrite expected output instead of comparing it (`--update`)."""
     return bool(request.config.getoption("--update"))
 
 
 @pytest.fixture
 def checkout() -> Path:
-    """The directory that holds pyproject.toml."""
+    """Return the root directory of this repository."""
     return CHECKOUT
 
 
 @pytest.fixture
-def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[Mapping[str, str]], Path]:
-    """Writes files, paths to what they hold, below the working directory, and gives that."""
-    here = tmp_path / "project"
-    here.mkdir()
-    monkeypatch.chdir(here)
+def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Tree:
+    """Return a function that writes files into a temporary working directory.
 
-    def written(files: Mapping[str, str]) -> Path:
-        write(here, files)
-        return here
+    The directory starts empty, at `tmp_path / "project"`. The function returns its path.
+    """
+    directory = tmp_path / "project"
+    directory.mkdir()
+    monkeypatch.chdir(directory)
 
-    return written
+    def write_files(files: Mapping[str, str]) -> Path:
+        write(directory, files)
+        return directory
+
+    return write_files
+
+
+@pytest.fixture
+def audit(tree: Tree) -> Audit:
+    """Return `audit_files`, which writes files into the temporary directory and audits them."""
+    return audit_files
+
+
+@pytest.fixture
+def cli(tree: Tree) -> Cli:
+    """Return `run_cli`, which runs a kafkalint command in the temporary directory."""
+    return run_cli
 
 
 @pytest.fixture(scope="session")
 def multitool() -> Multitool:
-    """The public SARIF multitool."""
+    """Install and return the SARIF Multitool, Microsoft's validator of SARIF files."""
     return install()
 
 

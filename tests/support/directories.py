@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import subprocess
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from types import ModuleType
 
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax.escapes import unescaped
 from kafkalint.workspace.workspace import Files
+
+Tree = Callable[[Mapping[str, str]], Path]
 
 
 def write(directory: Path, files: Mapping[str, str]) -> None:
