@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterable
-from functools import lru_cache
+from functools import cache
 from importlib import metadata
 from itertools import groupby
 from operator import attrgetter
@@ -70,9 +70,7 @@ SECURITY_SEVERITY = {
 
 _DEFAULT_HELP_URI = "https://kafka.apache.org/documentation/"
 """For a custom rule without `references`: the SARIF multitool expects a link (SARIF2012)."""
-_SECURITY = frozenset({"encryption", "authentication", "authorization", "security", "acl"})
-
-_PROPERTIES: dict[type, list[tuple[str, str, Any]]] = {}
+_SECURITY_GROUPS = frozenset({"encryption", "authentication", "authorization"})
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
@@ -288,7 +286,7 @@ def _message(text: str) -> om.Message:
     if "](" in text:
         text = _BRACKET.sub(lambda match: f"{2 * match[1]}\\{match[2]}", text)
     text = _PLACEHOLDER.sub(r"{{\1}}", text)
-    return om.Message(text=text if text.endswith((".", "!", "?")) else f"{text}.")
+    return om.Message(text=_sentence(text))
 
 
 def _pascal(name: str) -> str:
@@ -359,7 +357,7 @@ def _rule_descriptor(
 
 def _is_about_security(rule: Rule) -> bool:
     """Return whether code scanning should count the rule's results as security alerts."""
-    return rule.impact == "exposure" or rule.group in _SECURITY
+    return rule.impact == "exposure" or rule.group in _SECURITY_GROUPS
 
 
 def _rule_tags(rule: Rule) -> list[str]:
@@ -417,7 +415,7 @@ class LocationFactory:
     def __init__(self, lines: SourceLines) -> None:
         self._lines = lines
         self._repository = Repository()
-        self._uri = lru_cache(maxsize=None)(self._make_uri)
+        self._uri = cache(self._make_uri)
 
     def location(
         self,
@@ -496,21 +494,23 @@ def _as_json(data: Any) -> Any:
         return [_as_json(item) for item in data]
     if isinstance(data, dict):
         return {key: _as_json(value) for key, value in data.items()}
-    kind = type(data)
-    if kind not in _PROPERTIES:
-        _PROPERTIES[kind] = _json_properties(kind) if attr.has(kind) else []
-    if not _PROPERTIES[kind]:
+    kind: type = type(data)
+    properties = _json_properties(kind)
+    if not properties:
         return data
     plain = {}
-    for name, key, default in _PROPERTIES[kind]:
+    for name, key, default in properties:
         value = getattr(data, name)
         if value is not None and (value != default or name == "level"):
             plain[key] = _as_json(value)
     return plain
 
 
+@cache
 def _json_properties(kind: type) -> list[tuple[str, str, Any]]:
-    """Return the attribute name, SARIF name and default of each property of a class."""
+    """Return the attribute name, SARIF name and default of each property of a sarif_om class."""
+    if not attr.has(kind):
+        return []
     return [
         (field.name, field.metadata["schema_property_name"], _attribute_default(field.default))
         for field in attr.fields(kind)
