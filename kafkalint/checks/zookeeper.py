@@ -407,7 +407,7 @@ def allows_every_command(node: Node) -> Value[bool]:
 @fact
 def publishes_admin_server(node: Node) -> Value[bool]:
     """Return whether the AdminServer is enabled and other machines can reach its port."""
-    enabled = zookeeper_setting(node, "admin.enableServer", "true").map(_is_true)
+    enabled = _enables_admin_server(node)
     number = zookeeper_setting(node, "admin.serverPort", "8080").or_else("")
     mappings = node.container.ports if node.container else ()
     for port in mappings:
@@ -417,6 +417,11 @@ def publishes_admin_server(node: Node) -> Value[bool]:
         cause = node.container.network_mode if node.container else text_of(node, "clientPort")
         return enabled.at(cause.origins or (node.anchor,))
     return known(False, node.anchor)
+
+
+def _enables_admin_server(node: Node) -> Value[bool]:
+    # Only this exact text disables it (AdminServerFactory.createAdminServer).
+    return zookeeper_setting(node, "admin.enableServer", "true").map(lambda text: text != "false")
 
 
 def zookeeper_setting(node: Node, key: str, default: str) -> Value[str]:
@@ -506,9 +511,8 @@ def admin_port(node: Node) -> int | None:
     if image is not None:
         version = versions.parts(image.tag.or_else("")) or (0, 0)
         has_admin_server = version >= (3, 5)
-    enabled = zookeeper_setting(node, "admin.enableServer", "true").or_else("")
     port = whole_number(zookeeper_setting(node, "admin.serverPort", "8080").or_else(""))
-    return port if has_admin_server and enabled == "true" else None
+    return port if has_admin_server and _enables_admin_server(node).is_true else None
 
 
 def _is_complete_host_file(node: Node) -> bool:
