@@ -20,6 +20,7 @@ from kafkalint.readers import file_search
 from kafkalint.readers.helm import chart_values, installations, private_charts, releases
 from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
 from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
+from kafkalint.readers.helm.embedded_brokers import kafka_switches
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import Release
 from kafkalint.readers.interface import Workspace
@@ -31,7 +32,6 @@ from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
 _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _MAX_DEPTH = 8
-_MAX_NESTING = 3  # Our choice: a chart in a chart in the dependency.
 
 BROKER = regex(r"(?m)^kind: *[\"']?Kafka\b|(?i:advertised[._]listeners|process[._]roles)")
 """Evidence of a broker in a template or a manifest."""
@@ -132,7 +132,7 @@ class KnownCharts:
         for values in bound:
             ensemble = _sibling_ensemble(values, parent.dependencies, parent.values)
             yield values._replace(ensemble=ensemble)
-        switch = _kafka_switch(parent.values.mapping(dependency.key))
+        switch = _server_switch(parent.values.mapping(dependency.key))
         if not bound and is_broker_chart(chart.name):
             yield UnknownChart(_origin_of(dependency, parent), REMOTE_CHART)
         elif switch and not is_kafka(dependency):
@@ -252,7 +252,7 @@ class KnownCharts:
         ):
             for node in (node for document in yaml.roots(text) for node in document.all()):
                 if isinstance(node, Mapping):
-                    keys.update(key for key in node.entries if _kafka_switch(node.mapping(key)))
+                    keys.update(key for key in node.entries if _server_switch(node.mapping(key)))
         return keys
 
 
@@ -266,20 +266,16 @@ def _may_enable_kafka(text: str) -> bool:
     return "kafka:" in text and "enabled: true" in text
 
 
-def _kafka_switch(values: Mapping | None, depth: int = 0) -> Origin | None:
+def _server_switch(values: Mapping | None) -> Origin | None:
     """Return where the values of a chart set `kafka.enabled: true`, unless that is for a client.
 
     In nested values, such as `metrics.kafka`, the switch alone is not enough.
     """
-    if values is None or depth == _MAX_NESTING:
-        return None
-    kafka = values.mapping("kafka")
-    if kafka is not None and kafka.word("enabled") == "true":
-        is_bare = len(kafka.entries) == 1 and depth == 0
-        if is_bare or _configures_server(kafka):
-            return kafka.entries["enabled"].origin
-    nested = (_kafka_switch(values.mapping(key), depth + 1) for key in values.entries)
-    return next(filter(None, nested), None)
+    for switch in kafka_switches(values):
+        is_bare = len(switch.kafka.entries) == 1 and not switch.is_nested
+        if is_bare or _configures_server(switch.kafka):
+            return switch.entry.origin
+    return None
 
 
 def _configures_server(kafka: Mapping) -> bool:
