@@ -32,6 +32,14 @@ _UNITS = {
 }
 
 
+def disables_pruning(document: Node) -> bool:
+    """Return whether a label or an annotation exempts an object from Flux's garbage collection."""
+    key = "kustomize.toolkit.fluxcd.io/prune"
+    return any(
+        document.word("metadata", part, key) == "disabled" for part in ("labels", "annotations")
+    )
+
+
 class KubernetesObject(NamedTuple):
     """A resource as written in a manifest.
 
@@ -66,7 +74,7 @@ class KubernetesObject(NamedTuple):
         return (
             self.annotations.get("helm.sh/resource-policy") == "keep"
             or "Prune=false" in self.annotations.get("argocd.argoproj.io/sync-options", "")
-            or self.annotations.get("kustomize.toolkit.fluxcd.io/prune") == "disabled"
+            or disables_pruning(self.root)
         )
 
     @property

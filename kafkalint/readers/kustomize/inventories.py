@@ -12,10 +12,11 @@ from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.inputs import Inventory, Owner
+from kafkalint.model.kubernetes.objects import disables_pruning
 from kafkalint.readers import file_search
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kustomize.gitops import Applications
-from kafkalint.readers.kustomize.sources import Source, disables_pruning
+from kafkalint.readers.kustomize.sources import Source
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text

@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.model.inputs import Caveat, Destination, Owner
+from kafkalint.model.kubernetes.objects import disables_pruning
 from kafkalint.readers.file_search import alternatives
 from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.readers.kubernetes.destinations import destination_of
@@ -180,14 +181,6 @@ def sources_of(document: Node) -> Iterator[Source]:
         )
     elif api_version.startswith(ARGO_API):
         yield from argo_sources(document)
-
-
-def disables_pruning(document: Node) -> bool:
-    """Return whether a label or an annotation exempts an object from Flux's garbage collection."""
-    key = "kustomize.toolkit.fluxcd.io/prune"
-    return any(
-        document.word("metadata", part, key) == "disabled" for part in ("labels", "annotations")
-    )
 
 
 def argo_sources(application: Node) -> Iterator[Source]:
