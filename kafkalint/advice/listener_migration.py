@@ -235,7 +235,7 @@ def _is_on_same_network(first: Listener, second: Listener) -> bool:
     if platform_of(first.node.cluster).generates_config:  # The platform chooses the addresses.
         is_known = not (first.is_external.is_unknown or second.is_external.is_unknown)
         return is_known and first.is_external.is_true == second.is_external.is_true
-    return first.advertised_host.or_else("?") == second.advertised_host.or_else(None)
+    return first.advertised_host.equals(second.advertised_host)
 
 
 def _existing_successor(old: Listener) -> Listener | None:

@@ -286,7 +286,7 @@ class NodePlan:
     def lacks_advertised_host(self) -> bool:
         """Whether a listener should advertise the service: no certificate has a container ID."""
         hosts = (move.old.advertised_host for move in self.moves if not move.is_controller)
-        return bool(_service_host(self.node)) and any(host.or_else("?") == "" for host in hosts)
+        return bool(_service_host(self.node)) and any(host.or_else(None) == "" for host in hosts)
 
     def with_host(self, advertised: str) -> str:
         """Return advertised listeners with the name of the service in place of empty hosts."""

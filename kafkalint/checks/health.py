@@ -460,8 +460,11 @@ def _throttled(cluster: Cluster) -> list[tuple[Node | Topic, list[str]]]:
 @fact
 def is_replication_slowed(cluster: Cluster) -> bool:
     """Return whether both a broker throttle rate and throttled topic replicas are left over."""
-    names = leftover_throttles(cluster).or_else(())
-    return len({name.startswith("broker ") for name in names}) == 2
+    if not leftover_throttles(cluster).or_else(()):
+        return False
+    owners = [owner for owner, _ in _throttled(cluster)]
+    has_rate = any(isinstance(owner, Node) for owner in owners)
+    return has_rate and any(isinstance(owner, Topic) for owner in owners)
 
 
 @fact
@@ -476,7 +479,7 @@ def throttle_removal(cluster: Cluster) -> str:
             name = owner.name
         else:
             kind = "brokers"
-            name = owner.name.split()[-1]
+            name = str(broker_id(owner))
         lines.append(
             f"kafka-configs.sh --entity-type {kind} --entity-name {shell_words.quote(name)} "
             f"--alter --delete-config {','.join(keys)}"
@@ -519,7 +522,7 @@ def is_only_broker(member: Member) -> Value[bool]:
 @fact
 def voters_down(cluster: Cluster) -> tuple[str, ...]:
     """Return the names of the voters that are known to be down."""
-    return tuple(node.name for node in controllers(cluster) if node.is_up.or_else(True) is False)
+    return tuple(node.name for node in controllers(cluster) if node.is_up.is_false)
 
 
 @fact

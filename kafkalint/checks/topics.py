@@ -172,7 +172,7 @@ def _compaction_lags(topic: Topic) -> Problems:
 def _remote_storage(topic: Topic) -> Problems:
     is_enabled = topic_setting(topic, _REMOTE) if _REMOTE in topic.settings else absent()
     managed = topic.cluster.managed
-    if is_enabled.or_else(False) is not True:
+    if not is_enabled.is_true:
         return
     switches = []
     if managed is not None and not managed.tiered_storage.is_absent:
@@ -291,7 +291,10 @@ def expiring_state(topic: Topic) -> Problems:
         return
     origins = all_origins(topic.settings[key] for key in _RETENTION_KEYS if key in topic.settings)
     limits = {"retention.ms": retention_ms(topic), "retention.bytes": retention_bytes(topic)}
-    if active := [f"{key}={limit.data}" for key, limit in limits.items() if limit.or_else(-1) >= 0]:
+    active = [
+        f"{key}={limit.data}" for key, limit in limits.items() if limit.is_known and limit.data >= 0
+    ]
+    if active:
         if program.name == _CONNECT:
             yield Problem("connect-not-compacted", origins, limits=active)
         else:

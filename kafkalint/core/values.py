@@ -231,6 +231,14 @@ class Value(Generic[T_co]):
         """Whether it is known to be false."""
         return self.is_known and self.data is False
 
+    def equals(self, other: Value[object]) -> bool:
+        """Return whether both values are known and have the same data."""
+        return self.is_known and other.is_known and self.data == other.data
+
+    def exceeds(self: Value[int], other: Value[int]) -> bool:
+        """Return whether both numbers are known and this one is greater."""
+        return self.is_known and other.is_known and self.data > other.data
+
     def is_replaced_by(self, other: Value[object]) -> bool:
         """Return whether both values are explicit and their data differs."""
         return (

@@ -256,7 +256,7 @@ class Finding(NamedTuple):
     def replaces_cluster(self) -> bool:
         """Whether its effect is that the platform deletes the cluster and creates another."""
         is_replacement = self.rule.id == "resource-replaced" and self.effect is Effect.DELETES_DATA
-        return is_replacement and self.subject.startswith("cluster ")
+        return is_replacement and any(scope.get("kind") == "cluster" for scope in self.subjects)
 
     @property
     def is_harmful(self) -> bool:

@@ -16,6 +16,7 @@ from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import once_per_key
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings import is_set
 from kafkalint.model.facts.tool_options import (
     ALTER_BROKER_SETTINGS,
@@ -25,7 +26,7 @@ from kafkalint.model.facts.tool_options import (
     bootstrap_argument,
     client_file,
 )
-from kafkalint.model.facts.topics import min_isr
+from kafkalint.model.facts.topics import is_set_for_all_brokers, min_isr
 from kafkalint.syntax.scalar import whole_number
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
@@ -231,21 +232,19 @@ def _applies_to_all_brokers(
     if change.new is None:  # A value can only be deleted where it is set.
         return not _has_override(node, change.key)
     changed_nodes = {other.name for other in wanted if other.key == change.key}
-    all_brokers = {peer.name for peer in cluster.nodes if peer.name.startswith("broker ")}
-    return changed_nodes >= all_brokers
+    return all(broker.name in changed_nodes for broker in brokers(cluster))
 
 
 def _has_override(node: Node, key: str) -> bool:
     """Return whether a setting has a dynamic value for this broker alone."""
     value = node.settings.get(key)
-    if key not in node.changed or value is None or not value.origins:
+    if key not in node.changed or key in node.keys_from_files or value is None:
         return False
-    return value.origins[0].logical.startswith(f"{node.name} ")
+    return not is_set_for_all_brokers(value)
 
 
 def _override_command(node: Node, key: str, alter: str) -> Iterator[str]:
     if is_set(node, key) and key not in node.changed:
         return  # The difference must be fixed in this broker's properties file.
-    if node.name.startswith("broker "):
-        broker_id = node.name.removeprefix("broker ")
-        yield f"kafka-configs.sh --entity-type brokers --entity-name {broker_id} {alter}"
+    if node.registered_id is not None:
+        yield f"kafka-configs.sh --entity-type brokers --entity-name {node.registered_id} {alter}"

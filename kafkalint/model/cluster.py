@@ -169,6 +169,7 @@ class Node(Part):
     separation: Value[Separation] = absent()
     zone_placement: ZonePlacement = ZonePlacement()
     pod: Pod | None = None  # set if a plain Kubernetes manifest describes it
+    node_pool: str = ""  # the name of its KafkaNodePool
     pod_labels: Mapping[str, str] = field(default_factory=dict)  # as far as they are known
     memory_limit: Value[int] = absent()  # in bytes, if an operator creates the container
     restart: Value[str] = absent()  # when systemd restarts it: "on-failure"
@@ -194,6 +195,7 @@ class Node(Part):
     files: tuple[str, ...] = ()
     explicit_listeners: tuple[Listener, ...] | None = None  # from a platform; None: use settings
     is_up: Value[bool] = absent()  # live clusters only
+    registered_id: int | None = None  # of a live broker; its settings lack an ID that was generated
     defaults: Mapping[str, Value[str]] | None = None
     """The defaults that a running node reports for unset keys; absent is null. With these and
     without `incomplete_reason`, a key that is in neither is absent."""

@@ -53,8 +53,8 @@ def _worst_effect(effects: Sequence[Finding]) -> str:
     """Describe the first certain effect, or else the first possible one."""
     worst = min(effects, key=lambda effect: effect.is_possible)
     action = "replaces" if worst.replaces_cluster else worst.effect
-    # A new name may be the reason for a replacement, and the subject has the former one.
-    name = worst.subject.removeprefix("cluster ") if worst.replaces_cluster else worst.cluster.label
+    # A new name may be the reason for a replacement, and the item has the former one.
+    name = worst.item if worst.replaces_cluster else worst.cluster.label
     text = say(f"possible-harm.{action}" if worst.is_possible else f"harm.{action}", cluster=name)
     if others := len({effect.cluster.id for effect in effects}) - 1:
         return say("attention.other-clusters", effect=text, count=others)

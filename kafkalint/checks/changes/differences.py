@@ -30,7 +30,7 @@ from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.volumes import definition_of
 from kafkalint.model.kubernetes.resources import HelmRelease, KubernetesResource
-from kafkalint.syntax import yaml
+from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Text
 
 _STRIMZI_KINDS = ("Kafka", "KafkaNodePool", "KafkaTopic", "KafkaUser")
@@ -395,17 +395,17 @@ def _changed_objects(transition: Transition) -> Iterator[_Difference]:
     if before.keys() != after.keys():
         removed |= before.keys() - after.keys() - _objects(head.nearby, namespaces).keys()
         new = after.keys() - before.keys() - _objects(base.nearby, namespaces).keys()
-        added |= {name for name in new if not _may_grow(transition, name.split()[0])}
+        added |= {label for label in new if not _may_grow(transition, after[label].word("kind"))}
     pruned = {owner.label for owner in base.pruned_by(head)}  # These have an effect of their own.
-    for name in sorted(removed - pruned):
-        yield _Difference(name, "removed", before.get(name, ()))
-    for name in sorted(added):
-        yield _Difference(name, "added", after.get(name, ()))
+    for label in sorted(removed - pruned):
+        yield _Difference(label, "removed", (before[label].origin,) if label in before else ())
+    for label in sorted(added):
+        yield _Difference(label, "added", (after[label].origin,) if label in after else ())
 
 
-def _objects(manifests: Iterable[Text], namespaces: set[str]) -> dict[str, tuple[Origin, ...]]:
-    """Locate the objects that are not routine and may be in the namespaces, by kind and name."""
-    objects: dict[str, tuple[Origin, ...]] = {}
+def _objects(manifests: Iterable[Text], namespaces: set[str]) -> dict[str, tree_node.Mapping]:
+    """Return the objects that are not routine and may be in the namespaces, by kind and name."""
+    objects = {}
     for text in manifests:
         for root in yaml.mappings(text):
             kind = root.word("kind")
@@ -414,7 +414,7 @@ def _objects(manifests: Iterable[Text], namespaces: set[str]) -> dict[str, tuple
             if namespace and namespaces and namespace not in namespaces:
                 continue
             if kind and name and not routine_changes.is_routine_kind(kind):
-                objects[f"{kind} {name}"] = (root.origin,)
+                objects[f"{kind} {name}"] = root
     return objects
 
 

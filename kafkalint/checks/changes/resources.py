@@ -214,7 +214,7 @@ def _topic_replacement(transition: Transition, before: Topic, topic: Topic) -> I
     if old is None or new is None:
         return
     # The rule for topics reports a replacement that fewer partitions cause.
-    shrinks = 0 < topic.partitions.or_else(0) < before.partitions.or_else(0)
+    shrinks = before.partitions.exceeds(topic.partitions) and topic.partitions.data > 0
     if _is_readdressed(transition, old, new):
         if code := _obstacle(transition, old, new):
             yield Problem(code, origins, topic.name, kind="topic", address=old.address)

@@ -233,9 +233,7 @@ def _move(directory: Directory, targets: Sequence[Directory]) -> Problem:
     before = source.label if source else directory.name
     after = target.label if target else targets[0].name
     if source and target:
-        pools = [
-            node.name.removeprefix("pool ") for node in (old, new) if node.name.startswith("pool ")
-        ]
+        pools = [node.node_pool for node in (old, new) if node.node_pool]
         if not may_equal(source.namespace, target.namespace):
             code = "namespace-changed"
             before = source.namespace

@@ -114,7 +114,8 @@ def _has_refused_replicas(topic: Topic) -> bool:
 
 
 def _exceeds_brokers(topic: Topic) -> bool:
-    return bool(0 < broker_count(topic.cluster).or_else(0) < replication_factor(topic).or_else(0))
+    count = broker_count(topic.cluster)
+    return replication_factor(topic).exceeds(count) and count.data > 0
 
 
 def _requested(old: Topic, new: Topic) -> Topic:
@@ -260,7 +261,8 @@ class _Change(NamedTuple):
 
 
 def _limit(value: Value[Any]) -> float:
-    return value.data if 0 <= value.or_else(-1) < 2**63 - 1 else math.inf
+    is_limited = value.is_known and 0 <= value.data < 2**63 - 1
+    return value.data if is_limited else math.inf
 
 
 def _rows(scope: str) -> Any:

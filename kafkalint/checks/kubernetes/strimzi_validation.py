@@ -249,11 +249,11 @@ def _limits(cluster: DescribedKafka) -> Problems:
     brokers = cluster.broker_count
     cruise_control = cluster.spec.get("cruiseControl")
     min_isr = cluster.kafka.get("config", "transaction.state.log.min.isr").integer()
-    if brokers.is_known and min_isr.is_known and min_isr.data > brokers.data:
+    if min_isr.exceeds(brokers):
         origins = all_origins((min_isr, brokers))
         yield Problem("min-isr-exceeds-brokers", origins, min_isr=min_isr, brokers=brokers)
     replicas = cluster.kafka.get("config", "transaction.state.log.replication.factor").integer()
-    if 0 < brokers.or_else(0) < replicas.or_else(0):  # whether or not a client uses transactions
+    if replicas.exceeds(brokers) and brokers.data > 0:  # whether or not a client uses transactions
         origins = all_origins((replicas, brokers))
         yield Problem("replicas-exceed-brokers", origins, replicas=replicas, brokers=brokers)
     if cruise_control.is_known and brokers.or_else(2) < 2:

@@ -243,7 +243,7 @@ def _bound_to_loopback(listener: Listener) -> Problems:
         return  # The rule published-port-mismatch reports it.
     if node.container and str(host.or_else("")).lower() not in map(str.lower, node.container.names):
         return  # Another port may forward to it.
-    may_be_proxied = listener.port.or_else(0) != listener.advertised_port.or_else(-1)
+    may_be_proxied = not listener.port.equals(listener.advertised_port)
     if not may_be_proxied and not is_loopback(host.or_else("localhost")):
         yield Problem("bound-to-loopback", all_origins((bound, host)), listener.name)
 

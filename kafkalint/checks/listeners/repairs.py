@@ -329,7 +329,7 @@ def split(node: Node) -> ListenerSplit | None:
     bound = present.port.data
     mappings = [port for port in container.ports if port.target.or_else(None) == bound]
     is_clear = len(advertised) == len(mappings) == 1 and is_set(node, ADVERTISED)
-    if not is_clear or mappings[0].published.or_else(None) != present.advertised_port.or_else(0):
+    if not is_clear or not mappings[0].published.equals(present.advertised_port):
         return None
     taken = taken_ports(node.cluster)
     port = next(number for number in range(_HOST_LISTENER_PORT, 65536) if number not in taken)
@@ -392,6 +392,6 @@ def port_of_host_listener(node: Node) -> str:
     if misdirected is None:
         return ""
     for candidate in advertised_listeners(node):
-        if candidate.advertised_port.or_else(0) == misdirected.published.or_else(None):
+        if candidate.advertised_port.equals(misdirected.published):
             return str(candidate.port.or_else(None))
     return ""

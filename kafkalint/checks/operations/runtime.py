@@ -55,7 +55,7 @@ _UNLIMITED = 1 << 62
 @check
 def memory(node: Node) -> Problems:
     """Yield the problems of a broker's memory request, memory limit and heap size."""
-    if node.reserves_memory.or_else(True) is False:
+    if node.reserves_memory.is_false:
         yield _problem("memory-not-requested", node, node.reserves_memory)
     yield from _limit_problems(node, heap_bytes(node))
     yield from _heap_problems(node, heap_bytes(node))
@@ -149,7 +149,7 @@ def _size(number: int) -> str:
 def shutdown(node: Node) -> Problems:
     """Yield the problems that keep a broker from shutting down cleanly."""
     controlled = effective(node, "controlled.shutdown.enable")
-    if controlled.or_else(True) is False:
+    if controlled.is_false:
         yield Problem("controlled-shutdown-disabled", controlled.origins)
     seconds = stop_seconds(node)
     if seconds.is_absent:

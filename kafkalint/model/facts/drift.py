@@ -33,6 +33,7 @@ from kafkalint.model.facts.nodes import (
     kafka_nodes,
 )
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.topics import is_set_for_all_brokers
 from kafkalint.syntax.placeholders import placeholder
 
 CHANGED = "changed-while-running"
@@ -44,7 +45,6 @@ _EXISTS = "there"
 
 _IDS = frozenset({"node.id", "broker.id"})
 _MIN_ISR = "min.insync.replicas"
-_ALL = "all brokers"
 _ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
 
 _AclIdentity = tuple[str | None, ...]
@@ -449,8 +449,7 @@ def _value_difference(
 
 def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
     """Return the key and the kafka-configs.sh target needed to revert a dynamic setting."""
-    is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
-    if is_shared:
+    if is_set_for_all_brokers(actual.value):
         return {"key": actual.key, "target": _ALL_BROKERS_TARGET}
     if is_broker(running).is_false:
         return {"key": actual.key}  # Brokers cannot change the settings of one controller.
@@ -496,7 +495,7 @@ def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference
         groups.setdefault(identity if is_cluster_wide else id(entry), []).append(entry)
     for first, *others in groups.values():
         written = first.written.at(all_origins([member.written for member in (first, *others)]))
-        name = f"{first.key} of {_ALL}" if others else first.name
+        name = f"{first.key} of all brokers" if others else first.name
         yield replace(first, name=name, written=written)
 
 

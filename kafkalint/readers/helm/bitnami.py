@@ -509,7 +509,7 @@ def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
     """Return the seconds that the probes of older charts allow for opening the port."""
     probe = values.field(f"{role}livenessProbe")
     first = values.field(f"{role}startupProbe")
-    is_off = probe.get("enabled").boolean().or_else(True) is False
+    is_off = probe.get("enabled").boolean().is_false
     if (
         is_off
         or values.chart.newest >= _PROCESS_PROBE_SINCE

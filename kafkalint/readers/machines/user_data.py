@@ -40,6 +40,8 @@ _OTHER_FORMATS = {
 _NAME = regex(r"\$\{([\w.]{1,99})\}")
 _NOT_IN_NAME = regex(r"[^\w.\[\]-]+")
 _LINE_BREAK = regex(r"\n")
+_ONLY_HASH = phrase("machine.hash")
+_BINARY = phrase("machine.binary")
 
 
 @dataclass(frozen=True)
@@ -102,11 +104,11 @@ def _decoded(value: Value[object]) -> Value[object]:
     if not value.is_known or not isinstance(text, str):
         return value
     if _HASH.fullmatch(text):
-        return unknown(phrase("machine.hash"))
+        return unknown(_ONLY_HASH)
     try:
         return value.with_data(base64.b64decode(text, validate=True).decode())
     except UnicodeDecodeError:
-        return unknown(phrase("machine.binary"))
+        return unknown(_BINARY)
     except ValueError:
         return value
 
@@ -120,7 +122,7 @@ def _unreadable_reason(value: Value[object]) -> Reason | None:
         return phrase("machine.secret")
     if (value.is_known and isinstance(value.data, str)) or substituted:
         return None
-    if value.reason.key.startswith("machine."):
+    if value.reason in (_ONLY_HASH, _BINARY):
         return value.reason
     return because(phrase("machine.unknown"), _reason(value))
 

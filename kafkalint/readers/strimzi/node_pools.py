@@ -66,6 +66,7 @@ _GENERATED_SETTINGS = {"rack": "broker.rack", "metricsConfig": "metric.reporters
 _V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (9094, True)}
 """The port and default TLS setting of each fixed listener in v1beta1."""
 
+_POOL_LABEL = "strimzi.io/pool-name"
 INTERNAL_SECURITY = "strimzi.io/internal-cluster-security"
 _OPERATOR_TLS_REASON = phrase("operator.strimzi-certificates")
 _SET_BY_STRIMZI = phrase("platform.sets", source="Strimzi")
@@ -84,7 +85,7 @@ def read_pool(owner: KubernetesObject) -> Pool:
     elif not roles.is_absent:
         names = collect(literal(item.text()) for item in roles.items())
         value = names.map(lambda texts: tuple(sorted(texts))).at((roles.place,))
-    labels = {**inherited_labels(owner), "strimzi.io/pool-name": owner.name}
+    labels = {**inherited_labels(owner), _POOL_LABEL: owner.name}
     return Pool(f"pool {owner.name}", spec, value, labels)
 
 
@@ -124,6 +125,7 @@ def kafka_nodes(
             reserves_memory=node_parts.reserves_memory(resources),
             separation=_separation(pool, cluster),
             zone_placement=_zone_placement(pool, cluster),
+            node_pool=pool.labels.get(_POOL_LABEL, ""),
             pod_labels=_pod_labels(pool, cluster, "kafka"),
             settings_anchor=_settings_anchor(kafka),
             switched_off=_removed_settings(kafka),
@@ -208,7 +210,7 @@ def _zone_placement(
     template = cluster.pod_template(pool, software)
     labels = _pod_labels(pool, cluster, software)
     if pool.replicas.or_else(0) < 3:  # spread among themselves, they cannot fill three zones
-        labels.pop("strimzi.io/pool-name", None)
+        labels.pop(_POOL_LABEL, None)
     rack_label = cluster.spec.get(software, "rack", "topologyKey").text()
     return node_parts.zone_placement(template, labels, rack_label)
 

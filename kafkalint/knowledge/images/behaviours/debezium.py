@@ -55,7 +55,7 @@ def apply(draft: ImageConfiguration) -> None:
 
 def _is_old(version: Value[str]) -> bool:
     """Return whether listener variables lack the KAFKA_ prefix, as they do up to Kafka 2.5."""
-    return versions.at_least(version, "2.6").or_else(True) is False
+    return versions.at_least(version, "2.6").is_false
 
 
 def _is_kraft_alone(draft: ImageConfiguration) -> bool:

@@ -83,7 +83,7 @@ def doubtful_partitions(topic: Topic) -> Value[tuple[Partition, ...]]:
 @once
 def brokers_down(cluster: Cluster) -> frozenset[int]:
     """Return the IDs of brokers that are known to be down."""
-    down = (node for node in brokers(cluster) if node.is_up.or_else(True) is False)
+    down = (node for node in brokers(cluster) if node.is_up.is_false)
     return frozenset(broker_id(node) for node in down)
 
 
@@ -94,7 +94,9 @@ def stale_metadata_reason(cluster: Cluster) -> Reason:
 
 
 def broker_id(node: Node) -> int:
-    """Return node.id or broker.id as a number; -1 if unknown."""
+    """Return the ID of a running broker, or else node.id or broker.id; -1 if unknown."""
+    if node.registered_id is not None:
+        return node.registered_id
     value = effective(node, "node.id")
     return int(value.data) if value.is_known else -1
 

@@ -269,9 +269,7 @@ def preferred_leaders(node: Node) -> Value[int]:
 @fact
 def is_fenced(node: Node) -> bool:
     """Return whether the node is registered but fenced, so that it serves no clients."""
-    return node.is_up.or_else(True) is False and (
-        not node.host.is_absent or node.defaults is not None
-    )
+    return node.is_up.is_false and (not node.host.is_absent or node.defaults is not None)
 
 
 @fact

@@ -136,11 +136,8 @@ def _host_ports(node: Node) -> Iterator[PublishedPort]:
 @fact
 def listener(port: PublishedPort) -> Listener | None:
     """Return the node's listener on this port."""
-    number = port.target.or_else(0)
     candidates = listeners(port.node) if port.node else ()
-    return next(
-        (candidate for candidate in candidates if candidate.port.or_else(-1) == number), None
-    )
+    return next((candidate for candidate in candidates if candidate.port.equals(port.target)), None)
 
 
 @fact

@@ -92,7 +92,8 @@ def needed_bytes(node: Node) -> Value[int]:
 @once
 def has_size_limits(cluster: Cluster) -> bool:
     """Return whether a topic or the brokers' defaults set retention.bytes."""
-    return any(retention_bytes(topic).or_else(-1) >= 0 for topic in topics(cluster))
+    limits = map(retention_bytes, topics(cluster))
+    return any(limit.is_known and limit.data >= 0 for limit in limits)
 
 
 def longest_retention(node: Node) -> Value[int]:

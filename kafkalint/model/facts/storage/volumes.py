@@ -109,7 +109,7 @@ def data_location(directory: Directory) -> DataLocation | None:
         return DataLocation("claim", f"{directory.claim.data}:{path}", namespace)
     if directory.kept_by.is_known:
         # Strimzi's pool "kafka" takes over the volumes of brokers that had no pool.
-        pool = node.name.replace(ALL_BROKERS, "kafka").removeprefix("pool ")
+        pool = "kafka" if node.name == ALL_BROKERS else node.node_pool or node.name
         return DataLocation("claim", f"{pool}:{path}", namespace, owner)
     if node.container is None:
         return DataLocation("directory", path)

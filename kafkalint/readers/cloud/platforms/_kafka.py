@@ -254,7 +254,7 @@ def provisioned(resource: Resource) -> Provisioned:
         resource.type,
         resource.address,
         {path: comparable(resource.value(*path.split("."))) for path in paths},
-        frozenset(name for name, value in guards if value.or_else(False) is True),
+        frozenset(name for name, value in guards if value.is_true),
         tuple(path.replace(".0", "") for path in _PATH.findall(ignored)),
         resource.module,
         region=region(resource),

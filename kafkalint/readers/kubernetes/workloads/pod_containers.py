@@ -367,7 +367,7 @@ def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources)
         return
     port = variables.get(_PORT_VARIABLE)
     if port is not None:
-        if port.or_else("?") == "":  # set to keep Kubernetes from setting it
+        if port.or_else(None) == "":  # set to keep Kubernetes from setting it
             del variables[_PORT_VARIABLE]
         return
     if described.missing:

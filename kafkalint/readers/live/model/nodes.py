@@ -59,10 +59,11 @@ def nodes(
     }
     for broker_id in sorted(replica_broker_ids(snapshot) - brokers.keys()):
         brokers[broker_id] = _lost_broker(broker_id, snapshot)
+    by_id = {number: replace(node, registered_id=number) for number, node in brokers.items()}
     for member in _known_voters(snapshot):
-        if member.id not in brokers:
-            brokers[member.id] = _controller(member, snapshot)
-    return tuple(brokers.values())
+        if member.id not in by_id:
+            by_id[member.id] = _controller(member, snapshot)
+    return tuple(by_id.values())
 
 
 def _known_voters(snapshot: Snapshot) -> Sequence[QuorumMember]:

@@ -100,7 +100,7 @@ def _topic(seen: SeenTopic, snapshot: Snapshot, changes: _PartitionChanges) -> T
     partitions = tuple([_partition(seen.name, partition, changes) for partition in seen.partitions])
     if partitions:
         partition_count = known(len(partitions), anchor)
-        replicas = _replication_factor(owner, partitions)
+        replicas = _replication_factor(seen.name, partitions)
         placement = Value(partitions, (anchor,))
     else:
         partition_count = replicas = placement = _unknown_partitions(snapshot, owner)
@@ -121,14 +121,14 @@ def _topic(seen: SeenTopic, snapshot: Snapshot, changes: _PartitionChanges) -> T
     )
 
 
-def _replication_factor(owner: str, partitions: Sequence[Partition]) -> Value[int]:
+def _replication_factor(topic: str, partitions: Sequence[Partition]) -> Value[int]:
     """Return the lowest replication factor, at the partitions that have it if others have more."""
+    owner = f"topic {topic}"
     lowest = min([partition.replication_factor for partition in partitions])
     weakest = [partition.id for partition in partitions if partition.replication_factor == lowest]
     if len(weakest) == len(partitions):
         return known(lowest, logical_origin(owner))
     origin = logical_origin(owner, f"partition {weakest[0]}")
-    topic = owner.removeprefix("topic ")
     if len(weakest) == 1:
         reason = phrase("live.weakest-partition", topic=topic, id=weakest[0])
     else:

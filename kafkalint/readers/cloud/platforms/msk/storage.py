@@ -93,7 +93,7 @@ def _has_scaling_policy(stack: Stack, cluster: Resource, target: Resource) -> Va
         scaled = policy.value("resource_id")
         if scaled.is_absent:
             scaled = policy.value("scaling_target_id")
-        has_same_id = scaled.or_else(None) == target.value("resource_id").or_else("")
+        has_same_id = scaled.equals(target.value("resource_id"))
         if has_same_id or refers_to(scaled, cluster) or refers_to(scaled, target):
             if policy.uncertain:
                 return unknown(policy.uncertain, policy.anchor)
