@@ -265,7 +265,8 @@ class _FindingBuilder:
         reasons: list[Reason] = []
         for failure in group:
             reasons.extend(failure.evidence.reasons)
-        if reasons:
+        # A custom message may state the wanted value, which a label would call the default.
+        if reasons and group[0].rule.built_in:
             message = group[0].problem_type.message_for([failure.scope for failure in group])
             # Beside several values, a label would not show which of them is the default.
             if not message.shows_several_values:
