@@ -17,6 +17,7 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.invocation import Invocation, invocation_of
 from kafkalint.cli.options import FailOn
 from kafkalint.cli.progress import progress
+from kafkalint.cli.terminal import stderr_style
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import paths
 from kafkalint.core.errors import UsageError
@@ -32,10 +33,10 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.editability import has_edit_for_new_cluster
 from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
-from kafkalint.reporters import NextCommand, Style, _language, _readiness
+from kafkalint.reporters import NextCommand, _language, _readiness
 from kafkalint.reporters._language import listed, localize, localized, localized_finding, say
 from kafkalint.reporters.text import footer
-from kafkalint.reporters.text.paint import MAX_PROSE, Paint
+from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
 
 
@@ -111,7 +112,7 @@ def command(ctx: click.Context, args: FixArguments) -> int:
         fixed = proposed_edits.fix_paths(
             args.paths, audit_options, consent, _requirements(args, consent)
         )
-        paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
+        paint = Paint(stderr_style(), fixed.first.hide)
         # The summary verifies further edits, so it is built while progress is shown.
         summary = list(_summary(fixed, args, consent, invocation_of(ctx), paint))
 
@@ -138,7 +139,7 @@ def _deliver_edits(
         if args.write:
             _write(fixed, path, roots[path])
         else:
-            _print_diff(fixed, path)
+            _print_diff(fixed, path, paint)
         if not args.is_new:
             _show_on_stderr(_with_locations(_warnings(fixed, path, printed_warnings), paint))
 
@@ -205,7 +206,7 @@ def _new_cluster_summary(fixed: Outcome, invocation: Invocation, paint: Paint) -
     report = localized(fixed.left)
     yield from _open_requirements(report, invocation, paint, has_edits=bool(fixed.contents))
     yield from proposed_edits.skipped_lines(fixed, paint)
-    last_steps = [*_unknown_steps(report), *_finding_steps(fixed)]
+    last_steps = [*_unknown_steps(report), *_finding_steps(fixed, paint)]
     yield from proposed_edits.open_items(fixed, paint, last_steps)
 
 
@@ -222,14 +223,14 @@ def _unknown_steps(report: Report) -> Iterator[str]:
             yield say("fixing.evidence", names=", ".join(names), cluster=cluster_name, hint=hint)
 
 
-def _finding_steps(fixed: Outcome) -> Iterator[str]:
+def _finding_steps(fixed: Outcome, paint: Paint) -> Iterator[str]:
     """Yield one step for the remaining findings of medium severity or above, if there are any."""
-    if lines := list(_remaining_lines(fixed)):
+    if lines := list(_remaining_lines(fixed, paint)):
         yield "\n".join((say("fixing.remaining"), *lines))
 
 
-def _remaining_lines(fixed: Outcome) -> Iterator[str]:
-    """Yield a line for the findings that share a fix, and why its edit was withheld."""
+def _remaining_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
+    """Yield an entry for the findings that share a fix, and why its edit was withheld."""
     wanted = (finding for finding in fixed.left.active if finding.severity >= Severity.MEDIUM)
     report = localized(with_edits(fixed.left, fixed.sources, wanted))
     groups: dict[tuple[Severity, str, str], list[Finding]] = {}
@@ -241,7 +242,8 @@ def _remaining_lines(fixed: Outcome) -> Iterator[str]:
         label = f"{severity.name.lower()}[{rule}]"
         locations = listed(map(_location, findings), 1)
         fix = fix or findings[0].problem.title
-        yield f"  {label} {locations}: {fix}"  # Indented text is not wrapped.
+        # A step shows indented lines as they are, so these are wrapped here.
+        yield from paint.wrap(f"{label} {locations}: {fix}", 7, 9)
         objections = dict.fromkeys(_objection(report, finding.solution) for finding in findings)
         yield from (say("fixing.withheld", reason=reason) for reason in objections if reason)
 
@@ -306,11 +308,11 @@ def _write(fixed: Outcome, path: str, roots: Sequence[str]) -> None:
     terminal.show([say("fixing.created" if is_new else "fixing.changed", path=visible(path))])
 
 
-def _print_diff(fixed: Outcome, path: str) -> None:
+def _print_diff(fixed: Outcome, path: str, paint: Paint) -> None:
     patch = proposed_edits.patch(fixed, path)
     click.echo(patch.content, nl=False)
     if not patch.applies:
-        click.echo(say("fixing.masked-diff", path=visible(path)), err=True)
+        _show_on_stderr(paint.wrap(say("fixing.masked-diff", path=visible(path)), 0))
 
 
 def _totals(fixed: Outcome, *, is_new: bool) -> Iterator[str]:

@@ -7,7 +7,7 @@ import io
 import os
 import sys
 from collections.abc import Callable, Collection, Iterable
-from typing import Literal
+from typing import Literal, TextIO
 
 from kafkalint.core.errors import UsageError
 from kafkalint.reporters import Style
@@ -31,16 +31,21 @@ codecs.register_error(_ASCII_SYMBOLS, _replace_symbols)
 
 def stdout_style(color: ColorChoice, show: Collection[str] = (), full: bool = False) -> Style:
     """Return the style for standard output."""
-    return Style(_colored(color), _columns(), frozenset(show), full)
+    return Style(_colored(color), _columns(sys.stdout), frozenset(show), full)
 
 
-def _columns() -> int:
+def stderr_style() -> Style:
+    """Return the style for standard error, which may be a terminal while the output is piped."""
+    return Style(width=_columns(sys.stderr))
+
+
+def _columns(stream: TextIO) -> int:
     """Return COLUMNS, the terminal width, or 100 for a pipe."""
     width = os.environ.get("COLUMNS", "")
     if width.isdigit() and int(width):
         return int(width)
     try:
-        return os.get_terminal_size(sys.stdout.fileno()).columns or 80
+        return os.get_terminal_size(stream.fileno()).columns or 80
     except (OSError, ValueError):
         return 100
 

@@ -151,7 +151,7 @@ class Paint:
         """Yield a blank line, a heading and `body`; nothing if `body` is empty."""
         if body:
             yield ""
-            yield self(title, "bold")
+            yield from self.wrap(self.text(title, "bold"), 0)
             yield from body
 
     def rule(self) -> str:
