@@ -26,7 +26,7 @@ class Requirement:
 
     Attributes:
         abbreviation: The title in a matrix that is too wide for the terminal; "" if it is short.
-        synonyms: Other words for it, for which `explain` suggests it.
+        synonyms: Other words for it, for which `explain` shows it too.
         guide: The sections of the guide that ask for it.
         violated_by: The condition under which a failure violates it, by "rule" or "rule/code".
         shown_first: The rules whose violations explain it better than worse ones of other rules.

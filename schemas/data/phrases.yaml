@@ -1998,6 +1998,9 @@ heading.problems:
 heading.notices:
   en: Notices
   ko: 참고
+heading.suppression:
+  en: To accept a finding
+  ko: 문제를 허용하려면
 heading.references:
   en: References
   ko: 참고 자료
@@ -2058,6 +2061,15 @@ explain.monitoring:
 explain.new:
   en: Edits for a cluster that does not run yet
   ko: 아직 실행 전인 클러스터를 위한 수정안
+explain.suppression:
+  en: |-
+    In a file, write this comment above the reported line:
+      # kafkalint: ignore[{selector}] REASON
+    For a running cluster, use `suppress` in .kafkalint.yaml.
+  ko: |-
+    파일에서는 보고된 줄 위에 다음 주석을 작성합니다.
+      # kafkalint: ignore[{selector}] REASON
+    실행 중인 클러스터에서는 .kafkalint.yaml의 `suppress`를 사용합니다.
 explain.example:
   en: "Example and fix: kafkalint explain {rule}/CODE"
   ko: "예시와 해결 방법: kafkalint explain {rule}/CODE"

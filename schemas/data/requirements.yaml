@@ -6,7 +6,7 @@
 #
 # A row shows the worst violation, of the rules under `shown-first` if there is one.
 # `abbreviation` shortens the title in a narrow matrix. `guide` lists the sections of the guide
-# that ask for it. `explain` suggests it for its `synonyms`.
+# that ask for it. `explain` also shows it for its `synonyms`.
 # In `evidence` and `hints`, {name} is a value and {name:noun} the phrase `count.noun` of phrases.yaml.
 
 requirements:

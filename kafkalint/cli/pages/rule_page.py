@@ -48,6 +48,9 @@ def lines(rule: Rule, paint: Paint, code: str = "") -> Iterator[str]:
         yield from paint.titled(say("heading.fix"), paint.prose(fix, 2))
     else:
         yield from paint.titled(say("heading.problems"), [*_problem_list(rule, paint)])
+    if rule.kind not in ("transition", "removal"):  # A comment accepts no effect of a change.
+        suppression = say("explain.suppression", selector=name)
+        yield from paint.titled(say("heading.suppression"), paint.prose(suppression, 2))
     if rule.references:
         yield from paint.titled(
             say("heading.references"), [f"  {visible(link)}" for link in rule.references]

@@ -31,12 +31,23 @@ from kafkalint.reporters.text.paint import Paint
 def show_page(ctx: click.Context, args: ExplainArguments) -> None:
     """Print the page that the arguments ask for. Raises UsageError if there is none."""
     rules = catalogue.load(args.rules_dirs)
+    args = replace(args, name=_resolve_synonym(args.name, rules))
     if not args.paths and not args.declared_cluster:
         _show_documentation(args, rules)
     elif args.name in requirements.selectors():
         _show_target(ctx, args, rules)
     else:
         _show_rule_for_paths(ctx, args, rules)
+
+
+def _resolve_synonym(name: str, rules: Sequence[Rule]) -> str:
+    """Return the requirement that a word such as "sasl" stands for, or else the name itself."""
+    if catalogue.find(name, rules) is not None:
+        return name
+    for requirement in requirements.load().values():
+        if name.lower().replace("_", "-") in requirement.synonyms:
+            return requirement.id
+    return name
 
 
 def _show_documentation(args: ExplainArguments, rules: Sequence[Rule]) -> None:
@@ -152,9 +163,6 @@ def documentation_lines(
 
 def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
     message = f"no rule or setting is called '{name}'"
-    for requirement in requirements.load().values():
-        if name.lower().replace("_", "-") in requirement.synonyms:
-            return UsageError(message, remedy=f"did you mean '{requirement.id}'?")
     if setting_page.looks_like_variable(name):
         remedy = did_you_mean(name, setting_page.variable_candidates())
         remedy = remedy or "no known container image reads it"
