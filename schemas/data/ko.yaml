@@ -102,7 +102,7 @@ evidence:
   on-volume: "영구 볼륨에 저장: {paths}"
   storage-hidden: 실행 중인 클러스터에서는 디스크의 영속성을 알 수 없음
   alerts: "알람 있음: {signals}"
-  no-alerts: 알람 규칙을 찾지 못함
+  no-alerts: 복제 지연 파티션, 오프라인 파티션, 컨슈머 지연의 알람 규칙을 찾지 못함
   alerts-hidden: 실행 중인 클러스터에서는 알람을 알 수 없음
 
 qualifiers:

@@ -253,7 +253,8 @@ evidence:
   storage-hidden: a running cluster does not show whether its disks persist
 
   alerts: alerts on {signals}
-  no-alerts: None of the three alerts is in these files.
+  no-alerts: >-
+    No alert on under-replicated partitions, offline partitions or consumer lag is in these files.
   alerts-hidden: a running cluster does not show its alerts
 
 # What a met status rests on. Each follows the evidence.

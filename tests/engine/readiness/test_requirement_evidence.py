@@ -233,7 +233,8 @@ UNKNOWNS = {
     "no alerts": (
         {"main.tf": MSK},
         ["monitoring"],
-        "None of the three alerts is in these files.",
+        "No alert on under-replicated partitions, offline partitions or consumer lag "
+        "is in these files.",
         "alerts: [DIR]",
     ),
     "alerts in a nested stack": (

@@ -85,7 +85,7 @@ def test_the_drawing_shows_who_connects_to_each_listener(checkout: Path) -> None
 
 
 def test_findings_of_custom_rules_are_shown(checkout: Path, tmp_path: Path) -> None:
-    document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
+    document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
     rule = document.partition("```yaml\n")[2].partition("```")[0]
     (tmp_path / "topics-appear-by-accident.yaml").write_text(rule)
     chosen = Options(rules_dirs=(str(tmp_path),), select=("topics-appear-by-accident",))
@@ -102,7 +102,8 @@ def test_matrix_comes_first_and_unknown_is_not_green(checkout: Path) -> None:
 
     assert source.index("<tbody>") < source.index("<section")
     assert matrix.count("<td") == 2 * (9 + 1)  # the requirements, and other findings
-    assert '<td class="unknown" title="None of the three alerts is in these files.">' in matrix
+    reason = "No alert on under-replicated partitions, offline partitions or consumer lag"
+    assert f'<td class="unknown" title="{reason} is in these files.">' in matrix
 
 
 def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(checkout: Path) -> None:
