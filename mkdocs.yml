@@ -33,6 +33,7 @@ nav:
       - reference/configuration.md
       - reference/requirements.md
       - Rules: rules/index.md
+      - reference/rule-files.md
       - reference/inputs.md
       - reference/self-managed.md
       - reference/machines.md

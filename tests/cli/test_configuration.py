@@ -370,7 +370,7 @@ class TestRevision:
     def test_own_rule_cannot_be_weakened(
         self, base: Path, report: Callable[..., Any], checkout: Path
     ) -> None:
-        document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
+        document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
         rule = document.partition("```yaml\n")[2].partition("```")[0]
         file = base / "kafka-rules/topics-appear-by-accident.yaml"
         file.parent.mkdir()
@@ -391,7 +391,7 @@ class TestRevision:
         self, base: Path, report: Callable[..., Any], checkout: Path
     ) -> None:
         """The base has an empty directory in its place."""
-        document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
+        document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
         file = base / "kafka-rules/topics-appear-by-accident.yaml"
         file.parent.mkdir()
         file.write_text(document.partition("```yaml\n")[2].partition("```")[0])

@@ -56,7 +56,7 @@ def test_misspelt_kind_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_the_documentation_names_every_kind(checkout: Path) -> None:
-    document = (checkout / "docs" / "writing-a-rule.md").read_text(encoding="utf-8")
+    document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
     section = document.partition("## Subjects")[2].partition("\n## ")[0]
     named = {word.strip("`") for word in section.replace(",", " ").split() if word[0] == "`"}
     assert set(rule_page.kinds()) <= named

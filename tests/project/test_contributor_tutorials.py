@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 from transcripts import BLOCK
 
-PAGES = ("CONTRIBUTING.md", "docs/writing-a-rule.md")
+PAGES = ("CONTRIBUTING.md", "docs/reference/rule-files.md")
 SECTION = re.compile(r"^## (?P<heading>.*?)\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
 TUTORIALS = {
     section["heading"]: section["text"]

@@ -16,7 +16,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])
-DOCUMENT = (Path(__file__).parents[2] / "docs" / "writing-a-rule.md").read_text(encoding="utf-8")
+DOCUMENT = (Path(__file__).parents[2] / "docs/reference/rule-files.md").read_text(encoding="utf-8")
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The limits of "Choosing a severity" in docs/writing-a-rule.md."""
+"""The limits of "Choosing a severity" in docs/reference/rule-files.md."""
 
 from __future__ import annotations
 
