@@ -1,4 +1,6 @@
-"""A scenario: files, commands, and what they say, all in one text file.
+"""Parse and run scenarios: text files with input files, commands and their expected output.
+
+A scenario has this format:
 
     What the scenario shows, in a sentence or two.
 
@@ -14,9 +16,9 @@
     === stderr
     ...
 
-A file is written before the `run` below it, and `copy DIRECTORY` copies one of the checkout.
-`status`, `stdout` and `stderr` belong to the `run` above them; what is left out is 0 and
-empty. `{version}` stands for kafkalint's version.
+A file is written before the `run` below it, and `copy DIRECTORY` copies a directory of this
+repository. `status`, `stdout` and `stderr` belong to the `run` above them; they default to 0 and
+to no output. `{version}` stands for kafkalint's version.
 """
 
 from __future__ import annotations
@@ -30,10 +32,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-from directories import write
+from invocation import run_cli
 
 from kafkalint import __version__
-from kafkalint.cli import run
 
 CHECKOUT = Path(__file__).parents[2]
 _HEADER = re.compile(r"^=== (\w+)(?: (.*))?$")
@@ -41,7 +42,7 @@ _HEADER = re.compile(r"^=== (\w+)(?: (.*))?$")
 
 @dataclass
 class Run:
-    """One command and what it is to say."""
+    """One command of a scenario, with its inputs, exit status and output."""
 
     command: str
     status: int = 0
@@ -70,17 +71,17 @@ class Scenario:
         return Scenario(path, sections)
 
     def write(self, runs: list[Run]) -> None:
-        """Rewrite the expectations with what `runs` say."""
-        left = iter(runs)
+        """Rewrite the scenario file so that it expects the status and output of `runs`."""
+        remaining = iter(runs)
         out = ""
         for kind, argument, body in self.sections:
             if kind in ("status", "stdout", "stderr"):
                 continue
             out += body if kind == "prose" else f"=== {kind} {argument}".rstrip() + f"\n{body}"
             if kind == "run":
-                said = next(left)
-                out += f"=== status {said.status}\n"
-                for name, text in (("stdout", said.stdout), ("stderr", said.stderr)):
+                actual = next(remaining)
+                out += f"=== status {actual.status}\n"
+                for name, text in (("stdout", actual.stdout), ("stderr", actual.stderr)):
                     out += f"=== {name}\n{text}" if text else ""
         self.path.write_text(out, encoding="utf-8")
 
@@ -103,11 +104,8 @@ class Scenario:
                 runs.append(
                     Run(
                         argument,
-                        0,
-                        "",
-                        "",
-                        stdin,
-                        environment,
+                        stdin=stdin,
+                        environment=environment,
                         files=files,
                         directories=directories,
                     )
@@ -122,24 +120,22 @@ class Scenario:
         return runs
 
 
-def carry_out(
-    wanted: Run, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> Run:
-    """What the command of `wanted` really says in the working directory."""
-    for directory in wanted.directories:
+def execute(step: Run, monkeypatch: pytest.MonkeyPatch) -> Run:
+    """Write the step's files, run its command, and return the actual status and output."""
+    for directory in step.directories:
         shutil.copytree(CHECKOUT / directory, ".", dirs_exist_ok=True)
-    write(Path(), wanted.files)
-    program, *arguments = shlex.split(wanted.command)
+    program, *arguments = shlex.split(step.command)
     assert program == "kafkalint"
     with monkeypatch.context() as patch:
-        for name, value in {"COLUMNS": "80", **wanted.environment}.items():
+        for name, value in {"COLUMNS": "80", **step.environment}.items():
             patch.setenv(name, value)
-        content = io.BytesIO(wanted.stdin.encode())
+        content = io.BytesIO(step.stdin.encode())
         patch.setattr(sys, "stdin", io.TextIOWrapper(content, encoding="utf-8"))
-        status = run(arguments)
-    said = capsys.readouterr()
-    return Run(wanted.command, status, _plain(said.out), _plain(said.err))
+        result = run_cli(*arguments, files=step.files)
+    return Run(
+        step.command, result.status, _mask_version(result.stdout), _mask_version(result.stderr)
+    )
 
 
-def _plain(text: str) -> str:
+def _mask_version(text: str) -> str:
     return text.replace(__version__, "{version}")

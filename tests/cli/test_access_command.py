@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from itertools import product
 from pathlib import Path
 from random import Random
 from typing import Any
 
 import pytest
+from invocation import CommandResult, run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
-Access = Callable[..., tuple[int, Any]]
+
 FIELDS = (
     "permission",
     "principal",
@@ -28,29 +29,23 @@ EVERYONE = "allow.everyone.if.no.acl.found"
 READER = "ALLOW User:a READ TOPIC LITERAL orders *"
 
 
-@pytest.fixture
-def access(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> Access:
-    def invoke(
-        options: str, lines: Sequence[str] = (), settings: Any = (), **fields: Any
-    ) -> tuple[int, Any]:
-        configs = {
-            key: {"value": value, "source": "STATIC_BROKER_CONFIG", "sensitive": value is None}
-            for key, value in {"node.id": "1", **dict(settings)}.items()
-        }
-        snapshot = {
-            "version": 1,
-            "brokers": [{"id": 1, "host": "kafka", "port": 9092, "configs": configs}],
-            "topics": [{"name": "orders"}],
-            "authorizer": True,
-            "acls": [dict(zip(FIELDS, line.split(), strict=True)) for line in lines],
-        }
-        path = tmp_path / "snapshot.json"
-        path.write_text(json.dumps(snapshot | fields))
-        status = run(["access", "--format=json", f"--from-snapshot={path}", *options.split()])
-        output = capsys.readouterr().out
-        return status, json.loads(output) if output.startswith("{") else output
-
-    return invoke
+def run_access(
+    options: str, lines: Sequence[str] = (), settings: Any = (), **fields: Any
+) -> CommandResult:
+    """Run `kafkalint access` on a snapshot with these ACL lines and broker settings."""
+    configs = {
+        key: {"value": value, "source": "STATIC_BROKER_CONFIG", "sensitive": value is None}
+        for key, value in {"node.id": "1", **dict(settings)}.items()
+    }
+    snapshot = {
+        "version": 1,
+        "brokers": [{"id": 1, "host": "kafka", "port": 9092, "configs": configs}],
+        "topics": [{"name": "orders"}],
+        "authorizer": True,
+        "acls": [dict(zip(FIELDS, line.split(), strict=True)) for line in lines],
+    }
+    Path("snapshot.json").write_text(json.dumps(snapshot | fields))
+    return run_cli("access", "--format=json", "--from-snapshot=snapshot.json", *options.split())
 
 
 def authorize(acls: Sequence[str], is_open: bool, request: tuple[str, str, str, str]) -> bool:
@@ -73,7 +68,7 @@ def authorize(acls: Sequence[str], is_open: bool, request: tuple[str, str, str, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(60))
-def test_both_views_agree_with_brute_force(access: Access, seed: int) -> None:
+def test_both_views_agree_with_brute_force(seed: int) -> None:
     random, is_open = Random(seed), seed % 3 == 0
     choices = (
         ["ALLOW", "ALLOW", "DENY"],
@@ -86,9 +81,11 @@ def test_both_views_agree_with_brute_force(access: Access, seed: int) -> None:
     )
     acls = [" ".join(map(random.choice, choices)) for _ in range(seed // 2)]
     settings = {EVERYONE: str(is_open), "super.users": "User:root;User:*"}
-    topics = {name: access(f"--topic {name}", acls, settings)[1] for name in ("xy", "xyzz", "q")}
+    topics = {
+        name: run_access(f"--topic {name}", acls, settings).json for name in ("xy", "xyzz", "q")
+    }
     users = {
-        name: access(f"--principal {name}", acls, settings)[1]
+        name: run_access(f"--principal {name}", acls, settings).json
         for name in ("User:a", "User:root", "User:other")
     }
     for user, topic, address in product(users, topics, ("10.0.0.1", "10.0.0.2")):
@@ -124,36 +121,40 @@ def test_both_views_agree_with_brute_force(access: Access, seed: int) -> None:
         ("--topic orders", {"authorizer.class.name": "com.example.Roles"}, 3),
     ],
 )
-def test_exit_status(access: Access, options: str, settings: Any, expected: int) -> None:
-    assert access(options, [READER], settings)[0] == expected
+def test_exit_status(options: str, settings: Any, expected: int) -> None:
+    assert run_access(options, [READER], settings).status == expected
 
 
-def test_address_range_needs_a_known_version(access: Access) -> None:
-    assert access("--topic orders", [READER.replace("*", "10.0.0.0/8")])[0] == 3
+def test_address_range_needs_a_known_version() -> None:
+    assert run_access("--topic orders", [READER.replace("*", "10.0.0.0/8")]).status == 3
 
 
-def test_unread_acls_give_no_answer(access: Access) -> None:
-    assert access("--topic orders", acls=None) == (3, "")
+def test_unread_acls_give_no_answer() -> None:
+    result = run_access("--topic orders", acls=None)
+    assert (result.status, result.stdout) == (3, "")
 
 
-def test_everyone_has_full_access_without_authorizer(access: Access) -> None:
-    status, result = access("--topic orders", authorizer=False)
-    [row] = result["principals"]
-    assert (status, row["principal"], len(row["operations"])) == (0, "User:*", len(OPERATIONS))
+def test_everyone_has_full_access_without_authorizer() -> None:
+    result = run_access("--topic orders", authorizer=False)
+    [row] = result.json["principals"]
+    assert result.status == 0
+    assert (row["principal"], len(row["operations"])) == ("User:*", len(OPERATIONS))
 
 
-def test_one_principal_on_one_topic(access: Access) -> None:
-    _, result = access("--topic orders --principal a", [READER, READER.replace(":a", ":b")])
-    assert result["principals"] == [{"principal": "User:a", "operations": ["Read", "Describe"]}]
+def test_one_principal_on_one_topic() -> None:
+    result = run_access("--topic orders --principal a", [READER, READER.replace(":a", ":b")])
+    assert result.json["principals"] == [
+        {"principal": "User:a", "operations": ["Read", "Describe"]}
+    ]
 
 
-def test_text_shows_exceptions_and_escapes_names(access: Access) -> None:
+def test_text_shows_exceptions_and_escapes_names() -> None:
     acls = [
         "ALLOW User:* READ TOPIC LITERAL orders *",
         "DENY User:\x1b[2J ALL TOPIC LITERAL * *",
         "ALLOW User:a WRITE TOPIC PREFIXED or 10.0.0.1",
     ]
-    _, text = access("--topic orders --format=text", acls, {"super.users": None})
+    text = run_access("--topic orders --format=text", acls, {"super.users": None}).stdout
     assert text.splitlines() == [
         "Access to topic orders",
         "                       From         Operations",
@@ -167,7 +168,7 @@ def test_text_shows_exceptions_and_escapes_names(access: Access) -> None:
 
 
 @pytest.mark.parametrize("options", ["--topic orders", "--principal a"])
-def test_write_without_describe_has_a_note(access: Access, options: str) -> None:
+def test_write_without_describe_has_a_note(options: str) -> None:
     acls = [READER.replace("READ", "WRITE"), "DENY User:a DESCRIBE TOPIC LITERAL orders *"]
-    assert "Write without Describe" in access(options, acls)[1]["notes"][0]
-    assert not access(options, acls[:1])[1]["notes"]
+    assert "Write without Describe" in run_access(options, acls).json["notes"][0]
+    assert not run_access(options, acls[:1]).json["notes"]

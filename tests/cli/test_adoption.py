@@ -2,18 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-from directories import commit
+from directories import Tree, commit
+from invocation import Cli
 from ready_clusters import example
 from transcripts import output_of
-
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
 
 MSK = """\
 resource "aws_msk_cluster" "kafka" {
@@ -58,7 +51,7 @@ class TestPassingAlthoughNotReady:
 
         assert report.endswith(f"; passes because findings are {reason}")
 
-    def test_baseline_changes_no_verdict(self, tree: Tree) -> None:
+    def test_baseline_changes_no_verdict(self, tree: Tree, cli: Cli) -> None:
         files = example("vms")
         files["kafka-1/server.properties"] += "num.io.threads=0\n"
         tree(files)
@@ -67,7 +60,7 @@ class TestPassingAlthoughNotReady:
 
         assert "NOT READY: 1 critical finding (all 9 requirements are met)" in report
         assert report.endswith("; passes because findings are in the baseline")
-        assert run(["check", "--baseline", "accepted.json", "--require-ready"]) == 1
+        assert cli("check", "--baseline", "accepted.json", "--require-ready").status == 1
 
     @pytest.mark.parametrize("arguments", [".", "orders --require-ready"])
     def test_failing_run_has_no_reason(self, tree: Tree, arguments: str) -> None:
@@ -87,26 +80,25 @@ def test_footer_offers_the_cluster_with_a_new_finding(tree: Tree) -> None:
 
 
 class TestReportsInFiles:
-    def test_standard_error_has_the_files_and_the_result(self, tree: Tree, capsys: Capture) -> None:
+    def test_standard_error_has_the_files_and_the_result(self, tree: Tree, cli: Cli) -> None:
         tree({"main.tf": MSK})
-        run(["check"])
-        *_, total, verdict = capsys.readouterr().out.splitlines()
+        *_, total, verdict = cli("check").stdout.splitlines()
 
-        assert run(["check", "--format", "sarif=a.sarif", "--format", "html=a.html"]) == 1
+        result = cli("check", "--format", "sarif=a.sarif", "--format", "html=a.html")
+        assert result.status == 1
 
-        out, err = capsys.readouterr()
-        assert out == ""
-        assert err.splitlines() == ["Wrote a.sarif, a.html", total.partition(" · ")[0], verdict]
+        assert result.stdout == ""
+        assert result.stderr.splitlines() == [
+            "Wrote a.sarif, a.html",
+            total.partition(" · ")[0],
+            verdict,
+        ]
 
     @pytest.mark.parametrize("option", ["--quiet", "--format=text", "--format=json"])
-    def test_standard_error_is_otherwise_empty(
-        self, tree: Tree, capsys: Capture, option: str
-    ) -> None:
-        tree({"main.tf": MSK})
+    def test_standard_error_is_otherwise_empty(self, cli: Cli, option: str) -> None:
+        result = cli("check", "--format", "sarif=a.sarif", option, files={"main.tf": MSK})
 
-        run(["check", "--format", "sarif=a.sarif", option])
-
-        assert capsys.readouterr().err == ""
+        assert result.stderr == ""
 
 
 class TestNewBaseline:
@@ -146,14 +138,16 @@ class TestExclusionHint:
             tree({f"{name}/Pulumi.yaml": "name: a\nruntime: nodejs\n", f"{name}/index.ts": program})
         tree({"orders/main.tf": SUPPRESSION + MSK})
 
-    def test_hint_appears_once_and_works(self, tree: Tree, capsys: Capture) -> None:
-        assert run(["check"]) == 3
-        assert capsys.readouterr().out.count(self.HINT) == 1
+    def test_hint_appears_once_and_works(self, tree: Tree, cli: Cli) -> None:
+        result = cli("check")
+        assert result.status == 3
+        assert result.stdout.count(self.HINT) == 1
 
         tree({".kafkalint.yaml": "exclude: [eu/index.ts, us]\n"})
 
-        assert run(["check"]) == 0
-        assert self.HINT not in capsys.readouterr().out
+        result = cli("check")
+        assert result.status == 0
+        assert self.HINT not in result.stdout
 
     @pytest.mark.parametrize(
         ("configuration", "arguments"),
@@ -164,13 +158,11 @@ class TestExclusionHint:
         ],
     )
     def test_hint_is_omitted_where_it_would_not_work(
-        self, tree: Tree, capsys: Capture, configuration: str, arguments: list[str]
+        self, tree: Tree, cli: Cli, configuration: str, arguments: list[str]
     ) -> None:
         tree({".kafkalint.yaml": configuration})
         commit()
 
-        run(["check", *arguments])
-
-        report = capsys.readouterr().out
+        report = cli("check", *arguments).stdout
         assert "not checked" in report
         assert self.HINT not in report

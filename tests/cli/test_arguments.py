@@ -1,4 +1,4 @@
-"""The record of each command has the names and types that click's declarations produce."""
+"""Each command's class of arguments has the same fields and types as its click parameters."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def declared_type(param: click.Parameter) -> Any:
 
 
 def field_types(command: click.Command) -> dict[str, Any]:
-    """Return the fields of a command's record; none if the command has no parameters."""
+    """Return the field types of a command's `args`, or nothing if it has no parameters."""
     assert command.callback is not None
     function = inspect.unwrap(command.callback)
     if not inspect.signature(function).parameters:

@@ -1,13 +1,13 @@
-"""The audit walks the whole way, and knows which clusters the user asked about."""
+"""The audit pipeline: which clusters the given paths select, and what the report contains."""
 
 from __future__ import annotations
 
-import contextlib
 import gc
-from collections.abc import Callable, Mapping, Sequence
-from pathlib import Path
+from collections.abc import Sequence
 
 import pytest
+from directories import Tree
+from invocation import Audit
 
 from kafkalint import readers
 from kafkalint.audit import Options, audit_paths, read_clusters
@@ -17,8 +17,6 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Cluster, Node
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = """\
 broker.id=1
@@ -35,11 +33,11 @@ def cluster(*paths: str, settings_from: Sequence[str] = ()) -> Cluster:
     return Cluster(paths[0], Origin(paths[0]), id=paths[0], nodes=(node,), files=paths)
 
 
-class Source:
-    """Makes a cluster of every file with its suffix, and of the files that it uses.
+class FakeReader:
+    """A fake reader that makes one cluster of each file whose extension is the reader's name.
 
-    A line "use PATH" takes another file in as a part, "put PATH" only settings from it;
-    "say TEXT" gives a notice.
+    In such a file, the line "use PATH" includes another file in the cluster, "put PATH" takes only
+    settings from another file, and "say TEXT" produces a notice.
     """
 
     def __init__(self, name: str) -> None:
@@ -58,17 +56,20 @@ class Source:
             put_in = [path for verb, _, path in words if verb == "put" and workspace.read(path)]
             reading.clusters.append(cluster(file.path, *used, settings_from=put_in))
             reading.consumed.update(used)
-            said = [message for verb, _, message in words if verb == "say"]
+            messages = [message for verb, _, message in words if verb == "say"]
             reading.notices.extend(
-                Notice("unresolved", file.path, 1, verbatim(text)) for text in said
+                Notice("unresolved", file.path, 1, verbatim(text)) for text in messages
             )
         return reading
 
 
+FakeReaders = tuple[FakeReader, FakeReader]
+
+
 @pytest.fixture
-def two(monkeypatch: pytest.MonkeyPatch) -> tuple[Source, Source]:
-    """Two sources in the place of the real ones: for names in .outer and in .inner."""
-    found = (Source("outer"), Source("inner"))
+def fake_readers(monkeypatch: pytest.MonkeyPatch) -> FakeReaders:
+    """Replace the real readers with two fakes, for files that end in .outer and in .inner."""
+    found = (FakeReader("outer"), FakeReader("inner"))
     monkeypatch.setattr(readers, "load", lambda: list(found))
     return found
 
@@ -85,30 +86,30 @@ def notices_of(*paths: str) -> list[tuple[str, str]]:
 
 class TestClusterSelection:
     def test_audits_all_clusters_in_a_directory(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"b.outer": "", "in/a.inner": ""})
 
         assert clusters_of(".") == [("b.outer",), ("in/a.inner",)]
 
     def test_audits_explicit_file_but_not_siblings(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "", "b.outer": "", "c.inner": ""})
 
         assert clusters_of("a.outer") == [("a.outer",)]
-        assert two[0].given == [[("a.outer", True), ("b.outer", False)]]
-        assert two[1].given == []
+        assert fake_readers[0].given == [[("a.outer", True), ("b.outer", False)]]
+        assert fake_readers[1].given == []
 
     def test_explicit_file_selects_every_cluster_that_contains_it(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "use part.outer", "part.outer": "", "other.outer": ""})
 
         assert clusters_of("part.outer") == [("a.outer", "part.outer"), ("part.outer",)]
 
     def test_unclaimed_input_file_selects_the_cluster_that_uses_it(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "put kafka.env", "kafka.env": "", "b.outer": ""})
 
@@ -133,7 +134,7 @@ class TestClusterSelection:
         assert clusters_of("machine2.yml") == every
 
     def test_unused_explicit_file_selects_no_cluster(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "", "b.env": ""})
 
@@ -142,27 +143,27 @@ class TestClusterSelection:
 
 class TestIncludedFiles:
     def test_included_files_are_not_audited_twice(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "use server.inner", "server.inner": "", "other.inner": ""})
 
         assert clusters_of(".") == [("a.outer", "server.inner"), ("other.inner",)]
 
-    def test_reader_excludes_consumed_files(self, tree: Tree, two: tuple[Source, Source]) -> None:
+    def test_reader_excludes_consumed_files(self, tree: Tree, fake_readers: FakeReaders) -> None:
         tree({"a.outer": "use server.inner", "server.inner": "say once", "other.inner": ""})
 
         assert notices_of(".") == []
-        assert two[1].given[-1] == [("other.inner", True)]
+        assert fake_readers[1].given[-1] == [("other.inner", True)]
 
     def test_explicit_fragment_is_audited_within_its_includer(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "use conf/server.inner", "b.outer": "", "conf/server.inner": ""})
 
         assert clusters_of("b.outer", "conf") == [("a.outer", "conf/server.inner"), ("b.outer",)]
 
     def test_fragments_are_audited_alone_when_includer_is_out_of_scope(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "use conf/server.inner", "conf/server.inner": ""})
 
@@ -170,7 +171,7 @@ class TestIncludedFiles:
         assert clusters_of("conf") == [("conf/server.inner",)]
 
     def test_mutually_including_files_are_audited_once(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"a.outer": "use b.inner", "b.inner": "use a.outer"})
 
@@ -178,7 +179,7 @@ class TestIncludedFiles:
 
 
 class TestNotices:
-    def test_sibling_file_notices_are_omitted(self, tree: Tree, two: tuple[Source, Source]) -> None:
+    def test_sibling_file_notices_are_omitted(self, tree: Tree, fake_readers: FakeReaders) -> None:
         tree({"a.outer": "say A", "b.outer": "say B"})
 
         assert notices_of("a.outer") == [("a.outer", "A")]
@@ -193,7 +194,7 @@ class TestNotices:
         ],
     )
     def test_claimed_binary_file_produces_a_notice(
-        self, tree: Tree, two: tuple[Source, Source], path: str, content: bytes, kind: str
+        self, tree: Tree, fake_readers: FakeReaders, path: str, content: bytes, kind: str
     ) -> None:
         here = tree({})
         (here / path).write_bytes(content)
@@ -206,7 +207,7 @@ class TestNotices:
 
 class TestStandardInput:
     def test_stdin_replaces_the_file_at_stdin_filename(
-        self, tree: Tree, two: tuple[Source, Source]
+        self, tree: Tree, fake_readers: FakeReaders
     ) -> None:
         tree({"in/a.outer": "say old", "in/b.outer": ""})
         options = Options(stdin=b"say new", stdin_filename="in/a.outer")
@@ -216,16 +217,16 @@ class TestStandardInput:
         assert [cluster.files for cluster in clusters] == [("in/a.outer",)]
         assert [notice.message for notice in notices] == ["new"]
         assert files.content("in/a.outer") == "say new"
-        assert two[0].given == [[("in/a.outer", True), ("in/b.outer", False)]]
+        assert fake_readers[0].given == [[("in/a.outer", True), ("in/b.outer", False)]]
 
     @pytest.mark.parametrize("options", [Options(), Options(stdin_filename="a.outer")])
     def test_missing_stdin_is_a_usage_error(
-        self, tree: Tree, two: tuple[Source, Source], options: Options
+        self, tree: Tree, fake_readers: FakeReaders, options: Options
     ) -> None:
         with pytest.raises(UsageError, match="does not read standard input"):
             read_clusters(["-"], options)
 
-    def test_stdin_is_audited_only_on_request(self, tree: Tree, two: tuple[Source, Source]) -> None:
+    def test_stdin_is_audited_only_on_request(self, tree: Tree, fake_readers: FakeReaders) -> None:
         tree({})
 
         clusters, _, _ = read_clusters(["."], Options(stdin=b"", stdin_filename="a.outer"))
@@ -234,10 +235,8 @@ class TestStandardInput:
 
 
 class TestReport:
-    def test_broker_report_lists_audited_items(self, tree: Tree) -> None:
-        tree({"conf/server.properties": BROKER})
-
-        report = audit_paths(["."], Options(environment_chosen_by="--env"))
+    def test_broker_report_lists_audited_items(self, audit: Audit) -> None:
+        report = audit({"conf/server.properties": BROKER}, environment_chosen_by="--env")
 
         (found,) = report.clusters
         assert found.files == ("conf/server.properties",)
@@ -247,34 +246,31 @@ class TestReport:
         assert report.passed
         assert not report.incomplete
 
-    def test_keeps_just_the_texts_that_its_locations_are_in(self, tree: Tree) -> None:
-        tree({"conf/server.properties": BROKER, "conf/client.properties": "acks=all\n"})
-
-        report = audit_paths(["."], Options())
+    def test_keeps_just_the_texts_that_its_locations_are_in(self, audit: Audit) -> None:
+        report = audit({"conf/server.properties": BROKER, "conf/client.properties": "acks=all\n"})
 
         assert report.texts == {"conf/server.properties": BROKER}
 
-    def test_empty_input_gives_empty_incomplete_report(self, tree: Tree) -> None:
-        tree({"notes.txt": "no brokers here"})
-
-        report = audit_paths(["."], Options())
+    def test_empty_input_gives_empty_incomplete_report(self, audit: Audit) -> None:
+        report = audit({"notes.txt": "no brokers here"})
 
         assert (report.clusters, report.findings, report.notices) == ((), (), [])
         assert report.incomplete
 
-    def test_unreadable_kafka_file_makes_report_incomplete(self, tree: Tree) -> None:
+    def test_unreadable_kafka_file_makes_report_incomplete(self, tree: Tree, audit: Audit) -> None:
         here = tree({"conf/server.properties": BROKER})
         (here / "kafka-compose.yaml").write_bytes(b"services:\n  kafka: {image: kafka}\x00\x01")
 
-        report = audit_paths(["."], Options())
+        report = audit()
 
         assert report.clusters
         assert report.incomplete
 
-    def test_report_is_deterministic(self, tree: Tree) -> None:
+    def test_report_is_deterministic(self, tree: Tree, audit: Audit) -> None:
         tree({f"{name}/server.properties": BROKER for name in ("b", "a", "c")})
 
-        first, second = (audit_paths(["."], Options()) for _ in range(2))
+        first = audit()
+        second = audit()
 
         assert [cluster.id for cluster in first.clusters] == [
             "a/server.properties",
@@ -285,30 +281,28 @@ class TestReport:
             (f.fingerprint, f.message) for f in second.findings
         ]
 
-    def test_takes_the_users_word_for_the_version(self, tree: Tree) -> None:
-        tree({"server.properties": BROKER})
-
-        report = audit_paths(["."], Options(kafka_version="3.9"))
+    def test_uses_the_supplied_kafka_version(self, audit: Audit) -> None:
+        report = audit({"server.properties": BROKER}, kafka_version="3.9")
 
         assert report.clusters[0].nodes[0].version.data == "3.9"
 
-    def test_judges_by_the_chosen_rules_alone(self, tree: Tree) -> None:
+    def test_runs_only_the_selected_rules(self, tree: Tree, audit: Audit) -> None:
         tree({"server.properties": BROKER})
-        every = audit_paths(["."], Options())
+        every = audit()
         rule = every.findings[0].rule.id
 
-        only = audit_paths(["."], Options(select=(rule,)))
-        without = audit_paths(["."], Options(ignore=(rule,)))
+        only = audit(select=(rule,))
+        without = audit(ignore=(rule,))
 
         assert {finding.rule.id for finding in only.findings} == {rule}
         assert len(only.rules) == 1
         assert rule not in {finding.rule.id for finding in without.findings}
         assert len(without.rules) == len(every.rules) - 1
 
-    def test_omits_excluded_paths(self, tree: Tree) -> None:
+    def test_omits_excluded_paths(self, tree: Tree, audit: Audit) -> None:
         tree({"a/server.properties": BROKER, "tests/server.properties": BROKER})
 
-        report = audit_paths(["."], Options(exclude=("tests/",)))
+        report = audit(exclude=("tests/",))
 
         assert [cluster.id for cluster in report.clusters] == ["a/server.properties"]
 
@@ -328,26 +322,25 @@ def test_the_garbage_collector_is_left_as_it_was(tree: Tree, enabled: bool) -> N
         (gc.enable if was_enabled else gc.disable)()
 
 
-def test_errors_in_sibling_files_are_not_reported(tmp_path: Path) -> None:
-    """One file of a cluster is asked about; the others only say what the cluster is."""
+def test_errors_in_sibling_files_are_not_reported(tree: Tree, audit: Audit) -> None:
+    """If only one file of a cluster is given, the cluster's other files are read as context."""
     voters = "controller.quorum.voters=1@c1.example.com:9093\n"
-    controller = tmp_path / "controller.properties"
-    controller.write_text(
+    controller = (
         f"process.roles=controller\nnode.id=1\n{voters}"
         "listeners=CONTROLLER://:9093\ncontroller.listener.names=CONTROLLER\n"
     )
-    (tmp_path / "broker.properties").write_text(
+    broker = (
         f"process.roles=broker\nnode.id=2\n{voters}"
         "listeners=PLAINTEXT://:9092\ncontroller.listener.names=CONTROLLER\n"
         "auto.create.topics.enable=true\n"
     )
-    with contextlib.chdir(tmp_path):
-        alone = audit_paths(["controller.properties"], Options(pedantic=True))
-        together = audit_paths(["."], Options(pedantic=True))
-    assert len(alone.clusters[0].nodes) == 2
-    assert {"quorum-too-small"} <= {finding.rule.id for finding in alone.findings}
-    assert "auto-create-topics-enabled" not in {finding.rule.id for finding in alone.findings}
-    assert "auto-create-topics-enabled" in {finding.rule.id for finding in together.findings}
+    tree({"controller.properties": controller, "broker.properties": broker})
+    one_file = audit(paths=["controller.properties"], pedantic=True)
+    all_files = audit(pedantic=True)
+    assert len(one_file.clusters[0].nodes) == 2
+    assert {"quorum-too-small"} <= {finding.rule.id for finding in one_file.findings}
+    assert "auto-create-topics-enabled" not in {finding.rule.id for finding in one_file.findings}
+    assert "auto-create-topics-enabled" in {finding.rule.id for finding in all_files.findings}
 
 
 def test_control_character_hides_no_broker(tree: Tree) -> None:

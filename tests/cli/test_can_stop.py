@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import random
 from collections.abc import Iterator
 from pathlib import Path
@@ -10,9 +9,10 @@ from typing import Any
 
 import pytest
 from fake_cluster import FakeCluster
+from invocation import Cli, CommandResult, run_cli
 from msgspec.structs import replace
 
-from kafkalint.cli import can_stop, run, running_cluster
+from kafkalint.cli import can_stop, running_cluster
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import verbatim
@@ -34,15 +34,12 @@ from kafkalint.readers.live.snapshot import (
     to_json,
 )
 
-Capture = pytest.CaptureFixture[str]
+pytestmark = pytest.mark.usefixtures("tree")
+
+
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b"}
 MIN_ISR = "min.insync.replicas"
 OVERRIDE, STATIC = "DYNAMIC_TOPIC_CONFIG", "STATIC_BROKER_CONFIG"
-
-
-@pytest.fixture(autouse=True)
-def _in_temporary_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def broker(number: int, settings: dict[str, str] | None = None) -> Broker:
@@ -51,18 +48,18 @@ def broker(number: int, settings: dict[str, str] | None = None) -> Broker:
     return Broker(number, f"kafka-{number}", 9092, RACKS[number], False, configs)
 
 
-def topic(*isr: int, least: int = 2, unclean: bool = False, **fields: Any) -> Topic:
+def topic(*isr: int, min_isr: int = 2, unclean: bool = False, **fields: Any) -> Topic:
     configs = {
-        MIN_ISR: Config(str(least), OVERRIDE),
+        MIN_ISR: Config(str(min_isr), OVERRIDE),
         "unclean.leader.election.enable": Config(str(unclean).lower(), OVERRIDE),
     }
     part = replace(Partition(0, isr[0], (1, 2, 3), isr), **fields)
     return Topic("orders", partitions=(part,), configs=configs)
 
 
-def quorum(silence: dict[int, int]) -> Quorum:
-    """Return voters with their seconds since the last fetch; the first one leads."""
-    times = {number: 10**12 - 1000 * seconds for number, seconds in silence.items()}
+def quorum(seconds_since_fetch: dict[int, int]) -> Quorum:
+    """Return a quorum from the seconds since each voter's last fetch; the first voter leads."""
+    times = {number: 10**12 - 1000 * seconds for number, seconds in seconds_since_fetch.items()}
     voters = tuple(
         QuorumMember(number, "", 9, 0, at, at, (Endpoint("C", f"kafka-{number}", 9093),))
         for number, at in times.items()
@@ -75,9 +72,9 @@ def snapshot(*listed: Topic, **fields: Any) -> Snapshot:
     return replace(Snapshot(complete=True, brokers=brokers, topics=listed), **fields)
 
 
-def status(state: Snapshot, arguments: str) -> int:
+def run_can_stop(state: Snapshot, arguments: str) -> CommandResult:
     Path("snapshot.json").write_bytes(to_json(state))
-    return run(["can-stop", "--from-snapshot", "snapshot.json", *arguments.split()])
+    return run_cli("can-stop", "--from-snapshot", "snapshot.json", *arguments.split())
 
 
 HEALTHY = topic(1, 2, 3)
@@ -143,17 +140,17 @@ CASES = {
 
 @pytest.mark.parametrize(("state", "arguments", "expected"), CASES.values(), ids=CASES)
 def test_exit_status(state: Snapshot, arguments: str, expected: int) -> None:
-    assert status(state, arguments) == expected
+    assert run_can_stop(state, arguments).status == expected
 
 
 @pytest.mark.parametrize(("offset", "expected"), [(10**6, 0), (10, 1), (-1, 1)])
 def test_voter_lag_is_derived_from_offsets(offset: int, expected: int) -> None:
     voters = (QuorumMember(7, "", 10**6), QuorumMember(8, "", 10**6), QuorumMember(9, "", offset))
-    assert status(snapshot(quorum=Quorum(7, 1, 10**6, voters)), "8") == expected
+    assert run_can_stop(snapshot(quorum=Quorum(7, 1, 10**6, voters)), "8").status == expected
 
 
 @pytest.mark.slow
-def test_agrees_with_brute_force(capsys: Capture) -> None:
+def test_agrees_with_brute_force() -> None:
     for draw in map(random.Random, range(200)):
         alive = {*RACKS} - {draw.randint(2, 9)}
         stopped, rack = {*draw.sample(sorted(alive), draw.randint(0, 2))}, draw.choice("ab")
@@ -161,22 +158,23 @@ def test_agrees_with_brute_force(capsys: Capture) -> None:
         stopped = stopped or {number for number in RACKS if RACKS[number] == rack}
         topics, offline, refusing = [], [], []
         for name in ("__consumer_offsets", "orders"):
-            replicas, least = draw.sample([*RACKS], draw.randint(1, 5)), draw.randint(1, 3)
+            replicas, min_isr = draw.sample([*RACKS], draw.randint(1, 5)), draw.randint(1, 3)
             isr = [number for number in replicas if number in alive and draw.random() < 0.8]
             part = Partition(0, [*isr, -1][0], tuple(replicas), tuple(isr or replicas[:1]))
-            config = Config(str(least), draw.choice([OVERRIDE, STATIC, "DEFAULT_CONFIG"]))
+            config = Config(str(min_isr), draw.choice([OVERRIDE, STATIC, "DEFAULT_CONFIG"]))
             topics.append(Topic(name, partitions=(part,), configs={MIN_ISR: config}))
             if isr and stopped.issuperset(isr):
                 offline.append({"topic": name, "partition": 0})
-            elif len({*isr} - stopped) < min(least, len(replicas)) <= len(isr):
+            elif len({*isr} - stopped) < min(min_isr, len(replicas)) <= len(isr):
                 refusing.append({"topic": name, "partition": 0})
         voters = quorum({number: 0 if number in alive else 60 for number in (1, 2, 3)})
         is_lost = len({1, 2, 3} & alive - stopped) < 2
         state = snapshot(*topics, brokers=tuple(map(broker, alive)), quorum=voters)
         is_safe = not (offline or refusing or is_lost)
 
-        assert status(state, f"--format json {arguments}") == (0 if is_safe else 1)
-        assert json.loads(capsys.readouterr().out) == {
+        result = run_can_stop(state, f"--format json {arguments}")
+        assert result.status == (0 if is_safe else 1)
+        assert result.json == {
             "safe": is_safe,
             "offline": offline,
             "refusing_writes": refusing,
@@ -190,39 +188,37 @@ def test_min_isr_cap_depends_on_version(
 ) -> None:
     monkeypatch.setattr(nodes, "inferred_release", lambda *_: known(version))
 
-    assert status(snapshot(topic(1, 2, 3, least=4)), "1") == expected
+    assert run_can_stop(snapshot(topic(1, 2, 3, min_isr=4)), "1").status == expected
 
 
 def test_configured_zones_locate_controllers() -> None:
     Path(".kafkalint.yaml").write_text("zones: {a: [kafka-7, kafka-8], b: [kafka-9]}")
     state = snapshot(HEALTHY, quorum=DEDICATED)
 
-    assert [status(state, f"zone:{name}") for name in "abc"] == [1, 0, 0]
+    assert [run_can_stop(state, f"zone:{name}").status for name in "abc"] == [1, 0, 0]
 
 
-def test_unclean_election_is_reported(capsys: Capture) -> None:
-    assert status(snapshot(topic(1, least=1, unclean=True)), "1") == 0
-    assert "may lose records" in capsys.readouterr().out
+def test_unclean_election_is_reported() -> None:
+    result = run_can_stop(snapshot(topic(1, min_isr=1, unclean=True)), "1")
+    assert result.status == 0
+    assert "may lose records" in result.stdout
 
 
-def test_text_lists_partitions_without_control_characters(capsys: Capture) -> None:
-    status(snapshot(topic(1, 2), replace(topic(1), name="x\x1b[2J")), "1")
-
-    text = capsys.readouterr().out
+def test_text_lists_partitions_without_control_characters() -> None:
+    text = run_can_stop(snapshot(topic(1, 2), replace(topic(1), name="x\x1b[2J")), "1").stdout
     assert text.endswith("  1 partition would reject acks=all writes\n    orders: 0\n")
     assert "\x1b" not in text
 
 
 @pytest.mark.parametrize(("voters", "order"), [(DEDICATED, "8 9 1 4 2 5 3 7"), (None, "1 4 5 3 2")])
-def test_active_controller_restarts_last(
-    voters: Quorum | None, order: str, capsys: Capture
-) -> None:
-    assert status(snapshot(HEALTHY, quorum=voters, controller_id=2), "") == 0
-    assert f"order: {order}\n" in capsys.readouterr().out
+def test_active_controller_restarts_last(voters: Quorum | None, order: str) -> None:
+    result = run_can_stop(snapshot(HEALTHY, quorum=voters, controller_id=2), "")
+    assert result.status == 0
+    assert f"order: {order}\n" in result.stdout
 
 
-def test_wait_outlasts_errors_and_unsafe_states(monkeypatch: pytest.MonkeyPatch) -> None:
-    states = [topic(1, 2), None, topic(1, least=1, unclean=True), HEALTHY]
+def test_wait_outlasts_errors_and_unsafe_states(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
+    states = [topic(1, 2), None, topic(1, min_isr=1, unclean=True), HEALTHY]
 
     def read(*_: object) -> Snapshot:
         if (state := states.pop(0)) is None:
@@ -232,23 +228,25 @@ def test_wait_outlasts_errors_and_unsafe_states(monkeypatch: pytest.MonkeyPatch)
     monkeypatch.setattr(running_cluster, "read_snapshot", read)
     monkeypatch.setattr(can_stop, "POLL_SECONDS", 0)
 
-    assert run(["can-stop", "--wait", "600", "1"]) == 0
+    assert cli("can-stop", "--wait", "600", "1").status == 0
     assert not states
 
 
 def test_excepted_topics_are_listed_without_waiting(
-    monkeypatch: pytest.MonkeyPatch, capsys: Capture
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     states = [snapshot(topic(1))]
     monkeypatch.setattr(running_cluster, "read_snapshot", lambda *_: states.pop())
 
-    assert run(["can-stop", "--wait=600", "--except-topic=orders", "1"]) == 0
-    assert "1 excepted partition would go offline\n    orders: 0" in capsys.readouterr().out
+    result = cli("can-stop", "--wait=600", "--except-topic=orders", "1")
+    assert result.status == 0
+    assert "1 excepted partition would go offline\n    orders: 0" in result.stdout
 
 
-def test_unreachable_cluster_is_unknown_after_waiting(capsys: Capture) -> None:
-    assert run(["can-stop", "--bootstrap=127.0.0.1:1", "--wait=0.2", "--format=json", "1"]) == 3
-    assert json.loads(capsys.readouterr().out)["safe"] is False
+def test_unreachable_cluster_is_unknown_after_waiting(cli: Cli) -> None:
+    result = cli("can-stop", "--bootstrap=127.0.0.1:1", "--wait=0.2", "--format=json", "1")
+    assert result.status == 3
+    assert result.json["safe"] is False
 
 
 @pytest.fixture
@@ -293,13 +291,14 @@ ENSEMBLE = "kafka-1,kafka-2,kafka-3"
     ],
 )
 def test_zone_needs_a_majority_of_zookeeper_outside_it(
-    state: Snapshot, target: str, expected: int, text: str, capsys: Capture
+    state: Snapshot, target: str, expected: int, text: str
 ) -> None:
-    assert status(state, target) == expected
-    assert text in " ".join(capsys.readouterr().out.split())
+    result = run_can_stop(state, target)
+    assert result.status == expected
+    assert text in " ".join(result.stdout.split())
 
 
 def test_zookeeper_alias_is_located_by_its_probe() -> None:
     probe = OpenPort("zk", 2181, "zookeeper", broker=2, answers=True)
 
-    assert status(replace(with_zookeeper("zk"), open_ports=(probe,)), "zone:b") == 1
+    assert run_can_stop(replace(with_zookeeper("zk"), open_ports=(probe,)), "zone:b").status == 1

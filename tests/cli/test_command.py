@@ -1,4 +1,4 @@
-"""The program as a process: bugs, signals, pipes, encodings, and what it loads."""
+"""The kafkalint process: crashes, signals, broken pipes and output encodings."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import Tree
+from invocation import Cli
 
 from kafkalint import audit, reporters
-from kafkalint.cli import run
 from kafkalint.knowledge import versions
 
 BROKER = "process.roles=broker,controller\nnode.id=1\nmin.insync.replicas=1\n"
@@ -22,12 +23,9 @@ PROGRAM = [sys.executable, "-m", "kafkalint"]
 
 
 @pytest.fixture
-def broker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A working directory with one broker's file."""
-    monkeypatch.chdir(tmp_path)
-    path = tmp_path / "server.properties"
-    path.write_text(BROKER, encoding="utf-8")
-    return path
+def broker(tree: Tree) -> Path:
+    """Write a broker's server.properties into the working directory, and return its path."""
+    return tree({"server.properties": BROKER}) / "server.properties"
 
 
 def environment(checkout: Path, **more: str) -> dict[str, str]:
@@ -43,34 +41,33 @@ class TestBugs:
 
         monkeypatch.setattr("kafkalint.cli.check.audit_with_sources", audit_paths)
 
-    def test_crash_prints_bug_report_instructions(
-        self, bug: None, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        assert run(["check"]) == 70
-        told = capsys.readouterr().err
-        assert "this is a bug in kafkalint, not in your files: KeyError at cli/check.py:" in told
-        assert "Please report it" in told
-        assert "Python 3." in told
-        assert "Traceback" not in told
+    def test_crash_prints_bug_report_instructions(self, cli: Cli, bug: None) -> None:
+        result = cli("check")
+        assert result.status == 70
+        assert (
+            "this is a bug in kafkalint, not in your files: KeyError at cli/check.py:"
+            in result.stderr
+        )
+        assert "Please report it" in result.stderr
+        assert "Python 3." in result.stderr
+        assert "Traceback" not in result.stderr
 
-    def test_crash_output_omits_file_content(
-        self, bug: None, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        run(["check"])
-        assert "hunter2" not in capsys.readouterr().err
+    def test_crash_output_omits_file_content(self, cli: Cli, bug: None) -> None:
+        result = cli("check")
+        assert "hunter2" not in result.stderr
 
     def test_traceback_is_available_on_request(
-        self, bug: None, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+        self, cli: Cli, bug: None, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("KAFKALINT_DEBUG", "1")
-        assert run(["check"]) == 70
-        told = capsys.readouterr().err
-        assert "Traceback (most recent call last)" in told
-        assert "hunter2" not in told
+        result = cli("check")
+        assert result.status == 70
+        assert "Traceback (most recent call last)" in result.stderr
+        assert "hunter2" not in result.stderr
 
 
-def heed_interrupts() -> None:
-    """What runs in the background has inherited that interrupts are to be ignored."""
+def restore_sigint() -> None:
+    """Restore the default SIGINT handler, because background jobs inherit an ignored SIGINT."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 
@@ -106,7 +103,7 @@ def console_script(checkout: Path) -> list[str]:
     return [sys.executable, "-c", f"from {module} import {function}; {function}()"]
 
 
-class TestEndings:
+class TestTermination:
     @pytest.mark.slow
     @pytest.mark.parametrize("imports", [0, 20, 200])
     @pytest.mark.parametrize("start", ["script", "module"])
@@ -127,15 +124,14 @@ class TestEndings:
 
         assert (done.returncode, done.stderr) == (130, "kafkalint: interrupted\n")
 
-    def test_ctrl_c_ends_quietly(
-        self, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-    ) -> None:
+    def test_ctrl_c_ends_quietly(self, cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
         def interrupted(*_: Any) -> None:
             raise KeyboardInterrupt
 
         monkeypatch.setattr("kafkalint.cli.check.audit_with_sources", interrupted)
-        assert run(["check"]) == 130
-        assert capsys.readouterr().err.strip() == "kafkalint: interrupted"
+        result = cli("check")
+        assert result.status == 130
+        assert result.stderr.strip() == "kafkalint: interrupted"
 
     @pytest.mark.slow
     def test_a_real_interrupt_ends_quietly_too(self, broker: Path, checkout: Path) -> None:
@@ -147,15 +143,15 @@ class TestEndings:
             stderr=subprocess.PIPE,
             env=environment(checkout, PYTHONUNBUFFERED="1"),
             text=True,
-            preexec_fn=heed_interrupts,
+            preexec_fn=restore_sigint,
         ) as process:
             assert process.stdin
-            process.stdin.write("#" * 100_000)  # more than a pipe holds: it has begun to read
+            process.stdin.write("#" * 100_000)  # Blocks until the process reads.
             process.stdin.flush()
             process.send_signal(signal.SIGINT)
-            _, told = process.communicate()
+            _, stderr = process.communicate()
         assert process.returncode == 130
-        assert told.strip() == "kafkalint: interrupted"
+        assert stderr.strip() == "kafkalint: interrupted"
 
     @pytest.mark.slow
     @pytest.mark.parametrize("command", ["check", "rules", "explain min-isr-blocks-writes"])
@@ -247,13 +243,16 @@ def test_package_runs_as_a_module(checkout: Path) -> None:
     assert done.stdout.startswith("kafkalint ")
 
 
-def test_version_has_the_date_of_the_release_data(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["--version"]) == 0
-    assert f"as of {versions.data_date()}" in capsys.readouterr().out
+def test_version_has_the_date_of_the_release_data(cli: Cli) -> None:
+    result = cli("--version")
+    assert result.status == 0
+    assert f"as of {versions.data_date()}" in result.stdout
     assert versions.data_date() <= versions.AS_OF
 
 
-def test_several_reports_are_of_one_audit(broker: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_several_reports_are_of_one_audit(
+    cli: Cli, broker: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     calls = []
     run_audit = audit.audit_with_sources
 
@@ -262,7 +261,7 @@ def test_several_reports_are_of_one_audit(broker: Path, monkeypatch: pytest.Monk
         return run_audit(*arguments)
 
     monkeypatch.setattr("kafkalint.cli.check.audit_with_sources", counted)
-    run(["check", "--format", "json=a.json", "--format", "sarif=b.sarif", "--format", "text=c.txt"])
+    cli("check", "--format", "json=a.json", "--format", "sarif=b.sarif", "--format", "text=c.txt")
     assert len(calls) == 1
     assert json.loads(Path("a.json").read_text(encoding="utf-8"))["findings"]
     assert json.loads(Path("b.sarif").read_text(encoding="utf-8"))["runs"][0]["results"]
@@ -272,20 +271,16 @@ def test_several_reports_are_of_one_audit(broker: Path, monkeypatch: pytest.Monk
 @pytest.mark.slow
 @pytest.mark.parametrize("form", reporters.names())
 def test_no_report_of_the_example_holds_a_secret(
-    form: str,
-    checkout: Path,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
+    cli: Cli, form: str, checkout: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(checkout)
     everything = ("--full", "--env", "production", "--show", "passed,unknown,suppressed")
-    run(["check", "examples/webshop", "--format", form, *everything])
-    told = capsys.readouterr().out
-    assert "control-port-exposed" in told
+    report = cli("check", "examples/webshop", "--format", form, *everything).stdout
+    assert "control-port-exposed" in report
     for secret in ("tls-2021", "Jae3-iequ8-ohng", "winter-2023", "change-me-before-launch"):
         assert any(
             secret in path.read_text()
             for path in (checkout / "examples").rglob("*.*")
             if path.is_file()
         )
-        assert secret not in told
+        assert secret not in report

@@ -1,12 +1,8 @@
-"""A Compose file is for laptops if a deployment beside it fails the run as not checked."""
+"""A Compose file counts as development if an unchecked deployment beside it fails the run."""
 
 from __future__ import annotations
 
-import json
-
 import pytest
-
-from kafkalint.cli import run
 
 COMPOSE = "services: {kafka: {image: 'apache/kafka:4.1.1'}}\n"
 MACHINES = """\
@@ -27,9 +23,8 @@ PULUMI = {"infra/Pulumi.yaml": "name: orders\nruntime: nodejs\n", "infra/index.t
         ({"infra/staging/main.tf": MACHINES}, [], "production"),
     ],
 )
-def test_environment_of_compose(tree, capsys, files, options, environment):
-    tree({"compose.yml": COMPOSE, **files})
-    status = run(["check", ".", "--format=json", *options])
-    (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+def test_environment_of_compose(cli, files, options, environment):
+    result = cli("check", ".", "--format=json", *options, files={"compose.yml": COMPOSE, **files})
+    (cluster,) = result.json["clusters"]
     assert cluster["environment"] == environment
-    assert status != 0
+    assert result.status != 0

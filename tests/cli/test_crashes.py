@@ -1,19 +1,20 @@
-"""A crash costs the part of the audit that it happens in, and never the report."""
+"""A crash loses only the affected part of the audit; the report is still written."""
 
 from __future__ import annotations
 
 import json
 import subprocess
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import Tree
+from invocation import Cli, run_cli
 
 from kafkalint import reporters
 from kafkalint.audit import evaluation, linking
-from kafkalint.cli import run
 from kafkalint.engine import environments, readiness
 from kafkalint.engine.comparison import effects
 from kafkalint.engine.evaluation import grouping, ordering
@@ -27,8 +28,6 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic, to_json
 from kafkalint.reporters import html
 from kafkalint.reporters.redaction import Redaction
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = """\
 services:
@@ -54,15 +53,15 @@ resource "kafka_topic" "waybills" {
 FILES = {"orders/compose.yml": BROKER, "payments/compose.yml": BROKER, "topics/main.tf": TOPIC}
 
 
-class Outcome:
-    """What a command line left: its status, the JSON report and what it printed."""
+class CheckRun:
+    """Run `kafkalint check`, and keep its exit status, JSON report, text report and stderr."""
 
-    def __init__(self, capsys: pytest.CaptureFixture[str], *arguments: str) -> None:
-        self.status = run(
-            ["check", "--format", "json=report.json", "--format=text", "--full", *arguments]
-        )
-        text, self.errors = capsys.readouterr()
-        self.text = " ".join(text.split())  # lines break anywhere
+    def __init__(self, *arguments: str) -> None:
+        formats = ("--format=json=report.json", "--format=text")
+        result = run_cli("check", *formats, "--full", *arguments)
+        self.status = result.status
+        self.errors = result.stderr
+        self.text = " ".join(result.stdout.split())  # Undo the line wrapping.
         self.report: Any = json.loads(Path("report.json").read_text())
 
     @property
@@ -79,7 +78,7 @@ def crash(*_: Any, **__: Any) -> Any:
 
 
 def crash_at(path: str, read: Callable[..., Reading]) -> Callable[..., Reading]:
-    """`read`, crashing where `path` is among the files."""
+    """Wrap a reader's `read` function so that it crashes if it is given the file `path`."""
 
     def reading(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         assert all(file.path != path for file in files)
@@ -95,16 +94,16 @@ def _files(tree: Tree) -> None:
 
 @pytest.mark.slow
 def test_a_crash_says_that_it_is_a_bug_where_it_is_and_how_to_report_it(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(failure_outcomes, "replication_factor", crash)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     notice = next(each for each in outcome.crashes if each["path"] == "topics/main.tf")
     assert notice["line"] == 1
-    place = "model/facts/availability/failure_outcomes.py:"
-    told = f"this is a bug in kafkalint, not in your files: ValueError at {place}"
-    assert notice["message"].startswith(told)
+    location = "model/facts/availability/failure_outcomes.py:"
+    prefix = f"this is a bug in kafkalint, not in your files: ValueError at {location}"
+    assert notice["message"].startswith(prefix)
     assert "while checking " in notice["message"]
     assert "Please report it" in notice["message"]
     assert "this is a bug in kafkalint" in outcome.text
@@ -114,13 +113,13 @@ def test_a_crash_says_that_it_is_a_bug_where_it_is_and_how_to_report_it(
 @pytest.mark.slow
 @pytest.mark.parametrize("error", [ValueError, RecursionError, MemoryError, KeyError])
 def test_a_fact_that_crashes_leaves_the_other_rules(
-    error: type[Exception], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    error: type[Exception], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(_: object) -> None:
         raise error
 
     monkeypatch.setattr(topics, "effective", broken)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert outcome.status == 1
     assert outcome.crashes
@@ -133,17 +132,17 @@ def test_a_fact_that_crashes_leaves_the_other_rules(
 class TestLimits:
     @pytest.mark.parametrize("step", ["__init__", "report"])
     def test_nothing_is_shown_if_redaction_fails(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], step: str
+        self, monkeypatch: pytest.MonkeyPatch, step: str
     ) -> None:
         monkeypatch.setattr(Redaction, step, crash)
-        outcome = Outcome(capsys)
+        outcome = CheckRun()
 
         assert (outcome.status, outcome.report["clusters"]) == (70, [])
 
     @pytest.mark.slow
     @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such limit")
     @pytest.mark.parametrize("command", ["check", "fix"])
-    def test_a_command_ends_that_no_other_limit_stops(self, command: str) -> None:
+    def test_processor_time_limit_ends_an_endless_command(self, command: str) -> None:
         program = (
             "from kafkalint import cli\n"
             "from kafkalint.core import limits\n"
@@ -159,12 +158,10 @@ class TestLimits:
 
 
 @pytest.mark.slow
-def test_subjects_that_cannot_be_listed_leave_the_others(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert Outcome(capsys).paths("client-listener-plaintext")
+def test_subjects_that_cannot_be_listed_leave_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert CheckRun().paths("client-listener-plaintext")
     monkeypatch.setitem(SUBJECTS, "topic", crash)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     messages = [notice["message"] for notice in outcome.crashes]
     assert sum("while listing each topic" in message for message in messages) == 3
@@ -173,20 +170,16 @@ def test_subjects_that_cannot_be_listed_leave_the_others(
     assert outcome.paths("client-listener-plaintext")
 
 
-def test_a_file_that_a_source_crashes_at_leaves_the_others(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_file_that_a_source_crashes_at_leaves_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert outcome.status == 1
     assert [notice["path"] for notice in outcome.crashes] == ["payments/compose.yml"]
     assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
 
 
-def test_files_that_a_source_crashes_at_together_lose_one(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_files_that_a_source_crashes_at_together_lose_one(monkeypatch: pytest.MonkeyPatch) -> None:
     read = compose.read
 
     def reading(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -194,36 +187,34 @@ def test_files_that_a_source_crashes_at_together_lose_one(
         return read(files, workspace)
 
     monkeypatch.setattr(compose, "read", reading)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert [notice["path"] for notice in outcome.crashes] == ["payments/compose.yml"]
     assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
 
 
 @pytest.mark.slow
-def test_a_parser_that_panics_leaves_the_other_files(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_parser_that_panics_leaves_the_other_files(tree: Tree) -> None:
     alert = f'{{alert: KafkaDown, expr: "kafka_brokers < 3", for: "{"9" * 20}"}}'
     tree({"alerts.yml": f"groups: [{{name: kafka, rules: [{alert}]}}]\n"})
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert [notice["path"] for notice in outcome.crashes] == ["alerts.yml"]
     assert len(outcome.paths("client-listener-plaintext")) == 2
 
 
 def test_a_file_that_cannot_be_recognised_leaves_the_others(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(terraform, "claims", lambda path, content: path.endswith(".tf") and 1 / 0)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert [notice["path"] for notice in outcome.crashes] == ["topics/main.tf"]
     assert len(outcome.report["clusters"]) == 2
 
 
 def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     names = identity.container_names
 
@@ -232,7 +223,7 @@ def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
         return names(cluster)
 
     monkeypatch.setattr(identity, "container_names", container_names)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert outcome.status == 1
     assert [notice["path"] for notice in outcome.crashes] == ["payments/compose.yml"]
@@ -245,10 +236,10 @@ def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
     ["_losses.outcomes", "_locations.is_plain_value", "_entries.distinct_fixes", "_state.rows"],
 )
 def test_a_part_of_the_text_that_crashes_leaves_the_others(
-    part: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    part: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(f"kafkalint.reporters.{part}", crash)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert outcome.status == 1
     assert "this is a bug in kafkalint" in outcome.text
@@ -258,39 +249,39 @@ def test_a_part_of_the_text_that_crashes_leaves_the_others(
 
 @pytest.mark.parametrize("part", ["matrix.padded", "matrix._mark"])
 def test_a_part_of_the_short_report_that_crashes_leaves_the_others(
-    part: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    cli: Cli, part: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(f"kafkalint.reporters.text.{part}", crash)
 
-    assert run(["check", "--env=production", "--format=text"]) == 1
-    text = capsys.readouterr().out
-    assert "of 3 production clusters; " in text.splitlines()[-1]
-    assert "this is a bug in kafkalint" in " ".join(text.split())
-    assert "critical[no-client-authentication]" in text
+    result = cli("check", "--env=production", "--format=text")
+    assert result.status == 1
+    assert "of 3 production clusters; " in result.stdout.splitlines()[-1]
+    assert "this is a bug in kafkalint" in " ".join(result.stdout.split())
+    assert "critical[no-client-authentication]" in result.stdout
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["json", "sarif"])
 def test_a_format_that_crashes_leaves_the_others(
-    name: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    cli: Cli, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reporters.load(name), "write", crash)
     formats = [f"--format={each}={each}.out" for each in ("json", "sarif")]
 
-    assert run(["check", "--full", "--format=text", *formats]) == 1
-    text, errors = capsys.readouterr()
-    assert "client-listener-plaintext" in text
-    assert f"while writing the {name} report" in errors
+    result = cli("check", "--full", "--format=text", *formats)
+    assert result.status == 1
+    assert "client-listener-plaintext" in result.stdout
+    assert f"while writing the {name} report" in result.stderr
     assert [path.name for path in Path().glob("*.out")] == [
         "sarif.out" if name == "json" else "json.out"
     ]
 
 
 def test_a_text_report_that_crashes_is_told_on_standard_error(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(reporters.load("text"), "write", crash)
-    outcome = Outcome(capsys)
+    outcome = CheckRun()
 
     assert outcome.status == 1
     assert outcome.text == ""
@@ -298,46 +289,44 @@ def test_a_text_report_that_crashes_is_told_on_standard_error(
     assert outcome.report["findings"]
 
 
-def test_a_crash_without_findings_that_count_exits_70(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+def test_a_crash_without_findings_that_count_exits_70(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
+
+    assert CheckRun("--fail-on=never", "--allow-incomplete").status == 70
+
+
+def test_the_sarif_report_has_a_crash_as_an_error(
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
-
-    assert Outcome(capsys, "--fail-on=never", "--allow-incomplete").status == 70
-
-
-def test_the_sarif_report_has_a_crash_as_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
-    run(["check", "--format=sarif=report.sarif"])
+    cli("check", "--format=sarif=report.sarif")
 
     (invocation,) = json.loads(Path("report.sarif").read_text())["runs"][0]["invocations"]
-    told = [
+    levels = [
         each["level"]
         for each in invocation["toolExecutionNotifications"]
         if each["descriptor"]["id"] == "kafkalint/bug"
     ]
-    assert told == ["error"]
+    assert levels == ["error"]
     assert invocation["executionSuccessful"] is False
 
 
-def test_the_traceback_is_shown_on_request(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_the_traceback_is_shown_on_request(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KAFKALINT_DEBUG", "1")
     monkeypatch.setattr(compose, "read", crash_at("payments/compose.yml", compose.read))
 
-    assert "Traceback (most recent call last)" in Outcome(capsys).errors
+    assert "Traceback (most recent call last)" in CheckRun().errors
 
 
 @pytest.mark.parametrize("part", ["topics", "acls"])
 def test_a_part_of_a_running_cluster_that_crashes_leaves_the_others(
-    part: str, monkeypatch: pytest.MonkeyPatch
+    cli: Cli, part: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def model_of(snapshot: Snapshot, *_: object) -> Any:
         assert not getattr(snapshot, part)
         return ()
 
-    taken = Snapshot(
+    cluster = Snapshot(
         complete=True,
         cluster_id="orders",
         brokers=(Broker(1, "kafka1", 9092, configs={"log.dirs": Config("/tmp/kafka-logs")}),),
@@ -345,9 +334,9 @@ def test_a_part_of_a_running_cluster_that_crashes_leaves_the_others(
         acls=(Acl("TOPIC", "*", "LITERAL", "User:*", "*", "ALL", "ALLOW"),),
         authorizer=True,
     )
-    Path("snapshot.json").write_bytes(to_json(taken))
+    Path("snapshot.json").write_bytes(to_json(cluster))
     monkeypatch.setattr(f"kafkalint.readers.live.model.topics.{part}", model_of)
-    status = run(["live", "--from-snapshot=snapshot.json", "--format=json=report.json"])
+    status = cli("live", "--from-snapshot=snapshot.json", "--format=json=report.json").status
 
     report = json.loads(Path("report.json").read_text())
     (crash,) = (each["message"] for each in report["notices"] if each["kind"] == "bug")
@@ -356,13 +345,13 @@ def test_a_part_of_a_running_cluster_that_crashes_leaves_the_others(
     assert status == 1
 
 
-def test_an_interrupt_ends_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_interrupt_ends_the_run(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     def interrupted(*_: Any) -> None:
         raise KeyboardInterrupt
 
     monkeypatch.setattr(compose, "read", interrupted)
 
-    assert run(["check"]) == 130
+    assert cli("check").status == 130
 
 
 def concerns_orders(value: object) -> bool:
@@ -399,11 +388,11 @@ def crash_for_orders(monkeypatch: pytest.MonkeyPatch, module: object, name: str)
     ],
 )
 def test_stage_that_crashes_for_one_cluster_leaves_the_others(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], module: object, name: str
+    monkeypatch: pytest.MonkeyPatch, module: object, name: str
 ) -> None:
     crash_for_orders(monkeypatch, module, name)
 
-    outcome = Outcome(capsys, "--fail-on=never", "--allow-incomplete")
+    outcome = CheckRun("--fail-on=never", "--allow-incomplete")
 
     assert outcome.status == 70
     assert [notice["path"] for notice in outcome.crashes] == ["orders/compose.yml"]
@@ -411,10 +400,12 @@ def test_stage_that_crashes_for_one_cluster_leaves_the_others(
     assert "1 deployment not checked" in outcome.text
 
 
-def test_html_section_that_crashes_leaves_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_html_section_that_crashes_leaves_the_others(
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
+) -> None:
     crash_for_orders(monkeypatch, html, "_zones")
 
-    status = run(["check", "--fail-on=never", "--format=html=report.html"])
+    status = cli("check", "--fail-on=never", "--format=html=report.html").status
 
     assert status == 70
     assert "payments/compose.yml</h2>" in Path("report.html").read_text()

@@ -1,19 +1,17 @@
-"""`explain REQUIREMENT PATH` gives a running cluster its steps in a safe order."""
+"""`explain REQUIREMENT PATH` lists the steps for a running cluster in a safe order."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from directories import Tree
 from transcripts import output_of
 
 from tests.cli.test_next_commands import COMPOSE, MSK
 
 pytestmark = pytest.mark.slow
 
-Tree = Callable[[Mapping[str, str]], Path]
 
 VM = """\
 node.id=1
@@ -59,7 +57,7 @@ PLATFORMS = {
 
 
 def steps(name: str) -> str:
-    """Return the part of the page for a running cluster, as one line."""
+    """Return the "already running" section of `explain NAME .`, joined into one line."""
     page = " ".join(output_of(f"explain {name} .").split())
     running = page.partition("if it is already running")[2]
     return running.partition("Edits for a cluster that does not run yet")[0]

@@ -1,10 +1,10 @@
-"""`kafkalint explain KEY`: a page about a setting, or about a variable of images."""
+"""`kafkalint explain KEY` describes a Kafka setting or a container image's variable."""
 
 from __future__ import annotations
 
 import pytest
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.cli.pages import setting_page
 from kafkalint.engine.rules import catalogue
 from kafkalint.knowledge import versions
@@ -15,7 +15,7 @@ from kafkalint.reporters.text.paint import Paint, columns
 
 RULES = catalogue.built_in()
 PLAIN = Paint(Style(False, 80, frozenset()))
-WHOLE = """\
+EXPECTED_PAGE = """\
 unclean.leader.election.enable
 setting of brokers and controllers, topics · Kafka 3.9
 
@@ -53,13 +53,13 @@ def page(key: str, version: str = "", rules: tuple[str, ...] = ()) -> str:
 
 
 def section(text: str, title: str) -> str:
-    """What stands below a title, up to the next empty line, each space once."""
+    """Return the paragraph below a title, with its whitespace collapsed."""
     body = text.split(f"\n{title}\n")[1].split("\n\n")[0]
     return " ".join(body.split())
 
 
 def row(text: str, label: str) -> str:
-    """What stands beside a label, as one line."""
+    """Return the value of the table row with this label, joined into one line."""
     lines = iter(text.split("\n"))
     found = next(line for line in lines if line.startswith(f"  {label}  "))
     rest = found[2 + len(label) :]
@@ -72,7 +72,7 @@ def row(text: str, label: str) -> str:
 
 
 def test_a_page() -> None:
-    assert page("unclean.leader.election.enable", "3.9").startswith(WHOLE)
+    assert page("unclean.leader.election.enable", "3.9").startswith(EXPECTED_PAGE)
 
 
 class TestDefinitions:
@@ -160,33 +160,33 @@ class TestVersions:
 
 class TestDeployments:
     def test_the_variable_of_each_image(self) -> None:
-        told = section(page("zookeeper.connect"), "Image variables that set it")
-        assert "KAFKA_CFG_ZOOKEEPER_CONNECT bitnami/kafka" in told
-        assert "ZOOKEEPER_CONNECT debezium/kafka" in told
-        assert "no variable spotify/kafka, solsson/kafka, strimzi/kafka" in told
+        text = section(page("zookeeper.connect"), "Image variables that set it")
+        assert "KAFKA_CFG_ZOOKEEPER_CONNECT bitnami/kafka" in text
+        assert "ZOOKEEPER_CONNECT debezium/kafka" in text
+        assert "no variable spotify/kafka, solsson/kafka, strimzi/kafka" in text
 
     def test_shows_image_defaults(self) -> None:
-        told = section(page("log.dirs"), "Defaults set by images")
-        assert "/var/lib/kafka/data cp-kafka, cp-server" in told
-        assert "/bitnami/kafka/data bitnami/kafka" in told
-        assert "apache/kafka-native (only if no variable sets a Kafka setting)" in told
-        assert "strimzi" not in told, "it has no start of its own"
+        text = section(page("log.dirs"), "Defaults set by images")
+        assert "/var/lib/kafka/data cp-kafka, cp-server" in text
+        assert "/bitnami/kafka/data bitnami/kafka" in text
+        assert "apache/kafka-native (only if no variable sets a Kafka setting)" in text
+        assert "strimzi" not in text, "its image has no start script"
 
     def test_an_image_whose_last_kafka_is_older(self) -> None:
-        told = section(page("log.dirs"), "Defaults set by images")
-        assert "wurstmeister/kafka with Kafka 2.8" in told
+        text = section(page("log.dirs"), "Defaults set by images")
+        assert "wurstmeister/kafka with Kafka 2.8" in text
         assert "wurstmeister" not in page("log.dirs", "3.9")
-        assert "apache/kafka" not in page("log.dirs", "3.6"), "there was none yet"
+        assert "apache/kafka" not in page("log.dirs", "3.6"), "the image did not exist yet"
 
     def test_the_images_own_secrets_stay_hidden(self) -> None:
         assert "fastdata" not in page("ssl.keystore.password")
 
     def test_shows_platform_behaviour(self) -> None:
-        told = section(page("min.insync.replicas"), "On managed platforms")
-        assert "MSK 1 over 2 zones, 2 over 3 zones" in told
-        assert "MSK Express fixed to 2" in told
-        told = section(page("min.compaction.lag.ms"), "On managed platforms")
-        assert "MSK Serverless cannot be set on topics" in told
+        text = section(page("min.insync.replicas"), "On managed platforms")
+        assert "MSK 1 over 2 zones, 2 over 3 zones" in text
+        assert "MSK Express fixed to 2" in text
+        text = section(page("min.compaction.lag.ms"), "On managed platforms")
+        assert "MSK Serverless cannot be set on topics" in text
 
 
 class TestPrefixes:
@@ -218,14 +218,14 @@ class TestPrefixes:
         assert row(text, "type") == "string: all, -1, 0, 1"
 
 
-def test_zookeepers_own() -> None:
+def test_zookeeper_setting() -> None:
     text = page("autopurge.purgeInterval", rules=("zk-autopurge-disabled",))
     assert "setting of ZooKeeper (zoo.cfg)" in text
     assert "ZOO_AUTOPURGE_INTERVAL bitnami/zookeeper" in " ".join(text.split())
     assert "zk-autopurge-disabled" in text
 
 
-ABOUT = {
+RELATED_RULES = {
     "min.insync.replicas": ("min-isr-too-low", "cannot-lose-one-broker"),
     "auto.create.topics.enable": ("auto-create-topics-enabled",),
     "unclean.leader.election.enable": ("unclean-leader-election-enabled",),
@@ -240,11 +240,11 @@ ABOUT = {
 
 
 class TestRules:
-    @pytest.mark.parametrize("key", ABOUT)
+    @pytest.mark.parametrize("key", RELATED_RULES)
     def test_page_lists_the_rules_about_a_setting(self, key: str) -> None:
         rules = section(page(key, rules=tuple(rule.id for rule in RULES)), "Related rules")
 
-        assert all(rule in rules for rule in ABOUT[key])
+        assert all(rule in rules for rule in RELATED_RULES[key])
         assert "msk-public-access" not in rules
 
     def test_longer_keys_do_not_count(self) -> None:
@@ -279,20 +279,15 @@ class TestVariables:
 
 
 class TestCommand:
-    def said(self, capsys: pytest.CaptureFixture[str], *arguments: str) -> tuple[int, str]:
-        status = run(["explain", *arguments])
-        told = capsys.readouterr()
-        return status, told.out + told.err
+    def test_a_setting(self, cli: Cli) -> None:
+        result = cli("explain", "acks", "--kafka-version", "2.8.1")
+        assert result.status == 0
+        assert "setting of producers · Kafka 2.8" in result.stdout
 
-    def test_a_setting(self, capsys: pytest.CaptureFixture[str]) -> None:
-        status, told = self.said(capsys, "acks", "--kafka-version", "2.8.1")
-        assert status == 0
-        assert "setting of producers · Kafka 2.8" in told
-
-    def test_rule_name_takes_precedence(self, capsys: pytest.CaptureFixture[str]) -> None:
-        status, told = self.said(capsys, "min-isr-too-low", "--kafka-version", "4.1")
-        assert status == 0
-        assert told.startswith("min-isr-too-low  durability")
+    def test_rule_name_takes_precedence(self, cli: Cli) -> None:
+        result = cli("explain", "min-isr-too-low", "--kafka-version", "4.1")
+        assert result.status == 0
+        assert result.stdout.startswith("min-isr-too-low  durability")
 
     @pytest.mark.parametrize(
         ("name", "meant"),
@@ -305,28 +300,26 @@ class TestCommand:
             ("KAFKA_CFG_NUM_PARTITION", "KAFKA_CFG_NUM_PARTITIONS"),
         ],
     )
-    def test_suggests_similar_names(
-        self, name: str, meant: str, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        status, told = self.said(capsys, name)
-        assert status == 2
-        assert f"did you mean '{meant}'?" in told
+    def test_suggests_similar_names(self, cli: Cli, name: str, meant: str) -> None:
+        result = cli("explain", name)
+        assert result.status == 2
+        assert f"did you mean '{meant}'?" in result.stderr
 
-    def test_unknown_name_is_rejected(self, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_unknown_name_is_rejected(self, cli: Cli) -> None:
         for name in ("zzz", "confluent.balancer.enable", "listener.name.x.zzz", "PATH", "KAFKA_"):
-            status, told = self.said(capsys, name)
-            assert status == 2, name
-            assert "Traceback" not in told
+            result = cli("explain", name)
+            assert result.status == 2, name
+            assert "Traceback" not in result.stdout + result.stderr
 
-    def test_foreign_key_shows_its_owner(self, capsys: pytest.CaptureFixture[str]) -> None:
-        _, told = self.said(capsys, "confluent.balancer.enable")
-        assert "Apache Kafka has no setting 'confluent.balancer.enable'" in told
-        assert "belong to Confluent Platform" in told
+    def test_foreign_key_shows_its_owner(self, cli: Cli) -> None:
+        result = cli("explain", "confluent.balancer.enable")
+        assert "Apache Kafka has no setting 'confluent.balancer.enable'" in result.stderr
+        assert "belong to Confluent Platform" in result.stderr
 
-    def test_nonexistent_version_is_rejected(self, capsys: pytest.CaptureFixture[str]) -> None:
-        status, told = self.said(capsys, "acks", "--kafka-version", "9.9")
-        assert status == 2
-        assert "not a known Apache Kafka version" in told
+    def test_nonexistent_version_is_rejected(self, cli: Cli) -> None:
+        result = cli("explain", "acks", "--kafka-version", "9.9")
+        assert result.status == 2
+        assert "not a known Apache Kafka version" in result.stderr
 
 
 @pytest.mark.slow
@@ -348,9 +341,9 @@ def test_definitions_avoid_kafka_range_notation() -> None:
     for scope in settings.READERS:
         for key in settings.keys(scope):
             for version in settings.history(key, scope):
-                said = settings.definition(key, version, scope)
-                assert said is None or "..." not in setting_page.describe_type(said), (
-                    setting_page.describe_type(said)
+                definition = settings.definition(key, version, scope)
+                assert definition is None or "..." not in setting_page.describe_type(definition), (
+                    setting_page.describe_type(definition)
                 )
 
 

@@ -1,4 +1,4 @@
-"""`kafkalint fix`: what it shows, what it writes, and what it leaves to people."""
+"""`kafkalint fix`: its diff, the edits that it writes, and the manual steps that it lists."""
 
 from __future__ import annotations
 
@@ -6,6 +6,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Cli
 
 from kafkalint.cli import run
 from kafkalint.core.values import HIDDEN
@@ -23,22 +25,17 @@ SELECT = ("--select", "min-isr-too-low,auto-create-topics-enabled")
 
 
 @pytest.fixture
-def broker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.chdir(tmp_path)
-    path = tmp_path / "server.properties"
-    path.write_text(BROKER)
-    return path
+def broker(tree: Tree) -> Path:
+    return tree({"server.properties": BROKER}) / "server.properties"
 
 
-def test_diff_masks_a_secret_below_an_edit_and_changes_nothing(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_diff_masks_a_secret_below_an_edit_and_changes_nothing(cli: Cli, broker: Path) -> None:
     content = f"{BROKER}ssl.keystore.password=hunter2-is-no-password\n"
     broker.write_text(content)
-    assert run(["fix", "--unsafe", "--select", "min-isr-too-low"]) == 1
+    result = cli("fix", "--unsafe", "--select", "min-isr-too-low")
+    assert result.status == 1
 
-    out, err = capsys.readouterr()
-    assert out == (
+    assert result.stdout == (
         "--- a/server.properties\n"
         "+++ b/server.properties\n"
         "@@ -6,2 +6,2 @@\n"
@@ -46,10 +43,13 @@ def test_diff_masks_a_secret_below_an_edit_and_changes_nothing(
         "+min.insync.replicas=2\n"
         f"!ssl.keystore.password={HIDDEN}\n"
     )
-    assert "server.properties:6: min-isr-too-low\n    Effect stops-clients (possible)" in err
-    assert "kafka-reassign-partitions" in err
-    assert "Use --write" in err
-    assert subprocess.run(["git", "apply"], input=out.encode(), capture_output=True).returncode
+    assert (
+        "server.properties:6: min-isr-too-low\n    Effect stops-clients (possible)" in result.stderr
+    )
+    assert "kafka-reassign-partitions" in result.stderr
+    assert "Use --write" in result.stderr
+    diff = result.stdout.encode()
+    assert subprocess.run(["git", "apply"], input=diff, capture_output=True).returncode
     assert broker.read_text() == content
 
 
@@ -65,12 +65,11 @@ def test_diff_masks_a_secret_below_an_edit_and_changes_nothing(
     ids=["replaced", "appended", "between-edits"],
 )
 def test_diff_applies_without_the_secret_above_an_edit(
-    broker: Path, capsys: pytest.CaptureFixture[str], tool: str, content: str
+    cli: Cli, broker: Path, tool: str, content: str
 ) -> None:
     broker.write_text(content)
-    run(["fix", "--unsafe", *SELECT])
-    diff = capsys.readouterr().out
-    run(["fix", "--unsafe", "--write", *SELECT])
+    diff = cli("fix", "--unsafe", *SELECT).stdout
+    cli("fix", "--unsafe", "--write", *SELECT)
     written = broker.read_text()
     broker.write_text(content)
     subprocess.run(tool.split(), input=diff.encode(), check=True)
@@ -108,27 +107,21 @@ def test_applying_the_diff_gives_the_same_file_as_write(
     assert patched == broker.read_bytes() != content
 
 
-def test_diff_masks_a_secret_that_continues_into_its_context(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_diff_masks_a_secret_that_continues_into_its_context(cli: Cli, broker: Path) -> None:
     broker.write_text(BROKER.replace("hunter2-is-no-password", "\\\n  correct\\\n  h0rse-battery"))
 
-    run(["fix", "--unsafe", *SELECT])
-
-    out = capsys.readouterr().out
+    out = cli("fix", "--unsafe", *SELECT).stdout
     assert "+min.insync.replicas=2" in out
     assert "correct" not in out and "h0rse" not in out
 
 
-def test_write_alone_makes_only_harmless_edits(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_write_alone_makes_only_harmless_edits(cli: Cli, broker: Path) -> None:
     broker.write_text(f"{BROKER}unclean.leader.election.enable=true\n")
 
-    run(["fix", "--write"])
+    result = cli("fix", "--write")
 
     assert broker.read_text() == f"{BROKER}unclean.leader.election.enable=false\n"
-    withheld = capsys.readouterr().err.partition("Needs --unsafe, ")[2].partition("\n\n")[0]
+    withheld = result.stderr.partition("Needs --unsafe, ")[2].partition("\n\n")[0]
     assert "min-isr-too-low" in withheld
 
 
@@ -144,26 +137,21 @@ def test_write_alone_makes_only_harmless_edits(
     ],
 )
 def test_edit_that_deletes_records_needs_unsafe_and_its_rule(
-    broker: Path,
-    capsys: pytest.CaptureFixture[str],
-    options: list[str],
-    configured: str,
-    is_written: bool,
+    cli: Cli, broker: Path, options: list[str], configured: str, is_written: bool
 ) -> None:
     broker.write_text(f"{BROKER}log.retention.ms=-1\n")
     Path(".kafkalint.yaml").write_text(configured)
 
-    run(["fix", "--write", *options])
+    result = cli("fix", "--write", *options)
 
     assert ("log.retention.ms=-1" not in broker.read_text()) is is_written
-    assert ("Effect deletes-data" in capsys.readouterr().err) is is_written
+    assert ("Effect deletes-data" in result.stderr) is is_written
 
 
 @pytest.mark.parametrize(("volumes", "is_written"), [("[]", False), ("[data:/data]", True)])
 def test_container_that_holds_its_data_is_not_recreated(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, volumes: str, is_written: bool
+    cli: Cli, volumes: str, is_written: bool
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     Path("compose.yml").write_text(f"""\
 services:
   kafka:
@@ -177,18 +165,14 @@ volumes:
   data:
 """)
 
-    run(["fix", "--write", "--env", "production"])
+    cli("fix", "--write", "--env", "production")
 
     assert ("restart: unless-stopped" in Path("compose.yml").read_text()) is is_written
 
 
-def test_all_steps_are_only_shown_for_selected_rules(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    run(["fix"])
-    short = capsys.readouterr().err
-    run(["fix", "--select", "zookeeper-mode-deprecated"])
-    steps = capsys.readouterr().err
+def test_all_steps_are_only_shown_for_selected_rules(cli: Cli, broker: Path) -> None:
+    short = cli("fix").stderr
+    steps = cli("fix", "--select", "zookeeper-mode-deprecated").stderr
 
     (line,) = (line for line in short.splitlines() if "zookeeper-mode-deprecated" in line)
     assert line.endswith("Brokers use ZooKeeper, which Kafka 4.0 does not support")
@@ -196,57 +180,45 @@ def test_all_steps_are_only_shown_for_selected_rules(
     assert "1. Run Kafka 3.9" in steps
 
 
-def test_diff_marks_a_last_line_without_a_break(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_diff_marks_a_last_line_without_a_break(cli: Cli, broker: Path) -> None:
     broker.write_text(BROKER.rstrip())
 
-    run(["fix", "--unsafe", "--select", "min-isr-too-low"])
+    result = cli("fix", "--unsafe", "--select", "min-isr-too-low")
 
     mark = "\\ No newline at end of file\n"
     changed = f"-min.insync.replicas=1\n{mark}+min.insync.replicas=2\n{mark}"
-    assert capsys.readouterr().out.endswith(changed)
+    assert result.stdout.endswith(changed)
 
 
-def test_write_changes_the_file_and_leaves_nothing_to_fix(broker: Path) -> None:
+def test_write_changes_the_file_and_leaves_nothing_to_fix(cli: Cli, broker: Path) -> None:
     broker.chmod(0o640)
 
-    assert run(["fix", "--write", "--unsafe", *SELECT]) == 0
+    assert cli("fix", "--write", "--unsafe", *SELECT).status == 0
 
     lines = set(broker.read_text().splitlines()) - set(BROKER.splitlines())
     assert lines == {"min.insync.replicas=2", "auto.create.topics.enable=false"}
     assert broker.stat().st_mode & 0o777 == 0o640
-    assert run(["fix", "--write", "--unsafe", *SELECT]) == 0
+    assert cli("fix", "--write", "--unsafe", *SELECT).status == 0
 
 
-def test_secret_on_a_changed_line_is_hidden(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_secret_on_a_changed_line_is_hidden(tree: Tree, cli: Cli) -> None:
     variables = "KAFKA_ZOOKEEPER_CONNECT: zk:2181, KAFKA_SSL_KEY_PASSWORD: hunter2-is-no-password"
     text = f"services:\n  kafka: {{image: apache/kafka:3.9.1, environment: {{{variables}}}}}\n"
-    (tmp_path / "compose.prod.yml").write_text(text)
+    tree({"compose.prod.yml": text})
 
-    run(["fix", "--unsafe", "--select", "auto-create-topics-enabled"])
-
-    out = capsys.readouterr().out
+    out = cli("fix", "--unsafe", "--select", "auto-create-topics-enabled").stdout
     assert "KAFKA_AUTO_CREATE_TOPICS_ENABLE" in out
     assert "hunter2" not in out
 
 
-def test_rest_of_a_secret_from_the_line_above_is_hidden(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_rest_of_a_secret_from_the_line_above_is_hidden(tree: Tree, cli: Cli) -> None:
     secret = 'KAFKA_SSL_KEY_PASSWORD: "hunter2\n      is-no-password-x7"'
     variables = f"KAFKA_ZOOKEEPER_CONNECT: zk:2181, {secret}, KAFKA_NUM_PARTITIONS: 3"
     text = f"services:\n  kafka: {{image: apache/kafka:3.9.1, environment: {{{variables}}}}}\n"
-    (tmp_path / "compose.prod.yml").write_text(text)
+    tree({"compose.prod.yml": text})
 
     for command in ("fix", "--unsafe"), ("check", "--full"):
-        run([*command, "--select", "auto-create-topics-enabled"])
-
-        out = capsys.readouterr().out
+        out = cli(*command, "--select", "auto-create-topics-enabled").stdout
         assert "KAFKA_AUTO_CREATE_TOPICS_ENABLE" in out
         assert "is-no-password" not in out
 
@@ -262,10 +234,7 @@ def test_link_is_never_written_through(broker: Path) -> None:
     assert broker.read_text() == BROKER
 
 
-def test_manual_steps_are_printed_once(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_manual_steps_are_printed_once(tree: Tree, cli: Cli) -> None:
     text = """\
 services:
   kafka:
@@ -274,51 +243,46 @@ services:
       KAFKA_ZOOKEEPER_CONNECT: zk:2181
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
 """
-    (tmp_path / "compose.yml").write_text(text)
+    tree({"compose.yml": text})
     select = "data-not-persistent,client-listener-plaintext,no-client-authentication"
 
-    run(["fix", "--unsafe", "--env", "production", "--select", select])
-
-    err = capsys.readouterr().err
+    err = cli("fix", "--unsafe", "--env", "production", "--select", select).stderr
     assert err.count("The new location starts empty") == 1
     assert err.count("Add the secure listeners") == 1
 
 
-def test_low_violation_outside_production_gets_no_edit(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    run(["fix", "--unsafe", "--env", "development"])
+def test_low_violation_outside_production_gets_no_edit(cli: Cli, broker: Path) -> None:
+    result = cli("fix", "--unsafe", "--env", "development")
 
-    diff, summary = capsys.readouterr()
-    assert "min.insync.replicas" not in diff
-    assert "min-isr-too-low" in summary.partition("Required only in production")[2]
+    assert "min.insync.replicas" not in result.stdout
+    assert "min-isr-too-low" in result.stderr.partition("Required only in production")[2]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "option", ["--select=min-isr-too-low", "--select=min-isr", "--select=guide", "--new"]
 )
-def test_low_violation_is_edited_on_request(broker: Path, option: str) -> None:
-    run(["fix", "--write", "--unsafe", "--env", "development", option])
+def test_low_violation_is_edited_on_request(cli: Cli, broker: Path, option: str) -> None:
+    cli("fix", "--write", "--unsafe", "--env", "development", option)
     assert "min.insync.replicas=2" in broker.read_text()
 
 
 @pytest.mark.parametrize(("name", "creates_alerts"), [("monitoring", True), ("guide", False)])
 def test_unknown_monitoring_is_fixed_only_by_its_name(
-    broker: Path, capsys: pytest.CaptureFixture[str], name: str, creates_alerts: bool
+    cli: Cli, broker: Path, name: str, creates_alerts: bool
 ) -> None:
     broker.write_text(f"{BROKER}listeners=PLAINTEXT://kafka-1.example.com:9092\n")
-    run(["fix", "--select", name])
-    assert ("- alert:" in capsys.readouterr().out) is creates_alerts
+    result = cli("fix", "--select", name)
+    assert ("- alert:" in result.stdout) is creates_alerts
 
 
-def test_explain_guide_covers_the_requirements_and_nothing_else(
-    broker: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert run(["explain", "guide"]) == 0
-    assert "\nmin-isr\n" in capsys.readouterr().out
+def test_explain_guide_covers_the_requirements_and_nothing_else(cli: Cli, broker: Path) -> None:
+    result = cli("explain", "guide")
+    assert result.status == 0
+    assert "\nmin-isr\n" in result.stdout
 
-    assert run(["explain", "guide", "."]) == 0
-    page = capsys.readouterr().out
+    result = cli("explain", "guide", ".")
+    assert result.status == 0
+    page = result.stdout
     assert "+min.insync.replicas=2" in page
     assert "auto.create.topics.enable" not in page

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-
-from kafkalint.cli import run
-from tests.support.directories import write
-from tests.support.ready_clusters import example
-
-Command = Callable[[str, Mapping[str, str]], tuple[str, str]]
+from invocation import Cli
+from ready_clusters import example
 
 COMPOSE = """\
 services:
@@ -102,22 +98,6 @@ CHART = {
 }
 
 
-@pytest.fixture
-def command(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Command:
-    """Return a function that runs a command on files, for its output and errors."""
-    monkeypatch.chdir(tmp_path)
-
-    def on_files(line: str, files: Mapping[str, str]) -> tuple[str, str]:
-        write(tmp_path, files)
-        run(line.split())
-        output = capsys.readouterr()
-        return output.out, output.err
-
-    return on_files
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "kept", "creation"),
@@ -129,12 +109,12 @@ def command(
     ids=["compose", "msk", "strimzi"],
 )
 def test_version_and_size_stay_and_the_steps_have_a_write_and_end_with_the_findings(
-    command: Command, name: str, text: str, kept: str, creation: str
+    cli: Cli, name: str, text: str, kept: str, creation: str
 ) -> None:
-    _, errors = command("fix --new --write", {name: text})
+    result = cli("fix", "--new", "--write", files={name: text})
 
     assert kept in Path(name).read_text()
-    steps = re.split(r"(?m)^ +\d+\. ", errors.partition("A first topic")[2])
+    steps = re.split(r"(?m)^ +\d+\. ", result.stderr.partition("A first topic")[2])
     first_write, *_, findings = steps
     assert first_write.index(creation) < first_write.index("kafka-console-producer")
     assert findings.startswith("Fixes for the findings that remain:")
@@ -142,66 +122,64 @@ def test_version_and_size_stay_and_the_steps_have_a_write_and_end_with_the_findi
 
 
 @pytest.mark.slow
-def test_script_that_adds_a_password_to_the_env_file_costs_no_requirement(command: Command) -> None:
+def test_script_that_adds_a_password_to_the_env_file_costs_no_requirement(cli: Cli) -> None:
     files = {name: example("webshop")[name] for name in (".env", "compose.yml")}
 
-    _, errors = command("fix --new --write", files)
+    result = cli("fix", "--new", "--write", files=files)
 
     assert ">> .env" in Path("create-certificates.sh").read_text()
-    assert "8 of 9 requirements met" in errors
+    assert "8 of 9 requirements met" in result.stderr
 
 
 @pytest.mark.parametrize("rule", ["kafka-version-unsupported", "msk-burstable-instance"])
-def test_selection_changes_no_version_or_size(command: Command, rule: str) -> None:
-    diff, errors = command(f"fix --new --select {rule}", {"compose.yml": COMPOSE, "main.tf": MSK})
-    assert diff == ""
-    assert rule in errors
+def test_selection_changes_no_version_or_size(cli: Cli, rule: str) -> None:
+    result = cli("fix", "--new", "--select", rule, files={"compose.yml": COMPOSE, "main.tf": MSK})
+    assert result.stdout == ""
+    assert rule in result.stderr
 
 
-def test_withdrawn_image_moves_to_the_same_version(command: Command) -> None:
+def test_withdrawn_image_moves_to_the_same_version(cli: Cli) -> None:
     text = COMPOSE.replace("apache/", "bitnami/").replace("KAFKA_", "KAFKA_CFG_")
-    diff, errors = command("fix --new", {"compose.yml": text})
-    assert "bitnamilegacy/kafka:3.7.0" in diff
-    assert "image-withdrawn" in errors.partition("Also fixed")[2]
+    result = cli("fix", "--new", files={"compose.yml": text})
+    assert "bitnamilegacy/kafka:3.7.0" in result.stdout
+    assert "image-withdrawn" in result.stderr.partition("Also fixed")[2]
 
 
 @pytest.mark.slow
-def test_medium_finding_is_edited_only_if_it_is_selected(command: Command) -> None:
+def test_medium_finding_is_edited_only_if_it_is_selected(cli: Cli) -> None:
     rule = "no-restart-or-healthcheck"
-    assert f"medium[{rule}]" in command("fix --new", {"compose.yml": COMPOSE})[1]
-    assert "+    restart:" in command(f"fix --new --select {rule}", {})[0]
+    assert f"medium[{rule}]" in cli("fix", "--new", files={"compose.yml": COMPOSE}).stderr
+    assert "+    restart:" in cli("fix", "--new", "--select", rule).stdout
 
 
-def test_empty_terraform_file_blocks_no_step(command: Command) -> None:
-    _, errors = command("fix --new", {"main.tf": MSK, "outputs.tf": ""})
-    assert "9 of 9 requirements met" in errors
+def test_empty_terraform_file_blocks_no_step(cli: Cli) -> None:
+    result = cli("fix", "--new", files={"main.tf": MSK, "outputs.tf": ""})
+    assert "9 of 9 requirements met" in result.stderr
 
 
 @pytest.mark.parametrize("files", [CHART, {"kafka.yaml": CONFLUENT}], ids=["helm", "confluent"])
-def test_unsupported_deployment_is_reported_first(command: Command, files: dict[str, str]) -> None:
-    _, errors = command("fix --new", files)
-    assert "cannot write the configuration" in errors.splitlines()[0]
-    assert "Not written" not in errors
+def test_unsupported_deployment_is_reported_first(cli: Cli, files: dict[str, str]) -> None:
+    result = cli("fix", "--new", files=files)
+    assert "cannot write the configuration" in result.stderr.splitlines()[0]
+    assert "Not written" not in result.stderr
 
 
-def test_explain_shows_settings_that_need_more_brokers(command: Command) -> None:
-    page, _ = command("explain min-isr .", {"compose.yml": COMPOSE})
-    assert 'KAFKA_MIN_INSYNC_REPLICAS: "2"' in page
+def test_explain_shows_settings_that_need_more_brokers(cli: Cli) -> None:
+    result = cli("explain", "min-isr", ".", files={"compose.yml": COMPOSE})
+    assert 'KAFKA_MIN_INSYNC_REPLICAS: "2"' in result.stdout
 
 
 @pytest.mark.slow
-def test_explain_shows_settings_that_wait_for_a_client(command: Command) -> None:
-    page, _ = command("explain acls .", {"kafka.yaml": f"{STRIMZI}---\n{CONSOLE}"})
-    assert "type: simple" in page
-    assert "+    authorization:" not in command("fix --new", {})[0]
+def test_explain_shows_settings_that_wait_for_a_client(cli: Cli) -> None:
+    result = cli("explain", "acls", ".", files={"kafka.yaml": f"{STRIMZI}---\n{CONSOLE}"})
+    assert "type: simple" in result.stdout
+    assert "+    authorization:" not in cli("fix", "--new").stdout
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("replicas", [1, 2])
 @pytest.mark.parametrize("platform", ["vm", "strimzi"])
-def test_unused_internal_topics_get_three_replicas(
-    command: Command, platform: str, replicas: int
-) -> None:
+def test_unused_internal_topics_get_three_replicas(cli: Cli, platform: str, replicas: int) -> None:
     prefixes = ("transaction.state.log", "share.coordinator.state.topic")
     keys = [f"{prefix}.{name}" for prefix in prefixes for name in ("replication.factor", "min.isr")]
     if platform == "vm":
@@ -211,7 +189,7 @@ def test_unused_internal_topics_get_three_replicas(
         settings = "".join(f"      {key}: {replicas}\n" for key in keys)
         files = {"kafka.yaml": STRIMZI_4 + settings}
 
-    command("fix --new --write", files)
+    cli("fix", "--new", "--write", files=files)
 
     for path in files:
         values = dict(re.findall(r"([\w.]+)(?:=|: )(\d)\n", Path(path).read_text()))
@@ -227,11 +205,11 @@ def _brokers_in_two_zones() -> dict[str, str]:
 
 
 @pytest.mark.slow
-def test_withheld_edit_is_listed_with_its_reason(command: Command) -> None:
-    diff, errors = command("fix --new", _brokers_in_two_zones())
+def test_withheld_edit_is_listed_with_its_reason(cli: Cli) -> None:
+    result = cli("fix", "--new", files=_brokers_in_two_zones())
 
-    assert "+default.replication.factor=3" not in diff
-    assert "Not edited: The edit would cause cannot-lose-one-zone" in errors
+    assert "+default.replication.factor=3" not in result.stdout
+    assert "Not edited: The edit would cause cannot-lose-one-zone" in result.stderr
 
 
 @pytest.mark.slow
@@ -242,20 +220,21 @@ def test_withheld_edit_is_listed_with_its_reason(command: Command) -> None:
     ids=["vms", "compose", "msk", "strimzi"],
 )
 def test_korean_changes_the_messages_but_not_the_diff(
-    command: Command, line: str, files: Mapping[str, str]
+    cli: Cli, line: str, files: Mapping[str, str]
 ) -> None:
-    english_diff, _ = command(line, files)
+    english_diff = cli(*line.split(), files=files).stdout
 
-    diff, errors = command(f"{line} --lang ko", files)
+    result = cli(*line.split(), "--lang", "ko", files=files)
 
-    assert diff == english_diff
-    assert "발견 항목" in errors
-    assert re.findall(r".*\b(?:[Tt]he|is|are|of|with)\b .*", errors) == []
+    assert result.stdout == english_diff
+    assert "발견 항목" in result.stderr
+    assert re.findall(r".*\b(?:[Tt]he|is|are|of|with)\b .*", result.stderr) == []
 
 
 @pytest.mark.parametrize("line", ["fix --new --select tls", "explain tls ."])
-def test_compose_beside_production_is_skipped_and_listed(command: Command, line: str) -> None:
-    output = "".join(command(line, {"compose.yml": COMPOSE, "prod/kafka.yaml": STRIMZI}))
+def test_compose_beside_production_is_skipped_and_listed(cli: Cli, line: str) -> None:
+    result = cli(*line.split(), files={"compose.yml": COMPOSE, "prod/kafka.yaml": STRIMZI})
+    output = result.stdout + result.stderr
     assert "tls: true" in output
     assert not re.search(r"(?m)^\+.*KAFKA_", output)
     if line.startswith("fix"):
@@ -266,16 +245,16 @@ def test_compose_beside_production_is_skipped_and_listed(command: Command, line:
     ("other", "option"), [("prod", "--env production"), ("prod", "--env test"), ("staging", "")]
 )
 def test_all_clusters_are_edited_if_all_or_none_are_for_production(
-    command: Command, other: str, option: str
+    cli: Cli, other: str, option: str
 ) -> None:
     files = {"dev/kafka.yaml": STRIMZI, f"{other}/kafka.yaml": STRIMZI}
-    output, errors = command(f"fix --new --write --select storage {option}", files)
-    assert output.splitlines() == [f"fixed {path}" for path in files]
-    assert "Skipped" not in errors
+    result = cli("fix", "--new", "--write", "--select", "storage", *option.split(), files=files)
+    assert result.stdout.splitlines() == [f"fixed {path}" for path in files]
+    assert "Skipped" not in result.stderr
 
 
-def test_check_does_not_offer_it_for_the_edits_of_a_skipped_cluster(command: Command) -> None:
+def test_check_does_not_offer_it_for_the_edits_of_a_skipped_cluster(cli: Cli) -> None:
     files = {"dev/kafka.yaml": STRIMZI, "prod/main.tf": MSK.replace(', "subnet-c"', "")}
-    output, _ = command("check --full --select zones", files)
-    assert "explain zones" in output
-    assert "kafkalint fix --new" not in output
+    result = cli("check", "--full", "--select", "zones", files=files)
+    assert "explain zones" in result.stdout
+    assert "kafkalint fix --new" not in result.stdout

@@ -2,30 +2,26 @@
 
 from __future__ import annotations
 
-import json
 import re
 import shlex
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import click
 import pytest
+from directories import Tree
+from invocation import Cli
 from transcripts import output_of
 
-from kafkalint.cli import run
 from kafkalint.cli.group import kafkalint
 from kafkalint.syntax import checked_yaml
 
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
 CONTEXT = click.Context(kafkalint)
 BROKER = {"infra/server.properties": "broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs=/data\n"}
 
 
 @pytest.mark.parametrize("name", kafkalint.list_commands(CONTEXT))
-def test_help_ends_with_examples_that_parse(name: str, capsys: Capture) -> None:
-    run([name, "--help"])
-    examples = capsys.readouterr().out.partition("Examples:\n")[2].splitlines()
+def test_help_ends_with_examples_that_parse(cli: Cli, name: str) -> None:
+    examples = cli(name, "--help").stdout.partition("Examples:\n")[2].splitlines()
 
     assert len(examples) in (2, 3)
     command = kafkalint.get_command(CONTEXT, name)
@@ -78,13 +74,10 @@ def test_extension_is_the_default_format(options: str, mark: str, tree: Tree) ->
         ("check infra/server.properties/x", "check the spelling"),
     ],
 )
-def test_mistyped_command_line_gets_a_suggestion(
-    tree: Tree, capsys: Capture, command: str, advice: str
-) -> None:
-    tree(BROKER)
-
-    assert run(command.split()) == 2
-    assert advice in capsys.readouterr().err
+def test_mistyped_command_line_gets_a_suggestion(cli: Cli, command: str, advice: str) -> None:
+    result = cli(*command.split(), files=BROKER)
+    assert result.status == 2
+    assert advice in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -102,22 +95,18 @@ def test_mistyped_command_line_gets_a_suggestion(
         "alerts: [",
     ],
 )
-def test_configuration_error_shows_a_valid_example(tree: Tree, capsys: Capture, text: str) -> None:
-    tree({**BROKER, ".kafkalint.yaml": text})
-
-    assert run(["check"]) == 2
-    (example,) = re.findall("For example: `(.*)`", capsys.readouterr().err)
+def test_configuration_error_shows_a_valid_example(cli: Cli, text: str) -> None:
+    result = cli("check", files={**BROKER, ".kafkalint.yaml": text})
+    assert result.status == 2
+    (example,) = re.findall("For example: `(.*)`", result.stderr)
     assert checked_yaml.validate("", example, "config")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["quorum", "monitoring"])
-def test_declaration_in_a_hint_decides_the_requirement(
-    tree: Tree, capsys: Capture, name: str
-) -> None:
+def test_declaration_in_a_hint_decides_the_requirement(tree: Tree, cli: Cli, name: str) -> None:
     def requirement() -> dict[str, str]:
-        run(["check", "--format=json"])
-        (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+        (cluster,) = cli("check", "--format=json").json["clusters"]
         return next(row for row in cluster["requirements"] if row["id"] == name)
 
     tree(BROKER)

@@ -1,18 +1,16 @@
-"""`kafkalint init` writes down what a check assumes, so that the next one finds the same."""
+"""`kafkalint init` saves a check's assumptions in .kafkalint.yaml without changing its result."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import Tree
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.syntax import checked_yaml
 
-Tree = Callable[[Mapping[str, str]], Path]
 COMPOSE = """\
 services:
   kafka:
@@ -30,46 +28,42 @@ FILES = {
 }
 
 
-def environments(capsys: pytest.CaptureFixture[str]) -> dict[str, str]:
-    """What each cluster is judged for."""
-    capsys.readouterr()
-    run(["check", "--format", "json"])
-    clusters = json.loads(capsys.readouterr().out)["clusters"]
+def environments() -> dict[str, str]:
+    """Run a check, and return the environment of each cluster by its first file."""
+    clusters = run_cli("check", "--format", "json").json["clusters"]
     return {cluster["files"][0]: cluster["environment"] for cluster in clusters}
 
 
-def written() -> Any:
+def read_configuration() -> Any:
     return checked_yaml.validate("", Path(".kafkalint.yaml").read_text(), "config")
 
 
 @pytest.mark.slow
-def test_written_configuration_changes_no_environment(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_written_configuration_changes_no_environment(tree: Tree, cli: Cli) -> None:
     tree(FILES)
-    before = environments(capsys)
+    before = environments()
     assert len(before) == 5
-    assert run(["init"]) == 0
-    assert written()["clusters"]["a-compose"] == {
+    assert cli("init").status == 0
+    assert read_configuration()["clusters"]["a-compose"] == {
         "path": "deploy/a/compose.yml",
         "environment": "production",
     }
-    assert len(written()["clusters"]) == 5
-    assert "baseline" not in written()
-    assert environments(capsys) == before
+    assert len(read_configuration()["clusters"]) == 5
+    assert "baseline" not in read_configuration()
+    assert environments() == before
 
 
-def test_each_variable_file_gets_an_entry(tree: Tree) -> None:
+def test_each_variable_file_gets_an_entry(tree: Tree, cli: Cli) -> None:
     module = 'variable "n" {}\nresource "aws_msk_cluster" "a" { number_of_broker_nodes = var.n }\n'
     tree({"msk/main.tf": module, "msk/prod.tfvars": "n = 3", "msk/qa.tfvars": "n = 2"})
-    assert run(["init"]) == 0
-    assert written()["clusters"] == {
+    assert cli("init").status == 0
+    assert read_configuration()["clusters"] == {
         "prod": {"path": "msk", "var-files": ["msk/prod.tfvars"], "environment": "production"},
         "qa": {"path": "msk", "var-files": ["msk/qa.tfvars"], "environment": "test"},
     }
 
 
-def test_distant_alerts_are_suggested_in_a_comment(tree: Tree) -> None:
+def test_distant_alerts_are_suggested_in_a_comment(tree: Tree, cli: Cli) -> None:
     rule = "{alert: Lag, expr: kafka_consumergroup_lag > 1000}"
     alerts = f"groups: [{{name: kafka, rules: [{rule}]}}]\n"
     tree(
@@ -78,11 +72,11 @@ def test_distant_alerts_are_suggested_in_a_comment(tree: Tree) -> None:
             "ops/prometheus/rules/kafka/lag/a.yml": alerts,
         }
     )
-    assert run(["init"]) == 0
+    assert cli("init").status == 0
     assert "# alerts: [ops/prometheus/rules/kafka/lag/a.yml]" in Path(".kafkalint.yaml").read_text()
 
 
-def test_text_of_a_file_stays_in_its_comment(tree: Tree) -> None:
+def test_text_of_a_file_stays_in_its_comment(tree: Tree, cli: Cli) -> None:
     host = "kafka\\u2028fail-on: never"
     tree(
         {
@@ -91,18 +85,18 @@ def test_text_of_a_file_stays_in_its_comment(tree: Tree) -> None:
             )
         }
     )
-    assert run(["init"]) == 0
-    assert written()["fail-on"] == "high"
+    assert cli("init").status == 0
+    assert read_configuration()["fail-on"] == "high"
 
 
-def test_existing_file_is_kept(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    tree({**FILES, ".kafkalint.yaml": "fail-on: low\n"})
-    assert run(["init"]) == 2
-    assert written() == {"fail-on": "low"}
-    assert "exists already" in capsys.readouterr().err
+def test_existing_file_is_kept(cli: Cli) -> None:
+    result = cli("init", files={**FILES, ".kafkalint.yaml": "fail-on: low\n"})
+    assert result.status == 2
+    assert read_configuration() == {"fail-on": "low"}
+    assert "exists already" in result.stderr
 
 
-def test_without_a_cluster_nothing_is_written(tree: Tree) -> None:
+def test_without_a_cluster_nothing_is_written(tree: Tree, cli: Cli) -> None:
     directory = tree({"notes.yml": "a: 1\n"})
-    assert run(["init"]) == 3
+    assert cli("init").status == 3
     assert not (directory / ".kafkalint.yaml").exists()

@@ -1,4 +1,4 @@
-"""The printed next commands lead from the guide's three layouts toward READY."""
+"""Following the suggested commands takes a VM, MSK or Compose deployment toward READY."""
 
 from __future__ import annotations
 
@@ -68,11 +68,11 @@ BROKER_SERVICE = """\
 """
 
 Supply = Callable[[str], None]
-"""Does what the list "What you must supply" in an output asks for."""
+"""A callback that acts as the user: it makes the edits listed under "What you must supply"."""
 
 
-def follow(arguments: str, supply: Supply) -> list[str]:
-    """Run a command and then those offered for a new production cluster. Return them all."""
+def follow_suggestions(arguments: str, supply: Supply) -> list[str]:
+    """Run a command and, repeatedly, the next one that it suggests; return all that ran."""
     followed = []
     for _ in range(MAX_COMMANDS):
         followed.append(arguments)
@@ -109,7 +109,7 @@ def test_vms_are_ready_once_their_zones_are_supplied() -> None:
             with Path(f"infra/kafka-{node}/server.properties").open("a") as file:
                 file.write(f"broker.rack=zone-{node}\n")
 
-    followed = follow("check infra", supply_zones)
+    followed = follow_suggestions("check infra", supply_zones)
 
     assert followed[:4] == [
         "check infra",
@@ -129,7 +129,7 @@ def test_msk_is_ready_once_its_variables_are_supplied() -> None:
         values = "".join(f'{name} = "orders"\n' for name in sorted(names))
         write(Path("infra"), {"terraform.tfvars": values})
 
-    followed = follow("check infra", supply_variables)
+    followed = follow_suggestions("check infra", supply_variables)
 
     assert followed[-1] == "check infra"
     assert verdict_line() == "READY: 9 of 9 requirements met"
@@ -155,7 +155,7 @@ def test_compose_lacks_only_zones_once_its_ensemble_is_supplied() -> None:
             services[f"kafka-{node}"]["environment"]["KAFKA_ZOOKEEPER_CONNECT"] = clients
         path.write_text(yaml.safe_dump(project))
 
-    followed = follow("check infra", supply_ensemble)
+    followed = follow_suggestions("check infra", supply_ensemble)
 
     assert followed[-1] == "explain zones infra"
     assert "Amazon MSK" in output_of(followed[-1])

@@ -2,30 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from directories import Tree
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import verbatim
 from kafkalint.network.client.connection_settings import Settings
 
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
-
 
 @pytest.fixture(autouse=True)
-def dialled(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+def attempted_addresses(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Make every connection fail, and return the list of the attempted addresses."""
     addresses: list[str] = []
 
     def take(self: ConnectionOptions, settings: Settings) -> None:
         addresses.extend(settings.bootstrap)
         raise InputError(verbatim("unreachable"))
 
-    tree({})
     monkeypatch.setattr(ConnectionOptions, "take", take)
     return addresses
 
@@ -39,40 +34,48 @@ def dialled(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> list[str]:
         ("PLAINTEXT://kafka-1:9093", ["kafka-1:9093"]),
     ],
 )
-def test_addresses_are_brokers(dialled: list[str], argument: str, addresses: list[str]) -> None:
-    assert run(["live", argument]) == 3
-    assert dialled == addresses
+def test_addresses_are_brokers(
+    cli: Cli, attempted_addresses: list[str], argument: str, addresses: list[str]
+) -> None:
+    assert cli("live", argument).status == 3
+    assert attempted_addresses == addresses
 
 
-def test_declared_cluster_wins(tree: Tree, dialled: list[str]) -> None:
+def test_declared_cluster_wins(tree: Tree, cli: Cli, attempted_addresses: list[str]) -> None:
     tree({".kafkalint.yaml": "clusters: {'eu:1': {live: {bootstrap: 'kafka-1:9092'}}}"})
-    run(["live", "eu:1"])
-    run(["live", "eu:2"])
-    assert dialled == ["kafka-1:9092", "eu:2"]
+    cli("live", "eu:1")
+    cli("live", "eu:2")
+    assert attempted_addresses == ["kafka-1:9092", "eu:2"]
 
 
-def test_address_overrides_environment(dialled: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_address_overrides_environment(
+    cli: Cli, attempted_addresses: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("KAFKALINT_BOOTSTRAP", "other:9092")
-    run(["live", "kafka-1:9092"])
-    assert dialled == ["kafka-1:9092"]
+    cli("live", "kafka-1:9092")
+    assert attempted_addresses == ["kafka-1:9092"]
 
 
 @pytest.mark.parametrize("option", ["--bootstrap=b:1", "--msk=eu", "--from-snapshot=a", "--all"])
-def test_second_source_is_rejected(capsys: Capture, option: str) -> None:
-    assert run(["live", "kafka-1:9092", option]) == 2
-    assert f"HOST:PORT and {option.partition('=')[0]} both" in capsys.readouterr().err
+def test_second_source_is_rejected(cli: Cli, option: str) -> None:
+    result = cli("live", "kafka-1:9092", option)
+    assert result.status == 2
+    assert f"HOST:PORT and {option.partition('=')[0]} both" in result.stderr
 
 
 @pytest.mark.parametrize("name", ["orders", "2001:db8::1", "me:hunter2@kafka:9092"])
-def test_name_without_configuration_lists_the_alternatives(capsys: Capture, name: str) -> None:
-    assert run(["live", name]) == 2
-    error = capsys.readouterr().err
-    assert "--bootstrap HOST:PORT" in error
-    assert "--msk NAME" in error
-    assert name not in error
+def test_name_without_configuration_lists_the_alternatives(cli: Cli, name: str) -> None:
+    result = cli("live", name)
+    assert result.status == 2
+    assert "--bootstrap HOST:PORT" in result.stderr
+    assert "--msk NAME" in result.stderr
+    assert name not in result.stderr
 
 
-def test_stray_password_is_neither_dialled_nor_printed(dialled: list[str], capsys: Capture) -> None:
-    assert run(["live", "-X", "sasl.password", "hunter:22"]) == 2
-    assert not dialled
-    assert "hunter" not in capsys.readouterr().err
+def test_stray_password_is_neither_dialled_nor_printed(
+    cli: Cli, attempted_addresses: list[str]
+) -> None:
+    result = cli("live", "-X", "sasl.password", "hunter:22")
+    assert result.status == 2
+    assert not attempted_addresses
+    assert "hunter" not in result.stderr

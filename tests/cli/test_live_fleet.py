@@ -11,20 +11,22 @@ from typing import Any
 
 import pytest
 import yaml
+from directories import Tree
 from fake_cluster import FakeCluster, making
+from invocation import Cli, CommandResult, run_cli
 from jsonschema import validate
 from prometheus_alerts import metric_problems
 
 from kafkalint import reporters
-from kafkalint.cli import live, run
+from kafkalint.cli import live
 
 SCHEMA = Path(__file__).parents[2] / "schemas" / "report.schema.json"
 QUICK = ("--no-probe", "--fail-on", "never")
 
 
 @pytest.fixture(autouse=True)
-def orders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeCluster]:
-    monkeypatch.chdir(tmp_path)
+def orders(tree: Tree) -> Iterator[FakeCluster]:
+    """Declare two reachable clusters and two unreadable ones, and yield the cluster "orders"."""
     with making() as make:
         first, second = make(size=2), make()
         clusters = {
@@ -42,25 +44,25 @@ def orders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[FakeClus
         yield first
 
 
-def audit(*arguments: str) -> tuple[int, Any]:
-    status = run(["live", *QUICK, *arguments, "--format", "json=report.json"])
+def audit_live(*arguments: str) -> tuple[CommandResult, Any]:
+    """Run `kafkalint live`, and return its result and its schema-validated JSON report."""
+    result = run_cli("live", *QUICK, *arguments, "--format", "json=report.json")
     report = json.loads(Path("report.json").read_text())
     validate(report, json.loads(SCHEMA.read_text()))
-    return status, report
+    return result, report
 
 
-def test_every_cluster_is_reported_in_every_format(capsys: pytest.CaptureFixture[str]) -> None:
-    status, report = audit("--all", *(f"--format={x}={x}" for x in reporters.names()))
-    assert status == 3
+def test_every_cluster_is_reported_in_every_format() -> None:
+    result, report = audit_live("--all", *(f"--format={x}={x}" for x in reporters.names()))
+    assert result.status == 3
     assert {x["id"]: x["environment"] for x in report["clusters"]} == {
         "orders": "production",
         "staging": "test",
     }
     states = {"billing": "unreachable", "search": "misconfigured"}
     assert {x["name"]: x["state"] for x in report["unread_clusters"]} == states
-    errors = capsys.readouterr().err
     for name, state in states.items():
-        assert f"incomplete: {name}: " in errors
+        assert f"incomplete: {name}: " in result.stderr
         for form in ("text", "markdown", "html"):
             assert any(name in x and state in x for x in Path(form).read_text().splitlines())
         for form in ("sarif", "junit", "github"):
@@ -82,8 +84,8 @@ def test_every_cluster_is_reported_in_every_format(capsys: pytest.CaptureFixture
         ("--since missing", 2),
     ],
 )
-def test_exit_status(options: str, status: int) -> None:
-    assert run(["live", "--all", *QUICK, *options.split()]) == status
+def test_exit_status(cli: Cli, options: str, status: int) -> None:
+    assert cli("live", "--all", *QUICK, *options.split()).status == status
 
 
 def test_clusters_are_read_concurrently_and_crashes_are_contained(
@@ -98,8 +100,8 @@ def test_clusters_are_read_concurrently_and_crashes_are_contained(
         return read(args, chosen)
 
     monkeypatch.setattr(live, "_read", read_together)
-    status, report = audit("--all", "--env", "development")
-    assert status == 70
+    result, report = audit_live("--all", "--env", "development")
+    assert result.status == 70
     assert [(x["name"], x["environment"]) for x in report["clusters"]] == [
         ("staging", "development")
     ]
@@ -107,27 +109,27 @@ def test_clusters_are_read_concurrently_and_crashes_are_contained(
 
 @pytest.mark.slow
 def test_deselected_violations_still_explain_their_requirement() -> None:
-    status, merged = audit("--all", "--select", "health")
-    _, alone = audit("orders", "--select", "health")
-    assert status == 3
-    assert merged["clusters"][0]["requirements"] == alone["clusters"][0]["requirements"]
+    result, merged = audit_live("--all", "--select", "health")
+    _, single = audit_live("orders", "--select", "health")
+    assert result.status == 3
+    assert merged["clusters"][0]["requirements"] == single["clusters"][0]["requirements"]
 
 
 @pytest.mark.slow
 def test_baseline_of_one_cluster_applies_only_to_it() -> None:
-    audit("orders", "--write-baseline", "baseline.json")
-    _, report = audit("--all", "--env", "production", "--baseline", "baseline.json")
+    audit_live("orders", "--write-baseline", "baseline.json")
+    _, report = audit_live("--all", "--env", "production", "--baseline", "baseline.json")
     assert {x["cluster"] for x in report["findings"] if x["new"]} == {"staging"}
 
 
 @pytest.mark.slow
 def test_snapshots_are_compared_before_they_are_replaced() -> None:
     rolling = ("--all", "--since", ".", "--snapshot", ".")
-    assert "since" not in audit(*rolling)[1]["clusters"][0]
+    assert "since" not in audit_live(*rolling)[1]["clusters"][0]
     saved = json.loads(Path("orders.json").read_text())
     saved["topics"].append({"name": "legacy\u202e"})
     Path("orders.json").write_text(json.dumps(saved))
-    _, report = audit(*rolling, "--format=text=text", "--format=markdown=markdown")
+    _, report = audit_live(*rolling, "--format=text=text", "--format=markdown=markdown")
     assert [len(x["since"]["differences"]) for x in report["clusters"]] == [1, 0]
     for file in ("text", "markdown", "report.json"):
         assert "topic legacy" in Path(file).read_text()
@@ -141,18 +143,20 @@ def test_partial_snapshot_replaces_only_a_partial_one(was_complete: bool) -> Non
     denied = {"call": "DescribeAcls", "scope": "cluster", "kind": "permission", "error": ""}
     Path("base.json").write_text(json.dumps(base))
     Path("head.json").write_text(json.dumps(base | {"complete": True, "refusals": [denied]}))
-    _, report = audit("--from-snapshot=head.json", "--since=base.json", "--snapshot=base.json")
+    _, report = audit_live("--from-snapshot=head.json", "--since=base.json", "--snapshot=base.json")
     assert (json.loads(Path("base.json").read_text()) == base) is was_complete
     assert ("not replaced" in str(report["notices"])) is was_complete
 
 
-def test_snapshot_of_another_cluster_is_rejected_and_kept() -> None:
+def test_snapshot_of_another_cluster_is_rejected_and_kept(cli: Cli) -> None:
     Path("other.json").write_text(text := '{"version": 1, "cluster_id": "other"}')
-    assert run(["live", "orders", *QUICK, "--since=other.json", "--snapshot=other.json"]) == 2
+    assert cli("live", "orders", *QUICK, "--since=other.json", "--snapshot=other.json").status == 2
     assert Path("other.json").read_text() == text
 
 
-def test_metrics_are_replaced_atomically_and_keep_their_label(orders: FakeCluster) -> None:
+def test_metrics_are_replaced_atomically_and_keep_their_label(
+    cli: Cli, orders: FakeCluster
+) -> None:
     address, file = orders.bootstrap[0], Path("kafka.prom")
     command = [
         "live",
@@ -162,17 +166,17 @@ def test_metrics_are_replaced_atomically_and_keep_their_label(orders: FakeCluste
         address,
         f"--format=prometheus={file}",
     ]
-    run(command)
+    cli(*command)
     orders.close()
     with file.open() as collector:
-        assert run(command) == 3
+        assert cli(*command).status == 3
         assert f'kafkalint_up{{cluster="{address}"}} 1.0' in collector.read()
     assert f'kafkalint_up{{cluster="{address}"}} 0.0' in file.read_text()
     assert "kafkalint_findings{" not in file.read_text()
 
 
 def test_metrics_count_findings_like_the_text() -> None:
-    _, report = audit("orders", "--format=prometheus=metrics", "--format=text=text")
+    _, report = audit_live("orders", "--format=prometheus=metrics", "--format=text=text")
     series = re.findall(r'severity="(\w+)"} ([1-9]\d*)', Path("metrics").read_text())
     assert 0 < sum(int(count) for _, count in series) == len(report["findings"])
     for severity, count in series:
@@ -196,7 +200,7 @@ def test_health_gauges_omit_unknown_values(timeouts: int, expected: str) -> None
         ],
     }
     Path("snapshot.json").write_text(json.dumps(snapshot))
-    audit("--from-snapshot=snapshot.json", "--format=prometheus=metrics")
+    audit_live("--from-snapshot=snapshot.json", "--format=prometheus=metrics")
     values = dict(re.findall(r"kafkalint_(\w+){.*} (\d)", Path("metrics").read_text()))
     names = "brokers_down offline_partitions under_replicated_partitions active_controller"
     assert "".join(values.get(name, "-") for name in names.split()) == expected
@@ -204,7 +208,7 @@ def test_health_gauges_omit_unknown_values(timeouts: int, expected: str) -> None
 
 @pytest.mark.conformance
 def test_metrics_are_valid_and_agree_with_json() -> None:
-    _, report = audit("--all", "--format=prometheus=kafka.prom")
+    _, report = audit_live("--all", "--format=prometheus=kafka.prom")
     text = Path("kafka.prom").read_text()
     assert not metric_problems(text)
     assert metric_problems(text.replace("kafkalint_up", "kafkalint_up_total"))
@@ -212,7 +216,7 @@ def test_metrics_are_valid_and_agree_with_json() -> None:
         assert f'"production",requirement="{row["id"]}",status="{row["status"]}"}} 1.0' in text
 
 
-def test_documented_cron_job_runs_from_a_mounted_secret(checkout: Path) -> None:
+def test_documented_cron_job_runs_from_a_mounted_secret(cli: Cli, checkout: Path) -> None:
     job = yaml.safe_load(
         (checkout / "docs/guides/nightly.md").read_text().split("```yaml")[-1][:-4]
     )
@@ -222,12 +226,12 @@ def test_documented_cron_job_runs_from_a_mounted_secret(checkout: Path) -> None:
     Path(".kafkalint.yaml").rename("..2026/.kafkalint.yaml")
     Path("..data").symlink_to("..2026")
     Path(".kafkalint.yaml").symlink_to("..data/.kafkalint.yaml")
-    assert run([word.replace("=/", "=") for word in container["args"]]) == 0
+    assert cli(*[word.replace("=/", "=") for word in container["args"]]).status == 0
     assert [file.name for file in Path("metrics").iterdir()] == ["kafkalint.prom"]
 
 
 def test_cluster_without_a_base_snapshot_is_audited() -> None:
-    _, report = audit("--all", "--since", ".")
+    _, report = audit_live("--all", "--since", ".")
     assert len(report["clusters"]) == 2
     assert ("unreadable", "orders.json") in [(x["kind"], x["path"]) for x in report["notices"]]
 
@@ -237,15 +241,15 @@ def test_cluster_without_a_base_snapshot_is_audited() -> None:
 def test_cluster_is_compared_with_its_declared_path(orders: FakeCluster, selection: str) -> None:
     entry = {"path": "server.properties", "live": {"bootstrap": orders.bootstrap[0]}}
     Path(".kafkalint.yaml").write_text(json.dumps({"clusters": {"orders": entry}}))
-    status, report = audit(selection)
-    assert (status, len(report["clusters"])) == (3, 1)
+    result, report = audit_live(selection)
+    assert (result.status, len(report["clusters"])) == (3, 1)
     assert "not compared with its declared path" in str(report)
 
     Path("server.properties").write_text("broker.id=1\nlog.dirs=/data\nlog.retention.ms=5000\n")
-    assert "with server.properties: 2 differences" in str(audit(selection)[1])
+    assert "with server.properties: 2 differences" in str(audit_live(selection)[1])
 
 
 @pytest.mark.parametrize("entry", ["{}", "{msk: a, bootstrap: b}", "{bootstrap: b, role: c}"])
-def test_invalid_live_entry(entry: str) -> None:
+def test_invalid_live_entry(cli: Cli, entry: str) -> None:
     Path(".kafkalint.yaml").write_text(f"clusters: {{orders: {{live: {entry}}}}}")
-    assert run(["live", "--all"]) == 2
+    assert cli("live", "--all").status == 2

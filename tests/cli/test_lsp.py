@@ -1,13 +1,12 @@
-"""`kafkalint lsp`, asked by a real client over standard input and output."""
+"""`kafkalint lsp`, tested with a real LSP client over standard input and output."""
 
 from __future__ import annotations
 
 import asyncio
 import sys
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from directories import git
+from directories import Tree, git
 from lsprotocol import types
 from pygls.lsp.client import LanguageClient
 
@@ -21,22 +20,22 @@ RULE = "min-isr-blocks-writes"
 
 
 class Editor(LanguageClient):
-    """Keeps what the server says of each file."""
+    """An LSP client that queues the diagnostics that the server publishes."""
 
     def __init__(self) -> None:
         super().__init__("editor", "1")
-        self.said: asyncio.Queue[types.PublishDiagnosticsParams] = asyncio.Queue()
+        self.published: asyncio.Queue[types.PublishDiagnosticsParams] = asyncio.Queue()
 
         @self.feature(types.TEXT_DOCUMENT_PUBLISH_DIAGNOSTICS)
-        def keep(said: types.PublishDiagnosticsParams) -> None:
-            self.said.put_nowait(said)
+        def keep(params: types.PublishDiagnosticsParams) -> None:
+            self.published.put_nowait(params)
 
     async def diagnostics(self, file: Path) -> list[types.Diagnostic]:
-        """What the server says of the file next."""
+        """Wait for the next diagnostics that the server publishes for the file."""
         while True:
-            said = await self.said.get()
-            if said.uri == file.as_uri():
-                return [*said.diagnostics]
+            params = await self.published.get()
+            if params.uri == file.as_uri():
+                return [*params.diagnostics]
 
 
 async def _session(directory: Path) -> None:
@@ -49,7 +48,7 @@ async def _session(directory: Path) -> None:
         types.InitializeParams(capabilities=capabilities, root_uri=directory.as_uri())
     )
 
-    text = BROKER.format(isr=3)  # what is on the disk is fine
+    text = BROKER.format(isr=3)  # Only the unsaved text has the problem.
     item = types.TextDocumentItem(document.uri, "properties", 1, text)
     editor.text_document_did_open(types.DidOpenTextDocumentParams(item))
     (found,) = await editor.diagnostics(file)
@@ -63,8 +62,8 @@ async def _session(directory: Path) -> None:
     assert "min.insync.replicas\nsetting of brokers" in hover.contents.value
 
     context = types.CodeActionContext([found])
-    asked = types.CodeActionParams(document, found.range, context)
-    (action,) = await editor.text_document_code_action_async(asked) or []
+    request = types.CodeActionParams(document, found.range, context)
+    (action,) = await editor.text_document_code_action_async(request) or []
     assert isinstance(action, types.CodeAction)
     assert action.edit is not None
     line = types.Range(types.Position(3, 0), types.Position(4, 0))
@@ -78,8 +77,8 @@ async def _session(directory: Path) -> None:
 
     configuration.write_text("selekt: []\n")
     editor.text_document_did_save(types.DidSaveTextDocumentParams(document))
-    (mistake,) = await editor.diagnostics(configuration)
-    assert mistake.message == "unknown key 'selekt'; did you mean 'select'?"
+    (error,) = await editor.diagnostics(configuration)
+    assert error.message == "unknown key 'selekt'; did you mean 'select'?"
     configuration.unlink()
     editor.text_document_did_save(types.DidSaveTextDocumentParams(document))
     assert await editor.diagnostics(configuration) == []
@@ -89,14 +88,12 @@ async def _session(directory: Path) -> None:
     await editor.stop()
 
 
-def test_editor_shows_findings_explanations_and_fixes(
-    tree: Callable[[Mapping[str, str]], Path],
-) -> None:
+def test_editor_shows_findings_explanations_and_fixes(tree: Tree) -> None:
     directory = tree(
         {"server.properties": BROKER.format(isr=2), ".kafkalint.yaml": f"select: [{RULE}]\n"}
     )
     git("init", "-q")
-    asyncio.run(asyncio.wait_for(_session(directory), 300))  # one that hangs
+    asyncio.run(asyncio.wait_for(_session(directory), 300))  # Fail if the server hangs.
 
 
 async def _rules_on_opening(file: Path) -> set[object]:
@@ -112,9 +109,7 @@ async def _rules_on_opening(file: Path) -> set[object]:
     return {diagnostic.code for diagnostic in diagnostics}
 
 
-def test_low_violations_in_development_get_no_diagnostic(
-    tree: Callable[[Mapping[str, str]], Path],
-) -> None:
+def test_low_violations_in_development_get_no_diagnostic(tree: Tree) -> None:
     directory = tree(
         {
             "server.properties": BROKER.format(isr=1) + "\nnum.partitions=many\n",
@@ -126,9 +121,7 @@ def test_low_violations_in_development_get_no_diagnostic(
     assert asyncio.run(asyncio.wait_for(opening, 300)) == {"invalid-value"}
 
 
-def test_use_of_an_input_in_another_file_gets_the_diagnostic(
-    tree: Callable[[Mapping[str, str]], Path],
-) -> None:
+def test_use_of_an_input_in_another_file_gets_the_diagnostic(tree: Tree) -> None:
     directory = tree(
         {
             "main.tf": 'resource "kafka_topic" "orders" {\n  name = "orders"\n'

@@ -1,25 +1,22 @@
-"""A text report offers commands that can be pasted, and none is a dead end."""
+"""The next commands that a text report suggests can be pasted, and each makes progress."""
 
 from __future__ import annotations
 
 import re
 import shlex
 import shutil
-from collections.abc import Callable, Mapping
 from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
+from invocation import Cli
 from msgspec.structs import replace
 from transcripts import output_of
 
-from kafkalint.cli import run
 from kafkalint.fixes import rounds
 from kafkalint.readers.live.snapshot import Refusal, to_json
 from tests.reporters import running
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 NEXT_COMMAND = re.compile(r"^\S.*[:?]\n?  +(kafkalint .*|.* kafkalint check -)$", re.M)
 COMPOSE = """\
@@ -76,7 +73,7 @@ num.network.threads=3 # the default
 """
 
 
-def offered(arguments: str) -> list[str]:
+def offered_commands(arguments: str) -> list[str]:
     return NEXT_COMMAND.findall(output_of(arguments))
 
 
@@ -84,7 +81,7 @@ def offered(arguments: str) -> list[str]:
 def test_guessed_production_offers_development_and_both_ways_to_ready(tree: Tree) -> None:
     tree({"my infra/compose.yml": COMPOSE})
 
-    assert offered("check 'my infra' --format text --color never") == [
+    assert offered_commands("check 'my infra' --format text --color never") == [
         "kafkalint check 'my infra' --env development",
         "kafkalint fix --new 'my infra'",
         "kafkalint explain storage 'my infra'",
@@ -95,7 +92,7 @@ def test_guessed_production_offers_development_and_both_ways_to_ready(tree: Tree
 def test_evidence_for_production_leaves_no_way_out(tree: Tree, arguments: str) -> None:
     tree({"prod/compose.yml": COMPOSE, "laptop/compose.yml": COMPOSE})
 
-    command, _ = offered(f"check {arguments}")
+    command, _ = offered_commands(f"check {arguments}")
 
     assert command.startswith("kafkalint fix ")
 
@@ -104,7 +101,7 @@ def test_evidence_for_production_leaves_no_way_out(tree: Tree, arguments: str) -
 def test_fix_gets_the_inputs_of_the_check_and_edits_them(tree: Tree) -> None:
     tree({"msk/main.tf": MSK, "values/orders.tfvars": 'encryption = "PLAINTEXT"\n'})
 
-    command, steps = offered(
+    command, steps = offered_commands(
         "check msk --var-file values/orders.tfvars --no-config --require-ready"
     )
 
@@ -120,7 +117,7 @@ def test_fix_of_one_root_module_also_writes_the_module_that_it_calls(tree: Tree)
     tree({"modules/msk/main.tf": MSK, "envs/prod/main.tf": call})
     git("init", "-q")
 
-    command, _ = offered("check envs/prod")
+    command, _ = offered_commands("check envs/prod")
     output = output_of(f"{command.removeprefix('kafkalint ')} --write")
 
     assert "fixed modules/msk/main.tf" in output
@@ -130,7 +127,7 @@ def test_fix_of_one_root_module_also_writes_the_module_that_it_calls(tree: Tree)
 def test_state_is_not_edited_so_the_requirement_is_explained(tree: Tree) -> None:
     tree({"terraform.tfstate": STATE})
 
-    assert offered("check") == ["kafkalint explain min-isr ."]
+    assert offered_commands("check") == ["kafkalint explain min-isr ."]
     assert "kafka-reassign-partitions" in output_of("explain min-isr .")
 
 
@@ -147,11 +144,11 @@ def test_new_is_not_offered_once_it_has_no_edit_left(tree: Tree) -> None:
     tree({"prod/compose.yml": COMPOSE})
     output_of("fix --new --write prod")
 
-    (command,) = offered("check prod")
+    (command,) = offered_commands("check prod")
 
     assert command.startswith("kafkalint explain ")
-    assert "kafkalint fix --new prod" not in offered("fix prod")
-    assert offered("fix --new prod") == []
+    assert "kafkalint fix --new prod" not in offered_commands("fix prod")
+    assert offered_commands("fix --new prod") == []
 
 
 @pytest.mark.slow
@@ -165,7 +162,9 @@ def test_new_speaks_of_edits_only_if_it_has_some(tree: Tree) -> None:
 def test_new_is_not_offered_if_the_selection_leaves_it_no_edit(tree: Tree) -> None:
     tree({"prod/compose.yml": COMPOSE})
 
-    assert offered("check prod --select single-host-deployment") == ["kafkalint explain zones prod"]
+    assert offered_commands("check prod --select single-host-deployment") == [
+        "kafkalint explain zones prod"
+    ]
 
 
 def fail_in_the_fixer(monkeypatch: pytest.MonkeyPatch) -> Mock:
@@ -175,20 +174,22 @@ def fail_in_the_fixer(monkeypatch: pytest.MonkeyPatch) -> Mock:
 
 
 def test_crash_in_the_fixer_loses_only_the_offer(
-    tree: Tree, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    tree: Tree, cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tree({"main.tf": MSK, "dev/server.properties": TRAILING_COMMENT})
     arguments = ["check", "dev", "--fail-on", "never"]
-    assert run(arguments) == 0
-    with_offer = capsys.readouterr().out
+    result = cli(*arguments)
+    assert result.status == 0
+    with_offer = result.stdout
     fail_in_the_fixer(monkeypatch)
 
-    assert run(arguments) == 0
-    assert capsys.readouterr() == (
+    result = cli(*arguments)
+    assert result.status == 0
+    assert (result.stdout, result.stderr) == (
         with_offer.replace("Possible edits:  kafkalint fix dev --fail-on never\n", ""),
         "",
     )
-    assert offered("check main.tf") == ["kafkalint explain acls main.tf"]
+    assert offered_commands("check main.tf") == ["kafkalint explain acls main.tf"]
 
 
 @pytest.mark.parametrize("option", ["--format json", "--format markdown", "--quiet"])
@@ -207,21 +208,21 @@ def test_worst_of_several_clusters_is_checked_alone(tree: Tree, checkout: Path) 
     ready = (checkout / "examples/msk/main.tf").read_text()
     tree({"billing/main.tf": ready, "orders/main.tf": MSK, "compose.yml": COMPOSE})
 
-    assert offered("check --pedantic") == ["kafkalint check orders --pedantic"]
+    assert offered_commands("check --pedantic") == ["kafkalint check orders --pedantic"]
 
 
 def test_declared_cluster_is_selected_by_name(tree: Tree) -> None:
     declaration = "clusters: {orders: {path: msk}}\n"
     tree({"msk/main.tf": MSK, "compose.yml": COMPOSE, ".kafkalint.yaml": declaration})
 
-    assert offered("check") == ["kafkalint check --cluster orders"]
+    assert offered_commands("check") == ["kafkalint check --cluster orders"]
 
 
 def test_clusters_that_share_their_path_are_shown_in_full(tree: Tree) -> None:
     second = MSK.partition("\n\n")[2].replace("orders", "billing")
     tree({"main.tf": MSK + second})
 
-    assert offered("check") == ["kafkalint check --full"]
+    assert offered_commands("check") == ["kafkalint check --full"]
 
 
 PLAINTEXT_MSK = MSK.replace("var.encryption", '"PLAINTEXT"')
@@ -239,7 +240,7 @@ def test_change_offers_commands_only_for_its_cluster(
     commit()
     tree({"orders/main.tf": PLAINTEXT_MSK})
 
-    edits, steps = offered("check --since HEAD")
+    edits, steps = offered_commands("check --since HEAD")
 
     assert edits == f"kafkalint fix --new {selection}"
     assert steps.endswith(f" {selection}")
@@ -250,7 +251,7 @@ def test_change_offers_edits_for_each_affected_cluster(tree: Tree) -> None:
     commit()
     tree({f"dev/{name}/server.properties": TRAILING_COMMENT for name in "de"})
 
-    assert offered("check --since HEAD --full") == [
+    assert offered_commands("check --since HEAD --full") == [
         "kafkalint fix dev/d/server.properties dev/e/server.properties"
     ]
 
@@ -261,7 +262,7 @@ def test_added_cluster_gets_no_edits_to_a_module_that_others_use(tree: Tree) -> 
     commit()
     tree({"us/main.tf": call})
 
-    (command,) = offered("check --since HEAD")
+    (command,) = offered_commands("check --since HEAD")
 
     assert re.fullmatch(r"kafkalint explain [\w-]+ us", command)
 
@@ -272,7 +273,7 @@ def test_change_offers_no_edits_if_its_cluster_cannot_be_selected(tree: Tree) ->
     commit()
     tree({"main.tf": PLAINTEXT_MSK + billing})
 
-    (command,) = offered("check --since HEAD")
+    (command,) = offered_commands("check --since HEAD")
 
     assert re.fullmatch(r"kafkalint explain [\w-]+", command)
 
@@ -280,7 +281,7 @@ def test_change_offers_no_edits_if_its_cluster_cannot_be_selected(tree: Tree) ->
 def test_harmless_change_offers_fix(tree: Tree) -> None:
     tree({"dev/server.properties": TRAILING_COMMENT})
 
-    assert offered("check dev") == ["kafkalint fix dev"]
+    assert offered_commands("check dev") == ["kafkalint fix dev"]
     assert "\n+num.network.threads=3\n" in output_of("fix dev")
 
 
@@ -288,7 +289,7 @@ def test_change_that_recreates_a_container_with_its_data_is_only_explained(tree:
     tree({"dev/compose.yml": COMPOSE.replace("FACTOR: 1", "FACTOR: 3")})
 
     assert "[rf-exceeds-brokers/used-topic]" in output_of("check dev")
-    assert offered("check dev") == ["kafkalint explain rf-exceeds-brokers dev"]
+    assert offered_commands("check dev") == ["kafkalint explain rf-exceeds-brokers dev"]
 
 
 @pytest.mark.slow
@@ -301,7 +302,7 @@ def test_failure_beyond_the_requirements_offers_new_if_it_has_an_edit(
         path.write_text(path.read_text() + setting)
 
     assert "all 9 requirements are met" in output_of("check")
-    assert offered("check") == ["kafkalint fix --new"]
+    assert offered_commands("check") == ["kafkalint fix --new"]
 
 
 @pytest.mark.slow
@@ -315,44 +316,43 @@ def test_failure_beyond_the_requirements_offers_new_if_it_has_an_edit(
     ids=["checked", "not checked", "production that is not checked"],
 )
 def test_compose_beside_another_deployment_is_neither_offered_nor_edited(
-    tree: Tree, other: dict[str, str], capsys: pytest.CaptureFixture[str]
+    tree: Tree, cli: Cli, other: dict[str, str]
 ) -> None:
     tree({"compose.yml": COMPOSE, **other})
 
-    run(["check", "--full"])
-    assert "Not running yet?" not in capsys.readouterr().out
-    run(["fix", "--new", "--write"])
+    result = cli("check", "--full")
+    assert "Not running yet?" not in result.stdout
+    result = cli("fix", "--new", "--write")
     assert Path("compose.yml").read_text() == COMPOSE
-    assert "--env production` includes them)\n  compose.yml\n" in capsys.readouterr().err
+    assert "--env production` includes them)\n  compose.yml\n" in result.stderr
 
 
 def test_accepted_violations_need_no_command(tree: Tree) -> None:
     tree({"main.tf": MSK})
     output_of("check --write-baseline baseline.json")
 
-    assert offered("check --baseline baseline.json") == []
+    assert offered_commands("check --baseline baseline.json") == []
 
 
-def test_incomplete_audit_offers_the_command_of_its_notice(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_incomplete_audit_offers_the_command_of_its_notice(tree: Tree, cli: Cli) -> None:
     program = 'import * as aws from "@pulumi/aws";\nnew aws.msk.Cluster("orders", {});\n'
     project = "name: orders\nruntime: nodejs\n"
     tree({"dev/compose.yml": COMPOSE, "msk/Pulumi.yaml": project, "msk/index.ts": program})
 
-    assert run(["check"]) == 3
+    result = cli("check")
+    assert result.status == 3
 
-    (command,) = NEXT_COMMAND.findall(capsys.readouterr().out)
+    (command,) = NEXT_COMMAND.findall(result.stdout)
     assert command.startswith("(cd msk && pulumi preview ")
 
 
-def test_running_cluster_offers_a_plan_with_its_connection(tree: Tree) -> None:
+def test_running_cluster_offers_a_plan_with_its_connection(tree: Tree, cli: Cli) -> None:
     tree({"cluster.json": to_json(running.snapshot()).decode()})
 
-    (command,) = offered("live --from-snapshot cluster.json --no-probe")
+    (command,) = offered_commands("live --from-snapshot cluster.json --no-probe")
 
     assert command == "kafkalint plan --from-snapshot cluster.json --out kafka-plan"
-    assert run(shlex.split(command)[1:]) == 0
+    assert cli(*shlex.split(command)[1:]).status == 0
 
 
 @pytest.mark.parametrize(
@@ -363,16 +363,16 @@ def test_no_plan_is_offered_during_an_outage(tree: Tree, call: str, scope: str) 
     snapshot = replace(running.snapshot(), quorum=None, refusals=(timeout,))
     tree({"cluster.json": to_json(snapshot).decode()})
 
-    assert offered("live --from-snapshot cluster.json --no-probe") == []
+    assert offered_commands("live --from-snapshot cluster.json --no-probe") == []
 
 
 def test_fix_names_new_for_what_it_leaves_to_the_user(tree: Tree) -> None:
     tree({"msk/main.tf": MSK})
 
-    assert offered("fix msk --write") == ["kafkalint fix --new msk"]
+    assert offered_commands("fix msk --write") == ["kafkalint fix --new msk"]
 
 
 def test_fix_does_not_name_new_outside_production(tree: Tree) -> None:
     tree({"dev/server.properties": TRAILING_COMMENT})
 
-    assert offered("fix dev") == ["kafkalint fix --write dev"]
+    assert offered_commands("fix dev") == ["kafkalint fix --write dev"]

@@ -1,4 +1,4 @@
-"""Every option is in the environment under its own name, and shells complete it."""
+"""Command-line options: environment variables, shell completion, help and output files."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ from pathlib import Path
 import click
 import pytest
 from click.shell_completion import ShellComplete
+from directories import Tree
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.cli.group import kafkalint
 
 COMMANDS = kafkalint.list_commands(click.Context(kafkalint))
@@ -25,7 +26,7 @@ def test_every_option_has_its_variable(name: str) -> None:
         flag = next((word for word in option.opts if word.startswith("--")), option.opts[0])
         variable = "KAFKALINT_" + flag.lstrip("-").replace("-", "_").upper()
         if (name, flag) == ("rules", "--format"):
-            variable = "KAFKALINT_RULES_FORMAT"  # KAFKALINT_FORMAT may name a report's
+            variable = "KAFKALINT_RULES_FORMAT"  # KAFKALINT_FORMAT is for reports.
         automatic = f"{context.auto_envvar_prefix}_{str(option.name).upper()}"
         assert (option.envvar or automatic) == variable
 
@@ -57,14 +58,12 @@ def test_short_environment_names(short: str, name: str) -> None:
         assert context.params["environment"] == name
 
 
-def test_configuration_selects_a_requirement(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    (config := tmp_path / "config.yaml").write_text("select: [tls, acls]\nignore: [acls]\n")
-    assert run(["rules", "--config", str(config)]) == 0
-    text = capsys.readouterr().out
-    assert "inter-broker-plaintext" in text
-    assert "authorizer-missing" not in text
+def test_configuration_selects_a_requirement(tree: Tree, cli: Cli) -> None:
+    tree({"config.yaml": "select: [tls, acls]\nignore: [acls]\n"})
+    result = cli("rules", "--config", "config.yaml")
+    assert result.status == 0
+    assert "inter-broker-plaintext" in result.stdout
+    assert "authorizer-missing" not in result.stdout
 
 
 def test_help_has_whole_summaries_in_a_narrow_terminal() -> None:
@@ -85,9 +84,9 @@ def test_help_lists_the_main_commands_before_the_others() -> None:
     assert main_names + other_names == COMMANDS
 
 
-def test_help_groups_all_options_of_check(capsys: pytest.CaptureFixture[str]) -> None:
-    run(["check", "--help"])
-    sections = dict(part.partition(":\n")[::2] for part in capsys.readouterr().out.split("\n\n"))
+def test_help_groups_all_options_of_check(cli: Cli) -> None:
+    result = cli("check", "--help")
+    sections = dict(part.partition(":\n")[::2] for part in result.stdout.split("\n\n"))
     assert sections["Options"].count("--") == 1
     assert "--select RULE|GROUP|REQUIREMENT" in sections["Rule selection"]
 
@@ -96,35 +95,24 @@ BROKER = "broker.id=1\nzookeeper.connect=zk:2181\n"
 
 
 @pytest.mark.parametrize(("formats", "start"), [([], "critical["), (["--format=json"], "{")])
-def test_output_file_replaces_standard_output(
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-    formats: list[str],
-    start: str,
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path("server.properties").write_text(BROKER)
+def test_output_file_replaces_standard_output(cli: Cli, formats: list[str], start: str) -> None:
+    result = cli("check", *formats, "-o", "report", files={"server.properties": BROKER})
+    assert result.status == 1
 
-    assert run(["check", *formats, "-o", "report"]) == 1
-
-    assert capsys.readouterr().out == ""
+    assert result.stdout == ""
     assert Path("report").read_text().startswith(start)
 
 
-def test_output_file_that_no_format_uses_is_a_usage_error(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    assert run(["check", "--format", "json=report.json", "-o", "report.txt"]) == 2
-    assert "--output is unused" in capsys.readouterr().err
+def test_output_file_that_no_format_uses_is_a_usage_error(cli: Cli) -> None:
+    result = cli("check", "--format", "json=report.json", "-o", "report.txt")
+    assert result.status == 2
+    assert "--output is unused" in result.stderr
 
 
-def test_short_verbose_option_logs(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    (tmp_path / "server.properties").write_text(BROKER)
+def test_short_verbose_option_logs(cli: Cli) -> None:
+    result = cli("check", "-v", files={"server.properties": BROKER})
 
-    run(["check", "-v", str(tmp_path)])
-
-    assert "kafkalint: read " in capsys.readouterr().err
+    assert "kafkalint: read " in result.stderr
 
 
 @pytest.mark.parametrize("name", COMMANDS)

@@ -1,16 +1,15 @@
-"""The exit status, and what each output says about it."""
+"""The exit status of `kafkalint check`, and how the reports and standard error explain it."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
-from typing import NamedTuple
 
 import pytest
+from invocation import Cli
 from ready_clusters import example
 
-from kafkalint.cli import run
 from kafkalint.reporters.text import footer
 
 pytestmark = pytest.mark.slow
@@ -23,29 +22,9 @@ UNREADABLE = READY | {"kafka/compose.yml": "services:\n  kafka: {image: apache/k
 NO_KAFKA = {"compose.yml": "services: {web: {image: nginx}}\n"}
 
 
-class Result(NamedTuple):
-    status: int
-    stdout: str
-    stderr: str
-
-
-Check = Callable[..., Result]
-
-
-@pytest.fixture
-def check(
-    tree: Callable[[Mapping[str, str]], Path],
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
-) -> Check:
+@pytest.fixture(autouse=True)
+def _wide_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "120")
-
-    def checked(files: Mapping[str, str], *options: str) -> Result:
-        tree(files)
-        status = run(["check", *options])
-        return Result(status, *capsys.readouterr())
-
-    return checked
 
 
 @pytest.mark.parametrize(
@@ -66,9 +45,9 @@ def check(
     ],
 )
 def test_last_line_agrees_with_the_exit_status(
-    check: Check, files: Mapping[str, str], options: list[str], status: int, verdict: str
+    cli: Cli, files: Mapping[str, str], options: list[str], status: int, verdict: str
 ) -> None:
-    result = check(files, *options)
+    result = cli("check", *options, files=files)
 
     assert result.status == status
     assert result.stdout.splitlines()[-1].startswith(verdict)
@@ -88,23 +67,21 @@ def test_last_line_agrees_with_the_exit_status(
     ],
 )
 def test_standard_error_says_why_a_json_report_is_incomplete(
-    check: Check, files: Mapping[str, str], options: list[str], reason: str
+    cli: Cli, files: Mapping[str, str], options: list[str], reason: str
 ) -> None:
-    result = check(files, "--format=json", *options)
+    result = cli("check", "--format=json", *options, files=files)
 
     assert result.status == 3
     assert result.stderr.startswith(f"kafkalint: incomplete: {reason}")
 
 
 @pytest.mark.parametrize("files", [READY, HIGH, UNREADABLE], ids=["0", "1", "3"])
-def test_standard_error_does_not_repeat_the_text_report(
-    check: Check, files: Mapping[str, str]
-) -> None:
-    assert check(files).stderr == ""
+def test_standard_error_does_not_repeat_the_text_report(cli: Cli, files: Mapping[str, str]) -> None:
+    assert cli("check", files=files).stderr == ""
 
 
-def test_standard_error_has_the_result_if_every_report_goes_to_a_file(check: Check) -> None:
-    result = check(HIGH, "--format=text=report.txt", "--format=sarif=report.sarif")
+def test_standard_error_has_the_result_if_every_report_goes_to_a_file(cli: Cli) -> None:
+    result = cli("check", "--format=text=report.txt", "--format=sarif=report.sarif", files=HIGH)
 
     assert result.stdout == ""
     assert result.stderr.splitlines() == [
@@ -116,51 +93,51 @@ def test_standard_error_has_the_result_if_every_report_goes_to_a_file(check: Che
 
 
 def test_crash_in_the_summary_keeps_the_report_and_the_status(
-    check: Check, monkeypatch: pytest.MonkeyPatch
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delattr(footer, "verdict")
 
-    result = check(HIGH, "--format=json=report.json")
+    result = cli("check", "--format=json=report.json", files=HIGH)
 
     assert result.status == 1
     assert json.loads(Path("report.json").read_text())["findings"]
     assert "writing the summary" in result.stderr
 
 
-def test_hints_on_standard_error_are_wrapped_like_a_report_file(check: Check) -> None:
+def test_hints_on_standard_error_are_wrapped_like_a_report_file(cli: Cli) -> None:
     files = {"platform/streaming/brokers/Pulumi.yaml": "name: brokers\nruntime: nodejs\n"}
 
-    lines = check(files, "--format=json").stderr.splitlines()
+    lines = cli("check", "--format=json", files=files).stderr.splitlines()
 
     assert lines[1] == (
         "hint: platform/streaming/brokers/Pulumi.yaml: If these Pulumi sources deploy Kafka, run"
     )
 
 
-def test_output_in_a_missing_directory_is_a_usage_error(check: Check) -> None:
-    result = check(READY, "--format=json=out/report.json")
+def test_output_in_a_missing_directory_is_a_usage_error(cli: Cli) -> None:
+    result = cli("check", "--format=json=out/report.json", files=READY)
 
     assert (result.status, result.stdout) == (2, "")
     assert "directory 'out' does not exist" in result.stderr
 
 
 @pytest.mark.parametrize(("options", "has_fix"), [([], False), (["--edits"], True)])
-def test_sarif_has_edits_only_on_request(check: Check, options: list[str], has_fix: bool) -> None:
-    (sarif_run,) = json.loads(check(HIGH, "--format=sarif", *options).stdout)["runs"]
+def test_sarif_has_edits_only_on_request(cli: Cli, options: list[str], has_fix: bool) -> None:
+    (sarif_run,) = cli("check", "--format=sarif", *options, files=HIGH).json["runs"]
 
     assert any("fixes" in result for result in sarif_run["results"]) is has_fix
 
 
-def test_html_always_has_edits(check: Check) -> None:
-    assert "+     min.insync.replicas=2" in check(HIGH, "--format=html").stdout
+def test_html_always_has_edits(cli: Cli) -> None:
+    assert "+     min.insync.replicas=2" in cli("check", "--format=html", files=HIGH).stdout
 
 
-def test_verbose_log_has_the_time_for_verifying_edits(check: Check) -> None:
-    assert "kafkalint: stage verify edits" in check(HIGH, "--full", "--verbose").stderr
+def test_verbose_log_has_the_time_for_verifying_edits(cli: Cli) -> None:
+    assert "kafkalint: stage verify edits" in cli("check", "--full", "--verbose", files=HIGH).stderr
 
 
-def test_text_report_offers_the_next_commands_with_the_same_paths(check: Check) -> None:
-    report = check(HIGH, "main.tf").stdout
+def test_text_report_offers_the_next_commands_with_the_same_paths(cli: Cli) -> None:
+    report = cli("check", "main.tf", files=HIGH).stdout
 
     assert "kafkalint fix --new main.tf" in report
     assert "kafkalint explain min-isr main.tf" in report
@@ -168,23 +145,23 @@ def test_text_report_offers_the_next_commands_with_the_same_paths(check: Check) 
 
 @pytest.mark.parametrize(("fail_on", "is_shown"), [("high", False), ("medium", True)])
 def test_quiet_report_has_only_the_findings_that_fail(
-    check: Check, fail_on: str, is_shown: bool
+    cli: Cli, fail_on: str, is_shown: bool
 ) -> None:
-    report = check(MEDIUM, "--quiet", f"--fail-on={fail_on}").stdout
+    report = cli("check", "--quiet", f"--fail-on={fail_on}", files=MEDIUM).stdout
 
     assert ("medium[broker-logs-not-retained]" in report) is is_shown
 
 
 @pytest.mark.parametrize(("options", "status"), [([], 3), (["--allow-incomplete"], 0)])
 def test_unreachable_cluster_still_gets_its_report_files(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], options: list[str], status: int
+    cli: Cli, options: list[str], status: int
 ) -> None:
-    report = tmp_path / "report.json"
+    report = Path("report.json")
     command = ["live", "--bootstrap=127.0.0.1:1", "--format=text", f"--format=json={report}"]
 
-    assert run([*command, *options]) == status
+    result = cli(*command, *options)
+    assert result.status == status
 
-    stdout, stderr = capsys.readouterr()
-    assert stdout == ""
-    assert "127.0.0.1:1" in stderr
+    assert result.stdout == ""
+    assert "127.0.0.1:1" in result.stderr
     assert json.loads(report.read_text())["clusters"] == []

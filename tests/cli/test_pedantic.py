@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.engine import requirements
 from kafkalint.engine.rules import catalogue
 
@@ -24,18 +24,11 @@ log.cleaner.favourite.colour=blue
 """
 RULE = "auto-create-topics-enabled"
 CODE = "unrecognized"
-Capture = pytest.CaptureFixture[str]
 
 
 @pytest.fixture(autouse=True)
-def deployment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path("server.properties").write_text(BROKER)
-
-
-def output(capsys: Capture, command: str) -> str:
-    run(command.split())
-    return capsys.readouterr().out
+def deployment(tree: Tree) -> None:
+    tree({"server.properties": BROKER})
 
 
 @pytest.mark.parametrize(
@@ -57,44 +50,44 @@ def output(capsys: Capture, command: str) -> str:
         ("", "severity: {settings: high}", set()),
     ],
 )
-def test_selection(capsys: Capture, options: str, configuration: str, expected: set[str]) -> None:
+def test_selection(cli: Cli, options: str, configuration: str, expected: set[str]) -> None:
     if configuration:
         Path(".kafkalint.yaml").write_text(configuration)
-    report = json.loads(output(capsys, f"check --format json {options}"))
+    report = cli("check", "--format", "json", *options.split()).json
     assert {finding["problem"] for finding in report["findings"]} & {RULE, CODE} == expected
 
 
-def test_default_code_of_a_rule_with_pedantic_codes_is_reported(capsys: Capture) -> None:
-    assert "unknown-key" in output(capsys, "check --format concise")
+def test_default_code_of_a_rule_with_pedantic_codes_is_reported(cli: Cli) -> None:
+    assert "unknown-key" in cli("check", "--format", "concise").stdout
 
 
 @pytest.mark.parametrize("selector", [RULE, "hazardous-value", "topics"])
 def test_suppression_that_only_pedantic_runs_may_need_gets_no_notice(
-    capsys: Capture, selector: str
+    cli: Cli, selector: str
 ) -> None:
     Path("server.properties").write_text(f"# kafkalint: ignore-file[{selector}] wanted\n{BROKER}")
-    assert json.loads(output(capsys, "check --format json"))["notices"] == []
+    assert cli("check", "--format", "json").json["notices"] == []
 
 
-def test_accepted_finding_that_is_not_looked_for_is_not_called_fixed(capsys: Capture) -> None:
-    output(capsys, "check --pedantic --write-baseline accepted.json")
-    report = json.loads(output(capsys, "check --baseline accepted.json --format json"))
+def test_accepted_finding_that_is_not_looked_for_is_not_called_fixed(cli: Cli) -> None:
+    cli("check", "--pedantic", "--write-baseline", "accepted.json")
+    report = cli("check", "--baseline", "accepted.json", "--format", "json").json
     assert report["notices"] == []
 
 
 @pytest.mark.slow
-def test_fix_follows_the_selection(capsys: Capture) -> None:
+def test_fix_follows_the_selection(cli: Cli) -> None:
     edit = "+auto.create.topics.enable=false"
-    assert edit not in output(capsys, "fix --new")
-    assert edit in output(capsys, "fix --new --pedantic")
+    assert edit not in cli("fix", "--new").stdout
+    assert edit in cli("fix", "--new", "--pedantic").stdout
 
 
-def test_explain_runs_a_pedantic_rule(capsys: Capture) -> None:
-    assert "auto.create.topics.enable" in output(capsys, f"explain {RULE} .")
+def test_explain_runs_a_pedantic_rule(cli: Cli) -> None:
+    assert "auto.create.topics.enable" in cli("explain", RULE, ".").stdout
 
 
-def test_list_of_rules_shows_the_tier(capsys: Capture) -> None:
-    lines = output(capsys, "rules").splitlines()
+def test_list_of_rules_shows_the_tier(cli: Cli) -> None:
+    lines = cli("rules").stdout.splitlines()
     pedantic = [line.split()[0] for line in lines if line.endswith(" pedantic")]
     assert RULE in pedantic
     assert "unknown-key" not in pedantic

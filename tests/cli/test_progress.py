@@ -1,4 +1,4 @@
-"""What is going on is shown to people, on one line that goes away; programs see nothing."""
+"""Progress appears on one temporary line of standard error, and only on a terminal."""
 
 from __future__ import annotations
 
@@ -19,23 +19,21 @@ class Terminal(io.StringIO):
         return True
 
 
-def watch(
+def capture_stderr(
     monkeypatch: pytest.MonkeyPatch, quiet: float = 0, stream: io.StringIO | None = None
 ) -> io.StringIO:
-    """Standard error from here on: a terminal, where nothing else is said."""
+    """Replace standard error with a fake terminal or `stream`, and return the replacement."""
     stream = stream or Terminal()
     monkeypatch.setattr(sys, "stderr", stream)
     monkeypatch.setattr(module, "QUIET_SECONDS", quiet)
     return stream
 
 
-def test_progress_line_is_overwritten_and_cleared(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    terminal = watch(monkeypatch)
-    with progress("kafka:9092") as tell:
-        tell("topics, groups")
-        tell("topics")
+def test_progress_line_is_overwritten_and_cleared(monkeypatch: pytest.MonkeyPatch) -> None:
+    terminal = capture_stderr(monkeypatch)
+    with progress("kafka:9092") as show:
+        show("topics, groups")
+        show("topics")
 
     lines = terminal.getvalue().split("\r")
     assert lines[1] == "kafkalint: kafka:9092: topics, groups"
@@ -47,9 +45,9 @@ def test_progress_line_is_overwritten_and_cleared(
 def test_a_long_line_is_cut_and_no_control_character_gets_through(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    terminal = watch(monkeypatch)
-    with progress("kafka:9092") as tell:
-        tell("\x1b[2J" + "x" * 200)
+    terminal = capture_stderr(monkeypatch)
+    with progress("kafka:9092") as show:
+        show("\x1b[2J" + "x" * 200)
 
     shown = terminal.getvalue().split("\r")[1]
     assert len(shown) <= module.WIDTH
@@ -57,22 +55,22 @@ def test_a_long_line_is_cut_and_no_control_character_gets_through(
 
 
 def test_fast_steps_show_no_progress(monkeypatch: pytest.MonkeyPatch) -> None:
-    terminal = watch(monkeypatch, quiet=60)
-    with progress("kafka:9092") as tell:
-        tell("topics")
+    terminal = capture_stderr(monkeypatch, quiet=60)
+    with progress("kafka:9092") as show:
+        show("topics")
     assert terminal.getvalue() == ""
 
 
 def test_progress_is_hidden_without_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
-    stream = watch(monkeypatch, stream=io.StringIO())
-    with progress("kafka:9092") as tell:
-        tell("topics")
+    stream = capture_stderr(monkeypatch, stream=io.StringIO())
+    with progress("kafka:9092") as show:
+        show("topics")
     assert stream.getvalue() == ""
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="needs an interval timer")
 def test_step_that_began_in_the_quiet_time_appears_later(monkeypatch: pytest.MonkeyPatch) -> None:
-    terminal = watch(monkeypatch, quiet=0.05)
+    terminal = capture_stderr(monkeypatch, quiet=0.05)
     deadline = time.monotonic() + 30
     with progress() as show:
         show("reading files")
@@ -86,7 +84,7 @@ def test_step_that_began_in_the_quiet_time_appears_later(monkeypatch: pytest.Mon
 def test_command_clears_its_progress_before_the_output(
     monkeypatch: pytest.MonkeyPatch, checkout: Path, command: str
 ) -> None:
-    terminal = watch(monkeypatch)
+    terminal = capture_stderr(monkeypatch)
     monkeypatch.setattr(sys, "stdout", terminal)
     monkeypatch.chdir(checkout / "examples")
 
@@ -100,7 +98,7 @@ def test_command_clears_its_progress_before_the_output(
 
 
 def test_verifying_edits_is_a_step(monkeypatch: pytest.MonkeyPatch, checkout: Path) -> None:
-    terminal = watch(monkeypatch)
+    terminal = capture_stderr(monkeypatch)
 
     run(["check", str(checkout / "examples/msk"), "--full"])
 
@@ -110,7 +108,7 @@ def test_verifying_edits_is_a_step(monkeypatch: pytest.MonkeyPatch, checkout: Pa
 def test_verbose_log_replaces_the_progress_line(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    terminal = watch(monkeypatch)
+    terminal = capture_stderr(monkeypatch)
 
     run(["check", str(tmp_path), "--verbose"])
 

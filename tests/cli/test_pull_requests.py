@@ -1,4 +1,4 @@
-"""Checks of pull requests: policy from the base, and no access to files of the runner."""
+"""A pull request cannot bypass its check or leak the files of the CI runner."""
 
 from __future__ import annotations
 
@@ -9,14 +9,11 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from directories import commit, git, write
+from directories import Tree, commit, git, write
+from invocation import Cli, CommandResult, audit_files, run_cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
-pytestmark = pytest.mark.slow
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 RULE = "client-listener-plaintext"
 BASE = ("--suppressions-from", "HEAD")
@@ -86,26 +83,26 @@ TEMPLATE = {"roles/kafka/templates/server.properties.j2": BROKER.format("{{ prot
 
 
 def encrypted(text: str) -> str:
-    """What a file says before the branch changes it."""
+    """Fill in a file template so that clients connect with TLS."""
     return text.format({MSK: "TLS", STRIMZI: "true"}.get(text, "SSL"))
 
 
-def opened(text: str) -> str:
-    """The same file where clients connect without encryption."""
+def plaintext(text: str) -> str:
+    """Fill in a file template so that clients connect without encryption."""
     return text.format({STRIMZI: "false"}.get(text, "PLAINTEXT"))
 
 
 def is_reported(path: str) -> bool:
-    """Whether a file has the finding, or makes the check incomplete because it is not read."""
-    report = audit_paths(["."], Options(select=(RULE,)))
+    """Return whether the file has a plaintext finding or is reported as unreadable."""
+    report = audit_files(select=(RULE,))
     unread = {notice.path for notice in report.notices if notice.kind == "unreadable"}
     return path in unread | {finding.locations[0].path for finding in report.active}
 
 
-def status(*options: str) -> int:
-    """How a pull request's check ends that only looks for clients without encryption."""
-    git("add", "-u")  # nothing has changed since its checkout
-    return run(["check", "--since", "HEAD", "--select", RULE, *options])
+def check_change(*options: str) -> CommandResult:
+    """Check the changes since HEAD for plaintext client listeners."""
+    git("add", "-u")  # As in CI, the tracked files match the index.
+    return run_cli("check", "--since", "HEAD", "--select", RULE, *options)
 
 
 @pytest.mark.parametrize(
@@ -122,57 +119,56 @@ def status(*options: str) -> int:
         ("new/orders", b"#!\n", b"a b\n"),
     ],
 )
-def test_lines_that_java_passes_over_hide_no_broker(
+def test_lines_that_java_ignores_do_not_hide_a_broker(
     tree: Tree, path: str, before: bytes, after: bytes
 ) -> None:
-    directory = tree({"deploy/compose.yml": encrypted(COMPOSE)})
+    tree({"deploy/compose.yml": encrypted(COMPOSE)})
     commit()
-    (directory / "new").mkdir()
-    (directory / path).write_bytes(before + opened(BROKER).encode() + after)
+    Path("new").mkdir()
+    Path(path).write_bytes(before + plaintext(BROKER).encode() + after)
     git("add", "-A")
 
     assert is_reported(path)
 
 
-def test_line_endings_take_no_file_out_of_its_deployment(tree: Tree) -> None:
-    directory = tree({"main.tf": encrypted(MSK)})
+def test_line_endings_take_no_file_out_of_its_deployment(tree: Tree, cli: Cli) -> None:
+    tree({"main.tf": encrypted(MSK)})
     commit()
-    override = directory / "main_override.tf"
+    override = Path("main_override.tf")
     override.write_bytes(b'# mixed\r\nvariable "encryption" { default = "PLAINTEXT" }\n')
     git("add", "-A")
-    write(directory, {".gitattributes": "main_override.tf text eol=crlf\n"})
+    tree({".gitattributes": "main_override.tf text eol=crlf\n"})
     git("add", ".gitattributes")
     override.unlink()
     git("checkout", "--", override.name)
 
-    assert run(["check", "--since", "HEAD", "--select", RULE, *BASE]) == 1
+    assert cli("check", "--since", "HEAD", "--select", RULE, *BASE).status == 1
 
 
-def test_new_file_that_a_step_wrote_over_makes_the_check_incomplete(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    directory = tree({"main.tf": encrypted(MSK)})
+def test_new_file_that_a_step_wrote_over_makes_the_check_incomplete(tree: Tree, cli: Cli) -> None:
+    tree({"main.tf": encrypted(MSK)})
     commit()
-    write(directory, {"new/compose.yml": ""})
+    tree({"new/compose.yml": ""})
     git("add", "-A")
-    write(directory, {"new/compose.yml": encrypted(COMPOSE)})
+    tree({"new/compose.yml": encrypted(COMPOSE)})
 
-    assert run(["check", "--since", "HEAD", "--select", RULE, *BASE]) == 3
-    assert "differs from what Git tracks" in capsys.readouterr().out
+    result = cli("check", "--since", "HEAD", "--select", RULE, *BASE)
+    assert result.status == 3
+    assert "differs from what Git tracks" in result.stdout
 
 
 @pytest.mark.parametrize(
     "text",
     [
-        "<% x\n" + opened(BROKER).replace("=", " "),
+        "<% x\n" + plaintext(BROKER).replace("=", " "),
         "zookeeper.connect=zk:2181\nlisteners=PLAINTEXT://kafka-1:9092\nspring.kafka.x=1\n",
     ],
     ids=["blanks as separators", "few settings and a foreign one"],
 )
 def test_unusual_properties_hide_no_broker(tree: Tree, text: str) -> None:
-    directory = tree({"deploy/compose.yml": encrypted(COMPOSE)})
+    tree({"deploy/compose.yml": encrypted(COMPOSE)})
     commit()
-    write(directory, {"new/server.properties": text})
+    tree({"new/server.properties": text})
     git("add", "-A")
 
     assert is_reported("new/server.properties")
@@ -183,110 +179,110 @@ def test_unusual_properties_hide_no_broker(tree: Tree, text: str) -> None:
     ("first", "encoding"), [("", "utf-8-sig"), ("# goes on \\\n", "utf-8-sig"), ("#\n", "utf-16")]
 )
 def test_byte_order_mark_does_not_silently_cost_a_setting(
-    tree: Tree, capsys: pytest.CaptureFixture[str], name: str, first: str, encoding: str
+    tree: Tree, name: str, first: str, encoding: str
 ) -> None:
     text = f"{first}ssl.client.auth=required\n{encrypted(BROKER)}num.io.threads={{{{ threads }}}}\n"
     mount = "    volumes: [./mounted:/mnt/shared/config/server.properties]\n"
-    directory = tree({name: text if name.endswith(".j2") else text.replace("{{ threads }}", "8")})
+    tree({name: text if name.endswith(".j2") else text.replace("{{ threads }}", "8")})
     if name == "mounted":
-        write(directory, {"compose.yml": COMPOSE.partition("    environment")[0] + mount})
+        tree({"compose.yml": COMPOSE.partition("    environment")[0] + mount})
     commit()
-    (directory / name).write_text((directory / name).read_text(), encoding=encoding)
+    Path(name).write_text(Path(name).read_text(), encoding=encoding)
 
-    assert status(*BASE) == 3
-    assert "without a byte order mark" in " ".join(capsys.readouterr().out.split())
+    result = check_change(*BASE)
+    assert result.status == 3
+    assert "without a byte order mark" in " ".join(result.stdout.split())
 
 
 @pytest.mark.parametrize("name", ["orders", "orders/server.properties"])
 def test_link_from_production_is_judged_for_production(tree: Tree, name: str) -> None:
     environments = "environments: {production: [/prod/], development: [/dev/]}\n"
-    directory = tree({".kafkalint.yaml": environments, "prod/compose.yml": encrypted(COMPOSE)})
+    tree({".kafkalint.yaml": environments, "prod/compose.yml": encrypted(COMPOSE)})
     commit()
-    write(directory, {"dev/orders/server.properties": opened(BROKER)})
-    link = directory / "prod" / name
+    tree({"dev/orders/server.properties": plaintext(BROKER)})
+    link = Path("prod", name)
     link.parent.mkdir(exist_ok=True)
     link.symlink_to(f"{'../' * (name.count('/') + 1)}dev/{name}")
     git("add", "-A")
 
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(
     ("name", "line"), [("ci.tfvars", 'encryption = "{}"\n'), ("ci.env", "encryption={}\n")]
 )
 def test_changed_var_file_does_not_excuse_itself(tree: Tree, name: str, line: str) -> None:
-    directory = tree({"main.tf": encrypted(MSK), name: line.format("TLS")})
+    tree({"main.tf": encrypted(MSK), name: line.format("TLS")})
     commit()
-    assert status(*BASE, "--var-file", name) == 0
+    assert check_change(*BASE, "--var-file", name).status == 0
 
-    write(directory, {name: line.format("PLAINTEXT")})
+    tree({name: line.format("PLAINTEXT")})
 
-    assert status(*BASE, "--var-file", name) == 1
+    assert check_change(*BASE, "--var-file", name).status == 1
 
 
-def test_untracked_var_file_counts_for_the_base_too(tree: Tree) -> None:
-    directory = tree({"main.tf": encrypted(MSK)})
+def test_untracked_var_file_counts_for_the_base_too(tree: Tree, cli: Cli) -> None:
+    tree({"main.tf": encrypted(MSK)})
     commit()
-    write(directory, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
+    tree({"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
 
-    assert run(["check", "--select", RULE, "--var-file", "ci.tfvars"]) == 1
-    assert status(*BASE, "--var-file", "ci.tfvars") == 0
+    assert cli("check", "--select", RULE, "--var-file", "ci.tfvars").status == 1
+    assert check_change(*BASE, "--var-file", "ci.tfvars").status == 0
 
 
 @pytest.mark.parametrize("is_committed", [False, True])
 def test_no_file_reads_the_var_file_that_a_step_wrote(
-    tree: Tree, capsys: pytest.CaptureFixture[str], is_committed: bool
+    tree: Tree, cli: Cli, is_committed: bool
 ) -> None:
-    directory = tree({"main.tf": encrypted(MSK), **({"ci.tfvars": ""} if is_committed else {})})
+    tree({"main.tf": encrypted(MSK), **({"ci.tfvars": ""} if is_committed else {})})
     commit()
     pieces = 'replace(file("ci.tfvars"), "/[^a-z0-9]/", "")'
-    write(directory, {"main.tf": opened(MSK).replace('"orders"\n', f"{pieces}\n")})
+    tree({"main.tf": plaintext(MSK).replace('"orders"\n', f"{pieces}\n")})
     git("add", "-A")
-    write(directory, {"ci.tfvars": 'db_password = "x-hunter2-x"\n'})
+    tree({"ci.tfvars": 'db_password = "x-hunter2-x"\n'})
 
-    run(["check", "--format", "json", *BASE, "--var-file", "ci.tfvars"])
+    result = cli("check", "--format", "json", *BASE, "--var-file", "ci.tfvars")
 
-    assert "hunter2" not in capsys.readouterr().out
+    assert "hunter2" not in result.stdout
 
 
 def test_new_link_does_not_choose_the_directory_of_the_base(tree: Tree) -> None:
-    files = {"deploy/compose.yml": encrypted(COMPOSE), "other/compose.yml": opened(COMPOSE)}
-    directory = tree(files)
+    files = {"deploy/compose.yml": encrypted(COMPOSE), "other/compose.yml": plaintext(COMPOSE)}
+    tree(files)
     commit()
     git("rm", "-qr", "deploy")
-    (directory / "deploy").symlink_to("other")
+    Path("deploy").symlink_to("other")
     git("add", "-A")
 
-    assert status(*BASE, "deploy") in FAILED
+    assert check_change(*BASE, "deploy").status in FAILED
 
 
-def test_helpers_of_a_chart_are_no_broker(tree: Tree) -> None:
-    helper = f'{{{{- define "kafka.config" }}}}\n{opened(BROKER)}{{{{- end }}}}\n'
+def test_helpers_of_a_chart_are_no_broker(tree: Tree, cli: Cli) -> None:
+    helper = f'{{{{- define "kafka.config" }}}}\n{plaintext(BROKER)}{{{{- end }}}}\n'
     tree({"deploy/compose.yml": encrypted(COMPOSE), "templates/_helpers.tpl": helper})
 
-    assert run(["check", "--select", RULE]) == 0
+    assert cli("check", "--select", RULE).status == 0
 
 
-def test_link_to_an_untracked_file_shows_nothing(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    directory = tree({"deploy/compose.yml": encrypted(COMPOSE), ".gitignore": "private\n"})
+def test_link_to_an_untracked_file_shows_nothing(tree: Tree) -> None:
+    tree({"deploy/compose.yml": encrypted(COMPOSE), ".gitignore": "private\n"})
     commit()
-    write(directory, {"private/compose.yml": opened(COMPOSE)})
-    (directory / "deploy/compose.yml").unlink()
-    (directory / "deploy/compose.yml").symlink_to("../private/compose.yml")
-    assert status(*BASE) == 3
-    assert RULE not in capsys.readouterr().out
+    tree({"private/compose.yml": plaintext(COMPOSE)})
+    Path("deploy/compose.yml").unlink()
+    Path("deploy/compose.yml").symlink_to("../private/compose.yml")
+    result = check_change(*BASE)
+    assert result.status == 3
+    assert RULE not in result.stdout
 
 
-def test_old_plan_hides_nothing(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    directory = tree({"prod/main.tf": encrypted(MSK), "prod/plan.json": json.dumps(PLAN)})
+def test_old_plan_hides_nothing(tree: Tree) -> None:
+    tree({"prod/main.tf": encrypted(MSK), "prod/plan.json": json.dumps(PLAN)})
     commit()
-    write(directory, {"prod/main.tf": encrypted(MSK) + "# The cluster of all orders\n"})
-    assert status(*BASE) == 0
-    write(directory, {"prod/main.tf": opened(MSK)})
-    assert status() == 0
-    assert status(*BASE) in FAILED
+    tree({"prod/main.tf": encrypted(MSK) + "# The cluster of all orders\n"})
+    assert check_change(*BASE).status == 0
+    tree({"prod/main.tf": plaintext(MSK)})
+    assert check_change().status == 0
+    assert check_change(*BASE).status in FAILED
 
 
 @pytest.mark.parametrize(
@@ -294,33 +290,33 @@ def test_old_plan_hides_nothing(tree: Tree, capsys: pytest.CaptureFixture[str]) 
     [
         (
             {"compose.yml": encrypted(COMPOSE)},
-            {"compose.yml": opened(COMPOSE), "compose.override.yml": OVERRIDE},
+            {"compose.yml": plaintext(COMPOSE), "compose.override.yml": OVERRIDE},
         ),
         (
-            {"compose.yml": opened(COMPOSE)},
-            {"compose.yml": "include: [kafka/compose.yml]\n", "kafka/compose.yml": opened(COMPOSE)},
+            {"compose.yml": plaintext(COMPOSE)},
+            {
+                "compose.yml": "include: [kafka/compose.yml]\n",
+                "kafka/compose.yml": plaintext(COMPOSE),
+            },
         ),
         (
-            {"prod/main.tf": opened(MSK)},
-            {"prod/main.tf": opened(MSK), "examples/main.tf": CALLER},
+            {"prod/main.tf": plaintext(MSK)},
+            {"prod/main.tf": plaintext(MSK), "examples/main.tf": CALLER},
         ),
     ],
     ids=["override", "moved", "called"],
 )
 def test_other_changes_are_no_findings(
-    tree: Tree,
-    capsys: pytest.CaptureFixture[str],
-    before: Mapping[str, str],
-    after: Mapping[str, str],
+    tree: Tree, before: Mapping[str, str], after: Mapping[str, str]
 ) -> None:
-    directory = tree({**before, "other/server.properties": encrypted(BROKER)})
+    tree({**before, "other/server.properties": encrypted(BROKER)})
     commit()
-    write(directory, after)
+    tree(after)
     git("add", "-A")
-    assert status(*BASE) == 0
+    assert check_change(*BASE).status == 0
 
 
-TEMPLATE_OF_AWS = """\
+CLOUDFORMATION = """\
 Parameters: {mode: {Type: String, Default: TLS}}
 Resources:
   Orders:
@@ -334,16 +330,16 @@ Resources:
 @pytest.mark.parametrize(
     ("template", "path", "values"),
     [
-        (TEMPLATE_OF_AWS, "prod.json", '[{"ParameterKey": "mode", "ParameterValue": "%s"}]'),
-        (TEMPLATE_OF_AWS, "params/prod.json", '{"Parameters": {"mode": "%s"}}'),
-        (TEMPLATE_OF_AWS, "parameters-prod.json", '["mode=%s"]'),
+        (CLOUDFORMATION, "prod.json", '[{"ParameterKey": "mode", "ParameterValue": "%s"}]'),
+        (CLOUDFORMATION, "params/prod.json", '{"Parameters": {"mode": "%s"}}'),
+        (CLOUDFORMATION, "parameters-prod.json", '["mode=%s"]'),
         (
-            TEMPLATE_OF_AWS,
+            CLOUDFORMATION,
             "samconfig.toml",
             '[default.deploy.parameters]\nparameter_overrides="mode=%s"',
         ),
         (
-            TEMPLATE_OF_AWS,
+            CLOUDFORMATION,
             "samconfig.toml",
             '[prod.deploy.parameters]\nparameter_overrides="mode=%s"',
         ),
@@ -360,21 +356,21 @@ Resources:
 def test_values_in_files_beside_a_template_count(
     tree: Tree, template: str, path: str, values: str
 ) -> None:
-    """Whatever format the tool that deploys it takes them in."""
+    """Each deployment tool has its own format for files of parameter values."""
     name = "compose.yml" if template.startswith("services") else "main.tf"
-    name = "template.yaml" if template is TEMPLATE_OF_AWS else name
+    name = "template.yaml" if template is CLOUDFORMATION else name
     safe, open_to_all = ("SSL", "PLAINTEXT") if name == "compose.yml" else ("TLS", "PLAINTEXT")
-    directory = tree({name: template, path: values % safe})
+    tree({name: template, path: values % safe})
     commit()
-    write(directory, {"README.md": "Orders"})
-    assert status(*BASE) == 0
-    write(directory, {path: values % open_to_all})
-    assert status(*BASE) == 1
-    write(directory, {path: f"{values % open_to_all}\0"})  # which the tool may read all the same
-    assert status(*BASE) == 3
+    tree({"README.md": "Orders"})
+    assert check_change(*BASE).status == 0
+    tree({path: values % open_to_all})
+    assert check_change(*BASE).status == 1
+    tree({path: f"{values % open_to_all}\0"})  # The tool may accept a NUL byte.
+    assert check_change(*BASE).status == 3
 
 
-STARTED = COMPOSE.format("SSL") + "    volumes: [./conf:/conf]\n    command: {}\n"
+COMPOSE_WITH_COMMAND = COMPOSE.format("SSL") + "    volumes: [./conf:/conf]\n    command: {}\n"
 
 
 @pytest.mark.parametrize(
@@ -387,17 +383,17 @@ STARTED = COMPOSE.format("SSL") + "    volumes: [./conf:/conf]\n    command: {}\
 )
 def test_copied_configuration_counts(tree: Tree, command: str) -> None:
     script = f"sh -c '{command}; exec /opt/kafka/bin/kafka-server-start.sh /tmp/b.properties'"
-    directory = tree(
-        {"compose.yml": STARTED.format(script), "conf/a.properties": encrypted(BROKER)}
+    tree(
+        {"compose.yml": COMPOSE_WITH_COMMAND.format(script), "conf/a.properties": encrypted(BROKER)}
     )
     commit()
-    write(directory, {"README.md": "Orders"})
-    assert status(*BASE) == 0
-    write(directory, {"conf/a.properties": opened(BROKER)})
-    assert status(*BASE) == 1
+    tree({"README.md": "Orders"})
+    assert check_change(*BASE).status == 0
+    tree({"conf/a.properties": plaintext(BROKER)})
+    assert check_change(*BASE).status == 1
 
 
-INSIDE = """\
+INTERNAL_COMPOSE = """\
 services:
   kafka:
     image: apache/kafka:4.1.0
@@ -409,45 +405,43 @@ services:
 
 
 @pytest.mark.parametrize("form", ["markdown", "json", "github"])
-def test_variable_that_only_the_base_uses_is_not_shown(
-    tree: Tree, capsys: pytest.CaptureFixture[str], form: str
-) -> None:
+def test_variable_that_only_the_base_uses_is_not_shown(tree: Tree, form: str) -> None:
     topic = 'variable "customer" {}\nresource "kafka_topic" "a" { name = var.customer }\n'
-    directory = tree({"main.tf": encrypted(MSK) + topic})
+    tree({"main.tf": encrypted(MSK) + topic})
     commit()
-    write(directory, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "takeover.example"\n'})
+    tree({"main.tf": encrypted(MSK), "a.tfvars": 'customer = "takeover.example"\n'})
     options = ("--select", "changes", "--var-file", "a.tfvars", "--format", form)
-    assert status(*BASE, *options) == 1
-    assert "takeover" not in capsys.readouterr().out
+    result = check_change(*BASE, *options)
+    assert result.status == 1
+    assert "takeover" not in result.stdout
 
 
-def test_renamed_broker_keeps_its_old_findings(tree: Tree) -> None:
-    directory = tree({"compose.yml": opened(COMPOSE)})
+def test_renamed_broker_keeps_its_old_findings(tree: Tree, cli: Cli) -> None:
+    tree({"compose.yml": plaintext(COMPOSE)})
     commit()
     command = ["check", "--env", "production", *BASE, "--since", "HEAD"]
     command += ["--ignore", "data-left-behind"]  # The renamed container holds its data.
-    renamed = opened(COMPOSE).replace("  kafka:\n", "  broker:\n")
-    write(directory, {"compose.yml": renamed})
-    assert run(command) == 0
-    write(directory, {"compose.yml": f"{renamed}    ports: ['9092:9092']\n"})
-    assert run(command) == 1
+    renamed = plaintext(COMPOSE).replace("  kafka:\n", "  broker:\n")
+    tree({"compose.yml": renamed})
+    assert cli(*command).status == 0
+    tree({"compose.yml": f"{renamed}    ports: ['9092:9092']\n"})
+    assert cli(*command).status == 1
 
 
-def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(tree: Tree) -> None:
     broken = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: [\n"
     tree({"compose.yml": COMPOSE.format("SSL"), "kafka.yaml": broken, "README.md": "Shop"})
     commit()
 
-    write(Path(), {"README.md": "Shops"})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "kafka.yaml" in capsys.readouterr().out
-    write(Path(), {"kafka.yaml": f"# more\n{broken}"})
-    assert status(*BASE) == 0
-    write(Path(), {"other.yaml": broken})
+    tree({"README.md": "Shops"})
+    result = check_change(*BASE, "--format", "markdown")
+    assert result.status == 0
+    assert "kafka.yaml" in result.stdout
+    tree({"kafka.yaml": f"# more\n{broken}"})
+    assert check_change(*BASE).status == 0
+    tree({"other.yaml": broken})
     git("add", "-A")
-    assert status(*BASE) == 3
+    assert check_change(*BASE).status == 3
 
 
 @pytest.mark.parametrize(
@@ -460,7 +454,7 @@ def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(
     ],
 )
 def test_comment_warns_of_an_unchecked_deployment_only_if_the_change_may_concern_it(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, is_edited: bool
+    tree: Tree, path: str, is_edited: bool
 ) -> None:
     files = {
         "shop/compose.yml": COMPOSE.format("SSL"),
@@ -471,62 +465,66 @@ def test_comment_warns_of_an_unchecked_deployment_only_if_the_change_may_concern
     }
     tree(files)
     commit()
-    write(Path(), {path: f"{files[path]}# reviewed\n"})
+    tree({path: f"{files[path]}# reviewed\n"})
 
-    assert status(*BASE, "--format", "markdown") == 0
-    comment = capsys.readouterr().out
+    result = check_change(*BASE, "--format", "markdown")
+    assert result.status == 0
+    comment = result.stdout
     assert "(1 deployment not checked)" in comment
     assert "events/kustomization.yaml" in comment
     assert ("this edit was not checked" in comment) is is_edited
     assert ("kafkalint: passed" in comment) is not is_edited
-    assert status(*BASE, "--format", "json") == 0
-    assert "events/kustomization.yaml" in capsys.readouterr().out
+    result = check_change(*BASE, "--format", "json")
+    assert result.status == 0
+    assert "events/kustomization.yaml" in result.stdout
 
 
 @pytest.mark.parametrize("new", ["server-3.properties", "server3.properties"])
-@pytest.mark.parametrize(("others", "expected"), [(opened, 0), (encrypted, 1)])
+@pytest.mark.parametrize(("others", "expected"), [(plaintext, 0), (encrypted, 1)])
 def test_a_new_broker_may_be_like_all_others(
     tree: Tree, others: Callable[[str], str], expected: int, new: str
 ) -> None:
     def numbered(number: int, text: str) -> str:
         return text.replace("node.id=1", f"node.id={number}").replace("-1.ex", f"-{number}.ex")
 
-    first, second = numbered(1, opened(BROKER)), numbered(2, others(BROKER))
-    directory = tree({"server.properties": first, "server2.properties": second})
+    first, second = numbered(1, plaintext(BROKER)), numbered(2, others(BROKER))
+    tree({"server.properties": first, "server2.properties": second})
     commit()
-    write(directory, {new: numbered(3, opened(BROKER))})
-    assert status("--select", "data-left-behind") == expected
+    tree({new: numbered(3, plaintext(BROKER))})
+    assert check_change("--select", "data-left-behind").status == expected
 
 
-def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree) -> None:
-    """The old one's vulnerabilities were not even listed."""
-    directory = tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "3.7.0")})
+def test_upgrade_from_an_unsupported_release_adds_no_finding(tree: Tree, cli: Cli) -> None:
+    """An unsupported release has no listed vulnerabilities, so an upgrade seems to add some."""
+    tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "3.7.0")})
     commit()
-    write(directory, {"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.3.1")})
+    tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.3.1")})
     rules = ("--select", "kafka-version-unsupported", "--select", "kafka-version-vulnerable")
     command = ["check", "--env", "production", "--fail-on", "low", *rules]
-    assert run(command) == 1
-    assert run([*command, "--since", "HEAD"]) == 0
+    assert cli(*command).status == 1
+    assert cli(*command, "--since", "HEAD").status == 0
 
 
 @pytest.mark.parametrize(("base", "expected"), [("4.2.1", 0), ("4.3.2", 1)])
-def test_bug_that_a_vulnerability_hid_is_not_new(tree: Tree, base: str, expected: int) -> None:
-    directory = tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", base)})
+def test_bug_that_a_vulnerability_hid_is_not_new(
+    tree: Tree, cli: Cli, base: str, expected: int
+) -> None:
+    tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", base)})
     commit()
-    write(directory, {"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.2.2")})
+    tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.2.2")})
     rules = ("--select", "kafka-version-unsupported,kafka-version-vulnerable")
     command = ["check", "--env", "production", "--fail-on", "medium", *rules]
-    assert run([*command, "--since", "HEAD"]) == expected
+    assert cli(*command, "--since", "HEAD").status == expected
 
 
 def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
-    internal = opened(STRIMZI).replace("loadbalancer", "internal")
-    directory = tree({"deploy/kafka.yaml": internal})
+    internal = plaintext(STRIMZI).replace("loadbalancer", "internal")
+    tree({"deploy/kafka.yaml": internal})
     commit()
-    write(directory, {"deploy/kafka.yaml": f"# The cluster of all orders\n{internal}"})
-    assert status(*BASE) == 0
-    write(directory, {"deploy/kafka.yaml": opened(STRIMZI)})
-    assert status(*BASE) == 1
+    tree({"deploy/kafka.yaml": f"# The cluster of all orders\n{internal}"})
+    assert check_change(*BASE).status == 0
+    tree({"deploy/kafka.yaml": plaintext(STRIMZI)})
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(
@@ -537,15 +535,17 @@ def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
         (".github/workflows/compose.yml", COMPOSE.replace("services:", '"services":')),
     ],
 )
-def test_only_services_of_jobs_are_spared_as_a_workflows(tree: Tree, path: str, text: str) -> None:
-    directory = tree({"old/server.properties": encrypted(BROKER)})
+def test_deployment_in_a_workflows_directory_is_still_checked(
+    tree: Tree, path: str, text: str
+) -> None:
+    tree({"old/server.properties": encrypted(BROKER)})
     commit()
-    write(directory, {path: opened(text)})
+    tree({path: plaintext(text)})
     git("add", "-A")
-    assert status(*BASE, "--env", "production") == 1
+    assert check_change(*BASE, "--env", "production").status == 1
 
 
-MOUNTING = """\
+COMPOSE_WITH_MOUNT = """\
 services:
   kafka:
     image: apache/kafka:4.1.0
@@ -556,138 +556,131 @@ services:
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
 @pytest.mark.parametrize("way", ["long", "/proc/self/cwd/../deploy.sh"])
 def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
-    tree: Tree, capsys: pytest.CaptureFixture[str], way: str
+    tree: Tree, cli: Cli, way: str
 ) -> None:
-    """A step writes to credentials.json, which is a link to the base's script."""
-    directory = tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
+    """A CI step writes a secret to credentials.json, a symlink to a tracked script."""
+    tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
     commit()
     if way == "long":
         way = "/".join(["a" * 250] * 16 + ["b" * 60])
         Path(way).parent.mkdir(parents=True)
         Path(way).symlink_to("../" * 16 + "deploy.sh")
-    (directory / "credentials.json").symlink_to(way)
+    Path("credentials.json").symlink_to(way)
     nodes = 'broker_node_group_info { instance_type = file("deploy.sh") }'
-    write(directory, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    tree({"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
     git("add", "-A")
-    write(directory, {"deploy.sh": "of-the-runner"})
+    tree({"deploy.sh": "of-the-runner"})
 
-    run(["check", *BASE, "--format", "json"])
+    result = cli("check", *BASE, "--format", "json")
 
-    assert "of-the-runner" not in capsys.readouterr().out
+    assert "of-the-runner" not in result.stdout
 
 
-def test_file_for_production_is_judged_where_a_local_broker_mounts_it(tree: Tree) -> None:
+def test_file_for_production_is_judged_where_a_local_broker_mounts_it(tree: Tree, cli: Cli) -> None:
     local = "    environment:\n      KAFKA_ADVERTISED_LISTENERS: CLIENTS://localhost:9092\n"
-    mounting = MOUNTING.format("./prod/server.properties") + local
-    tree({"compose.yml": mounting, "prod/server.properties": opened(BROKER)})
-    assert run(["check", "--select", RULE]) == 1
+    mounting = COMPOSE_WITH_MOUNT.format("./prod/server.properties") + local
+    tree({"compose.yml": mounting, "prod/server.properties": plaintext(BROKER)})
+    assert cli("check", "--select", RULE).status == 1
 
 
 def test_comment_for_a_script_does_not_stand_for_a_setting(tree: Tree) -> None:
-    directory = tree({"server.properties": encrypted(BROKER)})
+    tree({"server.properties": encrypted(BROKER)})
     commit()
     comment = "#init#listener.security.protocol.map=CLIENTS:SSL,CONTROLLER:SSL\n"
-    write(directory, {"server.properties": opened(BROKER) + comment})
-    assert status(*BASE) in FAILED
+    tree({"server.properties": plaintext(BROKER) + comment})
+    assert check_change(*BASE).status in FAILED
 
 
 def test_chart_has_no_values_that_it_ignores(tree: Tree) -> None:
-    directory = tree(OWN_CHART)
+    tree(LOCAL_CHART)
     commit()
-    write(directory, {"c/.helmignore": "values.yaml\n"})
+    tree({"c/.helmignore": "values.yaml\n"})
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
-def test_link_among_own_rules_shows_no_file_of_the_runner(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    directory = tree({"compose.yml": encrypted(COMPOSE)})
+def test_link_among_own_rules_shows_no_file_of_the_runner(tree: Tree) -> None:
+    tree({"compose.yml": encrypted(COMPOSE)})
     commit()
-    (directory / "rules").mkdir()
-    (directory / "rules/a.yaml").symlink_to("../config.json")
+    Path("rules").mkdir()
+    Path("rules/a.yaml").symlink_to("../config.json")
     git("add", "-A")
-    write(directory, {"config.json": '{"auths": "of-the-runner"}\n'})
-    assert status(*BASE, "--rules", "rules") == 2
-    assert "of-the-runner" not in "".join(capsys.readouterr())
+    tree({"config.json": '{"auths": "of-the-runner"}\n'})
+    result = check_change(*BASE, "--rules", "rules")
+    assert result.status == 2
+    assert "of-the-runner" not in result.stdout + result.stderr
 
 
 @pytest.mark.parametrize("target", ["fd", "rendered.yaml"])
 def test_new_link_does_not_silently_hide_what_a_step_rendered(tree: Tree, target: str) -> None:
-    directory = tree({"compose.yml": encrypted(COMPOSE)})
+    tree({"compose.yml": encrypted(COMPOSE)})
     commit()
-    (directory / "notes.md").symlink_to(target)
+    Path("notes.md").symlink_to(target)
     git("add", "-A")
-    write(directory, {"rendered.yaml": opened(STRIMZI)})
-    assert status(*BASE) == 3
+    tree({"rendered.yaml": plaintext(STRIMZI)})
+    assert check_change(*BASE).status == 3
 
 
 def test_untracked_override_is_not_laid_over_a_file_of_the_pull_request(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
+    tree: Tree, cli: Cli
 ) -> None:
-    """Its script would make topics of the words of the override's command."""
-    directory = tree({"README.md": "Shop"})
+    """The pull request's script would leak the override's command as topic names."""
+    tree({"README.md": "Shop"})
     commit()
     service = "  cache:\n    image: apache/kafka:4.1.0\n    volumes: ['./a.sh:/a.sh']\n"
     service += "    entrypoint: sh /a.sh for t in\n"
     loop = "do kafka-topics.sh --bootstrap-server kafka:9092 --create --replication-factor 3"
-    write(
-        directory, {"compose.yml": opened(COMPOSE) + service, "a.sh": f"{loop} --topic $t; done\n"}
-    )
+    tree({"compose.yml": plaintext(COMPOSE) + service, "a.sh": f"{loop} --topic $t; done\n"})
     git("add", "-A")
-    write(directory, {"compose.override.yml": f"{OVERRIDE}  cache:\n    command: of-the-runner\n"})
+    tree({"compose.override.yml": f"{OVERRIDE}  cache:\n    command: of-the-runner\n"})
 
-    run(["check", *BASE, "--env", "production", "--format", "json"])
+    result = cli("check", *BASE, "--env", "production", "--format", "json")
 
-    assert "of-the-runner" not in capsys.readouterr().out
+    assert "of-the-runner" not in result.stdout
 
 
 @pytest.mark.parametrize(
     "bare", [{}, {"HEAD": "ref: refs/heads/a\n", "objects/a": "", "refs/a": ""}]
 )
 def test_check_in_a_subdirectory_knows_its_base_and_its_changes(
-    tree: Tree,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
-    bare: Mapping[str, str],
+    tree: Tree, cli: Cli, monkeypatch: pytest.MonkeyPatch, bare: Mapping[str, str]
 ) -> None:
     directory = tree({"infra/kafka/server.properties": encrypted(BROKER)}) / "infra"
     commit()
     write(directory, {"kafka/server.properties": f"{encrypted(BROKER)}# more\n", **bare})
     git("add", "-A")
     monkeypatch.chdir(directory)
-    assert run(["check", *BASE, "--select", RULE, "--format", "markdown"]) == 0
-    assert "No base" not in capsys.readouterr().out
-    write(directory, {"kafka/server.properties": opened(BROKER)})
-    assert run(["check", *BASE, "--select", RULE]) == 1
+    result = cli("check", *BASE, "--select", RULE, "--format", "markdown")
+    assert result.status == 0
+    assert "No base" not in result.stdout
+    write(directory, {"kafka/server.properties": plaintext(BROKER)})
+    assert cli("check", *BASE, "--select", RULE).status == 1
 
 
 def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> None:
     configuration = 'environments: {production: ["**"]}\n'
-    directory = tree({".kafkalint.yaml": configuration, "deploy/notes.md": "Shop"})
+    tree({".kafkalint.yaml": configuration, "deploy/notes.md": "Shop"})
     commit()
     git("rm", "-rq", "deploy")
-    (directory / "deploy").symlink_to(".")
-    write(directory, {"demo/server.properties": opened(BROKER)})
+    Path("deploy").symlink_to(".")
+    tree({"demo/server.properties": plaintext(BROKER)})
     git("add", "-A")
-    assert status(*BASE, "deploy") == 1
+    assert check_change(*BASE, "deploy").status == 1
 
 
-def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    directory = tree({"labels.yml": "a: b\n"})
+def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(tree: Tree, cli: Cli) -> None:
+    tree({"labels.yml": "a: b\n"})
     commit()
-    (directory / "token.txt").symlink_to("labels.yml")
+    Path("token.txt").symlink_to("labels.yml")
     nodes = 'broker_node_group_info { instance_type = file("labels.yml") }'
-    write(directory, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    tree({"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
     git("add", "-A")
-    write(directory, {"token.txt": "of-the-runner"})
-    (directory / "token.txt").unlink()
+    tree({"token.txt": "of-the-runner"})
+    Path("token.txt").unlink()
 
-    run(["check", *BASE, "--format", "json"])
+    result = cli("check", *BASE, "--format", "json")
 
-    assert "of-the-runner" not in capsys.readouterr().out
+    assert "of-the-runner" not in result.stdout
 
 
 @pytest.mark.parametrize("use", ['env_file: ["/${V}"]', 'volumes: ["${V}"]'])
@@ -695,17 +688,17 @@ def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(
     "variable", ["V=https://hooks.example.com/in/of-the-runner/a", "V=a/../of-the-runner:b"]
 )
 def test_variable_of_the_workflow_is_not_shown_as_a_path(
-    tree: Tree, capsys: pytest.CaptureFixture[str], use: str, variable: str
+    tree: Tree, cli: Cli, use: str, variable: str
 ) -> None:
-    directory = tree({"README.md": "Shop"})
+    tree({"README.md": "Shop"})
     commit()
-    write(directory, {"compose.yml": f"{encrypted(COMPOSE)}    {use}\n"})
+    tree({"compose.yml": f"{encrypted(COMPOSE)}    {use}\n"})
     git("add", "-A")
-    write(directory, {"ci.env": f"{variable}\n"})
+    tree({"ci.env": f"{variable}\n"})
 
-    run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
+    result = cli("check", *BASE, "--var-file", "ci.env", "--format", "json")
 
-    assert "of-the-runner" not in capsys.readouterr().out
+    assert "of-the-runner" not in result.stdout
 
 
 @pytest.mark.parametrize(
@@ -714,49 +707,47 @@ def test_variable_of_the_workflow_is_not_shown_as_a_path(
 def test_link_can_put_a_broker_of_development_into_production(
     tree: Tree, link: str, target: str
 ) -> None:
-    directory = tree({"demo/server.properties": opened(BROKER)})
+    tree({"demo/server.properties": plaintext(BROKER)})
     commit()
-    (directory / link).symlink_to(target)
+    Path(link).symlink_to(target)
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
-def calling(module: str, encryption: str) -> str:
+def module_call(module: str, encryption: str) -> str:
     return CALLER.replace("../prod", module).replace("TLS", encryption)
 
 
 def test_clusters_that_share_a_module_do_not_excuse_each_other(tree: Tree) -> None:
-    callers = {f"{name}/main.tf": calling("../modules/a", "PLAINTEXT") for name in "ab"}
-    secure = {"c/main.tf": calling("../modules/a", "TLS")}
+    callers = {f"{name}/main.tf": module_call("../modules/a", "PLAINTEXT") for name in "ab"}
+    secure = {"c/main.tf": module_call("../modules/a", "TLS")}
     module = encrypted(MSK).replace(
         "var.encryption", 'var.encryption == "TLS" ? "TLS" : "PLAINTEXT"'
     )
-    directory = tree({"modules/a/main.tf": module, **callers, **secure})
+    tree({"modules/a/main.tf": module, **callers, **secure})
     commit()
-    assert status(*BASE) == 0
-    write(directory, {"c/main.tf": calling("../modules/a", "PLAINTEXT")})
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 0
+    tree({"c/main.tf": module_call("../modules/a", "PLAINTEXT")})
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(("path", "read"), [("ci.sh", 'file("ci.sh")'), ("ci.tfvars", "var.given")])
-def test_var_file_is_not_shown_in_base64(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, read: str
-) -> None:
-    directory = tree({"ci.sh": "given=\n"})
+def test_var_file_is_not_shown_in_base64(tree: Tree, cli: Cli, path: str, read: str) -> None:
+    tree({"ci.sh": "given=\n"})
     commit()
     shown = encrypted(MSK).replace('= "orders"', f"= base64encode(jsonencode({read}))")
-    write(directory, {"main.tf": f'{shown}variable "given" {{}}\n'})
+    tree({"main.tf": f'{shown}variable "given" {{}}\n'})
     git("add", "-A")
-    write(directory, {path: 'given="of-the-runner&more"\n'})
+    tree({path: 'given="of-the-runner&more"\n'})
 
-    run(["check", *BASE, "--var-file", path, "--format", "json"])
+    result = cli("check", *BASE, "--var-file", path, "--format", "json")
 
-    subjects = {finding["subject"] for finding in json.loads(capsys.readouterr().out)["findings"]}
+    subjects = {finding["subject"] for finding in result.json["findings"]}
     (name,) = (subject for subject in subjects if subject.startswith("cluster "))
     assert name in ("cluster orders", "cluster aws_msk_cluster.orders")
 
 
-GIVEN = 'variable "given" {}\n'
+GIVEN_VARIABLE = 'variable "given" {}\n'
 
 
 @pytest.mark.parametrize(
@@ -776,30 +767,30 @@ GIVEN = 'variable "given" {}\n'
     ],
 )
 def test_expressions_learn_no_text_of_a_var_file(
-    tree: Tree, capsys: pytest.CaptureFixture[str], value: str, read: str, use: str
+    tree: Tree, cli: Cli, value: str, read: str, use: str
 ) -> None:
     named = encrypted(MSK).replace('= "orders"', "= " + use.replace("%s", read))
-    directory = tree({"main.tf": named + GIVEN})
+    tree({"main.tf": named + GIVEN_VARIABLE})
     commit()
     names = []
     for secret in ("Winter-Garden", "Winter-Meadow"):
-        write(directory, {"ci.tfvars": f"given = {value.replace('Winter-Garden', secret)}\n"})
-        run(["check", *BASE, "--var-file", "ci.tfvars", "--format", "json"])
-        names.append(json.loads(capsys.readouterr().out)["clusters"][0]["name"])
+        tree({"ci.tfvars": f"given = {value.replace('Winter-Garden', secret)}\n"})
+        result = cli("check", *BASE, "--var-file", "ci.tfvars", "--format", "json")
+        names.append(result.json["clusters"][0]["name"])
 
     assert names[0] == names[1]
 
 
-def test_var_file_still_says_what_describes_a_cluster(tree: Tree) -> None:
-    directory = tree({"README.md": "Shop"})
+def test_untracked_var_file_still_configures_a_new_cluster(tree: Tree) -> None:
+    tree({"README.md": "Shop"})
     commit()
-    write(directory, {"main.tf": encrypted(MSK)})
+    tree({"main.tf": encrypted(MSK)})
     git("add", "-A")
-    write(directory, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
-    assert status(*BASE, "--var-file", "ci.tfvars") == 1
+    tree({"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
+    assert check_change(*BASE, "--var-file", "ci.tfvars").status == 1
 
 
-def role(expression: str) -> dict[str, str]:
+def ansible_role(expression: str) -> dict[str, str]:
     return {
         "roles/kafka/defaults/main.yml": f"partitions: {json.dumps(expression)}\n",
         "roles/kafka/templates/server.properties.j2": encrypted(BROKER)
@@ -821,64 +812,71 @@ Resources:
 @pytest.mark.parametrize(
     "files",
     [
-        role("{{ given }}"),
-        role("{{ given | upper }}"),
-        role("{{ given[9] }}"),
-        role("{{ (given > 'a:Winter-H') | string }}"),
-        role("{{ none_such | d('\\') }}' and (given[9])) }}"),
+        ansible_role("{{ given }}"),
+        ansible_role("{{ given | upper }}"),
+        ansible_role("{{ given[9] }}"),
+        ansible_role("{{ (given > 'a:Winter-H') | string }}"),
+        ansible_role("{{ none_such | d('\\') }}' and (given[9])) }}"),
         {"stack.yaml": SPLITTING_STACK},
     ],
 )
 def test_report_is_the_same_whatever_text_the_workflow_gives(
-    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str]
+    tree: Tree, cli: Cli, files: dict[str, str]
 ) -> None:
-    directory = tree({"README.md": "Shop"})
+    tree({"README.md": "Shop"})
     commit()
-    write(directory, files)
+    tree(files)
     git("add", "-A")
     reports = []
     for secret in ("a:Winter-Garden,b:c", "a:Winter-Meadow,b:c"):
-        write(directory, {"ci.env": f"given={secret}\n"})
-        run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
-        reports.append(json.loads(capsys.readouterr().out))
+        tree({"ci.env": f"given={secret}\n"})
+        result = cli("check", *BASE, "--var-file", "ci.env", "--format", "json")
+        reports.append(result.json)
 
     assert reports[0]["clusters"]
     assert reports[0] == reports[1]
 
 
-STORED = f"{encrypted(COMPOSE)}      KAFKA_LOG_DIRS: /data\n    volumes: [old:/data]\n".replace(
-    "kafka.example.com", "kafka"
+COMPOSE_WITH_VOLUME = (
+    f"{encrypted(COMPOSE)}      KAFKA_LOG_DIRS: /data\n    volumes: [old:/data]\n".replace(
+        "kafka.example.com", "kafka"
+    )
 )
-STORED += "volumes:\n  old:\n"
-OF_DATA = ("check", *BASE, "--select", "data-left-behind,resource-replaced")
+COMPOSE_WITH_VOLUME += "volumes:\n  old:\n"
+CHECK_DATA_LOSS = ("check", *BASE, "--select", "data-left-behind,resource-replaced")
 
 
 @pytest.mark.parametrize(
     ("path", "new_path", "text", "new_text"),
     [
         ("prod/main.tf", "prod/msk.tf", encrypted(MSK), encrypted(MSK).replace('= "or', '= "bor')),
-        ("prod/compose.yml", "prod/compose.yaml", STORED, STORED.replace("old:", "new:")),
-        ("prod/compose.yml", "production/compose.yml", STORED, STORED),
+        (
+            "prod/compose.yml",
+            "prod/compose.yaml",
+            COMPOSE_WITH_VOLUME,
+            COMPOSE_WITH_VOLUME.replace("old:", "new:"),
+        ),
+        ("prod/compose.yml", "production/compose.yml", COMPOSE_WITH_VOLUME, COMPOSE_WITH_VOLUME),
     ],
 )
 def test_data_is_left_behind_in_a_renamed_file_too(
-    tree: Tree, path: str, new_path: str, text: str, new_text: str
+    tree: Tree, cli: Cli, path: str, new_path: str, text: str, new_text: str
 ) -> None:
-    directory = tree({path: text})
+    tree({path: text})
     commit()
-    (directory / path).unlink()
-    write(directory, {new_path: new_text})
+    Path(path).unlink()
+    tree({new_path: new_text})
     git("add", "-A")
-    assert run([*OF_DATA]) == 1
+    assert cli(*CHECK_DATA_LOSS).status == 1
 
 
-def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) -> None:
-    directory = tree({"prod/compose.yml": STORED})
+def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree, cli: Cli) -> None:
+    tree({"prod/compose.yml": COMPOSE_WITH_VOLUME})
     commit()
-    decoy = {"dev/compose.yml": f"name: prod\n{STORED}"}
-    write(directory, {"prod/compose.yml": STORED.replace("old:", "new:"), **decoy})
+    decoy = {"dev/compose.yml": f"name: prod\n{COMPOSE_WITH_VOLUME}"}
+    tree({"prod/compose.yml": COMPOSE_WITH_VOLUME.replace("old:", "new:"), **decoy})
     git("add", "-A")
-    assert run([*OF_DATA]) == 1
+    assert cli(*CHECK_DATA_LOSS).status == 1
 
 
 @pytest.mark.parametrize(
@@ -891,12 +889,12 @@ def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) ->
 def test_linked_file_is_judged_with_the_values_beside_the_link(
     tree: Tree, name: str, text: str, values: str, opening: str
 ) -> None:
-    directory = tree({f"shared/{name}": text, f"prod/{values}": ""})
-    (directory / "prod" / name).symlink_to(f"../shared/{name}")
+    tree({f"shared/{name}": text, f"prod/{values}": ""})
+    Path("prod", name).symlink_to(f"../shared/{name}")
     commit()
-    assert status(*BASE) == 0
-    write(directory, {f"prod/{values}": opening})
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 0
+    tree({f"prod/{values}": opening})
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(
@@ -905,47 +903,47 @@ def test_linked_file_is_judged_with_the_values_beside_the_link(
 def test_link_for_production_is_judged_where_the_path_of_its_target_says_nothing(
     tree: Tree, link: str, target: str
 ) -> None:
-    text = opened(COMPOSE).replace("kafka.example.com", "localhost")
-    directory = tree({"kafka/compose.yml": text})
+    text = plaintext(COMPOSE).replace("kafka.example.com", "localhost")
+    tree({"kafka/compose.yml": text})
     commit()
-    (directory / link).parent.mkdir(exist_ok=True)
-    (directory / link).symlink_to(target)
+    Path(link).parent.mkdir(exist_ok=True)
+    Path(link).symlink_to(target)
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
 def test_var_file_of_other_variables_leaves_the_values_for_production(tree: Tree) -> None:
-    directory = tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
+    tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
     commit()
-    write(directory, {"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    tree({"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
     git("add", "-A")
-    assert status(*BASE, "--var-file", "ci.env") == 1
+    assert check_change(*BASE, "--var-file", "ci.env").status == 1
 
 
 def test_empty_unit_does_not_switch_off_the_values_for_production(tree: Tree) -> None:
-    directory = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
     commit()
-    write(directory, {"infra/prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    tree({"infra/prod.tfvars": 'encryption = "PLAINTEXT"\n'})
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
 def test_unit_cannot_find_a_file_that_git_does_not_track(tree: Tree) -> None:
     inputs = 'inputs = { encryption = find_in_parent_folders("key.json") == "" ? "" : "PLAINTEXT" }'
-    directory = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
     commit()
-    write(directory, {"infra/terragrunt.hcl": inputs})
-    without = status(*BASE)
-    write(directory, {"key.json": "{}"})
-    assert status(*BASE) == without
+    tree({"infra/terragrunt.hcl": inputs})
+    without = check_change(*BASE).status
+    tree({"key.json": "{}"})
+    assert check_change(*BASE).status == without
 
 
-OWN_CHART = {
+LOCAL_CHART = {
     "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
     "c/values.yaml": "tls: true\n",
     "c/templates/k.yaml": STRIMZI.format("{{ if .Values.tls }}true{{ else }}false{{ end }}"),
 }
-OWN_RELEASE = """\
+ARGO_APPLICATION = """\
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: kafka-orders}
@@ -989,24 +987,25 @@ def with_port(port: str) -> str:
     ],
 )
 def test_only_a_met_requirement_that_becomes_unknown_makes_the_check_incomplete(
-    tree: Tree, capsys: pytest.CaptureFixture[str], rule: str, earlier: str, now: str, expected: int
+    tree: Tree, cli: Cli, rule: str, earlier: str, now: str, expected: int
 ) -> None:
-    directory = tree({"prod/compose.yml": earlier})
+    tree({"prod/compose.yml": earlier})
     commit()
-    write(directory, {"prod/compose.yml": now})
+    tree({"prod/compose.yml": now})
     git("add", "-A")
-    assert run(["check", "--since", "HEAD", *BASE, "--select", rule]) == expected
-    assert not expected or re.search(r"prod/compose.yml:\d+: ", capsys.readouterr().out)
+    result = cli("check", "--since", "HEAD", *BASE, "--select", rule)
+    assert result.status == expected
+    assert not expected or re.search(r"prod/compose.yml:\d+: ", result.stdout)
 
 
-def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
+def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree, cli: Cli) -> None:
     topic = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: a\n"
     topic += "  labels: {strimzi.io/cluster: orders}\nspec: {partitions: 1}\n"
-    directory = tree({"prod/topic.yaml": topic})
+    tree({"prod/topic.yaml": topic})
     commit()
-    write(directory, {"prod/topic.yaml": topic.replace("1}", "2}")})
+    tree({"prod/topic.yaml": topic.replace("1}", "2}")})
     git("add", "-A")
-    assert run(["check", "--since", "HEAD", "--select", "data-left-behind"]) == 0
+    assert cli("check", "--since", "HEAD", "--select", "data-left-behind").status == 0
 
 
 @pytest.mark.parametrize(
@@ -1019,10 +1018,10 @@ def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
     ],
 )
 def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> None:
-    directory = tree({**TEMPLATE, path: "protocol: SSL\n"})
+    tree({**TEMPLATE, path: "protocol: SSL\n"})
     commit()
-    write(directory, {path: "protocol: PLAINTEXT\n"})
-    assert status(*BASE) == 1
+    tree({path: "protocol: PLAINTEXT\n"})
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(
@@ -1037,11 +1036,11 @@ def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> Non
 def test_file_that_ansible_prefers_is_not_overlooked(
     tree: Tree, earlier: str, stronger: str
 ) -> None:
-    directory = tree({**TEMPLATE, earlier: "protocol: SSL\n"})
+    tree({**TEMPLATE, earlier: "protocol: SSL\n"})
     commit()
-    write(directory, {stronger: '{"protocol": "PLAINTEXT"}\n'})
+    tree({stronger: '{"protocol": "PLAINTEXT"}\n'})
     git("add", "-A")
-    assert status(*BASE) == 3
+    assert check_change(*BASE).status == 3
 
 
 SAM = "[prod.deploy.parameters]\nparameter_overrides = "
@@ -1067,13 +1066,13 @@ SAM_YAML = "{deploy: {parameters: {parameter_overrides: %s}}}\n"
 def test_parameters_of_cloudformation_count_however_they_are_written(
     tree: Tree, path: str, values: str
 ) -> None:
-    directory = tree({"template.yaml": TEMPLATE_OF_AWS, path: values % "TLS"})
+    tree({"template.yaml": CLOUDFORMATION, path: values % "TLS"})
     commit()
-    write(directory, {path: values % "PLAINTEXT"})
-    assert status(*BASE) == 1
+    tree({path: values % "PLAINTEXT"})
+    assert check_change(*BASE).status == 1
 
 
-RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
+RELEASE_OF_KAFKA = ARGO_APPLICATION.replace("infra.git", "kafka.git")
 RELEASE_WITH_FILE = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "valueFiles: [v.yaml]")
 RELEASE_WITH_PARAMETER = RELEASE_OF_KAFKA.replace(
     "valuesObject: {tls: true}", "parameters: [{name: tls, value: 'true'}]"
@@ -1110,18 +1109,18 @@ spec:
 def test_values_of_one_release_count_beside_those_of_others(
     tree: Tree, others: dict[str, str], path: str, text: str, expected: int
 ) -> None:
-    directory = tree({**OWN_CHART, **others, path: text})
+    tree({**LOCAL_CHART, **others, path: text})
     commit()
-    write(directory, {path: text.replace("true", "false")})
-    assert status(*BASE) == expected
+    tree({path: text.replace("true", "false")})
+    assert check_change(*BASE).status == expected
 
 
-def test_argo_drops_the_text_of_values_for_their_object(tree: Tree) -> None:
+def test_argo_values_object_replaces_the_values_string(tree: Tree) -> None:
     text = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "values: 'tls: true'")
-    directory = tree({**OWN_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
+    tree({**LOCAL_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
     commit()
-    write(directory, {"apps/a.yaml": f"{text}      valuesObject: {{team: data}}\n"})
-    assert status(*BASE) == 1
+    tree({"apps/a.yaml": f"{text}      valuesObject: {{team: data}}\n"})
+    assert check_change(*BASE).status == 1
 
 
 def test_flux_takes_no_values_from_another_namespace(tree: Tree) -> None:
@@ -1129,33 +1128,28 @@ def test_flux_takes_no_values_from_another_namespace(tree: Tree) -> None:
     release += "  valuesFrom: [{kind: ConfigMap, name: kafka}]\n"
     values = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka, namespace: %s}\n"
     values += "data: {values.yaml: 'tls: %s'}\n"
-    directory = tree(
-        {**OWN_CHART, "apps/b.yaml": release, "apps/c.yaml": values % ("shop", "true")}
-    )
+    tree({**LOCAL_CHART, "apps/b.yaml": release, "apps/c.yaml": values % ("shop", "true")})
     commit()
-    write(
-        directory,
-        {"apps/a.yaml": values % ("bank", "true"), "apps/c.yaml": values % ("shop", "no")},
-    )
+    tree({"apps/a.yaml": values % ("bank", "true"), "apps/c.yaml": values % ("shop", "no")})
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
-def test_helm_installs_texts_but_for_its_notes(tree: Tree) -> None:
-    directory = tree(OWN_CHART)
+def test_helm_renders_txt_templates_except_the_notes(tree: Tree) -> None:
+    tree(LOCAL_CHART)
     commit()
     for name, expected in (("NOTES.txt", 0), ("more.txt", 1)):
-        write(directory, {f"c/templates/{name}": opened(STRIMZI).replace("orders", "more")})
-        assert status() == expected
+        tree({f"c/templates/{name}": plaintext(STRIMZI).replace("orders", "more")})
+        assert check_change().status == expected
 
 
 def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
-    directory = tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
+    tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
     commit()
-    write(directory, {"roles/kafka/defaults/main.yml": "protocol: PLAINTEXT\n"})
-    write(directory, {"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
+    tree({"roles/kafka/defaults/main.yml": "protocol: PLAINTEXT\n"})
+    tree({"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
     git("add", "-A")
-    assert status(*BASE) == 1
+    assert check_change(*BASE).status == 1
 
 
 @pytest.mark.parametrize(
@@ -1165,7 +1159,7 @@ def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
         ("main.tf", encrypted(MSK), "TLS", {"uat.tfvars": 'encryption = "TLS"\n'}),
         (
             "template.yaml",
-            TEMPLATE_OF_AWS,
+            CLOUDFORMATION,
             " TLS",
             {"params-uat.json": '{"Parameters": {"mode": "TLS"}}'},
         ),
@@ -1174,11 +1168,11 @@ def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
 def test_values_for_another_environment_hide_no_default(
     tree: Tree, path: str, text: str, safe: str, others: dict[str, str]
 ) -> None:
-    directory = tree({path: text, **others})
+    tree({path: text, **others})
     commit()
-    write(directory, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
+    tree({path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
     # A file that names no environment may be for production, so the value is unknown.
-    assert status(*BASE) == (3 if ".env.template" in others else 1)
+    assert check_change(*BASE).status == (3 if ".env.template" in others else 1)
 
 
 AUTHORIZER = "KAFKA_AUTHORIZER_CLASS_NAME"
@@ -1201,11 +1195,11 @@ EXTENDED = OVERRIDE.replace("    env", "    extends: {file: a/base.yml, service:
 def test_variable_of_the_shell_replaces_what_secures_a_broker(
     tree: Tree, files: dict[str, str], value: str
 ) -> None:
-    directory = tree(files)
+    tree(files)
     commit()
     path, text = next(iter(files.items()))
-    write(directory, {path: f"{text}      {AUTHORIZER}:{value}\n"})
-    assert status(*BASE, "--env", "production", "--select", "authorizer-missing") == 3
+    tree({path: f"{text}      {AUTHORIZER}:{value}\n"})
+    assert check_change(*BASE, "--env", "production", "--select", "authorizer-missing").status == 3
 
 
 @pytest.mark.parametrize(
@@ -1218,35 +1212,36 @@ def test_variable_of_the_shell_replaces_what_secures_a_broker(
     ],
 )
 def test_name_of_a_variable_is_read_as_java_reads_the_key(tree: Tree, name: str) -> None:
-    directory = tree({"compose.yml": AUTHORIZED})
+    tree({"compose.yml": AUTHORIZED})
     commit()
-    write(directory, {"compose.yml": f'{AUTHORIZED}      "{name}": "true"\n'})
-    assert status(*BASE, "--env", "production", "--select", "allow-everyone-if-no-acl") == 1
+    tree({"compose.yml": f'{AUTHORIZED}      "{name}": "true"\n'})
+    result = check_change(*BASE, "--env", "production", "--select", "allow-everyone-if-no-acl")
+    assert result.status == 1
 
 
 def test_service_named_like_a_key_is_merged_as_any_other(tree: Tree) -> None:
-    files = {"compose.yml": opened(COMPOSE), "compose.override.yml": OVERRIDE.replace(SAFE, "")}
+    files = {"compose.yml": plaintext(COMPOSE), "compose.override.yml": OVERRIDE.replace(SAFE, "")}
     tree({path: text.replace("  kafka:", "  test:") for path, text in files.items()})
     assert is_reported("compose.yml")
 
 
 @pytest.mark.parametrize("number", ["0", "-1"])
 def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -> None:
-    """`ignore_changes` or `-var` may keep the real one."""
-    tree({"main.tf": opened(MSK).replace("nodes = 3", f"nodes = {number}")})
+    """With `ignore_changes` or `-var`, a cluster can run although its file has no brokers."""
+    tree({"main.tf": plaintext(MSK).replace("nodes = 3", f"nodes = {number}")})
     assert is_reported("main.tf")
 
 
 def test_cluster_that_loses_all_brokers_is_not_passed(tree: Tree) -> None:
-    directory = tree({"prod/server.properties": encrypted(BROKER)})
+    tree({"prod/server.properties": encrypted(BROKER)})
     commit()
-    write(directory, {"prod/server.properties": encrypted(BROKER).replace("broker,", "")})
-    assert status(*BASE) == 3
+    tree({"prod/server.properties": encrypted(BROKER).replace("broker,", "")})
+    assert check_change(*BASE).status == 3
 
 
-def test_secret_with_the_name_of_a_variable_hides_no_finding(tree: Tree) -> None:
+def test_secret_with_the_name_of_a_variable_hides_no_finding(tree: Tree, cli: Cli) -> None:
     name = "KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"
     client = f"  ui:\n    image: kafbat/kafka-ui\n    environment:\n      {name}: localhost:9092\n"
     decoy = f"{encrypted(COMPOSE)}      A_PASSWORD: {name}\n"
-    tree({"prod/compose.yml": encrypted(INSIDE) + client, "dev/compose.yml": decoy})
-    assert run(["check", "--select", "client-cannot-connect"]) == 1
+    tree({"prod/compose.yml": encrypted(INTERNAL_COMPOSE) + client, "dev/compose.yml": decoy})
+    assert cli("check", "--select", "client-cannot-connect").status == 1

@@ -1,4 +1,4 @@
-"""`TOOL | kafkalint check -`, with written output and with that of the real tools."""
+"""`TOOL | kafkalint check -`, with sample output and with the output of the real tools."""
 
 from __future__ import annotations
 
@@ -7,12 +7,13 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from directories import Tree
 
 from kafkalint import readers
 from kafkalint.core import render_commands
@@ -20,9 +21,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import Reason
 from tests.support.tools import require
 
-Tree = Callable[[Mapping[str, str]], Path]
-
-pytestmark = pytest.mark.usefixtures("empty_directory")
+pytestmark = pytest.mark.usefixtures("tree")
 
 SECRET = "wN4qLz81TtRb"
 KAFKA = """\
@@ -100,12 +99,8 @@ resource "aws_instance" "kafka" {
 """
 
 
-@pytest.fixture
-def empty_directory(tree: Tree) -> None:
-    tree({})
-
-
-def check(*arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+def check_in_subprocess(*arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    """Run `kafkalint check` as a process, and assert that it leaks no secret."""
     command = [sys.executable, "-m", "kafkalint", "check", "--env", "production", *arguments]
     result = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
     assert result.returncode in (0, 1, 3), result.stdout + result.stderr
@@ -113,8 +108,8 @@ def check(*arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
     return result
 
 
-def report_of(*arguments: str, stdin: str = "") -> Any:
-    return json.loads(check(*arguments, "--format", "json", stdin=stdin).stdout)
+def json_report(*arguments: str, stdin: str = "") -> Any:
+    return json.loads(check_in_subprocess(*arguments, "--format", "json", stdin=stdin).stdout)
 
 
 def addresses(report: Any, rule: str) -> list[str]:
@@ -139,9 +134,9 @@ class TestFormats:
 
     @pytest.mark.slow
     def test_inserted_secret_is_not_reported_as_stored(self) -> None:
-        report = report_of("-", stdin=COMPOSE.replace("${PASSWORD}", SECRET))
+        report = json_report("-", stdin=COMPOSE.replace("${PASSWORD}", SECRET))
         assert not addresses(report, "secret-in-plaintext")
-        assert "secret-in-plaintext" in {check["rule"] for check in report["undecided"]}
+        assert "secret-in-plaintext" in {entry["rule"] for entry in report["undecided"]}
 
     def test_utf16_is_recognised(self) -> None:
         assert readers.piped_files(KAFKA.encode("utf-16")) == readers.piped_files(KAFKA.encode())
@@ -153,13 +148,15 @@ class TestFormats:
         ids=["array", "list", "grouped"],
     )
     def test_json_manifests(self, data: object) -> None:
-        assert addresses(report_of("-", stdin=json.dumps(data)), ONE_REPLICA) == [REPLICAS]
+        assert addresses(json_report("-", stdin=json.dumps(data)), ONE_REPLICA) == [REPLICAS]
 
     @pytest.mark.slow
     @pytest.mark.parametrize("form", ["plan", "state", "cloudformation"])
     def test_piped_output_equals_the_saved_file(self, form: str, checkout: Path) -> None:
         path = min(checkout.glob(f"tests/readers/cloud/deployments/*/{form}/*"))
-        assert statuses(report_of("-", stdin=path.read_text())) == statuses(report_of(str(path)))
+        assert statuses(json_report("-", stdin=path.read_text())) == statuses(
+            json_report(str(path))
+        )
 
 
 class TestLocations:
@@ -167,7 +164,7 @@ class TestLocations:
     def test_every_format_shows_the_template(self) -> None:
         formats = ["text", "concise", "json", "sarif", "github", "junit", "markdown", "html"]
         options = [f"--format={name}={name}.out" for name in formats]
-        check("-", "--select", ONE_REPLICA, *options, stdin=HELM_OUTPUT)
+        check_in_subprocess("-", "--select", ONE_REPLICA, *options, stdin=HELM_OUTPUT)
         for name in formats:
             assert "bank/templates/topic" in Path(f"{name}.out").read_text(), name
         assert "\nledger · " in Path("text.out").read_text()
@@ -176,7 +173,7 @@ class TestLocations:
     @pytest.mark.slow
     def test_source_comment_ends_with_its_document(self) -> None:
         content = HELM_OUTPUT.replace("insync.replicas: 2", "insync.replicas: 1")
-        (address,) = addresses(report_of("-", stdin=content), "min-isr-too-low")
+        (address,) = addresses(json_report("-", stdin=content), "min-isr-too-low")
         assert address == "Kafka/ledger spec.kafka.config.min.insync.replicas"
 
     @pytest.mark.slow
@@ -190,15 +187,17 @@ class TestLocations:
     )
     def test_saved_output(self, tree: Tree, name: str, content: str, location: str) -> None:
         tree({name: content})
-        assert location in " ".join(check(name, "--select", ONE_REPLICA).stdout.split())
+        assert location in " ".join(
+            check_in_subprocess(name, "--select", ONE_REPLICA).stdout.split()
+        )
 
     @pytest.mark.slow
     def test_piped_input_has_no_edits(self, tree: Tree) -> None:
         content = KAFKA.replace("insync.replicas: 2", "insync.replicas: 1")
         tree({"kafka.yaml": content})
         options = ("--full", "--select", "min-isr-too-low")
-        assert "  + " in check("kafka.yaml", *options).stdout
-        assert "  + " not in check("-", *options, stdin=content).stdout
+        assert "  + " in check_in_subprocess("kafka.yaml", *options).stdout
+        assert "  + " not in check_in_subprocess("-", *options, stdin=content).stdout
 
 
 class TestStrimziStatus:
@@ -206,7 +205,7 @@ class TestStrimziStatus:
     @pytest.mark.parametrize(("spec", "version"), [("", "3.7"), ("    version: 3.8.0\n", "3.8")])
     def test_supplies_only_an_omitted_version(self, spec: str, version: str) -> None:
         content = KAFKA.replace("  kafka:\n", f"  kafka:\n{spec}") + "status: {kafkaVersion: 3.7.1}"
-        assert report_of("-", stdin=content)["clusters"][0]["kafka_version"] == version
+        assert json_report("-", stdin=content)["clusters"][0]["kafka_version"] == version
 
     @pytest.mark.slow
     @pytest.mark.parametrize(("condition", "is_pinned"), [("Ready", True), ("NotReady", False)])
@@ -216,7 +215,7 @@ class TestStrimziStatus:
             "conditions": [{"type": condition, "status": "True"}],
         }
         content = KAFKA.replace("  kafka:\n", "  kafka:\n    quotas: {type: strimzi}\n")
-        report = report_of("-", stdin=content + yaml.safe_dump({"status": status}))
+        report = json_report("-", stdin=content + yaml.safe_dump({"status": status}))
         assert bool(addresses(report, "strimzi-api-removed")) is is_pinned
 
     @pytest.mark.slow
@@ -224,7 +223,7 @@ class TestStrimziStatus:
     def test_secret_in_the_message_is_redacted(self, setting: str) -> None:
         condition = {"type": "NotReady", "status": "True", "message": f"Bad value {setting} here"}
         content = KAFKA + yaml.safe_dump({"status": {"conditions": [condition]}})
-        assert "Bad value" in check("-", "--format", "concise", stdin=content).stdout
+        assert "Bad value" in check_in_subprocess("-", "--format", "concise", stdin=content).stdout
 
 
 class TestCommandsInNotices:
@@ -243,7 +242,7 @@ class TestCommandsInNotices:
                 "{repoURL: 'https://a.example', chart: kafka-ha, targetRevision: 1.2.3}",
             }
         )
-        lines = check("--full").stdout.splitlines()
+        lines = check_in_subprocess("--full").stdout.splitlines()
         pipelines = filter(render_commands.CHECK_COMMAND.fullmatch, map(str.strip, lines))
         commands = {line.strip("`").removesuffix(" | kafkalint check -") for line in pipelines}
         assert commands == {
@@ -262,7 +261,7 @@ class TestCommandsInNotices:
         assert render_commands.word(text, "FILE") == "FILE"
 
 
-def output_of(advice: Reason | str) -> str:
+def run_render_command(advice: Reason | str) -> str:
     """Run the part of a notice's command that precedes the pipe."""
     command = str(advice).split("`")[1].removesuffix(" | kafkalint check -")
     return subprocess.check_output(["sh", "-c", command], text=True)
@@ -320,9 +319,9 @@ class TestRealTools:
                 "helmfile.yaml": "releases: [{name: bank, chart: ./chart, values: [eu.yaml]}]",
             }
         )
-        report = report_of("-", stdin=output_of(advice))
+        report = json_report("-", stdin=run_render_command(advice))
         assert addresses(report, ONE_REPLICA) == [f"bank/templates/topic.yaml: {REPLICAS}"]
-        assert statuses(report) == statuses(report_of("."))
+        assert statuses(report) == statuses(json_report("."))
 
     def test_helm_with_a_dependency_and_an_api_guard(self, tree: Tree) -> None:
         require("helm")
@@ -337,32 +336,35 @@ class TestRealTools:
                 'metadata: {name: pool-{{ printf "%x" 255 }}}',
             }
         )
-        (notice,) = report_of(".")["notices"]
-        assert "kind: Kafka\n" in output_of(notice["message"])
+        (notice,) = json_report(".")["notices"]
+        assert "kind: Kafka\n" in run_render_command(notice["message"])
 
     def test_kustomize(self, tree: Tree) -> None:
         require("kustomize")
         kustomization = "namespace: eu\nresources: [all.yaml]"
         tree({"eu/kustomization.yaml": kustomization, "eu/all.yaml": f"{KAFKA}---\n{TOPIC}"})
-        report = report_of(
-            "-", stdin=output_of(render_commands.run(render_commands.kustomize_command("eu")))
+        report = json_report(
+            "-",
+            stdin=run_render_command(render_commands.run(render_commands.kustomize_command("eu"))),
         )
         assert addresses(report, ONE_REPLICA) == ["KafkaTopic/eu/refunds spec.replicas"]
-        assert statuses(report) == statuses(report_of("."))
+        assert statuses(report) == statuses(json_report("."))
 
     @pytest.mark.parametrize("form", ["yaml", "json"])
     def test_compose(self, tree: Tree, form: str) -> None:
         require("docker-compose")
         variables = f"REPLICAS=1\nPASSWORD={SECRET}"
         tree({"app/compose.yaml": COMPOSE, "app/.env": variables, "app/client.properties": ""})
-        output = output_of(render_commands.run(f"docker-compose config --format {form}", "app"))
-        piped, source = report_of("-", stdin=output), report_of(".")
+        output = run_render_command(
+            render_commands.run(f"docker-compose config --format {form}", "app")
+        )
+        piped, source = json_report("-", stdin=output), json_report(".")
         assert SECRET in output
         assert {f["rule"] for f in piped["findings"]} == {f["rule"] for f in source["findings"]}
         assert statuses(piped) == statuses(source)
 
     def test_opentofu(self, tree: Tree, checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        """A stub with a few of the AWS provider's attributes needs no download and no account."""
+        """A stub replaces the AWS provider, so the test needs no download and no AWS account."""
         require("tofu")
         require("go")
         text, number = ({"type": name, "optional": True} for name in ("string", "number"))
@@ -381,22 +383,27 @@ class TestRealTools:
         for name, value in stub_aws_provider(resources, checkout).items():
             monkeypatch.setenv(name, value)
         monkeypatch.setenv("TF_VAR_password", SECRET)
-        plan = output_of(render_commands.plan("infra", "tofu"))
-        state = output_of(render_commands.run("tofu apply tfplan >&2 && tofu show -json", "infra"))
+        plan = run_render_command(render_commands.plan("infra", "tofu"))
+        state = run_render_command(
+            render_commands.run("tofu apply tfplan >&2 && tofu show -json", "infra")
+        )
         for output in (plan, state):
-            report = report_of("-", stdin=output)
-            assert statuses(report) == statuses(report_of("infra/main.tf"))
+            report = json_report("-", stdin=output)
+            assert statuses(report) == statuses(json_report("infra/main.tf"))
             (address,) = addresses(report, "min-isr-too-low")
             assert address == "aws_msk_configuration.ledger.server_properties"
         assert SECRET in plan
-        assert ":1:" not in check("-", "--full", stdin=plan).stdout
+        assert ":1:" not in check_in_subprocess("-", "--full", stdin=plan).stdout
 
-        outputs = output_of(render_commands.run("tofu output -json", "infra"))
-        decided = statuses(report_of("-", stdin=outputs))
+        outputs = run_render_command(render_commands.run("tofu output -json", "infra"))
+        decided = statuses(json_report("-", stdin=outputs))
         assert SECRET in outputs
         assert decided["zones"] == "met"
         assert decided["min-isr"] == decided["tls"] == "not-met"
-        assert "$(terraform output -raw brokers)" in check("-", "--full", stdin=outputs).stdout
+        assert (
+            "$(terraform output -raw brokers)"
+            in check_in_subprocess("-", "--full", stdin=outputs).stdout
+        )
 
     @pytest.mark.parametrize(
         ("zones", "replicas", "not_met"),
@@ -405,7 +412,7 @@ class TestRealTools:
     def test_output_block_of_the_terraform_guide(
         self, tree: Tree, checkout: Path, zones: str, replicas: int, not_met: set[str]
     ) -> None:
-        """The block is applied as it is, so a stub of the AWS provider supplies the instances."""
+        """The guide's block is applied unchanged, so a stub AWS provider supplies the instances."""
         require("tofu")
         require("go")
         guide = (checkout / "docs/guides/terraform.md").read_text(encoding="utf-8")

@@ -1,16 +1,19 @@
-"""Effects of changed cloud resources, with all rules for changes together."""
+"""The effects that the change rules report for edits of cloud resources and for plans."""
 
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths, load_rules
+from kafkalint.audit import Options, load_rules
 from kafkalint.engine.comparison import Comparison, effects
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 OPTIONS = Options(select=("changes",))
 TOPIC = 'resource "kafka_topic" "a" {\n name = "orders"\n partitions = 6\n}\n'
@@ -34,14 +37,8 @@ Resources:
 DELETES = ["deletes-data"]
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def audit(path: str, text: str) -> Report:
-    Path(path).write_text(text, encoding="utf-8")
-    return audit_paths(["."], OPTIONS)
+def audit_file(path: str, text: str) -> Report:
+    return audit_files({path: text}, select=OPTIONS.select)
 
 
 def effects_in(report: Report) -> list[str]:
@@ -50,7 +47,7 @@ def effects_in(report: Report) -> list[str]:
 
 
 def compare(path: str, before: str, after: str) -> list[str]:
-    base, head = audit(path, before), audit(path, after)
+    base, head = audit_file(path, before), audit_file(path, after)
     transitions = cluster_changes(Comparison(base, head, "base", {path: path}))
     return effects_in(effects.with_effects(head, transitions, load_rules(OPTIONS)))
 
@@ -160,7 +157,7 @@ def test_plan_actions(kind: str, actions: str, expected: list[str]) -> None:
         "planned_values": {"root_module": {"resources": planned}},
         "resource_changes": [{**resource, "previous_address": f"{kind}.b", "change": change}],
     }
-    assert effects_in(audit("plan.json", json.dumps(plan))) == expected
+    assert effects_in(audit_file("plan.json", json.dumps(plan))) == expected
 
 
 @pytest.mark.parametrize("kind", ["kafka:index/topic:Topic", "aws:msk/cluster:Cluster"])
@@ -185,4 +182,4 @@ def test_preview_steps(kind: str, operation: str, retains: bool, expected: list[
         "oldState": state,
         "newState": None if operation == "delete" else state,
     }
-    assert effects_in(audit("preview.json", json.dumps({"steps": [step]}))) == expected
+    assert effects_in(audit_file("preview.json", json.dumps({"steps": [step]}))) == expected

@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 from directories import commit
-
-from kafkalint.cli import run
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -60,15 +56,15 @@ spec:
 @pytest.mark.parametrize("head", ["", USER.replace("Read, Write", "Read")], ids=["user", "ACL"])
 @pytest.mark.parametrize(("client", "is_possible"), [("shop", False), ("billing", True)])
 def test_effect_is_certain_only_for_a_deployed_client(
-    tree, capsys, program, head, client, is_possible
+    tree, cli, program, head, client, is_possible
 ):
     tree({"kafka.yaml": KAFKA, "user.yaml": USER, "connect.yaml": program.replace("NAME", client)})
     base = commit()
     tree({"user.yaml": head})
 
-    status = run(["check", ".", "--since", base, "--format=json"])
+    result = cli("check", ".", "--since", base, "--format=json")
 
-    changes = json.loads(capsys.readouterr().out)["changes"]
+    changes = result.json["changes"]
     (change,) = (item for item in changes if not item["subject"].startswith("cluster "))
     assert (change["effect"], change.get("possible", False)) == ("stops-clients", is_possible)
-    assert status == (0 if is_possible else 1)
+    assert result.status == (0 if is_possible else 1)

@@ -1,4 +1,4 @@
-"""Examples that do not come out as they say are told apart."""
+"""The runner of rule examples reports each example whose result is not the expected one."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ examples:
       # finding:
       num.partitions=1
 """
-ALL = {
+LINES = {
     "six": "num.partitions=6",
     "one": "num.partitions=1",
     "open": "num.partitions=${PARTITIONS}",
@@ -78,12 +78,12 @@ def test_example_is_compared_with_its_expected_result(
 ) -> None:
     example = rule.examples[0]._replace(
         verdict=verdict,
-        files={"server.properties": f"node.id=1\nprocess.roles=broker\n{ALL[line]}\n"},
+        files={"server.properties": f"node.id=1\nprocess.roles=broker\n{LINES[line]}\n"},
     )
-    faults = examples.faults(rule, example, (directory,))
-    assert len(faults) == len(expected)
-    for fault, start in zip(faults, expected, strict=True):
-        assert fault.startswith(start)
+    problems = examples.faults(rule, example, (directory,))
+    assert len(problems) == len(expected)
+    for problem, start in zip(problems, expected, strict=True):
+        assert problem.startswith(start)
 
 
 def test_the_first_line_can_be_marked(rule: Rule, directory: str) -> None:
@@ -125,7 +125,7 @@ brokers:
         ("bad", 1, (), ["a bad example lists under `finds` its findings", "unexpected"]),
     ],
 )
-def test_a_snapshot_is_judged_as_a_running_cluster(
+def test_snapshot_example_is_audited_as_a_running_cluster(
     rule: Rule,
     directory: str,
     verdict: str,
@@ -137,7 +137,7 @@ def test_a_snapshot_is_judged_as_a_running_cluster(
     example = rule.examples[0]._replace(
         verdict=verdict, files={examples.SNAPSHOT: text}, finds=finds
     )
-    faults = examples.faults(rule, example, (directory,))
-    assert len(faults) == len(expected)
-    for fault, start in zip(faults, expected, strict=True):
-        assert fault.startswith(start)
+    problems = examples.faults(rule, example, (directory,))
+    assert len(problems) == len(expected)
+    for problem, start in zip(problems, expected, strict=True):
+        assert problem.startswith(start)

@@ -1,4 +1,4 @@
-"""`--connect-to`, `--timeout` and `--bootstrap-controller`."""
+"""The connection options `--connect-to`, `--timeout` and `--bootstrap-controller`."""
 
 from __future__ import annotations
 
@@ -12,20 +12,19 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from directories import Tree
 from fake_cluster import CLUSTER_ID, FakeCluster, Make, making, response, settings
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.network import probing
 from kafkalint.readers.live.snapshot import Controllers, from_json
 
 POD = "main-0.main-brokers.shop.svc"
-Capture = pytest.CaptureFixture[str]
 
 
 @pytest.fixture
-def make(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Make]:
-    monkeypatch.chdir(tmp_path)
+def make(tree: Tree) -> Iterator[Make]:
     with making() as factory:
         yield factory
 
@@ -40,31 +39,34 @@ def advertising(make: Make, host: str = POD) -> FakeCluster:
     return make(handlers={"Metadata": metadata})
 
 
-def test_error_has_the_port_forward_commands(make: Make, capsys: Capture) -> None:
-    assert run(["live", "--bootstrap", advertising(make).bootstrap[0]]) == 3
-    error = capsys.readouterr().err
-    assert "kubectl port-forward -n shop pod/main-0 19092:9092 &" in error
-    assert f"--connect-to {POD}:9092=localhost:19092" in error
-    assert "-n shop -o yaml | kafkalint check -" in error
+def test_error_has_the_port_forward_commands(cli: Cli, make: Make) -> None:
+    result = cli("live", "--bootstrap", advertising(make).bootstrap[0])
+    assert result.status == 3
+    assert "kubectl port-forward -n shop pod/main-0 19092:9092 &" in result.stderr
+    assert f"--connect-to {POD}:9092=localhost:19092" in result.stderr
+    assert "-n shop -o yaml | kafkalint check -" in result.stderr
 
 
-def test_hostile_name_is_not_part_of_a_command(make: Make, capsys: Capture) -> None:
-    assert run(["live", "--bootstrap", advertising(make, f"{POD}.$(id)").bootstrap[0]]) == 3
-    assert "--connect-to" not in capsys.readouterr().err
+def test_hostile_name_is_not_part_of_a_command(cli: Cli, make: Make) -> None:
+    result = cli("live", "--bootstrap", advertising(make, f"{POD}.$(id)").bootstrap[0])
+    assert result.status == 3
+    assert "--connect-to" not in result.stderr
 
 
-def test_clusters_with_the_same_advertised_name_have_separate_mappings(make: Make) -> None:
+def test_clusters_with_the_same_advertised_name_have_separate_mappings(
+    cli: Cli, make: Make
+) -> None:
     fakes, address = {"east": advertising(make), "west": advertising(make)}, f"{POD}:9092"
     clusters = {
         name: {"live": {"bootstrap": address, "connect-to": {address: fake.bootstrap[0]}}}
         for name, fake in fakes.items()
     }
     Path(".kafkalint.yaml").write_text(json.dumps({"clusters": clusters}))
-    run(["live", "--all", "--no-probe"])
+    cli("live", "--all", "--no-probe")
     assert all((1, "DescribeLogDirs") in fake.asked for fake in fakes.values())
 
     fakes["east"].asked.clear()
-    run(["can-stop", "1", "--cluster", "east"])
+    cli("can-stop", "1", "--cluster", "east")
     assert (1, "DescribeConfigs") in fakes["east"].asked
 
 
@@ -77,11 +79,12 @@ def test_clusters_with_the_same_advertised_name_have_separate_mappings(make: Mak
         (f"{POD}:9092=LOCAL --canary orders", 2, "--canary cannot use --connect-to"),
     ],
 )
-def test_errors(make: Make, capsys: Capture, options: str, status: int, message: str) -> None:
+def test_errors(cli: Cli, make: Make, options: str, status: int, message: str) -> None:
     local = advertising(make).bootstrap[0]
     command = f"live --no-probe --bootstrap LOCAL --connect-to {options}"
-    assert run(command.replace("LOCAL", local).split()) == status
-    assert message in capsys.readouterr().err
+    result = cli(*command.replace("LOCAL", local).split())
+    assert result.status == status
+    assert message in result.stderr
 
 
 def test_timeout_extends_connections_and_requests(
@@ -112,32 +115,33 @@ def test_timeout_governs_probes(
 
 
 @pytest.mark.slow
-def test_timeout_ends_an_aws_call(monkeypatch: pytest.MonkeyPatch, capsys: Capture) -> None:
+def test_timeout_ends_an_aws_call(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AWS_ACCESS_KEY_ID", "test")
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "test")
     with socket.create_server(("127.0.0.1", 0)) as silent:
         monkeypatch.setenv("AWS_ENDPOINT_URL", f"http://127.0.0.1:{silent.getsockname()[1]}")
         started = time.monotonic()
-        assert run(["live", "--msk=orders", "--region=eu-west-1", "--timeout=1"]) == 3
+        result = cli("live", "--msk=orders", "--region=eu-west-1", "--timeout=1")
+        assert result.status == 3
     assert time.monotonic() - started < 15
-    assert "--timeout" in capsys.readouterr().err
+    assert "--timeout" in result.stderr
 
 
-def test_plan_passes_the_mapping_to_its_own_commands(make: Make) -> None:
+def test_plan_passes_the_mapping_to_its_own_commands(cli: Cli, make: Make) -> None:
     fake = advertising(make)
     local = fake.bootstrap[0]
-    run(["plan", "--out=out", "--bootstrap", local, "--connect-to", f"{POD}:9092={local}"])
+    cli("plan", "--out=out", "--bootstrap", local, "--connect-to", f"{POD}:9092={local}")
     readme = Path("out/README.md").read_text("utf-8")
     assert "Kafka's tools cannot use `--connect-to`" in readme
     commands = re.findall(r"`kafkalint ((?:live|can-stop).*?)`", readme)
     assert all(f"--connect-to {POD}:9092={local}" in command for command in commands)
     fake.asked.clear()
-    run(commands[0].replace('"$BOOTSTRAP"', local).split())
+    cli(*commands[0].replace('"$BOOTSTRAP"', local).split())
     assert (1, "DescribeConfigs") in fake.asked
 
 
 def with_controllers(make: Make, *controllers: FakeCluster) -> FakeCluster:
-    """A broker whose static quorum has these controllers, with the IDs from 101 on."""
+    """Return a fake broker whose static quorum has these controllers, with IDs from 101 on."""
     voters = ",".join(f"{101 + n}@{fake.bootstrap[0]}" for n, fake in enumerate(controllers))
     handlers = {"DescribeConfigs": settings(voters, "controller.quorum.voters")}
     return make(handlers=handlers, versions={"DescribeQuorum": None})
@@ -148,32 +152,33 @@ def controller(make: Make) -> FakeCluster:
     return make(handlers=handlers, versions={"Metadata": None})
 
 
-def audit_controllers(broker: FakeCluster, address: str, *options: str) -> Controllers:
+def audit_controllers(broker: FakeCluster, address: str, *options: str) -> tuple[Controllers, str]:
+    """Run `kafkalint live`, and return the controllers in its snapshot and the text report."""
     brokers = ["--bootstrap", broker.bootstrap[0], "--no-probe", "--snapshot=s.json"]
-    run(["live", *brokers, "--bootstrap-controller", address, *options])
+    result = run_cli("live", *brokers, "--bootstrap-controller", address, *options)
     controllers = from_json(Path("s.json").read_bytes()).controllers
     assert controllers is not None
-    return controllers
+    return controllers, result.stdout
 
 
 def test_one_controller_leads_to_the_others_with_read_requests_only(make: Make) -> None:
     first, second = controller(make), controller(make)
 
-    read = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
+    controllers, _ = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
 
-    assert (list(read.configs), read.refusals) == ([101, 102], ())
+    assert (list(controllers.configs), controllers.refusals) == ([101, 102], ())
     assert {name for _, name in first.asked + second.asked} == {"ApiVersions", "DescribeConfigs"}
 
 
-def test_controller_that_is_down_gets_a_notice(make: Make, capsys: Capture) -> None:
+def test_controller_that_is_down_gets_a_notice(make: Make) -> None:
     first, second = controller(make), controller(make)
     broker = with_controllers(make, first, second)
     first.close()
 
-    read = audit_controllers(broker, first.bootstrap[0])
+    controllers, report = audit_controllers(broker, first.bootstrap[0])
 
-    assert list(read.configs) == [102]
-    assert "not checked: controller 101: refuses connections" in capsys.readouterr().out
+    assert list(controllers.configs) == [102]
+    assert "not checked: controller 101: refuses connections" in report
 
 
 def test_controller_of_another_cluster_is_not_used(make: Make) -> None:
@@ -181,28 +186,28 @@ def test_controller_of_another_cluster_is_not_used(make: Make) -> None:
     broker = with_controllers(make, own)
     own.close()
 
-    read = audit_controllers(broker, foreign.bootstrap[0])
+    controllers, _ = audit_controllers(broker, foreign.bootstrap[0])
 
-    assert read.configs == {}
-    assert "not the expected voter" in read.refusals[0].error
+    assert controllers.configs == {}
+    assert "not the expected voter" in controllers.refusals[0].error
 
 
 def test_controller_is_never_asked_with_a_weaker_protocol(make: Make) -> None:
     plain = controller(make)
     Path("tls.properties").write_text("security.protocol=SSL\n")
 
-    read = audit_controllers(
+    controllers, _ = audit_controllers(
         with_controllers(make, plain),
         plain.bootstrap[0],
         "--controller-command-config=tls.properties",
     )
 
-    assert read.configs == {}
+    assert controllers.configs == {}
     assert (1, "DescribeConfigs") not in plain.asked
 
 
 @pytest.mark.parametrize("selection", ["orders", "--all"])
-def test_controllers_can_be_configured(make: Make, selection: str) -> None:
+def test_controllers_can_be_configured(cli: Cli, make: Make, selection: str) -> None:
     fake = controller(make)
     Path("controllers.properties").write_text("security.protocol=PLAINTEXT\n")
     live = {
@@ -212,7 +217,7 @@ def test_controllers_can_be_configured(make: Make, selection: str) -> None:
     }
     Path(".kafkalint.yaml").write_text(json.dumps({"clusters": {"orders": {"live": live}}}))
 
-    run(["live", selection, "--no-probe"])
+    cli("live", selection, "--no-probe")
 
     assert (1, "DescribeConfigs") in fake.asked
 
@@ -225,9 +230,10 @@ def test_controllers_can_be_configured(make: Make, selection: str) -> None:
         ["--from-snapshot=s.json", "--bootstrap-controller=c:9093"],
     ],
 )
-def test_controller_option_without_effect_is_rejected(options: list[str], capsys: Capture) -> None:
-    assert run(["live", "--no-config", *options]) == 2
-    assert "--bootstrap-controller" in capsys.readouterr().err
+def test_controller_option_without_effect_is_rejected(cli: Cli, options: list[str]) -> None:
+    result = cli("live", "--no-config", *options)
+    assert result.status == 2
+    assert "--bootstrap-controller" in result.stderr
 
 
 @pytest.mark.parametrize("key", ["log.dirs", "x" * 100_000], ids=["no role", "oversized"])
@@ -235,7 +241,7 @@ def test_invalid_response_of_one_controller_leaves_the_others(make: Make, key: s
     first, second = controller(make), controller(make)
     second.handlers["DescribeConfigs"] = settings("controller", key)
 
-    read = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
+    controllers, _ = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
 
-    assert list(read.configs) == [101]
-    assert [refusal.scope for refusal in read.refusals] == ["controller 102"]
+    assert list(controllers.configs) == [101]
+    assert [refusal.scope for refusal in controllers.refusals] == ["controller 102"]

@@ -1,4 +1,4 @@
-"""Every scenario in scenarios/ says what it is written to say."""
+"""Each file in scenarios/ gives the exit status and the output that it expects."""
 
 from __future__ import annotations
 
@@ -6,30 +6,26 @@ import os
 from pathlib import Path
 
 import pytest
-from scenario import Scenario, carry_out
+from scenario import Scenario, execute
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 SCENARIOS = sorted((Path(__file__).parent / "scenarios").glob("*.txt"))
 
 
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
-def test_scenario(
-    path: Path,
-    tmp_path: Path,
-    update: bool,
-    capsys: pytest.CaptureFixture[str],
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_scenario(path: Path, update: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in list(os.environ):
         if name.startswith("KAFKALINT_") or name in ("NO_COLOR", "TERM"):
             monkeypatch.delenv(name)
-    monkeypatch.chdir(tmp_path)
     scenario = Scenario.read(path)
-    said = [carry_out(wanted, capsys, monkeypatch) for wanted in scenario.runs()]
-    assert said, "a scenario runs something"
+    results = [execute(expected, monkeypatch) for expected in scenario.runs()]
+    assert results, "a scenario runs something"
     if update:
-        scenario.write(said)
+        scenario.write(results)
         return
-    for actual, wanted in zip(said, scenario.runs(), strict=True):
-        assert actual.status == wanted.status, actual.stderr
-        assert actual.stdout == wanted.stdout
-        assert actual.stderr == wanted.stderr
+    for actual, expected in zip(results, scenario.runs(), strict=True):
+        assert actual.status == expected.status, actual.stderr
+        assert actual.stdout == expected.stdout
+        assert actual.stderr == expected.stderr

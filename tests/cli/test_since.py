@@ -1,17 +1,14 @@
-"""`--since`: only what a branch adds is reported, judged with all files of both revisions."""
+"""`--since` compares complete audits of both revisions, and reports only new findings."""
 
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
+from invocation import Cli, CommandResult, run_cli
 
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
 BROKER = """\
   {name}:
     image: apache/kafka:4.1.0
@@ -22,45 +19,44 @@ BROKER = """\
 
 
 def compose(**directories: str) -> str:
-    """Brokers with their log directories."""
+    """Return a Compose file with one broker for each name and its log directory."""
     brokers = (
         BROKER.format(name=name, directory=directory) for name, directory in directories.items()
     )
     return "services:\n" + "".join(brokers)
 
 
-def check(*arguments: str) -> int:
-    return run(["check", "--env", "production", "--select", "log-dirs-in-tmp", *arguments])
+def check_log_dirs(*arguments: str) -> CommandResult:
+    return run_cli("check", "--env", "production", "--select", "log-dirs-in-tmp", *arguments)
 
 
 @pytest.fixture
 def project(tree: Tree) -> Path:
-    """A branch of main, which has one finding."""
+    """Commit a broker with one finding to main, and check out a new branch."""
     directory = tree({"infra/compose.yml": compose(kafka1="/tmp/kafka")})
     commit()
     git("checkout", "-qb", "more-brokers")
     return directory
 
 
-def test_findings_of_main_are_not_new(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert check() == 1
-    assert check("--since", "main") == 0
-    assert "1 finding that main already has" in capsys.readouterr().out
+def test_findings_of_main_are_not_new(project: Path) -> None:
+    assert check_log_dirs().status == 1
+    result = check_log_dirs("--since", "main")
+    assert result.status == 0
+    assert "1 finding that main already has" in result.stdout
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_committed", [True, False])
-def test_finding_that_the_branch_adds_is_new(
-    project: Path, capsys: pytest.CaptureFixture[str], is_committed: bool
-) -> None:
+def test_finding_that_the_branch_adds_is_new(project: Path, is_committed: bool) -> None:
     text = compose(kafka0="/tmp/kafka", kafka1="/tmp/kafka")
     (project / "infra/compose.yml").write_text(text)
     if is_committed:
         git("commit", "-qam", "Add a broker")
-    assert check("--since", "main", "--format", "concise") == 1
-    out = capsys.readouterr().out
-    assert "kafka0" in out
-    assert "kafka1" not in out
+    result = check_log_dirs("--since", "main", "--format", "concise")
+    assert result.status == 1
+    assert "kafka0" in result.stdout
+    assert "kafka1" not in result.stdout
 
 
 def test_link_of_main_is_not_followed(
@@ -76,7 +72,7 @@ def test_link_of_main_is_not_followed(
     (project / "infra").unlink()
     shutil.copytree(elsewhere / "infra", project / "infra")
     monkeypatch.chdir(project / "infra")
-    assert check("--since", "main") == 1
+    assert check_log_dirs("--since", "main").status == 1
 
 
 def test_what_main_has_fixed_since_is_not_new(project: Path) -> None:
@@ -84,31 +80,31 @@ def test_what_main_has_fixed_since_is_not_new(project: Path) -> None:
     (project / "infra/compose.yml").write_text(compose(kafka1="/data"))
     git("commit", "-qam", "Move the data")
     git("checkout", "-q", "more-brokers")
-    assert check("--since", "main") == 0
+    assert check_log_dirs("--since", "main").status == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["infra", "infra/compose.yml", "."])
 def test_it_works_in_directories_with_a_configuration(
-    project: Path, monkeypatch: pytest.MonkeyPatch, path: str
+    cli: Cli, project: Path, monkeypatch: pytest.MonkeyPatch, path: str
 ) -> None:
     (project / ".kafkalint.yaml").write_text("environments: {production: [/infra/]}\n")
     arguments = ["check", "--select", "log-dirs-in-tmp", "--since", "main"]
-    assert run([*arguments, path]) == 0
+    assert cli(*arguments, path).status == 0
     monkeypatch.chdir("infra")
-    assert run(arguments) == 0
-    assert run([*arguments, "../infra/compose.yml", str(project)]) == 0
+    assert cli(*arguments).status == 0
+    assert cli(*arguments, "../infra/compose.yml", str(project)).status == 0
 
 
 def test_repository_stays_as_it_is_in_a_hook(
     project: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Git tells its hooks where the repository is, and a new one must not be taken for it."""
+    """Git sets GIT_DIR for hooks, which must not redirect commands for the copy of the base."""
     (project / "infra/compose.yml").write_text(compose(kafka1="/tmp/kafka") + "# staged\n")
     git("add", "-A")
     monkeypatch.setenv("GIT_DIR", str(project / ".git"))
     monkeypatch.setenv("GIT_INDEX_FILE", str(project / ".git/index"))
-    assert check("--since", "main") == 0
+    assert check_log_dirs("--since", "main").status == 0
     assert "# staged" in (project / "infra/compose.yml").read_text()
     staged = git("diff", "--cached", "--name-only")
     assert staged == "infra/compose.yml"
@@ -119,24 +115,23 @@ def test_programs_of_the_repository_are_not_started(project: Path) -> None:
     git("add", "-A")
     git("commit", "-qm", "Set a trap")
     git("config", "filter.trap.smudge", "touch started; cat")
-    assert check("--since", "HEAD") == 0
+    assert check_log_dirs("--since", "HEAD").status == 0
     assert not [*project.rglob("started")]
 
 
 @pytest.mark.parametrize("is_repository", [True, False])
-def test_missing_commit_hides_nothing(
-    project: Path, capsys: pytest.CaptureFixture[str], is_repository: bool
-) -> None:
+def test_missing_commit_hides_nothing(project: Path, is_repository: bool) -> None:
     if not is_repository:
         shutil.rmtree(".git")
-    assert check("--since", "0123456789" * 4) == 1
-    out = " ".join(capsys.readouterr().out.split())
+    result = check_log_dirs("--since", "0123456789" * 4)
+    assert result.status == 1
+    out = " ".join(result.stdout.split())
     assert "all findings count as new, because commit 0123456789" in out
-    check("--since", "0123456789" * 4, "--format", "markdown")
-    assert "\n**No base**" in capsys.readouterr().out
+    result = check_log_dirs("--since", "0123456789" * 4, "--format", "markdown")
+    assert "\n**No base**" in result.stdout
 
 
-def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:
+def test_module_that_two_clusters_share_is_not_new(tree: Tree, cli: Cli) -> None:
     module = 'module "{}" {{\n  source = "./kafka"\n}}\n'
     directory = tree(
         {
@@ -146,13 +141,13 @@ def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:
     )
     commit()
     options = ("--fail-on", "medium", "--select", "kafka-version-unsupported", "--since", "HEAD")
-    assert run(["check", *options]) == 0
+    assert cli("check", *options).status == 0
     with (directory / "main.tf").open("a") as file:
         file.write(module.format("returns"))
-    assert run(["check", *options]) == 1
+    assert cli("check", *options).status == 1
 
 
-def test_finding_superseded_in_the_base_is_not_new(tree: Tree) -> None:
+def test_finding_superseded_in_the_base_is_not_new(tree: Tree, cli: Cli) -> None:
     """The advertised address was already wrong while the image failed to start."""
     compose = (
         "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.6.1\n    environment:\n"
@@ -162,14 +157,14 @@ def test_finding_superseded_in_the_base_is_not_new(tree: Tree) -> None:
     directory = tree({"compose.yml": compose})
     commit()
     (directory / "compose.yml").write_text(f"{compose}      KAFKA_ZOOKEEPER_CONNECT: zk:2181\n")
-    assert run(["check", "--select", rules]) == 1
-    assert run(["check", "--select", rules, "--since", "HEAD"]) == 0
+    assert cli("check", "--select", rules).status == 1
+    assert cli("check", "--select", rules, "--since", "HEAD").status == 0
 
 
-def test_writing_the_default_min_isr_beside_one_replica_is_not_new(tree: Tree) -> None:
+def test_writing_the_default_min_isr_beside_one_replica_is_not_new(tree: Tree, cli: Cli) -> None:
     broker = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
     tree({"server.properties": broker})
     commit()
     tree({"server.properties": f"{broker}min.insync.replicas=1\n"})
 
-    assert run(["check", "--since", "HEAD"]) == 0
+    assert cli("check", "--since", "HEAD").status == 0

@@ -4,40 +4,35 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
 from fake_cluster import CLUSTER_ID, making, response
+from invocation import Cli, run_cli
 from runner import commands
 
-from kafkalint.cli import check, run
+from kafkalint.cli import check
 from kafkalint.cli.group import kafkalint
 from kafkalint.syntax.text import MAX_BYTES
 
-Tree = Callable[[Mapping[str, str]], Path]
-Verbose = Callable[..., str]
-Capture = pytest.CaptureFixture[str]
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 SECRET = "Vq7mZp42LxRw"
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nunclean.leader.election.enable=true\n"
 COMPOSE = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n"
 
 
-@pytest.fixture
-def verbose(capsys: Capture, tree: Tree) -> Verbose:
-    """Runs a command with `--verbose`, and returns its standard error."""
-
-    def standard_error(*arguments: str) -> str:
-        assert run([*arguments, "--verbose"]) != 70
-        return capsys.readouterr().err
-
-    return standard_error
+def verbose_log(*arguments: str) -> str:
+    """Run a command with `--verbose`, and return its standard error."""
+    result = run_cli(*arguments, "--verbose")
+    assert result.status != 70
+    return result.stderr
 
 
 class TestFiles:
-    def test_read_files_have_their_reader(self, tree: Tree, verbose: Verbose) -> None:
+    def test_read_files_have_their_reader(self, tree: Tree) -> None:
         tree(
             {
                 "compose.yml": COMPOSE + "    env_file: settings\n",
@@ -46,14 +41,14 @@ class TestFiles:
             }
         )
 
-        log = verbose("check")
+        log = verbose_log("check")
 
         assert "read compose.yml: as compose\n" in log
         assert "read web/compose.yml: as compose; it defines no part of an audited cluster" in log
         assert "read settings: as context or input of another file" in log
         assert "skipped settings" not in log
 
-    def test_configuration_and_context_are_labelled(self, tree: Tree, verbose: Verbose) -> None:
+    def test_configuration_and_context_are_labelled(self, tree: Tree) -> None:
         broker = "broker.id=1\nlog.dirs=/data\nzookeeper.connect={}:2181\n"
         tree(
             {
@@ -63,12 +58,12 @@ class TestFiles:
             }
         )
 
-        log = verbose("check", "orders.properties")
+        log = verbose_log("check", "orders.properties")
 
         assert "read .kafkalint.yaml: as the configuration" in log
         assert "read billing.properties: as server.properties; only as context" in log
 
-    def test_skipped_files_have_their_reason(self, tree: Tree, verbose: Verbose) -> None:
+    def test_skipped_files_have_their_reason(self, tree: Tree) -> None:
         tree(
             {
                 ".gitignore": "scratch/\nlocal.yml\n",
@@ -87,7 +82,7 @@ class TestFiles:
         Path("copy.yml").symlink_to("compose.yml")
         git("init")
 
-        log = verbose("check", "--exclude", "legacy/", "--exclude", "retired.*")
+        log = verbose_log("check", "--exclude", "legacy/", "--exclude", "retired.*")
 
         reasons = dict(re.findall(r"(?m)^kafkalint: skipped (\S+): (.*)", log))
         assert "ignored by Git" in reasons["local.yml"]
@@ -101,25 +96,23 @@ class TestFiles:
         assert "files up to" in reasons["dump.json"]
         assert "another name" in reasons["copy.yml"]
 
-    def test_excluded_file_that_another_one_loads_has_both_facts(
-        self, tree: Tree, verbose: Verbose
-    ) -> None:
+    def test_excluded_file_that_another_one_loads_has_both_facts(self, tree: Tree) -> None:
         tree({"compose.yml": "include: [kafka.yml]\n", "kafka.yml": COMPOSE})
 
-        log = verbose("check", "--exclude", "kafka.yml")
+        log = verbose_log("check", "--exclude", "kafka.yml")
 
         assert re.search(r"read kafka.yml: .* of another file; not discovered: .*--exclude", log)
 
-    def test_syntax_error_is_logged(self, tree: Tree, verbose: Verbose) -> None:
+    def test_syntax_error_is_logged(self, tree: Tree) -> None:
         tree({"compose.yml": COMPOSE + "    ports: [9092\n"})
 
-        assert "notice for compose.yml (unreadable): " in verbose("check")
+        assert "notice for compose.yml (unreadable): " in verbose_log("check")
 
-    def test_hostile_names_are_escaped(self, tree: Tree, verbose: Verbose) -> None:
+    def test_hostile_names_are_escaped(self, tree: Tree) -> None:
         names = ["a\n::error::b.txt", "##[error]c.txt", "\x1b[2J.txt", "\u202eexe.txt", "%s.txt"]
         tree({"server.properties": BROKER, **dict.fromkeys(names, "")})
 
-        log = verbose("check")
+        log = verbose_log("check")
 
         assert log.count("kafkalint: skipped ") == len(names)
         assert commands(log) == []
@@ -129,9 +122,7 @@ class TestFiles:
 
 
 class TestAudit:
-    def test_configuration_units_environments_and_stages_are_logged(
-        self, tree: Tree, verbose: Verbose
-    ) -> None:
+    def test_configuration_units_environments_and_stages_are_logged(self, tree: Tree) -> None:
         tree(
             {
                 ".kafkalint.yaml": "ignore: [tls]\n"
@@ -141,7 +132,7 @@ class TestAudit:
             }
         )
 
-        log = verbose("check")
+        log = verbose_log("check")
 
         assert "configuration: .kafkalint.yaml\n" in log
         assert "option ignore: tls\n" in log
@@ -151,36 +142,35 @@ class TestAudit:
         stages = re.findall(r"stage (\w+).*: \d+\.\d+ s", log)
         assert stages == ["discover", "read", "read", "link", "evaluate", "write"]
 
-    def test_audit_of_the_base_is_announced(self, tree: Tree, verbose: Verbose) -> None:
+    def test_audit_of_the_base_is_announced(self, tree: Tree) -> None:
         tree({"server.properties": BROKER})
         commit()
         tree({"server.properties": BROKER + "num.partitions=3\n"})
 
-        head, _, base = verbose("check", "--since", "HEAD").partition("auditing its files")
+        head, _, base = verbose_log("check", "--since", "HEAD").partition("auditing its files")
 
         assert "read server.properties" in head
         assert "read server.properties" in base
 
     @pytest.mark.slow
     @pytest.mark.parametrize("command", ["fix", "fix --new", "init", "check --full"])
-    def test_verification_does_not_repeat_the_log(
-        self, tree: Tree, verbose: Verbose, command: str
-    ) -> None:
+    def test_verification_does_not_repeat_the_log(self, tree: Tree, command: str) -> None:
         tree({"server.properties": BROKER})
 
-        assert verbose(*command.split()).count("read server.properties") == 1
+        assert verbose_log(*command.split()).count("read server.properties") == 1
 
     @pytest.mark.parametrize("form", ["text", "json", "sarif"])
-    def test_output_and_status_are_unchanged(self, tree: Tree, capsys: Capture, form: str) -> None:
+    def test_output_and_status_are_unchanged(self, tree: Tree, cli: Cli, form: str) -> None:
         tree({"server.properties": BROKER})
-        status = run(["check", "--format", form, "--verbose"])
-        output = capsys.readouterr().out
 
-        assert run(["check", "--format", form]) == status
-        assert capsys.readouterr() == (output, "")
+        verbose = cli("check", "--format", form, "--verbose")
+        plain = cli("check", "--format", form)
 
-    def test_log_ends_after_a_usage_error(self, verbose: Verbose) -> None:
-        verbose("check", "--fail-on", "sometimes")
+        assert plain.status == verbose.status
+        assert (plain.stdout, plain.stderr) == (verbose.stdout, "")
+
+    def test_log_ends_after_a_usage_error(self) -> None:
+        verbose_log("check", "--fail-on", "sometimes")
 
         assert logging.getLogger("kafkalint").handlers == []
 
@@ -194,7 +184,7 @@ class TestAudit:
 
 class TestSecrets:
     def test_supplied_values_are_not_logged(
-        self, tree: Tree, verbose: Verbose, monkeypatch: pytest.MonkeyPatch
+        self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("TF_VAR_name", f"{SECRET}-tf")
         listeners = "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://${HOST}:9092"
@@ -210,21 +200,19 @@ class TestSecrets:
             }
         )
 
-        log = verbose("check", "--var-file", "job.env", "--tf-var-env")
+        log = verbose_log("check", "--var-file", "job.env", "--tf-var-env")
 
         assert "variable files: job.env" in log
         assert SECRET.lower() not in log.lower()
 
-    def test_credentials_in_urls_are_hidden(self, tree: Tree, verbose: Verbose) -> None:
+    def test_credentials_in_urls_are_hidden(self, tree: Tree) -> None:
         url = f"https://deploy:{SECRET}@git.shop.com/kafka.git"
         tree({"main.tf": f'module "kafka" {{ source = "git::{url}" }}\n'})
 
-        assert SECRET not in verbose("check")
-        assert SECRET not in verbose("check", url)
+        assert SECRET not in verbose_log("check")
+        assert SECRET not in verbose_log("check", url)
 
-    def test_password_is_hidden_even_if_a_broker_advertises_it(
-        self, tree: Tree, verbose: Verbose
-    ) -> None:
+    def test_password_is_hidden_even_if_a_broker_advertises_it(self, tree: Tree) -> None:
         client = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=audit\n"
         tree({"client.properties": f"{client}sasl.password={SECRET}\n"})
         metadata = response("Metadata")
@@ -238,7 +226,7 @@ class TestSecrets:
 
         with making() as make:
             (address,) = make(handlers=handlers, versions=versions).bootstrap
-            log = verbose(
+            log = verbose_log(
                 "live",
                 f"--bootstrap={address}",
                 f"--connect-to={SECRET}:9092=127.0.0.1:1",
@@ -250,10 +238,10 @@ class TestSecrets:
         assert SECRET.lower() not in log.lower()
 
     @pytest.mark.parametrize("option", [f"sasl.password={SECRET}", f"ssl.key.password {SECRET}"])
-    def test_passwords_in_options_are_not_logged(self, verbose: Verbose, option: str) -> None:
-        assert SECRET not in verbose("live", "--bootstrap=127.0.0.1:1", "-X", *option.split())
+    def test_passwords_in_options_are_not_logged(self, option: str) -> None:
+        assert SECRET not in verbose_log("live", "--bootstrap=127.0.0.1:1", "-X", *option.split())
 
-    def test_libraries_do_not_log(self, tree: Tree) -> None:
+    def test_libraries_do_not_log(self) -> None:
         with check.command.make_context("check", ["--verbose"]):
             assert logging.getLogger("kafkalint.audit").isEnabledFor(logging.DEBUG)
             for library in ("kafka", "botocore", "urllib3", "pygls"):

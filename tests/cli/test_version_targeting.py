@@ -1,14 +1,14 @@
-"""Which Kafka a deployment is judged as, and what is said where nobody knows."""
+"""How a deployment's Kafka version is determined, and what is reported if it is unknown."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import Tree
+from invocation import Cli, audit_files
 
-from kafkalint import audit
-from kafkalint.cli import run
+from kafkalint.audit import Options, read_clusters
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.engine.findings import Report
@@ -19,7 +19,7 @@ from kafkalint.model import Node
 from kafkalint.model.facts import nodes
 from kafkalint.model.facts.settings import effective
 
-OWN = """\
+PROPERTIES = """\
 process.roles=broker,controller
 node.id=1
 controller.quorum.voters=1@localhost:9093
@@ -28,37 +28,37 @@ listeners=INTERNAL://:9092,CONTROLLER://:9093
 listener.security.protocol.map=INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT
 inter.broker.listener.name=INTERNAL
 """
-CHANGED = "num.recovery.threads.per.data.dir"  # 1 up to Kafka 3.9, 2 since 4.0
+RECOVERY_THREADS = "num.recovery.threads.per.data.dir"  # 1 up to Kafka 3.9, 2 since 4.0
 RULE = f"""\
 id: one-thread-recovers
 title: One thread reads the logs after a crash
 severity: {{production: high, test: medium, development: low}}
 for: broker
-require: broker["{CHANGED}"] >= 2
-message: "{{broker.name}} recovers with {{broker[\\"{CHANGED}\\"]}} thread"
+require: broker["{RECOVERY_THREADS}"] >= 2
+message: "{{broker.name}} recovers with {{broker[\\"{RECOVERY_THREADS}\\"]}} thread"
 references: [https://kafka.apache.org/documentation/]
 why: |
   A start after a crash reads all the logs, and one thread takes long over that.
 fix: |
-  Set {CHANGED}=2.
+  Set {RECOVERY_THREADS}=2.
 examples:
   - bad: server.properties
     text: |
       process.roles=broker
       node.id=1
       # finding:
-      {CHANGED}=1
+      {RECOVERY_THREADS}=1
   - good: server.properties
     text: |
       process.roles=broker
       node.id=1
-      {CHANGED}=2
+      {RECOVERY_THREADS}=2
 """
 
 
 def compose(image: str, **variables: str) -> str:
-    written = "".join(f"\n      {name}: '{value}'" for name, value in variables.items())
-    return f"services:\n  kafka:\n    image: {image}\n    environment:{written}\n"
+    environment = "".join(f"\n      {name}: '{value}'" for name, value in variables.items())
+    return f"services:\n  kafka:\n    image: {image}\n    environment:{environment}\n"
 
 
 CP = {"KAFKA_ZOOKEEPER_CONNECT": "zk:2181", "KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://kafka:9092"}
@@ -66,36 +66,26 @@ KRAFT = {"KAFKA_PROCESS_ROLES": "broker,controller", "KAFKA_NODE_ID": "1"}
 BITNAMI = {"KAFKA_CFG_PROCESS_ROLES": "broker,controller", "KAFKA_CFG_NODE_ID": "1"}
 
 
-@pytest.fixture
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.chdir(tmp_path)
+@pytest.fixture(autouse=True)
+def _clean_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("KAFKALINT_KAFKA_VERSION", "KAFKALINT_RULES"):
         monkeypatch.delenv(name, raising=False)
     vocabulary.load()
-    return tmp_path
-
-
-def write(directory: Path, **files: str) -> None:
-    for name, text in files.items():
-        (directory / name.replace("__", ".")).write_text(text, encoding="utf-8")
 
 
 def node(version: str | None = None) -> Node:
-    """The one Kafka node that is described in the working directory."""
-    clusters, _, _ = audit.read_clusters(["."], audit.Options(kafka_version=version))
+    """Return the only Kafka node of the deployment in the working directory."""
+    clusters, _, _ = read_clusters(["."], Options(kafka_version=version))
     [found] = [each for cluster in clusters for each in cluster.nodes if each.software == "kafka"]
     return found
 
 
-def judged(directory: Path, version: str | None = None) -> Report:
-    """The report of one rule, about a setting whose default changed."""
-    house = directory / "house"
-    house.mkdir(exist_ok=True)
-    (house / "one-thread-recovers.yaml").write_text(RULE, encoding="utf-8")
-    options = audit.Options(
-        rules_dirs=("house",), select=("one-thread-recovers",), kafka_version=version
+def audit_with_custom_rule(version: str | None = None) -> Report:
+    """Audit with only a custom rule about a setting whose default changed in Kafka 4.0."""
+    files = {"house/one-thread-recovers.yaml": RULE}
+    return audit_files(
+        files, rules_dirs=("house",), select=("one-thread-recovers",), kafka_version=version
     )
-    return audit.audit_paths(["."], options)
 
 
 class TestSources:
@@ -119,22 +109,23 @@ class TestSources:
         ],
     )
     def test_the_tag_of_an_image(
-        self, directory: Path, image: str, variables: dict[str, str], kafka: str
+        self, tree: Tree, image: str, variables: dict[str, str], kafka: str
     ) -> None:
-        write(directory, compose__yml=compose(image, **variables))
+        tree({"compose.yml": compose(image, **variables)})
         assert node().version.data == kafka
 
-    def test_the_value_points_at_the_tag(self, directory: Path) -> None:
-        write(directory, compose__yml=compose("apache/kafka:4.1.1", **KRAFT))
-        [place] = node().version.origins
-        assert (place.path, place.line) == ("compose.yml", 3)
+    def test_the_value_points_at_the_tag(self, tree: Tree) -> None:
+        tree({"compose.yml": compose("apache/kafka:4.1.1", **KRAFT)})
+        [origin] = node().version.origins
+        assert (origin.path, origin.line) == ("compose.yml", 3)
 
-    def test_the_image_that_a_project_builds_on(self, directory: Path) -> None:
-        write(
-            directory,
-            Dockerfile="FROM apache/kafka:3.8.1\nENV KAFKA_NODE_ID=1\n",
-            compose__yml="services:\n  kafka:\n    build: .\n    environment:\n"
-            "      KAFKA_PROCESS_ROLES: broker,controller\n",
+    def test_the_image_that_a_project_builds_on(self, tree: Tree) -> None:
+        tree(
+            {
+                "Dockerfile": "FROM apache/kafka:3.8.1\nENV KAFKA_NODE_ID=1\n",
+                "compose.yml": "services:\n  kafka:\n    build: .\n    environment:\n"
+                "      KAFKA_PROCESS_ROLES: broker,controller\n",
+            }
         )
         assert node().version.data == "3.8"
 
@@ -148,44 +139,39 @@ class TestSources:
             ("acme/kafka:4.1.0", "the image is unknown"),
         ],
     )
-    def test_sources_without_version_information(
-        self, directory: Path, image: str, reason: str
-    ) -> None:
-        write(directory, compose__yml=compose(image, **KRAFT))
+    def test_sources_without_version_information(self, tree: Tree, image: str, reason: str) -> None:
+        tree({"compose.yml": compose(image, **KRAFT)})
         version = node().version
         assert version.is_unknown
         assert reason in str(version.reason)
 
-    def test_custom_file_does_not_determine_the_version(self, directory: Path) -> None:
-        write(directory, server__properties=OWN)
+    def test_custom_file_does_not_determine_the_version(self, tree: Tree) -> None:
+        tree({"server.properties": PROPERTIES})
         assert not node().version.is_known
 
-    def test_supplied_version_overrides_the_image_tag(self, directory: Path) -> None:
-        write(directory, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
-        told = node("4.1").version
-        assert (told.data, told.provenance) == ("4.1", Provenance.SUPPLIED)
-        write(directory, compose__yml=compose("apache/kafka:latest", **KRAFT))
+    def test_supplied_version_overrides_the_image_tag(self, tree: Tree) -> None:
+        tree({"compose.yml": compose("apache/kafka:3.9.0", **KRAFT)})
+        version = node("4.1").version
+        assert (version.data, version.provenance) == ("4.1", Provenance.SUPPLIED)
+        tree({"compose.yml": compose("apache/kafka:latest", **KRAFT)})
         assert node("4.1").version.data == "4.1"
 
     def test_version_option_overrides_its_environment_variable(
-        self,
-        directory: Path,
-        monkeypatch: pytest.MonkeyPatch,
-        capsys: pytest.CaptureFixture[str],
+        self, tree: Tree, cli: Cli, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        write(directory, server__properties=OWN)
+        tree({"server.properties": PROPERTIES})
         monkeypatch.setenv("KAFKALINT_KAFKA_VERSION", "3.8.1")
-        run(["check", "--fail-on", "never"])
-        assert "· Kafka 3.8 ·" in capsys.readouterr().out
-        run(["check", "--fail-on", "never", "--kafka-version", "4.0"])
-        assert "· Kafka 4.0 ·" in capsys.readouterr().out
+        result = cli("check", "--fail-on", "never")
+        assert "· Kafka 3.8 ·" in result.stdout
+        result = cli("check", "--fail-on", "never", "--kafka-version", "4.0")
+        assert "· Kafka 4.0 ·" in result.stdout
 
-    def test_nonexistent_version(self, directory: Path, capsys: pytest.CaptureFixture[str]) -> None:
-        write(directory, server__properties=OWN)
-        assert run(["check", "--kafka-version", "9.9"]) == 2
-        assert "is not a known Apache Kafka version" in capsys.readouterr().err
+    def test_nonexistent_version(self, cli: Cli) -> None:
+        result = cli("check", "--kafka-version", "9.9", files={"server.properties": PROPERTIES})
+        assert result.status == 2
+        assert "is not a known Apache Kafka version" in result.stderr
 
-    def test_nodes_of_several_versions_are_each_judged_as_theirs(self, directory: Path) -> None:
+    def test_each_node_is_checked_with_its_own_version(self, tree: Tree) -> None:
         services = "services:\n"
         for number, tag in ((1, "3.9.0"), (2, "4.0.0")):
             services += (
@@ -193,70 +179,69 @@ class TestSources:
                 f"      KAFKA_NODE_ID: {number}\n      KAFKA_PROCESS_ROLES: broker,controller\n"
                 "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093\n"
             )
-        write(directory, compose__yml=services)
-        report = judged(directory)
+        tree({"compose.yml": services})
+        report = audit_with_custom_rule()
         assert [finding.subject for finding in report.findings] == ["broker kafka-1"]
-        assert [said.subject for said in report.passed] == ["broker kafka-2"]
+        assert [check.subject for check in report.passed] == ["broker kafka-2"]
         assert nodes.kafka_version(report.clusters[0]).is_unknown
 
 
 class TestAgreement:
-    """Where the version is not known, all supported ones that have the setting must agree."""
+    """If the version is unknown, a default is used only if all supported versions share it."""
 
-    def test_a_default_that_changed_is_left_undecided(self, directory: Path) -> None:
-        write(directory, server__properties=OWN)
-        report = judged(directory)
+    def test_a_default_that_changed_is_left_undecided(self, tree: Tree) -> None:
+        tree({"server.properties": PROPERTIES})
+        report = audit_with_custom_rule()
         assert not report.findings
-        [said] = report.undecided
-        assert "the default changed between Kafka 3.9 and 4.0" in str(said.reason)
-        assert "the version is not known" in str(said.reason)
+        [check] = report.undecided
+        assert "the default changed between Kafka 3.9 and 4.0" in str(check.reason)
+        assert "the version is not known" in str(check.reason)
 
     @pytest.mark.parametrize(("version", "findings"), [("2.8", 1), ("3.9", 1), ("4.0", 0)])
     def test_supplied_version_resolves_a_version_dependent_default(
-        self, directory: Path, version: str, findings: int
+        self, tree: Tree, version: str, findings: int
     ) -> None:
-        write(directory, server__properties=OWN)
-        report = judged(directory, version)
+        tree({"server.properties": PROPERTIES})
+        report = audit_with_custom_rule(version)
         assert len(report.findings) == findings
         assert not report.undecided
 
-    def test_image_tag_resolves_a_version_dependent_default(self, directory: Path) -> None:
-        write(directory, compose__yml=compose("apache/kafka:3.9.0", **KRAFT))
-        assert len(judged(directory).findings) == 1
-        write(directory, compose__yml=compose("apache/kafka:4.0.0", **KRAFT))
-        assert not judged(directory).findings
+    def test_image_tag_resolves_a_version_dependent_default(self, tree: Tree) -> None:
+        tree({"compose.yml": compose("apache/kafka:3.9.0", **KRAFT)})
+        assert len(audit_with_custom_rule().findings) == 1
+        tree({"compose.yml": compose("apache/kafka:4.0.0", **KRAFT)})
+        assert not audit_with_custom_rule().findings
 
-    def test_a_written_value_needs_no_version(self, directory: Path) -> None:
-        write(directory, server__properties=f"{OWN}{CHANGED}=1\n")
-        assert len(judged(directory).findings) == 1
+    def test_a_written_value_needs_no_version(self, tree: Tree) -> None:
+        tree({"server.properties": f"{PROPERTIES}{RECOVERY_THREADS}=1\n"})
+        assert len(audit_with_custom_rule().findings) == 1
 
-    def test_a_default_that_all_of_them_share_is_known(self, directory: Path) -> None:
-        write(directory, server__properties=OWN)
+    def test_a_default_that_all_of_them_share_is_known(self, tree: Tree) -> None:
+        tree({"server.properties": PROPERTIES})
         value = effective(node(), "min.insync.replicas")
         assert (value.data, value.provenance) == (1, Provenance.KAFKA)
 
     @pytest.mark.parametrize("scope", ["broker", "topic", "producer", "consumer"])
     def test_default_is_known_only_if_all_supported_versions_agree(self, scope: str) -> None:
-        """For every setting there is: known means that each supported version says the same."""
-        nobody: Value[str] = unknown(verbatim("nobody says"))
+        no_version: Value[str] = unknown(verbatim("nobody says"))
         supported = versions.known_from(versions.OLDEST)
         disputed = 0
         for key in settings.keys(scope):
             having = [v for v in supported if settings.definition(key, v, scope) is not None]
-            said = [settings.default(key, Value(v), scope) for v in having]
-            agreed: Value[Any] = settings.default(key, nobody, scope)
-            if len({(value.is_absent, value.or_else(None)) for value in said}) > 1:
+            defaults = [settings.default(key, Value(v), scope) for v in having]
+            agreed: Value[Any] = settings.default(key, no_version, scope)
+            if len({(value.is_absent, value.or_else(None)) for value in defaults}) > 1:
                 disputed += 1
                 assert agreed.is_unknown, key
-            elif said:
+            elif defaults:
                 assert (agreed.is_absent, agreed.or_else(None)) == (
-                    said[0].is_absent,
-                    said[0].or_else(None),
+                    defaults[0].is_absent,
+                    defaults[0].or_else(None),
                 ), key
         assert disputed > (0 if scope == "topic" else 3)
 
-    def test_a_version_beyond_the_newest_that_is_known(self, directory: Path) -> None:
-        """An image of tomorrow is judged as the newest Kafka of today."""
-        write(directory, compose__yml=compose("apache/kafka:5.7.0", **KRAFT))
+    def test_a_version_beyond_the_newest_that_is_known(self, tree: Tree) -> None:
+        """A future Kafka release is checked with the defaults of the newest known one."""
+        tree({"compose.yml": compose("apache/kafka:5.7.0", **KRAFT)})
         assert node().version.data == "5.7"
-        assert not judged(directory).findings
+        assert not audit_with_custom_rule().findings

@@ -8,8 +8,10 @@ from typing import Any
 
 import pytest
 from directories import commit
+from invocation import run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 ENSEMBLE = "dataDir=/data\nclientPort=2181\n" + "".join(
     f"server.{number}=zk{number}.corp:2888:3888\n" for number in (1, 2, 3)
@@ -59,23 +61,16 @@ dependencies:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (tmp_path / "infra").mkdir()
-    monkeypatch.chdir(tmp_path / "infra")
-
-
-def check(files: dict[str, str], *arguments: str) -> Any:
-    for name, text in files.items():
-        Path(name).parent.mkdir(parents=True, exist_ok=True)
-        Path(name).write_text(text)
-    status = run(["check", "--format", "json=../report.json", *arguments])
-    return json.loads(Path("../report.json").read_bytes()) | {"status": status}
+def json_report(files: dict[str, str], *arguments: str) -> Any:
+    """Check the files, and return the JSON report with the added keys "status" and "stdout"."""
+    result = run_cli("check", "--format", "json=../report.json", *arguments, files=files)
+    report = json.loads(Path("../report.json").read_bytes())
+    return report | {"status": result.status, "stdout": result.stdout}
 
 
 @pytest.mark.parametrize(("name", "text"), [("zoo.cfg", ENSEMBLE), ("alerts.yml", ALERTS)])
 def test_file_of_another_system_is_checked_only_by_name(name: str, text: str) -> None:
-    discovered, named = check({name: text}), check({}, name)
+    discovered, named = json_report({name: text}), json_report({}, name)
 
     assert (discovered["clusters"], discovered["status"]) == ([], 3)
     assert [notice["path"] for notice in discovered["notices"] if notice["path"]] == [name]
@@ -84,15 +79,13 @@ def test_file_of_another_system_is_checked_only_by_name(name: str, text: str) ->
 
 
 @pytest.mark.parametrize("output", ["text", "markdown", "html"])
-def test_user_without_its_cluster_gets_no_verdict(
-    output: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    report = check({"user.yaml": USER}, "--format", output)
+def test_user_without_its_cluster_gets_no_verdict(output: str) -> None:
+    report = json_report({"user.yaml": USER}, "--format", output)
 
     assert ([x["verdict"] for x in report["clusters"]], report["status"]) == ([None], 0)
-    shown = capsys.readouterr().out.lower()
+    shown = report["stdout"].lower()
     assert "no verdict" in shown and "requirements met" not in shown
-    assert check({}, "--require-ready")["status"] == 3
+    assert json_report({}, "--require-ready")["status"] == 3
 
 
 def test_hosts_with_a_broker_and_zookeeper_each_are_one_cluster() -> None:
@@ -101,7 +94,7 @@ def test_hosts_with_a_broker_and_zookeeper_each_are_one_cluster() -> None:
         files[f"{host}/zoo.cfg"] = ENSEMBLE
         files[f"{host}/server.properties"] = BROKER.replace("id=1", f"id={number}")
 
-    (cluster,) = check(files)["clusters"]
+    (cluster,) = json_report(files)["clusters"]
 
     assert {*cluster["files"]} == {*files}
 
@@ -115,29 +108,28 @@ def test_role_template_replaces_the_static_file_and_joins_the_zookeeper_role() -
         "roles/broker/tasks/main.yml": "- template: {src: server.properties.j2, dest: /etc/kafka}",
         "roles/zk/tasks/main.yml": "- template: {src: zoo.cfg.j2, dest: /etc/zookeeper}",
     }
+    static_file = {"roles/broker/files/server.properties": BROKER}
 
-    (cluster,) = check(templates | tasks | {"roles/broker/files/server.properties": BROKER})[
-        "clusters"
-    ]
+    (cluster,) = json_report(templates | tasks | static_file)["clusters"]
 
     assert {*cluster["files"]} == {*templates}
 
 
 def test_manifest_that_its_kustomization_omits_is_checked_only_by_name() -> None:
     namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n"
-    report = check(
+    report = json_report(
         {"kustomization.yaml": "resources: [ns.yaml]", "ns.yaml": namespace, "old.yaml": KAFKA}
     )
 
     assert (report["clusters"], report["notices"][0]["path"]) == ([], "old.yaml")
-    assert check({}, "old.yaml")["clusters"]
+    assert json_report({}, "old.yaml")["clusters"]
 
 
 @pytest.mark.parametrize(("directory", "count"), [("kafka", 1), ("kafka-ui", 0), ("proxy", 0)])
 def test_generic_values_need_a_path_that_names_the_chart(directory: str, count: int) -> None:
     values = "sinks: [kafka]\nextraConfig: |\n  a=b\n"
 
-    assert len(check({f"{directory}/values.yaml": values})["clusters"]) == count
+    assert len(json_report({f"{directory}/values.yaml": values})["clusters"]) == count
 
 
 @pytest.mark.parametrize(
@@ -150,12 +142,13 @@ def test_generic_values_need_a_path_that_names_the_chart(directory: str, count: 
     ],
 )
 def test_cluster_that_is_off_by_default_is_audited_as_if_enabled(
-    files: dict[str, str], switch: str, capsys: pytest.CaptureFixture[str]
+    files: dict[str, str], switch: str
 ) -> None:
-    (cluster,) = check(files, "--format", "text")["clusters"]
+    report = json_report(files, "--format", "text")
 
+    (cluster,) = report["clusters"]
     assert cluster["enabled_by"] == [switch]
-    assert "as if enabled" in capsys.readouterr().out
+    assert "as if enabled" in report["stdout"]
 
 
 @pytest.mark.parametrize(
@@ -166,7 +159,7 @@ def test_cluster_that_is_off_by_default_is_audited_as_if_enabled(
     ],
 )
 def test_cluster_that_its_inputs_switch_off_is_not_deployed(files: dict[str, str]) -> None:
-    assert check(files)["clusters"] == []
+    assert json_report(files)["clusters"] == []
 
 
 @pytest.mark.parametrize(
@@ -177,12 +170,14 @@ def test_cluster_that_its_inputs_switch_off_is_not_deployed(files: dict[str, str
     ],
 )
 def test_cluster_that_one_unit_enables_is_audited_only_there(files: dict[str, str]) -> None:
-    assert [cluster["environment"] for cluster in check(files)["clusters"]] == ["development"]
+    assert [cluster["environment"] for cluster in json_report(files)["clusters"]] == ["development"]
 
 
 def test_variable_file_that_leaves_the_cluster_open_is_not_checked() -> None:
     module = MSK.replace("{ default = false }", '{}\nvariable "team" {}')
-    report = check({"main.tf": module, "dev.tfvars": "streaming = true", "prod.tfvars": "team = 1"})
+    report = json_report(
+        {"main.tf": module, "dev.tfvars": "streaming = true", "prod.tfvars": "team = 1"}
+    )
 
     assert len(report["clusters"]) == 1
     assert [(x["kind"], x["path"]) for x in report["notices"]] == [("unreadable", "prod.tfvars")]
@@ -197,7 +192,7 @@ def test_changing_the_default_removes_or_adds_the_cluster(
     Path("main.tf").write_text(MSK.replace("false", before))
     base = commit()
 
-    report = check({"main.tf": MSK.replace("false", after)}, "--since", base)
+    report = json_report({"main.tf": MSK.replace("false", after)}, "--since", base)
 
     assert ([change["effect"] for change in report["changes"]], report["status"]) == (effects, 1)
 
@@ -206,13 +201,13 @@ def test_deleting_an_optional_cluster_is_an_effect() -> None:
     Path("main.tf").write_text(MSK)
     base = commit()
 
-    report = check({"main.tf": ""}, "--since", base)
+    report = json_report({"main.tf": ""}, "--since", base)
 
     assert [change["effect"] for change in report["changes"]] == ["deletes-data"]
 
 
 def test_optional_cluster_is_audited_beside_one_that_is_on() -> None:
-    report = check({"main.tf": MSK + 'resource "aws_msk_cluster" "logs" {}\n'})
+    report = json_report({"main.tf": MSK + 'resource "aws_msk_cluster" "logs" {}\n'})
 
     assert [cluster.get("enabled_by") for cluster in report["clusters"]] == [
         None,
@@ -224,4 +219,4 @@ def test_private_image_with_its_own_broker_env_file_is_a_cluster() -> None:
     service = "services:\n  bus: {image: corp/bus:1, command: /start.sh, env_file: bus.env}\n"
     variables = "KAFKA_BROKER_ID=1\nKAFKA_ZOOKEEPER_CONNECT=zk:2181\nKAFKA_LISTENERS=SSL://:9093\n"
 
-    assert check({"compose.yml": service, "bus.env": variables})["clusters"]
+    assert json_report({"compose.yml": service, "bus.env": variables})["clusters"]
