@@ -1,8 +1,7 @@
-"""`--since` in the sparse and partial clones of a monorepo, made by real Git."""
+"""`--since` in sparse checkouts and partial clones of a monorepo, using real Git."""
 
 from __future__ import annotations
 
-import json
 import re
 import shutil
 import subprocess
@@ -11,9 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from directories import commit, git, write
+from directories import Tree, commit, git, write
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.workspace import git as kafkalint_git
 
 TOPIC = """\
@@ -58,16 +57,19 @@ Clone = Callable[..., None]
 
 
 @dataclass(frozen=True)
-class Result:
+class ChangeSummary:
     status: int
     effects: list[str]
     missing: str
-    """The notice about what is missing of the base."""
+    """The text of the notices about files that the base revision lacks."""
 
 
 @pytest.fixture
-def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Clone:
-    """Commit a change to the monorepo, in which None deletes a file, and enter a clone of that."""
+def clone(tmp_path: Path, tree: Tree) -> Clone:
+    """Return a function that commits a change upstream and clones it into the working directory.
+
+    In the change, None instead of a file's content deletes the file.
+    """
 
     def make(
         change: Mapping[str, str | None],
@@ -87,23 +89,19 @@ def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Clone:
         commit(upstream)
 
         options += ("--sparse",) if sparse else ()
-        git("clone", *options, upstream.as_uri(), "clone", directory=tmp_path)
-        monkeypatch.chdir(tmp_path / "clone")
+        git("clone", *options, upstream.as_uri(), ".")
         if sparse:
             git("sparse-checkout", "set", *sparse)
 
     return make
 
 
-@pytest.fixture
-def check(capsys: pytest.CaptureFixture[str]) -> Callable[..., Result]:
-    def check_change(*arguments: str) -> Result:
-        status = run(["check", *arguments, "--since=HEAD~1", "--select=changes", "--format=json"])
-        report = json.loads(capsys.readouterr().out)
-        notices = [notice["message"] for notice in report["notices"] if notice["kind"] == "base"]
-        return Result(status, [change["effect"] for change in report["changes"]], "".join(notices))
-
-    return check_change
+def check_change(*arguments: str) -> ChangeSummary:
+    result = run_cli("check", *arguments, "--since=HEAD~1", "--select=changes", "--format=json")
+    report = result.json
+    notices = [notice["message"] for notice in report["notices"] if notice["kind"] == "base"]
+    effects = [change["effect"] for change in report["changes"]]
+    return ChangeSummary(result.status, effects, "".join(notices))
 
 
 def follow_advice(message: str) -> None:
@@ -113,125 +111,117 @@ def follow_advice(message: str) -> None:
 
 class TestSparseCheckout:
     @pytest.mark.parametrize("path", ["deploy", "."])
-    def test_comment_passes(self, clone: Clone, check: Callable[..., Result], path: str) -> None:
+    def test_comment_passes(self, clone: Clone, path: str) -> None:
         clone(COMMENT, sparse=CONE)
 
-        assert check(path) == Result(0, [], "")
+        assert check_change(path) == ChangeSummary(0, [], "")
 
-    def test_deleted_production_cluster_fails(
-        self, clone: Clone, check: Callable[..., Result]
-    ) -> None:
+    def test_deleted_production_cluster_fails(self, clone: Clone) -> None:
         clone(DELETION, sparse=CONE)
 
-        result = check("deploy")
+        result = check_change("deploy")
 
         assert (result.status, result.missing) == (1, "")
         assert "deletes-data" in result.effects
 
     def test_deletion_is_found_in_a_directory_whose_other_files_are_omitted(
-        self, clone: Clone, check: Callable[..., Result]
+        self, clone: Clone
     ) -> None:
         base = {**MONOREPO, "deploy/prod/README.md": "Production.\n"}
         clone(DELETION, sparse=("--no-cone", "/deploy/**/*.yaml", "/shared/"), base=base)
 
-        assert "deletes-data" in check(".").effects
+        assert "deletes-data" in check_change(".").effects
 
-    def test_needed_file_outside_it_is_incomplete_until_it_is_added(
-        self, clone: Clone, check: Callable[..., Result]
-    ) -> None:
+    def test_needed_file_outside_it_is_incomplete_until_it_is_added(self, clone: Clone) -> None:
         clone({"shared/topics/orders.yaml": TOPIC.replace("12", "6")}, sparse=("deploy",))
 
-        result = check("deploy")
+        result = check_change("deploy")
         assert result.status == 3
         assert "shared/topics/kustomization.yaml is outside the sparse checkout" in result.missing
 
         follow_advice(result.missing)
-        assert check("deploy") == Result(1, ["refused"], "")
+        assert check_change("deploy") == ChangeSummary(1, ["refused"], "")
 
-    def test_change_that_starts_to_use_a_file_outside_it_is_incomplete(
-        self, clone: Clone, check: Callable[..., Result]
-    ) -> None:
+    def test_change_that_starts_to_use_a_file_outside_it_is_incomplete(self, clone: Clone) -> None:
         module = {"modules/msk/main.tf": 'resource "aws_msk_cluster" "events" {}\n'}
         call = {"deploy/events/main.tf": 'module "events" {\n  source = "../../modules/msk"\n}\n'}
         clone(call, sparse=CONE, base={**MONOREPO, **module})
 
-        assert "modules/msk/main.tf is outside the sparse checkout" in check("deploy").missing
+        assert (
+            "modules/msk/main.tf is outside the sparse checkout" in check_change("deploy").missing
+        )
 
     def test_declared_cluster_outside_it_is_incomplete_if_its_path_is_checked(
-        self, clone: Clone, check: Callable[..., Result]
+        self, clone: Clone
     ) -> None:
         configuration = {".kafkalint.yaml": "clusters:\n  analytics:\n    path: analytics/prod\n"}
         clone(COMMENT, sparse=CONE, base={**MONOREPO, **configuration})
 
-        assert check("deploy").status == 0
-        follow_advice(check(".").missing)
-        assert check(".").status == 0
+        assert check_change("deploy").status == 0
+        follow_advice(check_change(".").missing)
+        assert check_change(".").status == 0
 
     def test_advice_works_in_a_subdirectory(
-        self, clone: Clone, check: Callable[..., Result], monkeypatch: pytest.MonkeyPatch
+        self, clone: Clone, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         clone(COMMENT, sparse=("deploy",))
         monkeypatch.chdir("deploy")
 
-        follow_advice(check(".").missing)
-        assert check(".") == Result(0, [], "")
+        follow_advice(check_change(".").missing)
+        assert check_change(".") == ChangeSummary(0, [], "")
 
     @pytest.mark.parametrize("path", ["analytics/prod/kafka.yaml", "billing/prod/kafka.yaml"])
     def test_change_to_kafka_outside_it_is_incomplete_if_its_path_is_checked(
-        self, clone: Clone, check: Callable[..., Result], path: str
+        self, clone: Clone, path: str
     ) -> None:
         clone({path: CLUSTER.replace("100Gi", "1Gi")}, sparse=CONE)
 
-        assert check("deploy").status == 0
-        assert f"{path} is outside the sparse checkout" in check(".").missing
+        assert check_change("deploy").status == 0
+        assert f"{path} is outside the sparse checkout" in check_change(".").missing
 
-    def test_other_change_outside_it_passes(
-        self, clone: Clone, check: Callable[..., Result]
-    ) -> None:
+    def test_other_change_outside_it_passes(self, clone: Clone) -> None:
         clone({"services/shop/settings.yaml": "currency: KRW\n"}, sparse=CONE)
 
-        assert check(".") == Result(0, [], "")
+        assert check_change(".") == ChangeSummary(0, [], "")
 
 
 class TestPartialClone:
     @pytest.mark.parametrize("sparse", [(), CONE])
     @pytest.mark.parametrize("option", [BLOBLESS, "--filter=tree:0"])
     def test_comment_passes_once_the_changed_files_are_fetched(
-        self, clone: Clone, check: Callable[..., Result], option: str, sparse: tuple[str, ...]
+        self, clone: Clone, option: str, sparse: tuple[str, ...]
     ) -> None:
         clone(COMMENT, option, sparse=sparse)
 
-        result = check(".")
+        result = check_change(".")
         assert result.status == 3
 
         follow_advice(result.missing)
-        assert check(".") == Result(0, [], "")
+        assert check_change(".") == ChangeSummary(0, [], "")
 
     @pytest.mark.parametrize("sparse", [(), CONE])
     def test_deleted_production_cluster_never_passes(
-        self, clone: Clone, check: Callable[..., Result], sparse: tuple[str, ...]
+        self, clone: Clone, sparse: tuple[str, ...]
     ) -> None:
         clone(DELETION, BLOBLESS, sparse=sparse)
         objects = git("count-objects", "-v")
 
-        result = check("deploy")
+        result = check_change("deploy")
         assert result.status == 3
         assert "Git cannot supply deploy/prod/kafka.yaml" in result.missing
         assert git("count-objects", "-v") == objects  # Nothing was fetched.
 
         follow_advice(result.missing)
-        assert "deletes-data" in check("deploy").effects
+        assert "deletes-data" in check_change("deploy").effects
 
-    def test_missing_blob_that_the_audit_does_not_need_is_no_obstacle(
-        self, clone: Clone, check: Callable[..., Result]
-    ) -> None:
+    def test_missing_blob_that_the_audit_does_not_need_is_no_obstacle(self, clone: Clone) -> None:
         moved = {"services/shop/settings.yaml": None, "services/shop/app.yaml": "currency: KRW\n"}
         clone(moved, BLOBLESS)
 
-        assert check("deploy", "--suppressions-from=HEAD~1") == Result(0, [], "")
+        assert check_change("deploy", "--suppressions-from=HEAD~1") == ChangeSummary(0, [], "")
 
     def test_unchanged_baseline_outside_the_sparse_checkout_needs_its_directory(
-        self, clone: Clone, capsys: pytest.CaptureFixture[str]
+        self, cli: Cli, clone: Clone
     ) -> None:
         baseline = {"lint/baseline.json": '{"version": 1, "findings": []}\n'}
         clone(
@@ -239,25 +229,27 @@ class TestPartialClone:
         )
         arguments = ["check", "deploy", "--suppressions-from=HEAD~1"]
 
-        assert run([*arguments, "--baseline=lint/baseline.json", "--select=changes"]) == 3
-        assert "add lint to `sparse-checkout`" in " ".join(capsys.readouterr().out.split())
+        result = cli(*arguments, "--baseline=lint/baseline.json", "--select=changes")
+        assert result.status == 3
+        assert "add lint to `sparse-checkout`" in " ".join(result.stdout.split())
 
     @pytest.mark.parametrize(
         ("path", "arguments"),
         [(".kafkalint.yaml", ()), ("policy/topic-owner.yaml", ("--rules=policy",))],
     )
     def test_policy_without_its_blob_is_not_taken_for_absent(
-        self, clone: Clone, capsys: pytest.CaptureFixture[str], path: str, arguments: tuple[str]
+        self, cli: Cli, clone: Clone, path: str, arguments: tuple[str]
     ) -> None:
         clone({path: "# Nothing is required.\n"}, BLOBLESS, base={**MONOREPO, path: "# Strict.\n"})
 
-        assert run(["check", "deploy", "--suppressions-from=HEAD~1", *arguments]) == 3
-        assert f"Git cannot supply {path}" in capsys.readouterr().err
+        result = cli("check", "deploy", "--suppressions-from=HEAD~1", *arguments)
+        assert result.status == 3
+        assert f"Git cannot supply {path}" in result.stderr
 
 
 @pytest.mark.parametrize("command", ["merge-base", "ls-files", "ls-tree", "cat-file", "diff"])
 def test_timeout_is_reported_as_one(
-    clone: Clone, check: Callable[..., Result], monkeypatch: pytest.MonkeyPatch, command: str
+    clone: Clone, monkeypatch: pytest.MonkeyPatch, command: str
 ) -> None:
     clone(COMMENT)
     run_process = subprocess.run
@@ -270,7 +262,7 @@ def test_timeout_is_reported_as_one(
     monkeypatch.setattr(subprocess, "run", run_or_time_out)
     kafkalint_git.tree.cache_clear()
 
-    result = check("deploy")
+    result = check_change("deploy")
 
     assert result.status == 3
     assert f"`git {command}` timed out" in result.missing

@@ -1,4 +1,4 @@
-"""A command that nothing is seen to run turns met into unknown, for the nearest cluster."""
+"""An admin command that may never run makes a requirement of the nearest cluster unknown."""
 
 from pathlib import Path
 
@@ -14,9 +14,6 @@ from ready_clusters import (
     example,
     open_requirements,
 )
-
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 
 pytestmark = pytest.mark.slow
 
@@ -85,58 +82,59 @@ def test_command_belongs_to_the_nearest_cluster(tree):
     assert open_requirements("us") == MIN_ISR_UNKNOWN
 
 
-def test_script_in_chart_values_counts(tree):
+def test_script_in_chart_values_counts(audit):
     values = (
         "controller: {replicaCount: 3}\nimage: {repository: bitnami/kafka}\n"
         "overrideConfiguration: {default.replication.factor: 3, min.insync.replicas: 2}\n"
         f"provisioning:\n  enabled: true\n  postScript: {LOWER_MIN_ISR}\n"
     )
-    tree({"kafka/values.yaml": values})
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit({"kafka/values.yaml": values}).clusters
     caveats = {caveat.name: caveat for caveat in cluster.gaps.caveats}
     assert caveats["kafka-configs"].blocks_pull_request
 
 
-def test_lone_script_is_no_cluster(tree):
-    tree({"topics.sh": ONE_REPLICA})
-    report = audit_paths(["."], Options())
+def test_lone_script_is_no_cluster(audit):
+    report = audit({"topics.sh": ONE_REPLICA})
     assert not report.clusters
     assert not report.notices
 
 
-def test_configured_threshold_applies(tree):
+def test_configured_threshold_applies(tree, cli):
     tree(example("vms") | {"tune.sh": LOWER_MIN_ISR, ".kafkalint.yaml": "min-isr: 1\n"})
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
 @pytest.mark.parametrize("path", ["topics.sh", "ops/once/topics.sh"])
-def test_pull_request_that_only_adds_a_script_gets_a_notice(tree, capsys, path):
+def test_pull_request_that_only_adds_a_script_gets_a_notice(tree, cli, path):
     tree(example("vms"))
     base = commit()
     tree({path: f"{ONE_REPLICA} --password hunter2"})
     commit()
-    assert run(["check", "--since", base, "--full"]) == 0
-    output = "".join(capsys.readouterr())
+    result = cli("check", "--since", base, "--full")
+    assert result.status == 0
+    output = result.stdout + result.stderr
     assert "`kafka-topics` is not evaluated" in output
     assert "hunter2" not in output
 
 
-def test_pull_request_that_adds_a_command_to_a_unit_is_incomplete(tree, capsys):
+def test_pull_request_that_adds_a_command_to_a_unit_is_incomplete(tree, cli):
     tree(example("vms") | {"kafka.service": UNIT})
     base = commit()
     tree({"kafka.service": f"{UNIT}ExecStartPost=/bin/{LOWER_MIN_ISR}\n"})
     commit()
-    assert run(["check", "--since", base]) == 3
-    assert "Kafkalint-Accept: incomplete" in "".join(capsys.readouterr())
+    result = cli("check", "--since", base)
+    assert result.status == 3
+    assert "Kafkalint-Accept: incomplete" in result.stdout + result.stderr
 
 
-def test_pull_request_that_removes_a_script_affects_the_cluster(tree, capsys):
+def test_pull_request_that_removes_a_script_affects_the_cluster(tree, cli):
     tree(example("vms") | {"ops/tune.sh": LOWER_MIN_ISR})
     base = commit()
     Path("ops/tune.sh").unlink()
     commit()
-    assert run(["check", "--since", base, "--format", "json"]) == 0
-    assert '"affected": true' in capsys.readouterr().out
+    result = cli("check", "--since", base, "--format", "json")
+    assert result.status == 0
+    assert '"affected": true' in result.stdout
 
 
 def test_backup_of_the_brokers_file_is_no_edit(tree):

@@ -1,4 +1,4 @@
-"""The types of the configuration have the same keys as its schema."""
+"""The typed dictionaries for .kafkalint.yaml have the same keys as its JSON schema."""
 
 from kafkalint.audit import configuration_types as types
 from kafkalint.audit.configuration import OPTIONS

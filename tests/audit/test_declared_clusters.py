@@ -1,4 +1,4 @@
-"""Clusters that `.kafkalint.yaml` declares, and piped input, as units of their own."""
+"""Each cluster declared in `.kafkalint.yaml`, and piped input, is read with its own inputs."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from unittest import mock
 
 import pytest
 from directories import commit, write
+from invocation import Cli, audit_files
 
 from kafkalint.audit import (
     Options,
@@ -16,8 +17,10 @@ from kafkalint.audit import (
     pipeline,
     with_edits,
 )
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 MODULE = """\
 variable "brokers" { default = 2 }
@@ -59,19 +62,12 @@ ALERTS = "groups:\n- name: a\n  rules:\n  - {alert: Lag, expr: kafka_consumergro
 RULE = "unclean-leader-election-enabled"
 
 
-@pytest.fixture(autouse=True)
-def _in_temporary_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def declare(files: dict[str, str], clusters: str, rest: str = "") -> None:
     write(Path(), {**files, ".kafkalint.yaml": f"clusters: {{{clusters}}}\n{rest}"})
 
 
-def audit(path: str = ".", cluster: str = "") -> Report:
-    return audit_paths(
-        [path], Options("auto", cluster=cluster, configuration=find_configuration([path]))
-    )
+def audit_declared(path: str = ".", cluster: str = "") -> Report:
+    return audit_files(paths=[path], environment="auto", cluster=cluster)
 
 
 def statuses(requirement: str, report: Report) -> dict[str, str]:
@@ -85,7 +81,11 @@ def test_each_entry_has_only_its_own_inputs() -> None:
         "small: {path: msk, var-files: [eu.vars], variables: {brokers: 2, wanted: true}}",
     )
 
-    assert statuses("quorum", audit()) == {"eu": "met", "plain": "not-met", "small": "not-met"}
+    assert statuses("quorum", audit_declared()) == {
+        "eu": "met",
+        "plain": "not-met",
+        "small": "not-met",
+    }
 
 
 def test_chart_gets_its_values_and_is_not_discovered_again() -> None:
@@ -96,13 +96,13 @@ def test_chart_gets_its_values_and_is_not_discovered_again() -> None:
     }
     declare({**chart, "site/eu.yaml": "copies: 3\n"}, "eu: {path: chart, values: [site/eu.yaml]}")
 
-    assert statuses("replication", audit()) == {"eu": "met"}
+    assert statuses("replication", audit_declared()) == {"eu": "met"}
 
 
 def test_topics_in_another_directory_count() -> None:
     declare({"infra/kafka.yaml": KAFKA, "apps/topic.yaml": TOPIC}, "eu: {path: infra}")
 
-    assert statuses("replication", audit()) == {"eu": "not-met"}
+    assert statuses("replication", audit_declared()) == {"eu": "not-met"}
 
 
 def test_alerts_and_declarations_count_only_for_their_entry() -> None:
@@ -111,7 +111,7 @@ def test_alerts_and_declarations_count_only_for_their_entry() -> None:
         "a: {path: a, alerts: [ops]}, b: {path: b, declared: {monitoring: Datadog}}",
     )
 
-    report = audit()
+    report = audit_declared()
 
     assert [len(cluster.monitoring.alerts) for cluster in report.clusters] == [1, 0]
     assert [report.checklist_of(x)["monitoring"].status for x in report.clusters] == [
@@ -124,14 +124,16 @@ def test_alerts_and_declarations_count_only_for_their_entry() -> None:
 def test_alerts_of_a_cluster_that_is_left_out_count_for_no_other(rest: str, option: str) -> None:
     declare({**BROKERS, "b/lag.yml": ALERTS}, "a: {path: a}", rest)
 
-    assert [(x.id, x.monitoring.alerts) for x in audit(cluster=option).clusters] == [("a", ())]
+    assert [(x.id, x.monitoring.alerts) for x in audit_declared(cluster=option).clusters] == [
+        ("a", ())
+    ]
 
 
 @pytest.mark.parametrize("path", ["msk", "msk/main.tf", "eu.vars"])
-def test_a_path_selects_the_entries_that_use_it(path: str, tmp_path: Path) -> None:
+def test_a_path_selects_the_entries_that_use_it(path: str) -> None:
     declare(TERRAFORM | BROKERS, "eu: {path: msk, var-files: [eu.vars]}, a: {path: a}")
 
-    assert statuses("quorum", audit(str(tmp_path / path))) == {"eu": "met"}
+    assert statuses("quorum", audit_declared(str(Path.cwd() / path))) == {"eu": "met"}
 
 
 def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -139,7 +141,7 @@ def test_paths_are_relative_to_the_configuration(monkeypatch: pytest.MonkeyPatch
     commit()
     monkeypatch.chdir("msk")
 
-    assert statuses("quorum", audit()) == {"eu": "met"}
+    assert statuses("quorum", audit_declared()) == {"eu": "met"}
 
 
 @pytest.mark.slow
@@ -160,54 +162,54 @@ def test_entry_that_cannot_be_read_as_declared_makes_the_audit_incomplete(entry:
         f"eu: {entry}",
     )
 
-    assert audit().incomplete
+    assert audit_declared().incomplete
 
 
 @pytest.mark.parametrize(
     "entry", ["{environment: test}", "{path: ../x}", "{path: a, values: [/etc/x]}", "{paths: a}"]
 )
-def test_invalid_entry_is_a_usage_error(entry: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_entry_is_a_usage_error(cli: Cli, entry: str) -> None:
     declare(BROKERS, f"eu: {entry}")
 
-    assert run(["check"]) == 2
-    assert ".kafkalint.yaml:1:" in capsys.readouterr().err
+    result = cli("check")
+    assert result.status == 2
+    assert ".kafkalint.yaml:1:" in result.stderr
 
 
-def test_fix_edits_and_verifies_only_the_selected_cluster() -> None:
+def test_fix_edits_and_verifies_only_the_selected_cluster(cli: Cli) -> None:
     declare(BROKERS, "a: {path: a}, b: {path: b}")
     options = Options(select=(RULE,), cluster="a", configuration=find_configuration(["."]))
     report, sources = audit_with_sources(["."], options)
 
     with mock.patch.object(pipeline, "read", wraps=pipeline.read) as read:
         assert with_edits(report, sources).findings[0].solution.edits
-    run(["fix", "--write", "--cluster", "a"])
+    cli("fix", "--write", "--cluster", "a")
 
     assert {path[0] for call in read.call_args_list for path in call.args[0].paths} == {"a"}
     assert ["=true" in Path(path).read_text() for path in BROKERS] == [False, True]
 
 
 @pytest.mark.parametrize("command", [["explain", RULE], ["fix"]])
-def test_commands_reject_an_unknown_cluster(
-    command: list[str], capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_commands_reject_an_unknown_cluster(cli: Cli, command: list[str]) -> None:
     declare(BROKERS, "a: {path: a}")
 
-    assert run([*command, "--cluster", "c"]) == 2
-    assert "no cluster 'c'" in capsys.readouterr().err
+    result = cli(*command, "--cluster", "c")
+    assert result.status == 2
+    assert "no cluster 'c'" in result.stderr
 
 
 @pytest.mark.slow
-def test_change_of_a_declared_input_is_compared_with_the_base() -> None:
+def test_change_of_a_declared_input_is_compared_with_the_base(cli: Cli) -> None:
     declare(TERRAFORM, "eu: {path: msk, var-files: [eu.vars]}")
     base = commit()
     arguments = ["check", "--since", base, "--suppressions-from", base]
     Path("eu.vars").write_text("brokers = 3  # one in each zone\n")
     commit()
-    assert run(arguments) == 0
+    assert cli(*arguments).status == 0
 
     Path("eu.vars").write_text("brokers = 2\n")
     commit()
-    assert run(arguments) == 1
+    assert cli(*arguments).status == 1
 
 
 def test_piped_input_does_not_see_the_working_directory() -> None:
@@ -222,14 +224,14 @@ def test_start_script_of_a_declared_cluster_does_not_make_the_audit_incomplete()
     script = "#!/bin/sh\nexec /opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties\n"
     declare({"a/server.properties": BROKER, "bin/start.sh": script}, "a: {path: a}")
 
-    assert audit().notices == audit_paths(["."], Options()).notices != []
+    assert audit_declared().notices == audit_paths(["."], Options()).notices != []
 
 
 def test_variable_file_that_no_entry_lists_is_still_discovered() -> None:
     files = {"msk/dev.tfvars": "brokers = 1\n", "msk/prod.tfvars": "brokers = 3\n"}
     declare(TERRAFORM | files, "dev: {path: msk, var-files: [msk/dev.tfvars]}")
 
-    assert [x.id.partition("#")[0] for x in audit().clusters] == ["msk/prod.tfvars", "dev"]
+    assert [x.id.partition("#")[0] for x in audit_declared().clusters] == ["msk/prod.tfvars", "dev"]
 
 
 def test_variable_files_apply_to_a_module_below_the_path() -> None:
@@ -239,14 +241,14 @@ def test_variable_files_apply_to_a_module_below_the_path() -> None:
     }
     declare(files, "eu: {path: aws, var-files: [eu.vars]}")
 
-    assert statuses("tls", audit()) == {"eu": "not-met"}
+    assert statuses("tls", audit_declared()) == {"eu": "not-met"}
 
 
-def test_change_of_a_declared_env_file_is_compared_with_the_base() -> None:
+def test_change_of_a_declared_env_file_is_compared_with_the_base(cli: Cli) -> None:
     service = "image: apache/kafka:4.1.0\n    environment: ['KAFKA_NUM_PARTITIONS=${COUNT}']"
     files = {"app/compose.yml": f"services:\n  kafka:\n    {service}\n", "eu.env": "COUNT=1\n"}
     declare(files, "eu: {path: app, var-files: [eu.env]}")
     base = commit()
     Path("eu.env").write_text("COUNT=0\n")
 
-    assert run(["check", "--since", base, "--select", "invalid-value"]) == 1
+    assert cli("check", "--since", base, "--select", "invalid-value").status == 1

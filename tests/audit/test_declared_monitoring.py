@@ -1,25 +1,16 @@
-"""Declared monitoring answers for what the files lack, but not for what is broken or removed."""
+"""Declared monitoring covers alerts that the files lack, but not broken or removed ones."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import commit, write
+from directories import Tree, commit
+from invocation import Audit, Cli
 from monitored_strimzi import KAFKA, RULES, monitoring
-
-from kafkalint.audit import Options, audit_paths, find_configuration
-from kafkalint.cli import run
 
 DECLARATION = {".kafkalint.yaml": "declared:\n  monitoring: Grafana Cloud, folder Kafka\n"}
 WITHOUT_EXPORTER = KAFKA.replace("  kafkaExporter: {}\n", "")
 WITHOUT_METRICS = WITHOUT_EXPORTER.replace("metricsConfig: {type: strimziMetricsReporter}", "")
 WITHOUT_LAG = RULES.partition("        - {alert: Lag")[0]
-
-
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -32,15 +23,15 @@ def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     ids=["missing exporter", "missing alert", "broken alert"],
 )
 def test_declaration_answers_only_for_what_is_missing(
-    kafka: str, rules: str, expected: str
+    tree: Tree, kafka: str, rules: str, expected: str
 ) -> None:
-    write(Path(), {**DECLARATION, "kafka.yaml": kafka, "rules.yaml": rules})
+    tree({**DECLARATION, "kafka.yaml": kafka, "rules.yaml": rules})
     assert monitoring() == expected
 
 
-def test_contradicted_declaration_gets_a_notice() -> None:
-    write(Path(), {"kafka.yaml": KAFKA, ".kafkalint.yaml": "declared:\n  tls: mesh\n  acls: OPA\n"})
-    report = audit_paths(["."], Options(configuration=find_configuration(["."])))
+def test_contradicted_declaration_gets_a_notice(tree: Tree, audit: Audit) -> None:
+    tree({"kafka.yaml": KAFKA, ".kafkalint.yaml": "declared:\n  tls: mesh\n  acls: OPA\n"})
+    report = audit()
     (notice,) = report.notices
     assert (notice.path, notice.line) == (".kafkalint.yaml", 3)
     assert notice.message.startswith("acls is declared, but")
@@ -59,9 +50,9 @@ def test_contradicted_declaration_gets_a_notice() -> None:
     ids=["one alert", "all alerts", "all exporters", "lag exporter", "nothing"],
 )
 def test_pull_request_cannot_remove_monitoring(
-    rules: str, change: dict[str, str], status: int
+    tree: Tree, cli: Cli, rules: str, change: dict[str, str], status: int
 ) -> None:
-    write(Path(), {**DECLARATION, "kafka.yaml": KAFKA, "rules.yaml": rules})
+    tree({**DECLARATION, "kafka.yaml": KAFKA, "rules.yaml": rules})
     base = commit()
-    write(Path(), change)
-    assert run(["check", "--since", base]) == status
+    tree(change)
+    assert cli("check", "--since", base).status == status

@@ -1,20 +1,13 @@
-"""Each architecture of the guide, to the letter: by default, and as the guide alone asks."""
+"""Each architecture of the guide, checked by default and with only the guide's requirements."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
-from typing import NamedTuple
-
 import pytest
 import yaml
+from directories import Tree
+from invocation import Cli, run_cli
 from ready_clusters import example
 
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
 Files = dict[str, str]
 
 NODES = (1, 2, 3)
@@ -101,18 +94,16 @@ def secured_vms_with_two_replicas() -> Files:
     }
 
 
-class Result(NamedTuple):
-    """The statuses (quorum, zones, replication, min-isr, then security, then the other two)."""
+def marks_and_status(*options: str) -> tuple[str, int]:
+    """Run a check, and return one mark for each requirement and the exit status.
 
-    statuses: str
-    exit_status: int
-
-
-def check(capsys: Capture, *options: str) -> Result:
-    exit_status = run(["check", "--format=json", *options])
-    (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+    The marks are in three groups: quorum, zones, replication and min-isr; the three security
+    requirements; storage and monitoring.
+    """
+    result = run_cli("check", "--format=json", *options)
+    (cluster,) = result.json["clusters"]
     marks = "".join(MARKS[row["status"]] for row in cluster["requirements"])
-    return Result(f"{marks[:4]} {marks[4:7]} {marks[7:]}", exit_status)
+    return f"{marks[:4]} {marks[4:7]} {marks[7:]}", result.status
 
 
 ARCHITECTURES = {
@@ -130,31 +121,27 @@ ARCHITECTURES = {
         ("✓✓✓✓ ✓✓✓ ✓?", 0),
     ),
 }
-"""By section: the files, their result by default, and that with the guide's own demands."""
+"""By section of the guide: the files, the default result, and the result for `--select=guide`."""
 
 
 @pytest.mark.parametrize("name", ARCHITECTURES)
-def test_result_by_default_and_for_exactly_the_guide(
-    name: str, tree: Tree, capsys: Capture
-) -> None:
+def test_result_by_default_and_for_exactly_the_guide(name: str, tree: Tree) -> None:
     files, by_default, by_guide = ARCHITECTURES[name]
     tree(files)
-    assert check(capsys) == by_default
+    assert marks_and_status() == by_default
 
     tree({".kafkalint.yaml": "min-isr: 1"})
-    assert check(capsys, "--select=guide") == by_guide
+    assert marks_and_status("--select=guide") == by_guide
 
 
-def test_lower_threshold_alone_makes_two_replicas_ready(tree: Tree) -> None:
+def test_lower_threshold_alone_makes_two_replicas_ready(tree: Tree, cli: Cli) -> None:
     tree({**secured_vms_with_two_replicas(), ".kafkalint.yaml": "min-isr: 1"})
 
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
-def test_compose_suits_development(tree: Tree) -> None:
-    tree(one_project())
-
-    assert run(["check", "--env=development"]) == 0
+def test_compose_suits_development(cli: Cli) -> None:
+    assert cli("check", "--env=development", files=one_project()).status == 0
 
 
 @pytest.mark.parametrize(
@@ -162,11 +149,9 @@ def test_compose_suits_development(tree: Tree) -> None:
     [(project_on_each_server(), "medium"), (one_project(is_swarm=True), "low")],
 )
 def test_compose_on_each_server_is_worse_than_swarm(
-    files: Files, severity: str, tree: Tree, capsys: Capture
+    cli: Cli, files: Files, severity: str, tree: Tree
 ) -> None:
     tree(files)
 
-    run(["check", "--format=json", "--select=platform-not-recommended"])
-
-    (finding,) = json.loads(capsys.readouterr().out)["findings"]
+    (finding,) = cli("check", "--format=json", "--select=platform-not-recommended").json["findings"]
     assert finding["severity"] == severity

@@ -1,19 +1,17 @@
-"""An audit that finds no cluster says what to do."""
+"""An audit that finds no cluster suggests a command that renders the deployment."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Audit, Cli, audit_files
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.core.render_commands import KUBECTL, PIPE_TO_CHECK, split_pipeline
 
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 MODULE = 'module "platform" {\n  source = "acme/platform/aws"\n}\n'
 TERRAGRUNT_PLAN = "terragrunt plan -out=tfplan >&2 && terragrunt show -json tfplan"
@@ -24,7 +22,8 @@ LOOKS_FOR = "kafkalint looks for"
 
 
 def commands(path: str = ".", stdin: bytes | None = None) -> list[str]:
-    report = audit_paths([path], Options(stdin=stdin))
+    """Return the commands that the notices and hints of an incomplete audit suggest."""
+    report = audit_files(paths=[path], stdin=stdin)
     assert report.incomplete
     pipelines = (split_pipeline(notice.message)[1] for notice in report.notices_and_hints)
     return [pipeline.strip("`").removesuffix(PIPE_TO_CHECK) for pipeline in pipelines if pipeline]
@@ -177,36 +176,35 @@ class TestHelmPrerequisites:
         assert commands()[0].endswith("helm template eu --api-versions acme.example/v1/Bus)")
 
 
-def test_excluded_sources_get_no_hint(tree: Tree) -> None:
-    tree({"eu/main.tf": MODULE})
-    report = audit_paths(["eu/main.tf"], Options(exclude=("eu",)))
+def test_excluded_sources_get_no_hint(audit: Audit) -> None:
+    report = audit({"eu/main.tf": MODULE}, paths=["eu/main.tf"], exclude=("eu",))
     assert not any(hint.path for hint in report.hints)
 
 
-def test_audit_with_a_cluster_has_no_hints(tree: Tree) -> None:
+def test_audit_with_a_cluster_has_no_hints(tree: Tree, audit: Audit) -> None:
     tree({"main.tf": MODULE, "server.properties": "process.roles=broker\nnode.id=1\n"})
-    assert audit_paths(["."], Options()).hints == ()
+    assert audit().hints == ()
 
 
-def test_disabled_discovery_is_explained(tree: Tree, capsys: Capture) -> None:
+def test_disabled_discovery_is_explained(tree: Tree, cli: Cli) -> None:
     tree({".kafkalint.yaml": "discover: false\nclusters: {shop: {path: eu}}", "us/a.tf": MODULE})
-    assert run(["check", "us"]) == 3
-    assert "discover: false" in capsys.readouterr().out
+    result = cli("check", "us")
+    assert result.status == 3
+    assert "discover: false" in result.stdout
 
 
 @pytest.mark.parametrize("name", ["text", "json", "markdown", "sarif", "html"])
-def test_reports_show_hints(tree: Tree, capsys: Capture, name: str) -> None:
-    tree({"Pulumi.yaml": PROJECT})
-    assert run(["check", "--format", name]) == 3
-    output = capsys.readouterr().out
-    assert LOOKS_FOR in output
-    assert PREVIEW + PIPE_TO_CHECK in output
+def test_reports_show_hints(cli: Cli, name: str) -> None:
+    result = cli("check", "--format", name, files={"Pulumi.yaml": PROJECT})
+    assert result.status == 3
+    assert LOOKS_FOR in result.stdout
+    assert PREVIEW + PIPE_TO_CHECK in result.stdout
 
 
-def test_markdown_shows_skipped_files(tree: Tree, capsys: Capture) -> None:
+def test_markdown_shows_skipped_files(tree: Tree, cli: Cli) -> None:
     tree({"Pulumi.yaml": PROJECT + "description: Kafka\n"})
-    run(["check", "--format", "markdown"])
-    assert "skipped: Pulumi.yaml" in capsys.readouterr().out
+    result = cli("check", "--format", "markdown")
+    assert "skipped: Pulumi.yaml" in result.stdout
 
 
 @pytest.mark.parametrize(
@@ -220,15 +218,13 @@ def test_markdown_shows_skipped_files(tree: Tree, capsys: Capture) -> None:
         "check --format github",
     ],
 )
-def test_other_commands_show_hints_as_errors(tree: Tree, capsys: Capture, arguments: str) -> None:
-    tree({"Pulumi.yaml": PROJECT})
-    assert run(arguments.split()) in (2, 3)
-    errors = capsys.readouterr().err
-    assert LOOKS_FOR in errors
-    assert PREVIEW + PIPE_TO_CHECK in errors
+def test_other_commands_show_hints_as_errors(cli: Cli, arguments: str) -> None:
+    result = cli(*arguments.split(), files={"Pulumi.yaml": PROJECT})
+    assert result.status in (2, 3)
+    assert LOOKS_FOR in result.stderr
+    assert PREVIEW + PIPE_TO_CHECK in result.stderr
 
 
-def test_korean_hint_keeps_its_command_on_one_line(tree: Tree, capsys: Capture) -> None:
-    tree({"Pulumi.yaml": PROJECT})
-    run(["check", "--lang", "ko"])
-    assert f"실행하세요:\n  `{PREVIEW}{PIPE_TO_CHECK}`\n" in capsys.readouterr().out
+def test_korean_hint_keeps_its_command_on_one_line(cli: Cli) -> None:
+    result = cli("check", "--lang", "ko", files={"Pulumi.yaml": PROJECT})
+    assert f"실행하세요:\n  `{PREVIEW}{PIPE_TO_CHECK}`\n" in result.stdout

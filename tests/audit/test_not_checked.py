@@ -3,18 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
-from typing import NamedTuple
+from collections.abc import Mapping
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
+from invocation import Audit, Cli, CommandResult, audit_files
 from ready_clusters import ALL_UNKNOWN, example, open_requirements
-
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 PROGRAM = """\
 import pulumi_aws as aws
@@ -32,7 +26,7 @@ resource "aws_instance" "broker" {
   user_data = file("boot.sh")
 }
 """
-SHARING = MACHINES.replace("boot.sh", "../scripts/boot.sh")
+MACHINES_WITH_SHARED_SCRIPT = MACHINES.replace("boot.sh", "../scripts/boot.sh")
 FILE = "/opt/kafka/config/server.properties"
 START = f"/opt/kafka/bin/kafka-server-start.sh -daemon {FILE}\n"
 SETTINGS = "broker.id=$ID\nzookeeper.connect=zk:2181\n"
@@ -41,7 +35,7 @@ EDIT = f"sed -i 's/^num.partitions=1/num.partitions=6/' {FILE}\n"
 PREPARE = "set -eu\ndnf install -y java-21\nmkdir -p /opt/kafka\ncd /opt/kafka\n"
 UNREAD = "/usr/local/bin/tune\n"
 ENABLE = "sudo systemctl enable --now kafka\n"
-OWN_BROKERS = {
+BROKER_SCRIPTS = {
     "here-document": f"{PREPARE}cat > {FILE} <<EOF\n{SETTINGS}EOF\n{UNREAD}{START}",
     "tee": f"{PREPARE}sudo tee {FILE} <<EOF\n{SETTINGS}EOF\n{UNREAD}{ENABLE}",
     "edited-sample": f"{UNPACK}cp {FILE} {FILE}.bak\n{EDIT}{START}",
@@ -49,37 +43,21 @@ OWN_BROKERS = {
 BROKEN_COMPOSE = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n   ports: [\n"
 
 
-class Outcome(NamedTuple):
-    status: int
-    output: str
-
-    @property
-    def last_line(self) -> str:
-        return self.output.splitlines()[-1]
-
-
-Check = Callable[..., Outcome]
-
-
-@pytest.fixture
-def check(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Check:
+@pytest.fixture(autouse=True)
+def _wide_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "200")
 
-    def checked(*options: str) -> Outcome:
-        status = run(["check", *options])
-        return Outcome(status, capsys.readouterr().out)
 
-    return checked
+def last_line(result: CommandResult) -> str:
+    return result.stdout.splitlines()[-1]
 
 
 def unchecked_deployments() -> set[str]:
-    return audit_paths(["."], Options(select=("guide",))).unchecked_deployments
+    return audit_files(select=("guide",)).unchecked_deployments
 
 
-def test_program_has_one_notice(tree: Tree) -> None:
-    tree(PULUMI)
-
-    (notice,) = audit_paths(["."], Options()).notices
+def test_program_has_one_notice(audit: Audit) -> None:
+    (notice,) = audit(PULUMI).notices
 
     assert (notice.deployment, str(notice.label)) == ("events", "not checked")
     assert "(cd events && pulumi preview" in notice.message
@@ -93,7 +71,11 @@ def test_manifests_of_puppet_count_as_one_deployment(tree: Tree) -> None:
 
 
 def test_each_stack_that_uses_a_script_is_a_deployment(tree: Tree) -> None:
-    shared = {"scripts/boot.sh": OWN_BROKERS["tee"], "a/main.tf": SHARING, "b/main.tf": SHARING}
+    shared = {
+        "scripts/boot.sh": BROKER_SCRIPTS["tee"],
+        "a/main.tf": MACHINES_WITH_SHARED_SCRIPT,
+        "b/main.tf": MACHINES_WITH_SHARED_SCRIPT,
+    }
     tree({**shared, "web/main.tf": MACHINES, "web/boot.sh": "dnf install -y nginx\n"})
 
     assert unchecked_deployments() == {"a", "b"}
@@ -108,17 +90,15 @@ def test_each_stack_that_uses_a_script_is_a_deployment(tree: Tree) -> None:
     ],
     ids=["module", "service", "container"],
 )
-def test_files_of_a_terraform_root_are_one_deployment(
-    tree: Tree, check: Check, resource: str
-) -> None:
+def test_files_of_a_terraform_root_are_one_deployment(tree: Tree, cli: Cli, resource: str) -> None:
     names = ("billing", "logs", "orders")
     tree({f"prod/{name}.tf": resource.replace("NAME", name) for name in names})
 
-    outcome = check()
+    result = cli("check")
 
-    assert outcome.output.count("not checked: ") == 1
-    assert outcome.last_line == "INCOMPLETE: 1 deployment not checked"
-    assert all(f"prod/{name}.tf" in check("--full").output for name in names)
+    assert result.stdout.count("not checked: ") == 1
+    assert last_line(result) == "INCOMPLETE: 1 deployment not checked"
+    assert all(f"prod/{name}.tf" in cli("check", "--full").stdout for name in names)
 
 
 @pytest.mark.parametrize(
@@ -134,11 +114,11 @@ def test_files_of_a_terraform_root_are_one_deployment(
     ],
 )
 def test_program_mentions_a_service_only_as_a_word(
-    tree: Tree, name: str, is_reported: bool
+    tree: Tree, audit: Audit, name: str, is_reported: bool
 ) -> None:
     tree({**PULUMI, "events/__main__.py": f"import shared\n\n{name} = shared.create()\n"})
 
-    assert bool(audit_paths(["."], Options()).notices) is is_reported
+    assert bool(audit().notices) is is_reported
 
 
 @pytest.mark.parametrize(
@@ -156,27 +136,25 @@ def test_metadata_of_cdk_is_no_deployment(
 
 @pytest.mark.parametrize("has_cluster", [True, False])
 def test_zookeeper_of_others_is_mentioned_only_without_a_cluster(
-    tree: Tree, has_cluster: bool
+    tree: Tree, audit: Audit, has_cluster: bool
 ) -> None:
     search = "services:\n  zk: {image: 'zookeeper:3.9'}\n  solr: {image: solr, depends_on: [zk]}\n"
     tree({"search/compose.yaml": search, **(example("msk", "msk") if has_cluster else {})})
 
-    assert bool(audit_paths(["."], Options()).notices) is not has_cluster
+    assert bool(audit().notices) is not has_cluster
 
 
-def test_declared_program_has_one_notice(tree: Tree, check: Check) -> None:
+def test_declared_program_has_one_notice(tree: Tree, cli: Cli) -> None:
     tree({**PULUMI, ".kafkalint.yaml": "clusters: {events: {path: events}}\n"})
 
-    assert check().last_line == "INCOMPLETE: 1 deployment not checked"
+    assert last_line(cli("check")) == "INCOMPLETE: 1 deployment not checked"
 
 
 @pytest.mark.parametrize("options", [[], ["--allow-incomplete"], ["--quiet"]])
-def test_last_line_counts_what_was_not_checked(
-    tree: Tree, check: Check, options: list[str]
-) -> None:
+def test_last_line_counts_what_was_not_checked(tree: Tree, cli: Cli, options: list[str]) -> None:
     tree({**example("vms", "vms"), **PULUMI, "hosts/compose.yaml": BROKEN_COMPOSE})
 
-    assert check(*options).last_line.startswith("INCOMPLETE: 2 deployments not checked; ")
+    assert last_line(cli("check", *options)).startswith("INCOMPLETE: 2 deployments not checked; ")
 
 
 PUBLISHED_MODULE = 'module "kafka" {\n  source = "acme/msk-cluster/aws"\n}\n'
@@ -184,14 +162,14 @@ PUBLISHED_MODULE = 'module "kafka" {\n  source = "acme/msk-cluster/aws"\n}\n'
 
 @pytest.mark.parametrize("directory", ["examples/complete", "envs/staging", "docs/usage"])
 def test_deployment_that_is_not_for_production_is_counted_but_passes(
-    tree: Tree, check: Check, directory: str
+    tree: Tree, cli: Cli, directory: str
 ) -> None:
     tree({**example("msk", "msk"), f"{directory}/main.tf": PUBLISHED_MODULE})
 
-    outcome = check("--env", "auto")
+    result = cli("check", "--env", "auto")
 
-    assert outcome.status == 0
-    assert outcome.last_line.startswith("PASSED: 1 deployment not checked; the rest is ")
+    assert result.status == 0
+    assert last_line(result).startswith("PASSED: 1 deployment not checked; the rest is ")
 
 
 @pytest.mark.parametrize(
@@ -209,42 +187,40 @@ def test_deployment_that_is_not_for_production_is_counted_but_passes(
     ids=["no-word", "file-name", "production", "option", "alone", "named", "declared", "pattern"],
 )
 def test_deployment_that_may_matter_makes_the_audit_incomplete(
-    tree: Tree, check: Check, path: str, options: list[str], configuration: str
+    tree: Tree, cli: Cli, path: str, options: list[str], configuration: str
 ) -> None:
     tree({**example("msk", "msk"), path: PUBLISHED_MODULE, ".kafkalint.yaml": configuration})
 
-    assert check("--env", "auto", *options).status == 3
+    assert cli("check", "--env", "auto", *options).status == 3
 
 
 @pytest.mark.parametrize(
     ("output_format", "heading"), [("markdown", "**Incomplete: 1 "), ("html", "<h1>Incomplete: 1 ")]
 )
 def test_heading_follows_the_last_line(
-    tree: Tree, check: Check, output_format: str, heading: str
+    tree: Tree, cli: Cli, output_format: str, heading: str
 ) -> None:
     tree({**example("vms", "vms"), **PULUMI})
 
-    assert heading in check("--format", output_format).output
+    assert heading in cli("check", "--format", output_format).stdout
 
 
-def test_ready_cluster_does_not_end_a_failed_run(tree: Tree, check: Check) -> None:
-    tree(example("vms"))
+def test_ready_cluster_does_not_end_a_failed_run(cli: Cli) -> None:
+    result = cli("check", "--pedantic", "--fail-on", "low", files=example("vms"))
 
-    outcome = check("--pedantic", "--fail-on", "low")
-
-    assert outcome.status == 1
-    assert outcome.last_line.startswith("FAILED: ")
+    assert result.status == 1
+    assert last_line(result).startswith("FAILED: ")
 
 
-def test_unreadable_alert_rules_are_no_deployment(tree: Tree, check: Check) -> None:
+def test_unreadable_alert_rules_are_no_deployment(tree: Tree, cli: Cli) -> None:
     rules = "groups:\n- name: kafka\n  rules:\n  - alert: A\n    expr: kafka_up == 0\n   for: [\n"
     tree({**example("vms"), "more-alerts.yml": rules})
 
-    assert "INCOMPLETE: a part was not checked" in check().output
+    assert "INCOMPLETE: a part was not checked" in cli("check").stdout
 
 
 @pytest.mark.parametrize("files", [{"analytics/main.tf": MACHINES}, {}], ids=["machine", "alone"])
-@pytest.mark.parametrize("script", OWN_BROKERS.values(), ids=OWN_BROKERS)
+@pytest.mark.parametrize("script", BROKER_SCRIPTS.values(), ids=BROKER_SCRIPTS)
 def test_script_with_its_own_broker_belongs_to_no_other_cluster(
     tree: Tree, script: str, files: dict[str, str]
 ) -> None:
@@ -255,11 +231,11 @@ def test_script_with_its_own_broker_belongs_to_no_other_cluster(
 
 
 @pytest.mark.parametrize("files", [{"analytics/main.tf": MACHINES}, {}], ids=["machine", "alone"])
-def test_script_that_is_read_belongs_to_no_other_cluster(tree: Tree, files: dict[str, str]) -> None:
-    script = OWN_BROKERS["here-document"].replace(UNREAD, "")
-    tree({**example("vms", "vms"), "analytics/boot.sh": script, **files})
-
-    report = audit_paths(["."], Options())
+def test_script_that_is_read_belongs_to_no_other_cluster(
+    audit: Audit, files: dict[str, str]
+) -> None:
+    script = BROKER_SCRIPTS["here-document"].replace(UNREAD, "")
+    report = audit({**example("vms", "vms"), "analytics/boot.sh": script, **files})
 
     assert len(report.clusters) == 2
     assert not any(cluster.gaps.caveats for cluster in report.clusters)
@@ -286,20 +262,16 @@ def test_script_that_edits_a_known_file_belongs_to_its_cluster(tree: Tree, scrip
     "files",
     [
         {"bin/start.sh": START},
-        {"tests/broker.sh": OWN_BROKERS["tee"]},
-        {"image/run.sh": OWN_BROKERS["tee"], "image/Dockerfile": "FROM debian\nCOPY run.sh /\n"},
-        {".github/scripts/start-kafka.sh": OWN_BROKERS["tee"]},
-        {".devcontainer/setup.sh": OWN_BROKERS["tee"]},
-        {"scripts/ci-kafka.sh": OWN_BROKERS["tee"]},
+        {"tests/broker.sh": BROKER_SCRIPTS["tee"]},
+        {"image/run.sh": BROKER_SCRIPTS["tee"], "image/Dockerfile": "FROM debian\nCOPY run.sh /\n"},
+        {".github/scripts/start-kafka.sh": BROKER_SCRIPTS["tee"]},
+        {".devcontainer/setup.sh": BROKER_SCRIPTS["tee"]},
+        {"scripts/ci-kafka.sh": BROKER_SCRIPTS["tee"]},
     ],
     ids=["only-starts", "test", "image", "workflow", "devcontainer", "ci"],
 )
-def test_other_scripts_change_no_exit_status(
-    tree: Tree, check: Check, files: dict[str, str]
-) -> None:
-    tree({**example("msk", "msk"), **files})
-
-    assert check().status == 0
+def test_other_scripts_change_no_exit_status(cli: Cli, files: dict[str, str]) -> None:
+    assert cli("check", files={**example("msk", "msk"), **files}).status == 0
 
 
 def test_template_of_a_cluster_resource_is_not_checked(tree: Tree) -> None:
@@ -315,71 +287,66 @@ def test_template_of_a_cluster_resource_is_not_checked(tree: Tree) -> None:
 @pytest.mark.slow
 class TestPullRequest:
     @pytest.fixture
-    def comment(self, tree: Tree, check: Check) -> Callable[..., Outcome]:
+    def check_edit(self, tree: Tree, cli: Cli) -> Cli:
+        """Return a function that commits an edit and checks it, with Markdown output."""
         tree({**example("vms", "vms"), **PULUMI})
         base = commit()
 
-        def commented(files: Mapping[str, str], trailer: str = "") -> Outcome:
+        def commit_and_check(files: Mapping[str, str], trailer: str = "") -> CommandResult:
             tree(files)
             commit()
             git("commit", "--allow-empty", "-m", f"Accept\n\n{trailer}")
-            return check("--since", base, "--format", "markdown")
+            return cli("check", "--since", base, "--format", "markdown")
 
-        return commented
+        return commit_and_check
 
     @pytest.mark.parametrize("path", ["events/__main__.py", "events/regions/sizes.py"])
     def test_edit_of_an_unread_program_is_not_called_passed(
-        self, comment: Callable[..., Outcome], path: str
+        self, check_edit: Cli, path: str
     ) -> None:
-        status, text = comment({path: PULUMI[path].replace("3", "1")})
+        result = check_edit({path: PULUMI[path].replace("3", "1")})
 
-        assert status == 0
-        assert "this edit was not checked" in text
-        assert "kafkalint: passed" not in text
-        assert "found no change" not in text
+        assert result.status == 0
+        assert "this edit was not checked" in result.stdout
+        assert "kafkalint: passed" not in result.stdout
+        assert "found no change" not in result.stdout
 
-    def test_removal_of_an_unread_program_is_not_called_passed(
-        self, comment: Callable[..., Outcome]
-    ) -> None:
+    def test_removal_of_an_unread_program_is_not_called_passed(self, check_edit: Cli) -> None:
         git("rm", "-r", "events")
 
-        assert "this edit was not checked" in comment({}).output
+        assert "this edit was not checked" in check_edit({}).stdout
 
-    def test_code_that_moves_within_a_program_is_not_new(
-        self, comment: Callable[..., Outcome]
-    ) -> None:
-        status, text = comment({"events/__main__.py": "import msk\n", "events/msk.py": PROGRAM})
+    def test_code_that_moves_within_a_program_is_not_new(self, check_edit: Cli) -> None:
+        result = check_edit({"events/__main__.py": "import msk\n", "events/msk.py": PROGRAM})
 
-        assert status == 0
-        assert "this edit was not checked" in text
+        assert result.status == 0
+        assert "this edit was not checked" in result.stdout
 
     @pytest.mark.parametrize("is_script_new", [True, False])
     @pytest.mark.parametrize(("directory", "status"), [("prod", 3), ("dev", 0)])
     def test_added_stack_with_a_shared_script_counts_by_its_own_path(
-        self, tree: Tree, check: Check, directory: str, status: int, is_script_new: bool
+        self, tree: Tree, cli: Cli, directory: str, status: int, is_script_new: bool
     ) -> None:
-        script = {"scripts/boot.sh": OWN_BROKERS["tee"]}
+        script = {"scripts/boot.sh": BROKER_SCRIPTS["tee"]}
         tree(example("vms", "vms"))
         if not is_script_new:
-            tree({**script, "staging/main.tf": SHARING})
+            tree({**script, "staging/main.tf": MACHINES_WITH_SHARED_SCRIPT})
         base = commit()
-        tree({**script, f"{directory}/main.tf": SHARING})
+        tree({**script, f"{directory}/main.tf": MACHINES_WITH_SHARED_SCRIPT})
         commit()
 
-        outcome = check("--since", base, "--format", "markdown")
+        result = cli("check", "--since", base, "--format", "markdown")
 
-        assert outcome.status == status
-        assert "kafkalint: passed" not in outcome.output
+        assert result.status == status
+        assert "kafkalint: passed" not in result.stdout
 
-    def test_moved_program_is_not_new(self, comment: Callable[..., Outcome]) -> None:
+    def test_moved_program_is_not_new(self, check_edit: Cli) -> None:
         git("mv", "events", "streams")
 
-        assert comment({}).status == 0
+        assert check_edit({}).status == 0
 
-    def test_unrelated_change_passes_and_counts_the_program(
-        self, comment: Callable[..., Outcome]
-    ) -> None:
-        heading = comment({"web/index.html": "<p>"}).output.splitlines()[0]
+    def test_unrelated_change_passes_and_counts_the_program(self, check_edit: Cli) -> None:
+        heading = check_edit({"web/index.html": "<p>"}).stdout.splitlines()[0]
 
         assert heading == "### ✅ kafkalint: passed, no known harm found (1 deployment not checked)"
 
@@ -393,11 +360,11 @@ class TestPullRequest:
         ],
     )
     def test_added_deployment_is_incomplete_if_it_may_be_for_production(
-        self, comment: Callable[..., Outcome], directory: str, trailer: str, status: int
+        self, check_edit: Cli, directory: str, trailer: str, status: int
     ) -> None:
-        files = {f"{directory}/main.tf": MACHINES, f"{directory}/boot.sh": OWN_BROKERS["tee"]}
+        files = {f"{directory}/main.tf": MACHINES, f"{directory}/boot.sh": BROKER_SCRIPTS["tee"]}
 
-        outcome = comment(files, trailer)
+        result = check_edit(files, trailer)
 
-        assert outcome.status == status
-        assert "2 deployments not checked" in outcome.output
+        assert result.status == status
+        assert "2 deployments not checked" in result.stdout

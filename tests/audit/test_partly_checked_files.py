@@ -1,13 +1,9 @@
-"""A notice about a file with findings is about a part of that file."""
+"""A notice about a file that also has findings says that only a part of it was skipped."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
-from kafkalint.audit import Options, audit_paths
-
-Tree = Callable[[Mapping[str, str]], Path]
+from directories import Tree
+from invocation import Audit
 
 KAFKA = """\
   kafka:
@@ -23,21 +19,20 @@ ZOOKEEPER = """\
 """
 
 
-def test_unused_service_beside_a_cluster_is_located(tree: Tree) -> None:
-    tree({"compose.yml": f"services:\n{KAFKA}{ZOOKEEPER}"})
-    (notice,) = audit_paths(["."], Options()).notices
+def test_unused_service_beside_a_cluster_is_located(audit: Audit) -> None:
+    (notice,) = audit({"compose.yml": f"services:\n{KAFKA}{ZOOKEEPER}"}).notices
     assert (notice.path, notice.line) == ("compose.yml", 7)
     assert notice.message.startswith("it is unknown whether a checked cluster uses this ZooKeeper")
 
 
-def test_only_a_file_without_findings_is_labelled_as_skipped(tree: Tree) -> None:
+def test_only_a_file_without_findings_is_labelled_as_skipped(tree: Tree, audit: Audit) -> None:
     tree(
         {
             "shop/compose.yml": f"services:\n{KAFKA}{ZOOKEEPER}",
             "search/compose.yml": f"services:\n{ZOOKEEPER}",
         }
     )
-    notices = audit_paths(["."], Options()).notices_and_hints
+    notices = audit().notices_and_hints
     assert {notice.path: notice.label.key for notice in notices} == {
         "shop/compose.yml": "notice.partial",
         "search/compose.yml": "notice.skipped",

@@ -1,18 +1,17 @@
-"""The check of a pull request fails only for what the pull request does."""
+"""A pull request fails its check only for problems that it introduces."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
 from directories import commit, git, write
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
-Check = Callable[..., dict[str, Any]]
 
 CONFIG = ".kafkalint.yaml"
 KAFKA = """\
@@ -68,28 +67,22 @@ OVERLAYS = {
 }
 
 
-@pytest.fixture
-def check(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Check:
-    """Return a function that checks a change as the Action does. An empty text deletes a file."""
-    monkeypatch.chdir(tmp_path)
+def check_change(base: Mapping[str, str], head: Mapping[str, str]) -> dict[str, Any]:
+    """Commit both revisions, and check the change as the GitHub Action does.
 
-    def report(base: Mapping[str, str], head: Mapping[str, str]) -> dict[str, Any]:
-        write(Path(), base)
-        revision = commit()
-        write(Path(), head)
-        for path in (path for path, text in head.items() if not text):
-            git("rm", "-f", path)
-        commit()
-        status = run(
-            ["check", "--since", revision, "--suppressions-from", revision, "--format=json"]
-        )
-        result = json.loads(capsys.readouterr().out or "{}")
-        new = {finding["rule"] for finding in result.get("findings", ()) if finding["new"]}
-        return {**result, "status": status, "new": new}
-
-    return report
+    An empty text in `head` deletes the file. Return the JSON report with two added keys: "status"
+    is the exit status, and "new" has the rule ids of the new findings.
+    """
+    write(Path(), base)
+    revision = commit()
+    write(Path(), head)
+    for path in (path for path, text in head.items() if not text):
+        git("rm", "-f", path)
+    commit()
+    result = run_cli("check", "--since", revision, "--suppressions-from", revision, "--format=json")
+    report = result.json if result.stdout else {}
+    new = {finding["rule"] for finding in report.get("findings", ()) if finding["new"]}
+    return {**report, "status": result.status, "new": new}
 
 
 @pytest.mark.slow
@@ -104,10 +97,8 @@ def check(
     ],
     ids=["database", "added service", "line endings", "other resource", "other values"],
 )
-def test_cluster_with_the_same_model_is_not_affected(
-    check: Check, path: str, before: str, after: str
-) -> None:
-    report = check({path: before, "shop/Chart.yaml": CHART}, {path: after})
+def test_cluster_with_the_same_model_is_not_affected(path: str, before: str, after: str) -> None:
+    report = check_change({path: before, "shop/Chart.yaml": CHART}, {path: after})
     assert (report["status"], {x["affected"] for x in report["clusters"]}) == (0, {False})
 
 
@@ -123,54 +114,53 @@ def test_cluster_with_the_same_model_is_not_affected(
     ids=["broker setting", "Kafka default", "own setting", "lowered broker setting"],
 )
 def test_added_topic_is_only_reported_for_changed_settings(
-    check: Check, base: str, head: Mapping[str, str], is_new: bool
+    base: str, head: Mapping[str, str], is_new: bool
 ) -> None:
-    findings = check({"kafka.yaml": base}, head)["findings"]
+    findings = check_change({"kafka.yaml": base}, head)["findings"]
     assert max(x["new"] for x in findings if x["rule"] == "min-isr-too-low") is is_new
 
 
-def test_topic_with_too_few_replicas_for_the_brokers_is_reported(check: Check) -> None:
+def test_topic_with_too_few_replicas_for_the_brokers_is_reported() -> None:
     topic = TOPIC.replace("replicas: 3", "replicas: 2")
-    assert check({"kafka.yaml": DURABLE}, {"topic.yaml": topic})["status"] == 1
+    assert check_change({"kafka.yaml": DURABLE}, {"topic.yaml": topic})["status"] == 1
 
 
-def test_topic_of_one_overlay_does_not_affect_the_other(check: Check) -> None:
+def test_topic_of_one_overlay_does_not_affect_the_other() -> None:
     overlay = "namespace: eu\nresources: [../base, topic.yaml]"
-    report = check(OVERLAYS, {"eu/kustomization.yaml": overlay, "eu/topic.yaml": TOPIC})
+    report = check_change(OVERLAYS, {"eu/kustomization.yaml": overlay, "eu/topic.yaml": TOPIC})
     assert (report["status"], [name[:3] for name in report["affected"]]) == (0, ["eu#"])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "status"), [("dev", 0), ("asia", 1)])
-def test_added_overlay_fails_only_in_production(check: Check, name: str, status: int) -> None:
-    report = check(OVERLAYS, {f"{name}/kustomization.yaml": "resources: [../base]"})
+def test_added_overlay_fails_only_in_production(name: str, status: int) -> None:
+    report = check_change(OVERLAYS, {f"{name}/kustomization.yaml": "resources: [../base]"})
     assert (report["status"], len(report["affected"])) == (status, 1)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "is_new"), [("12.x", False), ("19.0.0", True)])
 def test_defects_of_an_old_release_are_only_new_after_a_downgrade(
-    check: Check, version: str, is_new: bool
+    version: str, is_new: bool
 ) -> None:
     base = {"shop/Chart.yaml": CHART.replace("12.x", version), "shop/values.yaml": VALUES}
-    report = check(base, {"shop/Chart.yaml": CHART.replace("12.x", "14.x")})
+    report = check_change(base, {"shop/Chart.yaml": CHART.replace("12.x", "14.x")})
     assert ("kafka-version-unsupported" in report["new"]) is is_new
 
 
-def test_repository_without_a_cluster_in_either_revision_passes(check: Check) -> None:
-    assert check({"README.md": "Shop"}, {"README.md": "Shops"})["status"] == 0
+def test_repository_without_a_cluster_in_either_revision_passes() -> None:
+    assert check_change({"README.md": "Shop"}, {"README.md": "Shops"})["status"] == 0
 
 
-def test_repository_without_a_cluster_gets_no_hints(check: Check) -> None:
-    assert check({"cdk.json": "{}"}, {"main.tf": 'variable "region" {}'})["notices"] == []
+def test_repository_without_a_cluster_gets_no_hints() -> None:
+    assert check_change({"cdk.json": "{}"}, {"main.tf": 'variable "region" {}'})["notices"] == []
 
 
-def test_paths_without_a_cluster_are_not_called_unaffected(
-    check: Check, capsys: pytest.CaptureFixture[str]
-) -> None:
-    check({"docs/index.md": "Shop", "kafka.yaml": DURABLE}, {"kafka.yaml": KAFKA})
-    assert run(["check", "docs", "--since", "HEAD~", "--format=markdown"]) == 0
-    assert "No Kafka cluster was found in the checked paths" in capsys.readouterr().out
+def test_paths_without_a_cluster_are_not_called_unaffected(cli: Cli) -> None:
+    check_change({"docs/index.md": "Shop", "kafka.yaml": DURABLE}, {"kafka.yaml": KAFKA})
+    result = cli("check", "docs", "--since", "HEAD~", "--format=markdown")
+    assert result.status == 0
+    assert "No Kafka cluster was found in the checked paths" in result.stdout
 
 
 class TestDeclarations:
@@ -182,55 +172,53 @@ class TestDeclarations:
     def edited(self, old: str, new: str) -> dict[str, str]:
         return {CONFIG: self.BASE[CONFIG].replace(old, new)}
 
-    def test_moved_cluster_is_read_at_the_path_of_each_revision(self, check: Check) -> None:
+    def test_moved_cluster_is_read_at_the_path_of_each_revision(self) -> None:
         head = {"a/kafka.yaml": "", "b/kafka.yaml": KAFKA, **self.edited("a}", "b}")}
-        report = check(self.BASE, head)
+        report = check_change(self.BASE, head)
         assert (report["status"], report["new"]) == (0, set())
 
     @pytest.mark.slow
     @pytest.mark.parametrize("entry", ["typo}", "a, var-files: [typo.env]}"])
-    def test_mistyped_entry_is_no_deletion(self, check: Check, entry: str) -> None:
-        report = check(self.BASE, self.edited("a}", entry))
+    def test_mistyped_entry_is_no_deletion(self, entry: str) -> None:
+        report = check_change(self.BASE, self.edited("a}", entry))
         assert (report["status"], report["new"]) == (3, set())
 
     @pytest.mark.slow
     @pytest.mark.parametrize(("added", "status"), [({"b/kafka.yaml": KAFKA}, 3), ({}, 1)])
     def test_outdated_entry_is_a_deletion_unless_the_files_moved(
-        self, check: Check, added: Mapping[str, str], status: int
+        self, added: Mapping[str, str], status: int
     ) -> None:
-        assert check(self.BASE, {"a/kafka.yaml": "", **added})["status"] == status
+        assert check_change(self.BASE, {"a/kafka.yaml": "", **added})["status"] == status
 
-    def test_renamed_entry_keeps_its_findings(self, check: Check) -> None:
-        report = check(self.BASE, self.edited("orders", "sales"))
+    def test_renamed_entry_keeps_its_findings(self) -> None:
+        report = check_change(self.BASE, self.edited("orders", "sales"))
         assert (report["status"], [x["id"] for x in report["clusters"]]) == (0, ["sales"])
 
-    def test_first_configuration_adds_no_finding(self, check: Check) -> None:
-        report = check({"a/kafka.yaml": KAFKA}, self.BASE)
+    def test_first_configuration_adds_no_finding(self) -> None:
+        report = check_change({"a/kafka.yaml": KAFKA}, self.BASE)
         assert (report["status"], [x["id"] for x in report["clusters"]]) == (0, ["orders"])
 
     @pytest.mark.slow
     @pytest.mark.parametrize("discover", ["true", "false"])
-    def test_entry_that_points_to_a_copy_is_incomplete(self, check: Check, discover: str) -> None:
+    def test_entry_that_points_to_a_copy_is_incomplete(self, discover: str) -> None:
         base = {**self.BASE, **self.edited("false", discover)}
         head = {"a/kafka.yaml": KAFKA.replace("10Gi", "5Gi"), "b/kafka.yaml": KAFKA}
-        report = check(base, {**head, CONFIG: base[CONFIG].replace("a}", "b}")})
+        report = check_change(base, {**head, CONFIG: base[CONFIG].replace("a}", "b}")})
         assert report["status"]
         assert any("no longer includes a/kafka.yaml" in x["message"] for x in report["notices"])
 
     @pytest.mark.slow
     @pytest.mark.parametrize(("brokers", "status"), [(3, 0), (2, 3)])
-    def test_entry_cannot_drop_an_edited_input(
-        self, check: Check, brokers: int, status: int
-    ) -> None:
+    def test_entry_cannot_drop_an_edited_input(self, brokers: int, status: int) -> None:
         entry = "clusters: {orders: {path: msk, var-files: [eu.vars]}}"
         base = {"msk/main.tf": MSK, "eu.vars": "brokers = 3", CONFIG: entry}
         head = {"eu.vars": f"brokers = {brokers}", "us.vars": "brokers = 3"}
-        assert check(base, {**head, CONFIG: entry.replace("eu.", "us.")})["status"] == status
+        assert check_change(base, {**head, CONFIG: entry.replace("eu.", "us.")})["status"] == status
 
-    def test_entry_may_point_to_an_overlay_of_its_files(self, check: Check) -> None:
+    def test_entry_may_point_to_an_overlay_of_its_files(self) -> None:
         base = {**self.BASE, "a/kustomization.yaml": "resources: [kafka.yaml]"}
         head = {"b/kustomization.yaml": "resources: [../a]", **self.edited("a}", "b}")}
-        assert check(base, head)["status"] == 0
+        assert check_change(base, head)["status"] == 0
 
     @pytest.mark.slow
     @pytest.mark.parametrize(
@@ -244,68 +232,68 @@ class TestDeclarations:
         ],
     )
     def test_inputs_of_a_first_entry_also_describe_the_base(
-        self, check: Check, path: str, rest: str, version: str, status: int
+        self, path: str, rest: str, version: str, status: int
     ) -> None:
         module = MSK.replace('= "bus"', "= var.name\n  count = var.copies")
         module += 'variable "name" { default = "bus" }\nvariable "copies" { default = 1 }\n'
         entry = f"clusters: {{orders: {{path: {path}, variables: {{name: sales{rest}}}}}"
         head = {CONFIG: entry, f"{path}/main.tf": module.replace("3.8.x", version)}
-        assert check({f"{path}/main.tf": module}, head)["status"] == status
+        assert check_change({f"{path}/main.tf": module}, head)["status"] == status
 
-    def test_second_entry_for_a_module_is_a_new_cluster(self, check: Check) -> None:
+    def test_second_entry_for_a_module_is_a_new_cluster(self) -> None:
         first = "clusters:\n  orders: {path: msk, variables: {brokers: 3}}\n"
         both = first + "  sales: {path: msk, variables: {brokers: 2}}\n"
-        report = check({"msk/main.tf": MSK, CONFIG: first}, {CONFIG: both})
+        report = check_change({"msk/main.tf": MSK, CONFIG: first}, {CONFIG: both})
         assert (report["status"], report["affected"]) == (1, ["sales"])
 
-    def test_added_entry_is_checked(self, check: Check) -> None:
+    def test_added_entry_is_checked(self) -> None:
         head = {"b/kafka.yaml": KAFKA, **self.edited("a}", "a}\n  sales: {path: b}")}
-        report = check(self.BASE, head)
+        report = check_change(self.BASE, head)
         assert (report["status"], report["affected"]) == (1, ["sales"])
 
     @pytest.mark.slow
     @pytest.mark.parametrize("entry", ["{orders: {path: a, environment: development}}", "{}"])
-    def test_entry_cannot_exempt_its_own_change(self, check: Check, entry: str) -> None:
+    def test_entry_cannot_exempt_its_own_change(self, entry: str) -> None:
         plaintext = KAFKA.replace("tls: true", "tls: false")
-        report = check(self.BASE, {CONFIG: f"clusters: {entry}", "a/kafka.yaml": plaintext})
+        report = check_change(self.BASE, {CONFIG: f"clusters: {entry}", "a/kafka.yaml": plaintext})
         assert (report["status"], "client-listener-plaintext" in report["new"]) == (1, True)
 
-    def test_changed_variable_has_effects(self, check: Check) -> None:
+    def test_changed_variable_has_effects(self) -> None:
         entry = "clusters: {orders: {path: msk, variables: {brokers: 3}}}"
-        report = check({"msk/main.tf": MSK, CONFIG: entry}, {CONFIG: entry.replace("3", "2")})
+        report = check_change(
+            {"msk/main.tf": MSK, CONFIG: entry}, {CONFIG: entry.replace("3", "2")}
+        )
         assert report["changes"]
 
-    def test_entry_cannot_read_a_file_of_the_ci_job(self, check: Check) -> None:
+    def test_entry_cannot_read_a_file_of_the_ci_job(self) -> None:
         base = {**self.BASE, ".gitignore": "job.env", "job.env": "TOKEN=secret"}
-        assert check(base, self.edited("a}", "a, var-files: [job.env]}"))["status"] == 2
+        assert check_change(base, self.edited("a}", "a, var-files: [job.env]}"))["status"] == 2
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "effects"), [("volumes", ["deletes-data"]), ("x-unused", [])])
 def test_removed_development_broker_is_listed_only_if_it_has_a_volume(
-    check: Check, key: str, effects: list[str]
+    key: str, effects: list[str]
 ) -> None:
-    report = check(
+    report = check_change(
         {"dev/compose.yml": COMPOSE.replace("volumes", key), "kafka.yaml": KAFKA},
         {"dev/compose.yml": ""},
     )
     assert (report["status"], [change["effect"] for change in report["changes"]]) == (0, effects)
 
 
-def test_topic_for_another_cluster_than_that_of_its_overlay_fails(check: Check) -> None:
+def test_topic_for_another_cluster_than_that_of_its_overlay_fails() -> None:
     head = {
         "base/topic.yaml": TOPIC.replace("cluster: bus", "cluster: tram"),
         "base/kustomization.yaml": "resources: [kafka.yaml, topic.yaml]",
     }
-    report = check(OVERLAYS, head)
+    report = check_change(OVERLAYS, head)
     assert (report["status"], report["new"]) == (1, {"strimzi-resource-without-effect"})
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "is_new"), [("1", "0", True), ("0", "1", False)])
-def test_only_a_worse_problem_of_a_release_is_new(
-    check: Check, old: str, new: str, is_new: bool
-) -> None:
+def test_only_a_worse_problem_of_a_release_is_new(old: str, new: str, is_new: bool) -> None:
     compose = """\
 services:
   kafka:
@@ -313,5 +301,7 @@ services:
     ports: ["9092:9092"]
     environment: [KAFKA_CFG_ZOOKEEPER_CONNECT=zk.example.com:2181]
 """
-    report = check({"compose.yml": compose.format(old)}, {"compose.yml": compose.format(new)})
+    report = check_change(
+        {"compose.yml": compose.format(old)}, {"compose.yml": compose.format(new)}
+    )
     assert any(rule.startswith("kafka-version-") for rule in report["new"]) is is_new

@@ -1,19 +1,19 @@
-"""No result depends on the words of a reason, a hint or a notice."""
+"""Findings, statuses and the exit status do not depend on the wording of any message."""
 
 from __future__ import annotations
 
 import contextlib
 import re
 import tempfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
 import pytest
-from directories import write
+from invocation import Audit
 from rewording import reword
 
-from kafkalint import audit
+from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.examples import audit_example
 from kafkalint.cli.outcome import status
 from kafkalint.core.phrases import Reason
@@ -100,13 +100,7 @@ def assert_independent_of_wording(run: Callable[[], Report]) -> None:
 
 def audit_directory(directory: Path) -> Report:
     with contextlib.chdir(directory):
-        return audit.audit_paths(["."], audit.Options("production"))
-
-
-def audit_files(files: Mapping[str, str]) -> Report:
-    with tempfile.TemporaryDirectory() as directory:
-        write(Path(directory), files)
-        return audit_directory(Path(directory))
+        return audit_paths(["."], Options("production"))
 
 
 def audit_with_rule(example: Example, rule: Rule) -> Report:
@@ -122,25 +116,25 @@ def test_deployments_have_the_same_results(directory: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROJECTS)
-def test_decisions_that_need_a_reason_have_the_same_results(name: str) -> None:
-    assert_independent_of_wording(partial(audit_files, PROJECTS[name]))
+def test_decisions_that_need_a_reason_have_the_same_results(audit: Audit, name: str) -> None:
+    assert_independent_of_wording(partial(audit, PROJECTS[name]))
 
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("rule", catalogue.built_in(), ids=lambda rule: rule.id)
 def test_undecided_examples_have_the_same_results(rule: Rule) -> None:
-    """The test of the rules' own wording also rewords the reasons of the bad examples."""
+    """The bad examples are covered by tests/rules/test_rewording.py."""
     for example in rule.examples:
         if example.verdict == "undecided":
             assert_independent_of_wording(partial(audit_with_rule, example, rule))
 
 
 def test_cluster_that_is_switched_off_still_counts_as_removed(
-    monkeypatch: pytest.MonkeyPatch,
+    audit: Audit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    base = audit_files({"main.tf": MSK})
+    base = audit({"main.tf": MSK})
     reword(monkeypatch)
-    head = audit_files({"main.tf": MSK.replace("  cluster_name", "  count = 0\n  cluster_name")})
+    head = audit({"main.tf": MSK.replace("  cluster_name", "  count = 0\n  cluster_name")})
 
     [(removal, _)] = cluster_changes(Comparison(base, head, "main", {"main.tf": "main.tf"}))
 
@@ -148,17 +142,19 @@ def test_cluster_that_is_switched_off_still_counts_as_removed(
     assert not removal.head.nodes
 
 
-def test_every_reason_in_a_report_is_reworded(monkeypatch: pytest.MonkeyPatch) -> None:
-    report = audit_files({"main.tf": MSK})
+def test_every_reason_in_a_report_is_reworded(
+    audit: Audit, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    report = audit({"main.tf": MSK})
     reword(monkeypatch)
     assert report.undecided
     assert all(re.fullmatch(r"xyzzy\d+", str(check.reason)) for check in report.undecided)
 
 
-def test_decision_by_wording_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_decision_by_wording_is_detected(audit: Audit, monkeypatch: pytest.MonkeyPatch) -> None:
     def by_wording(reason: Reason, key: str) -> bool:
         return str(reason).startswith(f"{key}: ")
 
     monkeypatch.setattr("kafkalint.model.facts.managed.is_about", by_wording)
     with pytest.raises(AssertionError, match="the wording changed a result"):
-        assert_independent_of_wording(partial(audit_files, PROJECTS["unknown default"]))
+        assert_independent_of_wording(partial(audit, PROJECTS["unknown default"]))

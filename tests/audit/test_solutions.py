@@ -1,4 +1,4 @@
-"""Edits are verified before a report is written, and only if it shows them."""
+"""Suggested edits are verified before a report is written, and only if the report shows them."""
 
 from __future__ import annotations
 
@@ -8,11 +8,12 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from directories import Tree
+from invocation import Cli
 from solved_reports import audit_with_edits
 
 from kafkalint import reporters
 from kafkalint.audit import Options, pipeline
-from kafkalint.cli import run
 from kafkalint.engine.findings import combined_solution
 
 SERVICE = """\
@@ -26,16 +27,15 @@ SERVICE = """\
 
 
 @pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path("compose.yml").write_text("services:\n" + "".join(map(SERVICE.format, (1, 2, 3))))
+def _project(tree: Tree) -> None:
+    tree({"compose.yml": "services:\n" + "".join(map(SERVICE.format, (1, 2, 3)))})
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({*reporters.names()} - {"html", "text"}))
-def test_report_that_offers_no_edit_reads_the_deployment_once(name: str) -> None:
+def test_report_that_offers_no_edit_reads_the_deployment_once(cli: Cli, name: str) -> None:
     with mock.patch.object(pipeline, "read", wraps=pipeline.read) as read:
-        assert run(["check", "--format", name]) == 1
+        assert cli("check", "--format", name).status == 1
     assert read.call_count == 1
 
 
@@ -49,8 +49,8 @@ def test_writing_a_report_with_edits_reads_nothing() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("option", "has_edits"), [("--full", False), ("--edits", True)])
-def test_json_has_edits_only_on_request(option: str, has_edits: bool) -> None:
-    run(["check", option, "--format", "text", "--format", "json=report.json"])
+def test_json_has_edits_only_on_request(cli: Cli, option: str, has_edits: bool) -> None:
+    cli("check", option, "--format", "text", "--format", "json=report.json")
     findings = json.loads(Path("report.json").read_text())["findings"]
     assert any(finding["edits"] for finding in findings) is has_edits
 

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Cli, audit_files
 from ready_clusters import ALL_UNKNOWN, example, open_requirements
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 
-Tree = Callable[[Mapping[str, str]], Path]
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 KAFKA = example("strimzi")["kafka.yaml"]
 TOPIC = """\
@@ -79,8 +79,8 @@ def with_open_bracket(content: str) -> str:
     return content + ("{{ name\n" if "{{" in content else "name: [\n")
 
 
-def audit() -> Report:
-    return audit_paths(["."], Options("auto", select=("guide",)))
+def audit_requirements(files: Mapping[str, str] | None = None) -> Report:
+    return audit_files(files, environment="auto", select=("guide",))
 
 
 def unreadable(report: Report) -> set[str]:
@@ -101,11 +101,11 @@ def test_broken_file_is_reported_and_decides_nothing(
     tree: Tree, files: dict[str, str], path: str, broken: Callable[[str], str]
 ) -> None:
     tree(files)
-    before = statuses(audit())
+    before = statuses(audit_requirements())
     assert "not-met" in before.values()
 
     tree({path: broken(files[path])})
-    report = audit()
+    report = audit_requirements()
 
     assert path in unreadable(report)
     assert bool(report.incomplete) is ("dev" not in path)
@@ -118,11 +118,9 @@ def test_broken_file_is_reported_and_decides_nothing(
     ("files", "path"), [(CHART, "bus/values-prod.yaml"), (TERRAFORM, "stack/envs/prod.tfvars")]
 )
 def test_defaults_do_not_stand_for_broken_production_values(
-    tree: Tree, files: dict[str, str], path: str
+    files: dict[str, str], path: str
 ) -> None:
-    tree({**files, path: with_conflict(files[path])})
-
-    report = audit()
+    report = audit_requirements({**files, path: with_conflict(files[path])})
 
     assert [report.environment_of(cluster).name for cluster in report.clusters] == ["development"]
 
@@ -136,17 +134,13 @@ def test_defaults_do_not_stand_for_broken_production_values(
         (ANSIBLE, "group_vars/all.yml", "directory: {{ base }}/data\n"),
     ],
 )
-def test_common_typing_error_is_reported(
-    tree: Tree, files: dict[str, str], path: str, content: str
-) -> None:
-    tree({**files, path: content})
-
-    assert unreadable(audit()) == {path}
+def test_common_typing_error_is_reported(files: dict[str, str], path: str, content: str) -> None:
+    assert unreadable(audit_requirements({**files, path: content})) == {path}
 
 
 def test_broken_topic_affects_only_its_own_cluster(tree: Tree) -> None:
     tree(example("strimzi"))
-    (cluster,) = audit().clusters
+    (cluster,) = audit_requirements().clusters
 
     tree({"teams/topic.yaml": with_conflict(TOPIC.replace("CLUSTER", "another"))})
     assert open_requirements() == {}
@@ -155,18 +149,16 @@ def test_broken_topic_affects_only_its_own_cluster(tree: Tree) -> None:
     assert open_requirements() == ALL_UNKNOWN
 
 
-def test_violation_in_a_valid_file_stands_but_is_not_edited(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_violation_in_a_valid_file_stands_but_is_not_edited(tree: Tree, cli: Cli) -> None:
     main = example("msk")["main.tf"].replace("replicas=2", "replicas=1")
     tree({"main.tf": main, "variables.tf": 'variable "name" {\n'})
 
     assert open_requirements() == {**ALL_UNKNOWN, "min-isr": "not-met"}
-    assert run(["fix", "--new"]) == 1
-    diff, messages = capsys.readouterr()
-    assert diff == ""
-    assert "first fix the syntax error at variables.tf:" in messages
-    assert "bug" not in messages
+    result = cli("fix", "--new")
+    assert result.status == 1
+    assert result.stdout == ""
+    assert "first fix the syntax error at variables.tf:" in result.stderr
+    assert "bug" not in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -179,16 +171,12 @@ def test_violation_in_a_valid_file_stands_but_is_not_edited(
         ("live/prod/vpc/terragrunt.hcl", 'terraform {\n  source = "../../../modules/vpc"\n'),
     ],
 )
-def test_templates_and_unrelated_files_get_no_notice(tree: Tree, path: str, content: str) -> None:
-    tree({**CHART, path: content})
-
-    assert unreadable(audit()) == set()
+def test_templates_and_unrelated_files_get_no_notice(path: str, content: str) -> None:
+    assert unreadable(audit_requirements({**CHART, path: content})) == set()
 
 
-def test_invalid_playbook_leaves_the_inventory_of_the_others(tree: Tree) -> None:
-    tree({**ANSIBLE, "users.yml": "- hosts: kafka\n  tasks: [\n"})
-
-    report = audit()
+def test_invalid_playbook_leaves_the_inventory_of_the_others() -> None:
+    report = audit_requirements({**ANSIBLE, "users.yml": "- hosts: kafka\n  tasks: [\n"})
 
     assert unreadable(report) == {"users.yml"}
     assert [len(cluster.nodes) for cluster in report.clusters] == [3]
@@ -197,7 +185,7 @@ def test_invalid_playbook_leaves_the_inventory_of_the_others(tree: Tree) -> None
 def test_unknown_expression_over_several_lines_is_one_value(tree: Tree) -> None:
     tree({**ANSIBLE, TEMPLATE: ANSIBLE[TEMPLATE] + "broker.rack={{\n  ansible_facts.zone\n}}\n"})
 
-    (cluster,) = audit().clusters
+    (cluster,) = audit_requirements().clusters
 
     assert cluster.nodes[0].settings["broker.rack"].data == "{{ ansible_facts.zone }}"
 
@@ -206,4 +194,4 @@ def test_broken_outputs_are_reported(tree: Tree) -> None:
     outputs = '{\n"clusterArn": "arn:aws:kafka:eu-west-1:111122223333:cluster/bus/1"\n}\n'
     tree({**example("vms", "vms"), "stack/outputs.json": with_conflict(outputs)})
 
-    assert unreadable(audit()) == {"stack/outputs.json"}
+    assert unreadable(audit_requirements()) == {"stack/outputs.json"}

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from unittest import mock
 
 import pytest
-from directories import commit, write
+from directories import Tree, commit
+from invocation import Cli
 
 from kafkalint.audit import base_revision
-from kafkalint.cli import run
 
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\n"
 FILES = {
@@ -33,22 +32,16 @@ FILES = {
     ],
 )
 def test_base_is_audited_only_for_related_changes(
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    path: str,
-    text: str,
-    is_related: bool,
-    is_committed: bool,
+    tree: Tree, cli: Cli, path: str, text: str, is_related: bool, is_committed: bool
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, FILES)
+    tree(FILES)
     base = commit()
-    write(tmp_path, {path: text})
+    tree({path: text})
     if is_committed:
         commit()
 
-    with mock.patch.object(base_revision, "audit_paths", wraps=base_revision.audit_paths) as audit:
-        status = run(["check", "--since", base, "--select", "replication-factor-below-two"])
+    with mock.patch.object(base_revision, "audit_paths", wraps=base_revision.audit_paths) as spy:
+        result = cli("check", "--since", base, "--select", "replication-factor-below-two")
 
-    assert audit.called is is_related
-    assert is_related or status == 0
+    assert spy.called is is_related
+    assert is_related or result.status == 0
