@@ -1,13 +1,12 @@
-"""Directories of Compose files, read as an audit reads them."""
+"""Fixtures that write Compose files and run the Compose reader on them."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 from textwrap import dedent
 
 import pytest
-from directories import claimed, write
+from directories import Tree, claimed
 
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Node
@@ -17,12 +16,12 @@ from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Reading]:
-    """`read({path: content})`: what the source makes of the files it claims of that directory.
+def read(tree: Tree) -> Callable[..., Reading]:
+    """Return a function that writes files and returns what the Compose reader finds in them.
 
-    With `named`, of these files alone; those in `beside` nobody asked for.
+    `named` limits the files passed to the reader. `beside` marks files as found nearby instead of
+    requested by the user.
     """
-    monkeypatch.chdir(tmp_path)
 
     def reader(
         files: Mapping[str, str],
@@ -31,7 +30,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Readi
         beside: set[str] = frozenset(),
     ) -> Reading:
         files = {path: dedent(content) for path, content in files.items()}
-        write(tmp_path, files)
+        tree(files)
         workspace = Files(variables, mask=without_secret)
         asked = files if named is None else {path: files[path] for path in files if path in named}
         return compose.read(claimed(compose, asked, workspace, beside), workspace)
@@ -41,7 +40,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Readi
 
 @pytest.fixture
 def read_one(read: Callable[..., Reading]) -> Callable[..., Cluster]:
-    """`read_one(text, **others)`: the only cluster of compose.yml."""
+    """Return a function that reads a text as compose.yml and returns its only cluster."""
 
     def reader(text: str, others: Mapping[str, str] | None = None, **options: object) -> Cluster:
         reading = read({"compose.yml": text, **(others or {})}, **options)
@@ -53,7 +52,7 @@ def read_one(read: Callable[..., Reading]) -> Callable[..., Cluster]:
 
 @pytest.fixture
 def broker(read_one: Callable[..., Cluster]) -> Callable[..., Node]:
-    """`broker(options)`: the node of a service with these lines beside its image."""
+    """Return a function that reads one Kafka service with the given YAML and returns its node."""
 
     def reader(
         options: str = "",

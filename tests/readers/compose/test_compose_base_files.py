@@ -1,4 +1,4 @@
-"""Base files that Docker rejects without an overlay."""
+"""Compose base files that are valid only when merged with an overlay file."""
 
 import pytest
 

@@ -1,13 +1,12 @@
-"""Several clusters in one file, one cluster in several files, and who belongs to which."""
+"""How Compose services are grouped into clusters, within one file and across files."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from textwrap import dedent
 
 import pytest
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.readers.assembly.join import assemble
 
 
@@ -42,7 +41,7 @@ def zookeeper(name, options=""):
 
 @pytest.fixture
 def clusters(read):
-    """The names of the nodes of each cluster of compose.yml."""
+    """Return a function that reads services and returns the node names of each cluster."""
 
     def of(*services):
         found = read({"compose.yml": "services:\n" + "".join(services)}).clusters
@@ -168,7 +167,7 @@ class TestZooKeeperMode:
         )
         assert found == [("k1", "k2"), ("other",)]
 
-    def test_an_open_address_with_one_ensemble_at_hand(self, read):
+    def test_unknown_address_with_only_one_ensemble(self, read):
         text = "services:\n" + zookeeper("zk") + zk_broker("k", 1, "'${ZK}:2181'")
         (cluster,) = read({"compose.yml": text}).clusters
         assert [node.name for node in cluster.nodes] == ["k", "zk"]
@@ -420,22 +419,24 @@ class TestSwarm:
         assert str(node.replicas.reason) == "one replica on every machine of the swarm"
 
 
-def test_server_audited_in_one_file_combination_is_not_reported_as_skipped(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_server_audited_in_one_file_combination_is_not_reported_as_skipped(audit: Audit) -> None:
     broker = "  kafka:\n    image: debezium/kafka:2.7\n    environment:\n"
-    (tmp_path / "docker-compose-zookeeper.yaml").write_text(
+    zookeeper_mode = (
         "services:\n  zookeeper: {image: 'debezium/zookeeper:2.7'}\n"
         f"{broker}      ZOOKEEPER_CONNECT: zookeeper:2181\n"
     )
-    (tmp_path / "docker-compose-cassandra.yaml").write_text(
+    kraft_mode = (
         f"services:\n{broker}      CLUSTER_ID: oh-sxaDRTcyAr6pFRbXyzA\n      NODE_ID: 1\n"
         "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093\n"
         "  cassandra: {image: 'debezium/example-cassandra:2.7', depends_on: [zookeeper]}\n"
     )
 
-    report = audit_paths(["."], Options())
+    files = {
+        "docker-compose-zookeeper.yaml": zookeeper_mode,
+        "docker-compose-cassandra.yaml": kraft_mode,
+    }
+
+    report = audit(files)
 
     assert [notice for notice in report.notices if notice.kind == "skipped"] == []
     assert "zookeeper" in {node.name for each in report.clusters for node in each.nodes}

@@ -1,19 +1,16 @@
-"""However files are combined, a broker has the variable that Compose's own loader gives it."""
+"""A broker's environment matches that from Docker Compose's loader, however files are merged."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import compose_loader
 import pytest
+from directories import Tree
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.values import Value, absent
 
 pytestmark = pytest.mark.conformance
 
-Tree = Callable[[Mapping[str, str]], Path]
 
 NAME = "KAFKA_SSL_CLIENT_AUTH"
 BASE, OVER = "compose.yml", "compose.override.yml"
@@ -26,27 +23,27 @@ def service(*options: str) -> str:
     return "services:\n  kafka:\n" + "".join(f"    {line}\n" for line in lines)
 
 
-def sets(value: str, *options: str) -> str:
+def with_mapping(value: str, *options: str) -> str:
     return service(*options, "environment:", "  KAFKA_NODE_ID: 1", f"  {NAME}: {value}")
 
 
-def lists(*items: str) -> str:
+def with_list(*items: str) -> str:
     return service("environment:", *(f"  - {item}" for item in ("KAFKA_NODE_ID=1", *items)))
 
 
-def others(*options: str) -> str:
+def without_setting(*options: str) -> str:
     return service(*options, "environment:", "  KAFKA_NODE_ID: 1")
 
 
-def reads(files: str = "conf/a.env") -> str:
-    return others(f"env_file: [{files}]")
+def with_env_file(files: str = "conf/a.env") -> str:
+    return without_setting(f"env_file: [{files}]")
 
 
-SAFE, OPEN = sets("required"), sets("none")
+SAFE, OPEN = with_mapping("required"), with_mapping("none")
 KNOWN = {
     "extends in an override": {BASE: SAFE, OVER: service(EXTENDS), "lib/a.yml": OPEN},
     "extends in both": {
-        BASE: others(EXTENDS),
+        BASE: without_setting(EXTENDS),
         OVER: service(EXTENDS.replace("a.yml", "b.yml")),
         "lib/a.yml": OPEN,
         "lib/b.yml": service(),
@@ -62,55 +59,64 @@ KNOWN = {
         "lib/b.yml": SAFE,
     },
     "!override of what is extended": {
-        BASE: others(EXTENDS).replace("environment:", "environment: !override"),
-        OVER: others(),
+        BASE: without_setting(EXTENDS).replace("environment:", "environment: !override"),
+        OVER: without_setting(),
         "lib/a.yml": SAFE,
     },
-    "!reset": {BASE: SAFE, OVER: sets("!reset null")},
-    "!reset over nothing": {BASE: sets("!reset required")},
-    "!reset below an override": {BASE: sets("!reset required"), OVER: others()},
-    "!reset in a list": {BASE: lists(f"!reset {NAME}=required")},
-    "!reset in a later list": {BASE: SAFE, OVER: lists(f"!reset {NAME}")},
-    "!reset of an env file": {BASE: reads("!reset conf/a.env"), "conf/a.env": REQUIRED},
-    "!reset of extends": {BASE: others(EXTENDS.replace(": ", ": !reset ", 1)), "lib/a.yml": SAFE},
-    "!reset of an anchor": {BASE: f"x-a: &a !reset {{{NAME}: required}}\n{others()}      <<: *a\n"},
-    "!reset of a merge": {BASE: SAFE, OVER: f"{others()}      <<: !reset {{}}\n"},
-    "!reset of all": {BASE: SAFE, OVER: f'{others()}      "*": !reset null\n'},
-    "name from a variable": {BASE: lists(f"{NAME}=required", f"${{X:-{NAME}}}=none")},
-    "item from a variable": {BASE: lists(f"{NAME}=required", "${X}"), ".env": f"X={NONE}"},
-    "blank before a name": {BASE: lists(f"\xa0{NAME}=required")},
-    "name alone in .env": {BASE: sets("${X:-required}"), ".env": "X=none\nX\n"},
+    "!reset": {BASE: SAFE, OVER: with_mapping("!reset null")},
+    "!reset over nothing": {BASE: with_mapping("!reset required")},
+    "!reset below an override": {BASE: with_mapping("!reset required"), OVER: without_setting()},
+    "!reset in a list": {BASE: with_list(f"!reset {NAME}=required")},
+    "!reset in a later list": {BASE: SAFE, OVER: with_list(f"!reset {NAME}")},
+    "!reset of an env file": {BASE: with_env_file("!reset conf/a.env"), "conf/a.env": REQUIRED},
+    "!reset of extends": {
+        BASE: without_setting(EXTENDS.replace(": ", ": !reset ", 1)),
+        "lib/a.yml": SAFE,
+    },
+    "!reset of an anchor": {
+        BASE: f"x-a: &a !reset {{{NAME}: required}}\n{without_setting()}      <<: *a\n"
+    },
+    "!reset of a merge": {BASE: SAFE, OVER: f"{without_setting()}      <<: !reset {{}}\n"},
+    "!reset of all": {BASE: SAFE, OVER: f'{without_setting()}      "*": !reset null\n'},
+    "name from a variable": {BASE: with_list(f"{NAME}=required", f"${{X:-{NAME}}}=none")},
+    "item from a variable": {BASE: with_list(f"{NAME}=required", "${X}"), ".env": f"X={NONE}"},
+    "blank before a name": {BASE: with_list(f"\xa0{NAME}=required")},
+    "name alone in .env": {BASE: with_mapping("${X:-required}"), ".env": "X=none\nX\n"},
     "env file sees .env first": {
-        BASE: reads(),
+        BASE: with_env_file(),
         "conf/a.env": f"X=required\n{NAME}=$X\n",
         ".env": "X=none\n",
     },
     "env file sees the environment": {
-        BASE: f"{reads()}      X: none\n",
+        BASE: f"{with_env_file()}      X: none\n",
         "conf/a.env": f"X=required\n{NAME}=$X\n",
     },
     "env file sees earlier ones": {
-        BASE: reads("conf/a.env, conf/b.env"),
+        BASE: with_env_file("conf/a.env, conf/b.env"),
         "conf/a.env": "X=none\n",
         "conf/b.env": f"{NAME}=${{X:-required}}\n",
     },
     "env file twice": {
-        BASE: reads("conf/a.env, conf/b.env, conf/a.env"),
+        BASE: with_env_file("conf/a.env, conf/b.env, conf/a.env"),
         "conf/a.env": REQUIRED,
         "conf/b.env": NONE,
     },
 }
 UNKNOWN = {
-    "name alone in an env file": {BASE: reads(), "conf/a.env": REQUIRED + NAME, ".env": NONE},
-    "null in an override": {BASE: SAFE, OVER: sets("")},
-    "null over an env file": {BASE: sets("", "env_file: a.env"), "a.env": REQUIRED},
-    "!reset over a list": {BASE: lists(f"{NAME}=none"), OVER: sets("!reset null")},
-    "open name": {BASE: lists(f"{NAME}=required", f"{NAME}${{X}}=none")},
+    "name alone in an env file": {
+        BASE: with_env_file(),
+        "conf/a.env": REQUIRED + NAME,
+        ".env": NONE,
+    },
+    "null in an override": {BASE: SAFE, OVER: with_mapping("")},
+    "null over an env file": {BASE: with_mapping("", "env_file: a.env"), "a.env": REQUIRED},
+    "!reset over a list": {BASE: with_list(f"{NAME}=none"), OVER: with_mapping("!reset null")},
+    "open name": {BASE: with_list(f"{NAME}=required", f"{NAME}${{X}}=none")},
 }
 
 
 def setting() -> Value[str]:
-    clusters = audit_paths(["."], Options()).clusters
+    clusters = audit_files().clusters
     (node,) = (each for cluster in clusters for each in cluster.nodes if each.name == "kafka")
     return node.settings.get("ssl.client.auth", absent())
 
@@ -130,13 +136,13 @@ def test_shell_or_version_dependent_value_is_unknown(tree: Tree, files: dict[str
     assert not setting().is_absent
 
 
-def test_quotes_hold_no_lines_together_in_a_raw_env_file(tree: Tree) -> None:
-    """Only the command `docker compose` has this format, and its loader alone does not."""
+def test_quotes_do_not_join_lines_in_a_raw_env_file(tree: Tree) -> None:
+    """Only the `docker compose` command supports `format: raw`, so the loader is not compared."""
     text = f'{REQUIRED}A="\n{NONE}B="\n'
-    tree({BASE: reads("{path: conf/a.env, format: raw}"), "conf/a.env": text})
+    tree({BASE: with_env_file("{path: conf/a.env, format: raw}"), "conf/a.env": text})
     assert setting().data == "none"
 
 
-def test_extends_in_a_later_document_is_not_silently_merged_otherwise(tree: Tree) -> None:
-    tree({BASE: f"{SAFE}---\n{service(EXTENDS)}", "lib/a.yml": OPEN})
-    assert "unreadable" in {each.kind for each in audit_paths(["."], Options()).notices}
+def test_extends_in_a_later_document_is_not_silently_merged_otherwise(audit: Audit) -> None:
+    files = {BASE: f"{SAFE}---\n{service(EXTENDS)}", "lib/a.yml": OPEN}
+    assert "unreadable" in {each.kind for each in audit(files).notices}

@@ -1,4 +1,4 @@
-"""Everything else that is said about how a broker's container is run."""
+"""The image and the runtime options of a broker's Compose service."""
 
 from __future__ import annotations
 
@@ -114,7 +114,7 @@ class TestImage:
         image = read_one(text).nodes[0].container.image
         assert image.reference.is_unknown and image.tag.is_unknown
 
-    def test_an_open_tag_leaves_the_repository_known(self, broker):
+    def test_unknown_tag_leaves_the_repository_known(self, broker):
         node = broker("environment: {KAFKA_BROKER_ID: 1}", image="confluentinc/cp-kafka:${TAG}")
         image = node.container.image
         assert (image.repository, image.family) == ("confluentinc/cp-kafka", "cp-kafka")
@@ -130,7 +130,7 @@ class TestImage:
             "7.6.1",
         )
 
-    def test_an_open_image_is_a_broker_where_its_variables_are(self, broker):
+    def test_unknown_image_with_broker_variables_is_a_broker(self, broker):
         node = broker("environment: {KAFKA_PROCESS_ROLES: broker}", image="${IMAGE}")
         assert node.settings["process.roles"].data == "broker"
         assert (

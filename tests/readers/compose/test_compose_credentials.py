@@ -1,4 +1,4 @@
-"""The JAAS file of a container, and which values stand in the file itself."""
+"""A container's JAAS file, and which credentials are written literally in the Compose file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Brokers that a command starts with a file, and images that a project builds itself."""
+"""Compose brokers that start from a properties file or from a locally built image."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A broker is known however its file, its image or its variables are written."""
+"""A broker is detected however its Compose file, image or variables are written."""
 
 from __future__ import annotations
 

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from pathlib import Path
+from directories import Tree
+from invocation import Audit
 
-import pytest
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
 from kafkalint.model.facts.nodes import broker_count
 
 TASKS = """\
@@ -33,10 +30,8 @@ TASKS = """\
 """
 
 
-def test_task_creates_one_broker_per_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"site.yml": TASKS})
-    report = audit_paths(["."], Options())
+def test_task_creates_one_broker_per_host(audit: Audit) -> None:
+    report = audit({"site.yml": TASKS})
 
     (cluster,) = report.clusters
     assert not report.notices
@@ -75,12 +70,8 @@ jobs:
 """
 
 
-def test_a_service_of_a_job_only_has_to_work(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {".github/workflows/ci.yml": WORKFLOW})
-    report = audit_paths(["."], Options())
+def test_a_service_of_a_job_only_has_to_work(audit: Audit) -> None:
+    report = audit({".github/workflows/ci.yml": WORKFLOW})
 
     (cluster,) = report.clusters
     assert not report.notices
@@ -90,15 +81,12 @@ def test_a_service_of_a_job_only_has_to_work(
     assert {finding.severity.word for finding in report.findings if finding.requirements} == {"low"}
 
 
-def test_a_job_in_a_container_finds_the_broker_by_its_name(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_a_job_in_a_container_finds_the_broker_by_its_name(tree: Tree, audit: Audit) -> None:
     text = WORKFLOW.replace("PLAINTEXT://localhost", "PLAINTEXT://kafka")
     in_container = text.replace("  test:\n", "  test:\n    container: golang\n")
-    write(tmp_path, {".github/workflows/on-host.yml": text})
-    write(tmp_path, {".github/workflows/in-container.yml": in_container})
-    report = audit_paths(["."], Options())
+    tree({".github/workflows/on-host.yml": text})
+    tree({".github/workflows/in-container.yml": in_container})
+    report = audit()
 
     findings = [each for each in report.findings if each.rule.id == "published-port-not-advertised"]
     assert [each.locations[0].path for each in findings] == [".github/workflows/on-host.yml"]

@@ -1,4 +1,4 @@
-"""The environment of a broker's container, in both spellings and from env files."""
+"""A broker container's environment, as a mapping, as a list and from env files."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class TestInherited:
         assert node.settings["ssl.endpoint.identification.algorithm"].data == ""
 
 
-class TestPlaces:
+class TestLocations:
     def test_an_entry_points_to_its_key_and_value(self, broker):
         (origin,) = broker("environment:\n  KAFKA_BROKER_ID: 12").settings["broker.id"].origins
         assert origin.span == (5, 7, 5, 26)

@@ -1,6 +1,8 @@
-"""Compose's own interpolation, and what stays open in a text."""
+"""Compose's `${VAR}` interpolation, including variables that stay unresolved."""
 
 from __future__ import annotations
+
+from pathlib import Path
 
 import pytest
 
@@ -118,6 +120,6 @@ class TestInAProject:
         found = self.value(broker(self.ENVIRONMENT))
         assert (found.data, found.is_known) == ("${RF}", True)
 
-    def test_directory_named_env_is_ignored(self, broker, tmp_path):
-        (tmp_path / ".env").mkdir()
+    def test_directory_named_env_is_ignored(self, broker):
+        Path(".env").mkdir()
         assert self.value(broker(self.ENVIRONMENT)).data == "${RF}"

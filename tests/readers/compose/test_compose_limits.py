@@ -1,4 +1,4 @@
-"""A few lines that stand for more than any machine holds cost little, and are reported."""
+"""Compose files that expand exponentially are read within limits, and the limit is reported."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ pytestmark = pytest.mark.conformance
 BROKER = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n"
 
 
-def doubling(name: str, levels: int) -> str:
-    """Variables, each of which is ten times the one before."""
+def expanding_variables(name: str, levels: int) -> str:
+    """Return an env file in which each variable is ten times as long as the previous one."""
     lines = [f"{name}0=xxxxxxxxxx"]
     lines += [f"{name}{n}=" + f"${{{name}{n - 1}}}" * 10 for n in range(1, levels)]
     return "\n".join(lines) + "\n"
@@ -30,7 +30,7 @@ def nodes(reading):
 def test_variables_that_repeat_each_other_end_at_the_budget(read):
     files = {
         "compose.yml": BROKER + "    environment:\n      KAFKA_LOG_DIRS: ${A9}\n",
-        ".env": doubling("A", 10),
+        ".env": expanding_variables("A", 10),
         "other/compose.yml": BROKER,
     }
     reading = read(files)
@@ -42,11 +42,12 @@ def test_variables_that_repeat_each_other_end_at_the_budget(read):
 
 def test_an_env_file_that_hides_the_image_behind_the_budget_is_reported(read):
     content = "services:\n  q:\n    image: ${A9}\n"
-    assert unreadable(read({"compose.yml": content, ".env": doubling("A", 10)})) == [(".env", 7)]
+    files = {"compose.yml": content, ".env": expanding_variables("A", 10)}
+    assert unreadable(read(files)) == [(".env", 7)]
 
 
 def test_a_dockerfile_that_hides_the_image_behind_a_limit_is_reported(read):
-    variables = doubling("A", 10).replace("A", "ENV A", 1).replace("\nA", "\nENV A")
+    variables = expanding_variables("A", 10).replace("A", "ENV A", 1).replace("\nA", "\nENV A")
     files = {
         "compose.yml": "services:\n  q:\n    build: .\n",
         "Dockerfile": f"FROM apache/kafka:4.1.0\n{variables}",

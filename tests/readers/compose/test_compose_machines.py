@@ -1,10 +1,12 @@
-"""A Compose file is one machine, unless it shows that it may be started on several."""
+"""A Compose file's brokers share one host, unless their addresses suggest several hosts."""
 
 from __future__ import annotations
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 VOTERS = "1@10.0.1.5:9093,2@10.0.2.5:9093,3@10.0.3.5:9093"
 ONE_HOST = {"single-host-deployment", "host-port-conflict", "storage-shared-between-brokers"}
@@ -29,18 +31,12 @@ def service(number, advertised, voters=VOTERS):
 """
 
 
-@pytest.fixture
-def audit(tree):
-    """The status of each requirement, and the rules that have findings."""
-
-    def of(*services):
-        tree({"compose.yml": "services:\n" + "".join(services)})
-        report = audit_paths(["."], Options())
-        (cluster,) = report.clusters
-        statuses = {key: item.status for key, item in report.checklist_of(cluster).items()}
-        return statuses, {finding.rule.id for finding in report.findings}
-
-    return of
+def audit_services(*services):
+    """Return the status of each requirement, and the ids of the rules that have findings."""
+    report = audit_files({"compose.yml": "services:\n" + "".join(services)})
+    (cluster,) = report.clusters
+    statuses = {key: item.status for key, item in report.checklist_of(cluster).items()}
+    return statuses, {finding.rule.id for finding in report.findings}
 
 
 @pytest.mark.parametrize(
@@ -52,8 +48,8 @@ def audit(tree):
         ("PLAINTEXT://kafka#:9092,SSL://mq#.example.com:9094", "unknown"),
     ],
 )
-def test_brokers_that_advertise_different_machines_share_no_host(audit, advertised, zones):
-    statuses, rules = audit(*(service(number, advertised) for number in (1, 2, 3)))
+def test_brokers_that_advertise_different_machines_share_no_host(advertised, zones):
+    statuses, rules = audit_services(*(service(number, advertised) for number in (1, 2, 3)))
 
     assert statuses["zones"] == zones
     assert not rules & ONE_HOST
@@ -69,38 +65,38 @@ def test_brokers_that_advertise_different_machines_share_no_host(audit, advertis
         "PLAINTEXT://10.0.0.5:909#,SSL://mq#.example.com:9094",
     ],
 )
-def test_other_brokers_share_one_host(audit, advertised):
-    statuses, rules = audit(*(service(number, advertised) for number in (1, 2, 3)))
+def test_other_brokers_share_one_host(advertised):
+    statuses, rules = audit_services(*(service(number, advertised) for number in (1, 2, 3)))
 
     assert statuses["zones"] == "not-met"
     assert rules >= ONE_HOST
 
 
 @pytest.mark.parametrize("voters", ["${VOTERS}", "1@kafka1:9093,${OTHERS}", "<voters>"])
-def test_placeholder_for_the_voters_leaves_nodes_and_machines_unknown(audit, voters):
-    statuses, rules = audit(service(1, "PLAINTEXT://kafka#:9092", voters))
+def test_placeholder_for_the_voters_leaves_nodes_and_machines_unknown(voters):
+    statuses, rules = audit_services(service(1, "PLAINTEXT://kafka#:9092", voters))
 
     assert (statuses["quorum"], statuses["zones"]) == ("unknown", "unknown")
     assert "rf-exceeds-brokers" not in rules
 
 
-def test_racks_do_not_prove_zones_if_the_machines_are_unknown(audit):
+def test_racks_do_not_prove_zones_if_the_machines_are_unknown():
     services = (service(number, "PLAINTEXT://kafka#:9092", "${VOTERS}") for number in (1, 2, 3))
-    statuses, _ = audit(*services)
+    statuses, _ = audit_services(*services)
 
     assert statuses["zones"] == "unknown"
 
 
-def test_placeholder_for_the_host_of_the_only_voter_is_still_one_node(audit):
-    statuses, _ = audit(service(1, "PLAINTEXT://kafka#:9092", "1@${HOST}:9093"))
+def test_placeholder_for_the_host_of_the_only_voter_is_still_one_node():
+    statuses, _ = audit_services(service(1, "PLAINTEXT://kafka#:9092", "1@${HOST}:9093"))
 
     assert (statuses["quorum"], statuses["zones"]) == ("not-met", "not-met")
 
 
-def test_voters_with_service_names_may_share_a_host_that_has_several_names(audit):
+def test_voters_with_service_names_may_share_a_host_that_has_several_names():
     voters = "1@kafka1:9093,2@kafka2:9093,3@kafka3:9093"
     advertised = "PLAINTEXT://mq#.example.com:9092"
 
-    statuses, _ = audit(*(service(number, advertised, voters) for number in (1, 2, 3)))
+    statuses, _ = audit_services(*(service(number, advertised, voters) for number in (1, 2, 3)))
 
     assert statuses["zones"] == "unknown"

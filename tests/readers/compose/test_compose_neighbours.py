@@ -1,4 +1,4 @@
-"""Compose files that are started by themselves and reach one another's services."""
+"""Separate Compose projects whose services connect to each other."""
 
 from __future__ import annotations
 

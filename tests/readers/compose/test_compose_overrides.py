@@ -1,4 +1,4 @@
-"""Which files are run together: overrides, overlays, includes and extended services."""
+"""How Compose files are merged: overrides, overlays, `include` and `extends`."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ services:
 """
 
 
-def only(reading):
+def only_cluster(reading):
     assert len(reading.clusters) == 1, [cluster.id for cluster in reading.clusters]
     return reading.clusters[0]
 
@@ -40,27 +40,27 @@ class TestOverride:
         ],
     )
     def test_override_is_merged_with_default_file(self, read, base, override):
-        cluster = only(read({f"infra/{base}": BROKER, f"infra/{override}": self.OVER}))
+        cluster = only_cluster(read({f"infra/{base}": BROKER, f"infra/{override}": self.OVER}))
         assert cluster.files == (f"infra/{base}", f"infra/{override}")
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
         assert kafka(cluster).settings["broker.id"].data == "1"
 
     def test_a_value_points_to_the_file_that_sets_it(self, read):
         files = {"compose.yml": BROKER, "compose.override.yml": self.OVER}
-        node = kafka(only(read(files)))
+        node = kafka(only_cluster(read(files)))
         assert node.anchor.path == "compose.yml"
         assert node.settings["min.insync.replicas"].origins[0].path == "compose.override.yml"
         assert node.settings["broker.id"].origins[0].path == "compose.yml"
 
     def test_override_applies_when_only_base_is_requested(self, read):
         files = {"compose.yml": BROKER, "compose.override.yml": self.OVER}
-        cluster = only(read(files, named={"compose.yml"}))
+        cluster = only_cluster(read(files, named={"compose.yml"}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
 
     def test_a_file_of_another_name_has_no_override(self, read):
         files = {"kafka.yml": BROKER, "kafka.override.yml": self.OVER.replace("environment", "x-e")}
         reading = read(files, named={"kafka.yml"})
-        assert only(reading).files == ("kafka.yml",)
+        assert only_cluster(reading).files == ("kafka.yml",)
 
     def test_only_one_default_file_is_used(self, read):
         files = {
@@ -91,7 +91,7 @@ class TestMerge:
     def over(self, read, options):
         lines = "".join(f"    {line}\n" for line in options.strip("\n").split("\n"))
         text = f"services:\n  kafka:\n{lines}"
-        return kafka(only(read({"compose.yml": self.BASE, "compose.override.yml": text})))
+        return kafka(only_cluster(read({"compose.yml": self.BASE, "compose.override.yml": text})))
 
     def test_a_list_and_a_mapping_of_variables_merge_by_name(self, read):
         node = self.over(read, "environment:\n  KAFKA_BROKER_ID: 2\n  KAFKA_BROKER_RACK: a")
@@ -103,7 +103,7 @@ class TestMerge:
         node = self.over(read, 'ports: ["9092:9092", "9094:9094"]')
         assert [port.published.data for port in node.container.ports] == [9092, 9093, 9094]
 
-    def test_volumes_are_one_for_each_place(self, read):
+    def test_volumes_are_merged_by_target(self, read):
         node = self.over(read, 'volumes: ["other:/var/lib/kafka/data"]')
         found = {m.target.data: m.source.data for m in node.container.mounts}
         assert found["/var/lib/kafka/data"].endswith("other")
@@ -123,7 +123,7 @@ class TestMerge:
     def test_reset_takes_away(self, read):
         node = self.over(read, "ports: !reset []\nenvironment:\n  KAFKA_BROKER_ID: !reset null")
         assert node.container.ports == ()
-        assert not node.settings["broker.id"].is_known  # Compose takes none from a list
+        assert not node.settings["broker.id"].is_known  # Compose ignores it in a list
 
     def test_override_replaces_whole(self, read):
         node = self.over(read, 'ports: !override ["9099:9099"]')
@@ -136,7 +136,7 @@ class TestMerge:
 
 
 class TestOverlay:
-    """A file that Compose refuses by itself is laid over one that has what it lacks."""
+    """A Compose file that is invalid alone is merged with a base file that completes it."""
 
     PROD = """\
         services:
@@ -160,18 +160,18 @@ class TestOverlay:
 
     def test_base_is_found_from_requested_overlay(self, read):
         files = {"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD}
-        cluster = only(read(files, named={"docker-compose.prod.yml"}))
+        cluster = only_cluster(read(files, named={"docker-compose.prod.yml"}))
         assert cluster.files == ("docker-compose.yml", "docker-compose.prod.yml")
 
     def test_unrequested_sibling_overlay_is_skipped(self, read):
         files = {"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD}
-        cluster = only(read(files, beside={"docker-compose.prod.yml"}))
+        cluster = only_cluster(read(files, beside={"docker-compose.prod.yml"}))
         assert cluster.files == ("docker-compose.yml",)
         reading = read(files, beside={"docker-compose.yml"})
         assert len(reading.clusters) == 2
 
     def test_omitted_values_are_unknown_without_base(self, read):
-        cluster = only(read({"docker-compose.prod.yml": self.PROD}))
+        cluster = only_cluster(read({"docker-compose.prod.yml": self.PROD}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
         assert (
             str(kafka(cluster).incomplete_reason)
@@ -212,7 +212,7 @@ class TestOverlay:
         text = BROKER.replace(
             "    environment:", "    depends_on:\n      ldap: {}\n    environment:"
         )
-        cluster = only(read({"kafka.yml": text}))
+        cluster = only_cluster(read({"kafka.yml": text}))
         assert (
             str(cluster.gaps.unknown_nodes_reason)
             == "this is an override file, and its base file was not read"
@@ -224,7 +224,7 @@ class TestOverlay:
             "docker-compose.yml": BROKER + "  app:\n    image: app:1\n",
             "docker-compose.dev.yml": "services:\n  app:\n    environment: [KAFKA=kafka:9092]\n",
         }
-        assert only(read(files)).files == ("docker-compose.yml",)
+        assert only_cluster(read(files)).files == ("docker-compose.yml",)
 
     def test_disabled_service_is_not_a_broker(self, read):
         files = {
@@ -237,14 +237,14 @@ class TestOverlay:
                     entrypoint: ["echo", "zookeeper is disabled"]
                 """,
         }
-        assert only(read(files)).files == ("docker-compose.yml",)
+        assert only_cluster(read(files)).files == ("docker-compose.yml",)
 
 
 class TestInclude:
     def test_include_supports_short_and_long_syntax(self, read):
         for include in ("- kafka/broker.yml", "- path: kafka/broker.yml"):
             files = {"compose.yml": f"include:\n{include}\n", "kafka/broker.yml": BROKER}
-            cluster = only(read(files))
+            cluster = only_cluster(read(files))
             assert cluster.files == ("compose.yml", "kafka/broker.yml")
             assert cluster.id.startswith("kafka/broker.yml#")
 
@@ -261,9 +261,9 @@ class TestInclude:
                     environment: {KAFKA_NODE_ID: "${ID}", KAFKA_BROKER_RACK: "${RACK}"}
                 """,
         }
-        node = kafka(only(read(files)))
+        node = kafka(only_cluster(read(files)))
         assert node.settings["node.id"].data == "4"
-        assert node.settings["broker.rack"].data == "outer"  # what includes it goes before
+        assert node.settings["broker.rack"].data == "outer"  # the including file wins
         assert node.container.mounts[0].source.data == "kafka/secrets"
 
     def test_include_supports_project_directory_and_env_file(self, read):
@@ -283,7 +283,7 @@ class TestInclude:
                     environment: {KAFKA_NODE_ID: "${ID}"}
                 """,
         }
-        node = kafka(only(read(files)))
+        node = kafka(only_cluster(read(files)))
         assert node.settings["node.id"].data == "9"
         assert node.container.mounts[0].source.data == "deploy/secrets"
 
@@ -293,7 +293,7 @@ class TestInclude:
             "a.yml": BROKER,
             "b.yml": "services: {kafka: {environment: {KAFKA_MIN_INSYNC_REPLICAS: 2}}}\n",
         }
-        assert kafka(only(read(files))).settings["min.insync.replicas"].data == "2"
+        assert kafka(only_cluster(read(files))).settings["min.insync.replicas"].data == "2"
 
     def test_include_cycle_is_read_once_and_reported(self, read):
         files = {
@@ -301,13 +301,13 @@ class TestInclude:
             "other.yml": "include: [compose.yml]\nservices:\n  app:\n    image: app:1\n",
         }
         reading = read(files, named={"compose.yml"})
-        assert only(reading).files == ("compose.yml", "other.yml")
+        assert only_cluster(reading).files == ("compose.yml", "other.yml")
         assert [notice.message for notice in reading.notices] == ["compose.yml includes itself"]
 
     def test_a_file_that_is_not_here_may_hold_more_nodes(self, read):
         reading = read({"compose.yml": f"include: [more.yml]\n{BROKER}"})
         assert (
-            str(only(reading).gaps.unknown_nodes_reason)
+            str(only_cluster(reading).gaps.unknown_nodes_reason)
             == "more.yml, named in include, does not exist"
         )
         assert [(n.kind, n.line) for n in reading.notices] == [("unresolved", 1)]
@@ -342,7 +342,7 @@ class TestExtends:
     scale: 1
     deploy: {replicas: 1}
 """
-        assert [n.name for n in only(read({"compose.yml": text})).nodes] == ["kafka"]
+        assert [n.name for n in only_cluster(read({"compose.yml": text})).nodes] == ["kafka"]
 
     def test_a_service_of_another_file_with_paths_from_there(self, read):
         files = {
@@ -354,7 +354,7 @@ class TestExtends:
                 """,
             "common/base.yml": self.COMMON,
         }
-        cluster = only(read(files))
+        cluster = only_cluster(read(files))
         assert cluster.files == ("app/compose.yml", "common/base.yml")
         node = kafka(cluster)
         assert node.settings["min.insync.replicas"].origins[0].path == "common/base.yml"
@@ -392,7 +392,8 @@ class TestExtends:
             """
         reading = read({"compose.yml": text})
         assert [notice.message for notice in reading.notices] == [message]
-        assert str(kafka(only(reading)).incomplete_reason) == message.removeprefix("kafka: ")
+        reason = kafka(only_cluster(reading)).incomplete_reason
+        assert str(reason) == message.removeprefix("kafka: ")
 
     def test_a_circle_over_files_ends(self, read):
         service = (

@@ -1,4 +1,4 @@
-"""Published ports and mounts, in all their spellings."""
+"""Published ports and volume mounts of Compose services, in short and long syntax."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class TestPorts:
         assert published(broker(f"ports:\n- {written}")) == meant
 
     @pytest.mark.parametrize("written", ["${PORT}:9092", "${PORT:?set it}:9092"])
-    def test_an_open_variable_leaves_its_own_part_unknown(self, broker, written):
+    def test_unresolved_variable_leaves_only_its_part_unknown(self, broker, written):
         (port,) = broker(f"ports: ['{written}']").container.ports
         assert port.target.data == 9092
         assert port.published.is_unknown
@@ -104,7 +104,7 @@ class TestVolumes:
         assert mounts(first.nodes[0]) == [("volume", "one_data", "/d")]
         assert mounts(second.nodes[0]) == [("volume", "two_data", "/d")]
 
-    def test_an_open_source_is_unknown_and_still_a_mount(self, broker):
+    def test_unresolved_source_is_unknown_and_still_a_mount(self, broker):
         node = broker("volumes: ['${DATA:?set}/kafka:/var/lib/kafka', '${VOLUME}:/d']")
         assert [m.kind for m in node.container.mounts] == ["bind", "volume"]
         assert all(m.source.is_unknown and m.target.is_known for m in node.container.mounts)

@@ -1,4 +1,4 @@
-"""Which files are Compose files, what is said of those that cannot be read, and templates."""
+"""Detection of Compose files and templates, and the notices for unreadable ones."""
 
 from __future__ import annotations
 
@@ -149,7 +149,7 @@ FILES = {
 
 
 class TestClaims:
-    def test_no_file_is_left_out_that_reading_makes_something_of(self, read, tmp_path, monkeypatch):
+    def test_every_file_that_contributes_to_a_cluster_is_claimed(self, read):
         contents = {path: dedent(text) for path, text in FILES.items()}
         reading = read(FILES)
         everything = Files()
@@ -189,7 +189,7 @@ class TestClaims:
         ),
         env=st.sampled_from(["", ", environment: [KAFKA_PROCESS_ROLES=broker]", ", env_file: a"]),
     )
-    def test_every_compose_shape_is_claimed(self, tmp_path, monkeypatch, name, image, style, env):
+    def test_every_compose_shape_is_claimed(self, tmp_path, name, image, style, env):
         text = style.format(f"{name}: {{image: '{image}'{env}}}")
         path = tmp_path / "compose.yml"
         path.write_text(text)
@@ -211,7 +211,7 @@ PIECES = st.sampled_from(
 @pytest.mark.slow
 @settings(max_examples=300, suppress_health_check=SUPPRESSED)
 @given(st.lists(PIECES, max_size=40).map("".join))
-def test_nothing_makes_it_raise(tmp_path, text):
+def test_arbitrary_text_raises_no_exception(tmp_path, text):
     path = tmp_path / "compose.yml"
     path.write_text("services:\n  kafka:\n    image: apache/kafka\n    " + text)
     workspace = Files(boundary=Boundary([str(tmp_path)]))
@@ -237,7 +237,7 @@ KEYS = st.sampled_from(
 @pytest.mark.slow
 @settings(max_examples=300, suppress_health_check=SUPPRESSED)
 @given(st.dictionaries(KEYS, VALUES, max_size=6), st.dictionaries(KEYS, VALUES, max_size=6))
-def test_options_of_any_shape_make_no_trouble(tmp_path, base, over):
+def test_options_of_any_shape_raise_no_exception(tmp_path, base, over):
     import json
 
     (tmp_path / "compose.yml").write_text(

@@ -1,4 +1,4 @@
-"""Brokers and ZooKeeper servers are told from everything that looks like them."""
+"""Brokers and ZooKeeper servers are distinguished from similar Compose services."""
 
 from __future__ import annotations
 
@@ -20,8 +20,10 @@ services:
 
 @pytest.fixture
 def role(read_one):
-    """The role that a service beside a broker gets: "kafka", "zookeeper", a related service's,
-    ""."""
+    """Return a function that adds a service next to a broker and returns its detected role.
+
+    The role is "kafka", "zookeeper", the role of a related service, or "" for none.
+    """
 
     def of(service):
         cluster = read_one(KAFKA + "  other:\n" + indent(service.strip("\n") + "\n", "    "))

@@ -1,4 +1,4 @@
-"""ZooKeeper servers that Kafka has nothing to do with."""
+"""ZooKeeper servers that only other software uses are skipped."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ EXPORTER = (
 
 
 @pytest.fixture
-def judged(read):
-    """The clusters' nodes, and the lines of what is said not to be judged."""
+def read_services(read):
+    """Return a function that reads services and returns node names and skipped line numbers."""
 
     def of(*services):
         reading = read({"compose.yml": "services:\n" + "".join(services)})
@@ -40,18 +40,18 @@ def judged(read):
 
 
 @pytest.mark.parametrize("user", [PINOT, APP, NAMING])
-def test_zookeeper_of_another_service_is_skipped_beside_kraft(judged, user):
-    assert judged(ZOOKEEPER, KRAFT, user) == ([("kafka",)], [2])
+def test_zookeeper_of_another_service_is_skipped_beside_kraft(read_services, user):
+    assert read_services(ZOOKEEPER, KRAFT, user) == ([("kafka",)], [2])
 
 
 @pytest.mark.parametrize("user", [PINOT, APP, NAMING])
-def test_zookeeper_of_another_service_is_skipped_without_brokers(judged, user):
-    assert judged(ZOOKEEPER, user) == ([], [2])
+def test_zookeeper_of_another_service_is_skipped_without_brokers(read_services, user):
+    assert read_services(ZOOKEEPER, user) == ([], [2])
 
 
 @pytest.mark.parametrize("beside", ["", EXPORTER, REGISTRY, REGISTRY + APP])
-def test_zookeeper_may_have_external_brokers(judged, beside):
-    assert judged(ZOOKEEPER, beside) == ([("zk",)], [])
+def test_zookeeper_may_have_external_brokers(read_services, beside):
+    assert read_services(ZOOKEEPER, beside) == ([("zk",)], [])
 
 
 @pytest.mark.parametrize(
@@ -68,9 +68,9 @@ def test_zookeeper_may_have_external_brokers(judged, beside):
         "keeper:2181",
     ],
 )
-def test_address_in_a_command_links_zookeeper_to_another_service(judged, text):
+def test_address_in_a_command_links_zookeeper_to_another_service(read_services, text):
     app = f"  app: {{image: 'example.com/app:1', command: '--at={text}'}}\n"
-    assert judged(SHARED, app) == ([], [2])
+    assert read_services(SHARED, app) == ([], [2])
 
 
 @pytest.mark.parametrize(
@@ -86,14 +86,14 @@ def test_address_in_a_command_links_zookeeper_to_another_service(judged, text):
         "zk: none",
     ],
 )
-def test_similar_name_does_not_link_zookeeper(judged, text):
+def test_similar_name_does_not_link_zookeeper(read_services, text):
     app = f"  app: {{image: 'example.com/app:1', command: '--at={text}'}}\n"
-    assert judged(SHARED, app) == ([("zk",)], [])
+    assert read_services(SHARED, app) == ([("zk",)], [])
 
 
-def test_a_broker_that_may_need_it_keeps_it(judged):
+def test_a_broker_that_may_need_it_keeps_it(read_services):
     unknown = "  kafka: {image: 'example.com/kafka:1', environment: {KAFKA_LISTENERS: 'A://:1'}}\n"
-    names, skipped = judged(ZOOKEEPER, unknown, APP)
+    names, skipped = read_services(ZOOKEEPER, unknown, APP)
     assert "zk" in {name for cluster in names for name in cluster}
     assert skipped == []
 

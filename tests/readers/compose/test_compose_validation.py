@@ -1,4 +1,4 @@
-"""What an image refuses to start over, and what keeps us from saying so."""
+"""Settings that an image's startup script rejects, and cases where that is unknown."""
 
 from __future__ import annotations
 

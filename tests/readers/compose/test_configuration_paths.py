@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import pytest
-
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
 
 FILES = {
     "conf/server.properties": "process.roles=broker\nnode.id=4\nnum.partitions=12\n",
@@ -26,7 +25,7 @@ def start(broker):
 
 
 def ignored_mounts():
-    report = audit_paths(["compose.yml"], Options(select=("mounted-settings-ignored",)))
+    report = audit_files(paths=["compose.yml"], select=("mounted-settings-ignored",))
     return [finding.code for finding in report.findings]
 
 
@@ -114,7 +113,7 @@ def test_file_of_a_bundled_zookeeper_is_not_a_misplaced_broker_file(start):
 @pytest.mark.parametrize(
     ("environment", "path"), [("", "conf/server.properties"), (VARIABLE, "compose.yml")]
 )
-def test_missing_setting_is_reported_where_the_others_are(start, environment, path):
+def test_missing_setting_is_reported_where_the_others_are(audit, start, environment, path):
     start(APACHE, FALLBACK, environment)
-    report = audit_paths(["compose.yml"], Options(select=("replication-factor-below-two",)))
+    report = audit(paths=["compose.yml"], select=("replication-factor-below-two",))
     assert {finding.locations[0].path for finding in report.findings} == {path}
