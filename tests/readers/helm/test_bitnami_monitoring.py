@@ -1,4 +1,4 @@
-"""The alerting rules in the values of bitnami/kafka count if the chart deploys them."""
+"""Alert rules in bitnami/kafka's values count as monitoring only if the chart deploys them."""
 
 from __future__ import annotations
 
@@ -8,6 +8,9 @@ from textwrap import indent
 import pytest
 from directories import write
 from monitored_strimzi import monitoring
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 CHART = """\
 apiVersion: v2
@@ -32,11 +35,6 @@ metrics:
             expr: kafka_controller_kafkacontroller_offlinepartitionscount_value > 0
           - {alert: Lag, expr: kafka_consumergroup_lag > 1000}
 """
-
-
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def install(values: str, version: str = "26.11.2") -> None:

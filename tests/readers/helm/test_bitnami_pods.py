@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 from checklists import statuses_of
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -160,12 +156,12 @@ def test_template_in_a_text_of_settings_can_set_anything() -> None:
     ],
 )
 def test_static_voters_cannot_authenticate_with_scram(
-    version: str, values: str, is_reported: bool
+    audit: Audit, version: str, values: str, is_reported: bool
 ) -> None:
     values = f"sasl: {{controllerMechanism: scram-sha-256}}, {values}"
-    write(Path(), {"release.yaml": RELEASE.replace("VERSION", version).replace("VALUES", values)})
+    files = {"release.yaml": RELEASE.replace("VERSION", version).replace("VALUES", values)}
 
-    findings = audit_paths(["."], Options()).findings
+    findings = audit(files).findings
 
     fixes = [finding.fix for finding in findings if finding.code == "controller-scram"]
     assert bool(fixes) == is_reported

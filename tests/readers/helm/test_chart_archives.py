@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import io
-import json
-import subprocess
 import tarfile
 from pathlib import Path
 
 import pytest
+from directories import Tree, commit
+from invocation import Audit, Cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.workspace import chart_archives
 from kafkalint.workspace.workspace import Files
 
@@ -51,36 +49,38 @@ def packed(files: dict[str, bytes], link: str = "") -> bytes:
 
 
 @pytest.fixture(autouse=True)
-def _chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def _chart(tree: Tree) -> None:
     ARCHIVE.parent.mkdir(parents=True)
     ARCHIVE.write_bytes(packed(BUS))
     Path("app/Chart.yaml").write_text("name: app\n")
 
 
 @pytest.mark.parametrize(("values", "status"), [("{}", 1), ("bus: {isr: 2}", 0)])
-def test_archive_is_rendered_with_the_values_of_its_parent(values: str, status: int) -> None:
+def test_archive_is_rendered_with_the_values_of_its_parent(
+    cli: Cli, values: str, status: int
+) -> None:
     VALUES.write_text(values)
-    assert run(["check", *MIN_ISR]) == status
+    assert cli("check", *MIN_ISR).status == status
 
 
-def test_nested_archive_is_rendered() -> None:
+def test_nested_archive_is_rendered(cli: Cli) -> None:
     ARCHIVE.write_bytes(packed({"a/Chart.yaml": b"name: a", "a/charts/bus-2.tgz": packed(BUS)}))
-    assert run(["check", *MIN_ISR]) == 1
+    assert cli("check", *MIN_ISR).status == 1
 
 
-def test_fix_neither_edits_nor_unpacks_an_archive() -> None:
+def test_fix_neither_edits_nor_unpacks_an_archive(cli: Cli) -> None:
     content, paths = ARCHIVE.read_bytes(), sorted(Path().rglob("*"))
-    assert run(["fix", "--write", "--unsafe", *MIN_ISR]) in (0, 1)
+    assert cli("fix", "--write", "--unsafe", *MIN_ISR).status in (0, 1)
     assert (ARCHIVE.read_bytes(), sorted(Path().rglob("*"))) == (content, paths)
 
 
-def test_pull_request_compares_the_archives(capsys: pytest.CaptureFixture[str]) -> None:
-    for words in ("init", "add .", "-c user.name=a -c user.email=a@b.c commit -m base"):
-        subprocess.run(["git", *words.split()], check=True, capture_output=True)
+def test_pull_request_compares_the_archives(cli: Cli) -> None:
+    commit()
     VALUES.write_text("{}")
-    assert run(["check", "--since=HEAD", "--suppressions-from=HEAD", "--format=json"]) == 0
-    assert {x["new"] for x in json.loads(capsys.readouterr().out)["findings"]} == {False}
+    result = cli("check", "--since=HEAD", "--suppressions-from=HEAD", "--format=json")
+
+    assert result.status == 0
+    assert {finding["new"] for finding in result.json["findings"]} == {False}
 
 
 def test_links_and_escaping_names_are_ignored() -> None:
@@ -90,25 +90,27 @@ def test_links_and_escaping_names_are_ignored() -> None:
 
 
 @pytest.mark.parametrize("limit", ["MAX_BYTES", "MAX_TOTAL_BYTES", "MAX_MEMBERS"])
-def test_archive_beyond_a_limit_is_reported(limit: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_archive_beyond_a_limit_is_reported(
+    audit: Audit, limit: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(chart_archives, limit, 2)
-    report = audit_paths(["."], Options())
+    report = audit()
     assert not report.clusters
     assert [notice.path for notice in report.notices] == [str(ARCHIVE)]
 
 
-def test_truncated_archive_is_a_missing_dependency() -> None:
+def test_truncated_archive_is_a_missing_dependency(cli: Cli) -> None:
     ARCHIVE.write_bytes(packed(BUS)[:100])
-    assert run(["check"]) == 3
+    assert cli("check").status == 3
 
 
-def test_fix_edits_the_values_of_the_parent() -> None:
+def test_fix_edits_the_values_of_the_parent(cli: Cli) -> None:
     VALUES.write_text("bus:\n  isr: 1\n")
-    run(["fix", "--write", "--unsafe", *MIN_ISR])
+    cli("fix", "--write", "--unsafe", *MIN_ISR)
     assert "isr: 2" in VALUES.read_text()
 
 
-def test_packed_bitnami_zookeeper_is_covered_by_the_data_for_its_kafka() -> None:
+def test_packed_bitnami_zookeeper_is_covered_by_the_data_for_its_kafka(audit: Audit) -> None:
     ARCHIVE.unlink()
     chart = "name: app\ndependencies:\n"
     for name, version in (("kafka", "14.9.3"), ("zookeeper", "7.0.5")):
@@ -119,5 +121,5 @@ def test_packed_bitnami_zookeeper_is_covered_by_the_data_for_its_kafka() -> None
         ARCHIVE.with_name(f"{name}-{version}.tgz").write_bytes(packed(files))
     Path("app/Chart.yaml").write_text(chart)
     VALUES.write_text("kafka: {replicaCount: 3}\n")
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit().clusters
     assert not any(".tgz" in path for path in cluster.files)

@@ -9,16 +9,19 @@ from typing import Any
 
 import pytest
 import yaml
-from directories import all_files, write
+from directories import Tree, all_files, write
+from invocation import Audit, audit_files
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.readers.helm import local_charts
 from kafkalint.syntax import yaml as positioned
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.workspace import Files
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 PLATFORM = {
     "platform/Chart.yaml": """\
@@ -145,11 +148,6 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def by_name(manifest: str) -> dict[str, Any]:
     return {item["metadata"]["name"]: item for item in yaml.safe_load_all(manifest) if item}
 
@@ -165,9 +163,8 @@ def rendered(values: str, name: str = "eu") -> dict[str, Any]:
     return by_name("\n---\n".join(text.content for text in chart.texts.values()))
 
 
-def audit(template: str, description: str = CHART) -> Report:
-    write(Path(), {"Chart.yaml": description, "templates/all.yaml": template})
-    return audit_paths(["."], Options())
+def audit_chart(template: str, description: str = CHART) -> Report:
+    return audit_files({"Chart.yaml": description, "templates/all.yaml": template})
 
 
 def rules(report: Report) -> set[str]:
@@ -226,7 +223,7 @@ def test_only_the_hash_of_an_unnamed_release_is_unknown() -> None:
 
 @pytest.mark.parametrize(("label", "is_wrong"), [("shop-events", False), ("billing", True)])
 def test_label_is_wrong_only_if_no_release_name_fits(label: str, is_wrong: bool) -> None:
-    report = audit(f"{KAFKA}---\n{TOPIC % label}")
+    report = audit_chart(f"{KAFKA}---\n{TOPIC % label}")
     assert ("strimzi-resource-without-effect" in rules(report)) is is_wrong
 
 
@@ -243,8 +240,8 @@ def test_label_is_wrong_only_if_no_release_name_fits(label: str, is_wrong: bool)
 def test_unknown_names_cause_no_findings(old: str, new: str) -> None:
     offsets = '            - {name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "1"}\n'
     template = BROKERS + offsets + EXPORTER % "shop-headless"
-    expected = rules(audit(template.replace("{{ .Release.Name }}", "shop")))
-    found = rules(audit(template.replace(old, new)))
+    expected = rules(audit_chart(template.replace("{{ .Release.Name }}", "shop")))
+    found = rules(audit_chart(template.replace(old, new)))
     assert "client-listener-plaintext" in found
     assert found - expected == set()
 
@@ -261,10 +258,10 @@ def test_unknown_names_cause_no_findings(old: str, new: str) -> None:
     ids=["list", "map", "whole map", "settings", "variables"],
 )
 def test_missing_helper_may_add_entries(template: str, indent: int, rule: str) -> None:
-    report = audit(f'{template}{{{{- include "lib.more" . | nindent {indent} }}}}\n')
+    report = audit_chart(f'{template}{{{{- include "lib.more" . | nindent {indent} }}}}\n')
     assert rule in {result.rule.id for result in report.undecided} - rules(report)
     # A known replication factor of 1 is reported in place of this consequence.
-    assert set() < rules(report) - {"cannot-lose-one-broker"} <= rules(audit(template))
+    assert set() < rules(report) - {"cannot-lose-one-broker"} <= rules(audit_chart(template))
     assert "only partly rendered: no chart in these files defines 'lib.more'" in str(
         [notice.message for notice in report.notices]
     )
@@ -275,34 +272,34 @@ def test_missing_helper_may_add_entries(template: str, indent: int, rule: str) -
 )
 def test_failure_is_reported_only_for_kafka(action: str) -> None:
     write(Path(), {"templates/web.yaml": f"kind: Ingress\n{action}"})
-    assert not audit(KAFKA).incomplete
-    assert audit(KAFKA + action).incomplete
+    assert not audit_chart(KAFKA).incomplete
+    assert audit_chart(KAFKA + action).incomplete
 
 
-def test_loopback_address_counts_only_in_a_release() -> None:
+def test_loopback_address_counts_only_in_a_release(tree: Tree, audit: Audit) -> None:
     exporter = EXPORTER % "{{ .Values.host }}"
-    write(Path(), {"values.yaml": "host: localhost\n"})
-    audit(exporter)
-    assert "client-cannot-connect" not in rules(audit_paths(all_files(), Options()))
-    write(Path(), {"values-prod.yaml": "host: 127.0.0.1\n"})
-    assert "client-cannot-connect" in rules(audit_paths(all_files(), Options()))
+    tree({"values.yaml": "host: localhost\n"})
+    audit_chart(exporter)
+    assert "client-cannot-connect" not in rules(audit(paths=all_files()))
+    tree({"values-prod.yaml": "host: 127.0.0.1\n"})
+    assert "client-cannot-connect" in rules(audit(paths=all_files()))
 
 
 def test_label_from_the_unknown_namespace_selects_the_only_kafka() -> None:
     topic = yaml.safe_dump(yaml.safe_load(TOPIC % "LABEL"))
-    report = audit(f"{KAFKA}---\n" + topic.replace("LABEL", "{{ .Release.Namespace }}"))
+    report = audit_chart(f"{KAFKA}---\n" + topic.replace("LABEL", "{{ .Release.Namespace }}"))
     assert [len(cluster.declared_topics) for cluster in report.clusters] == [1]
 
 
 def test_dependency_cycle_is_reported() -> None:
-    report = audit(KAFKA, f"{CHART}dependencies: [{{name: events, repository: 'file://.'}}]")
+    report = audit_chart(KAFKA, f"{CHART}dependencies: [{{name: events, repository: 'file://.'}}]")
     assert "nests its dependencies too deeply" in str([notice.message for notice in report.notices])
 
 
 def test_partly_rendered_chart_is_not_reported_as_broken() -> None:
     template = f"{KAFKA}    config:\n      offsets.topic.replication.factor: 9\n"
-    assert "broken" in {finding.impact for finding in audit(template).findings}
-    report = audit(template + '{{- include "lib.more" . | nindent 6 }}\n')
+    assert "broken" in {finding.impact for finding in audit_chart(template).findings}
+    report = audit_chart(template + '{{- include "lib.more" . | nindent 6 }}\n')
     assert "broken" not in {finding.impact for finding in report.findings}
     assert "not fully rendered" in str(report.clusters[0].gaps.unread[0].reason)
 
@@ -312,12 +309,13 @@ def test_partly_rendered_chart_is_not_reported_as_broken() -> None:
     [('not (lookup "v1" "KafkaTopic" "" "a")', True), ('eq .Release.Namespace "default"', False)],
 )
 def test_resource_that_is_created_unless_it_exists(condition: str, is_known: bool) -> None:
-    report = audit(f"{KAFKA}{{{{ if {condition} }}}}\n---\n{TOPIC % 'shop-events'}{{{{ end }}}}")
+    template = f"{KAFKA}{{{{ if {condition} }}}}\n---\n{TOPIC % 'shop-events'}{{{{ end }}}}"
+    report = audit_chart(template)
     assert bool(report.incomplete) is not is_known
     assert not is_known or len(report.clusters[0].declared_topics) == 1
 
 
-def test_topics_join_the_kafka_of_another_release_in_their_environment() -> None:
+def test_topics_join_the_kafka_of_another_release_in_their_environment(audit: Audit) -> None:
     charts = {"shop": KAFKA, "orders": TOPIC % "shop-events", "bills": TOPIC % "elsewhere"}
     for name, template in charts.items():
         write(Path(name), {"Chart.yaml": CHART, "templates/all.yaml": template})
@@ -325,8 +323,7 @@ def test_topics_join_the_kafka_of_another_release_in_their_environment() -> None
         "environments": {"eu": {}, "us": {}},
         "releases": [{"name": name, "chart": f"./{name}"} for name in charts],
     }
-    write(Path(), {"helmfile.yaml": yaml.safe_dump(helmfile)})
-    clusters = audit_paths(["."], Options()).clusters
+    clusters = audit({"helmfile.yaml": yaml.safe_dump(helmfile)}).clusters
     assert {item.unit.name: len(item.declared_topics) for item in clusters if item.unit} == {
         f"helmfile.yaml:{site}/{name}": 1 for site in ("eu", "us") for name in ("shop", "bills")
     }

@@ -1,12 +1,12 @@
-"""No switch of a known chart causes an internal error, in any release that the data describes."""
+"""No setting of a supported chart causes a crash, in any chart version that kafkalint knows."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 import yaml
+from directories import Tree
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.core.package_data import json_table
@@ -23,7 +23,7 @@ CHOICES: dict[str, list[object]] = {
     "replicaCount": [0, 3],
     "ReplicationFactor": [3],
 }
-"""The values of the switches that are not booleans, by the end of their path."""
+"""The values to try for non-boolean chart settings, by the suffix of the setting's path."""
 
 
 def releases() -> Iterator[tuple[str, str]]:
@@ -46,9 +46,7 @@ def switches(chart: charts.Chart) -> Iterator[tuple[str, object]]:
 
 @pytest.mark.conformance
 @pytest.mark.parametrize(("name", "version"), list(releases()))
-def test_each_switch_alone_and_all_together(
-    name: str, version: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_each_switch_alone_and_all_together(tree: Tree, name: str, version: str) -> None:
     chart = charts.chart(name, version)
     parameters = [{"name": path, "value": value} for path, value in switches(chart)]
     variants = [*([parameter] for parameter in parameters), parameters]
@@ -56,8 +54,7 @@ def test_each_switch_alone_and_all_together(
         {"name": f"bus-{number}", "chart": REFERENCES[name], "version": version, "set": variant}
         for number, variant in enumerate(variants)
     ]
-    monkeypatch.chdir(tmp_path)
-    Path("helmfile.yaml").write_text(yaml.safe_dump({"releases": items}))
+    tree({"helmfile.yaml": yaml.safe_dump({"releases": items})})
 
     report = audit_paths(["."], Options(environment="production", pedantic=True))
 

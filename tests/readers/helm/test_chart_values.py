@@ -1,12 +1,10 @@
-"""Values mean what the installed version of their chart makes of them."""
+"""Helm values and their defaults are interpreted for the installed version of the chart."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-from directories import write
+from directories import Tree
+from invocation import Audit
 from solved_reports import audit_with_edits
 
 from kafkalint.audit import Options
@@ -17,29 +15,15 @@ from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import broker_count
 from kafkalint.model.facts.quorum import quorum
 
-Check = Callable[..., Report]
-
-
-@pytest.fixture
-def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
-    """`check({path: content}, *rules)`: the report of these files."""
-    monkeypatch.chdir(tmp_path)
-
-    def checker(files: Mapping[str, str], *rules: str) -> Report:
-        write(tmp_path, files)
-        return audit_with_edits(["."], Options(select=rules))
-
-    return checker
-
 
 def chart(version: str, name: str = "kafka", repository: str = "bitnami") -> str:
-    """A Chart.yaml that depends on a chart of Kafka."""
+    """Return a Chart.yaml that depends on a Kafka chart."""
     url = f"https://charts.{repository}.com/{repository}"
     dependency = f"{{name: {name}, version: {version}, repository: {url}}}"
     return f"apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{dependency}]\n"
 
 
-def only(report: Report) -> Cluster:
+def only_cluster(report: Report) -> Cluster:
     assert [cluster.platform for cluster in report.clusters] == ["helm"]
     return report.clusters[0]
 
@@ -48,39 +32,39 @@ def protocols(cluster: Cluster) -> dict[str, str]:
     return {each.name: each.protocol.data for node in cluster.nodes for each in listeners(node)}
 
 
-def test_a_chart_without_values_has_its_own_defaults(check: Check) -> None:
-    cluster = only(check({"Chart.yaml": chart("32.4.3")}))
+def test_a_chart_without_values_has_its_own_defaults(audit: Audit) -> None:
+    cluster = only_cluster(audit({"Chart.yaml": chart("32.4.3")}))
 
     assert broker_count(cluster).data == 3
     assert set(protocols(cluster).values()) == {"SASL_PLAINTEXT"}
     assert {node.version.data for node in cluster.nodes} == {"4.0"}
 
 
-def test_version_range_uses_values_common_to_its_versions(check: Check) -> None:
-    cluster = only(check({"Chart.yaml": chart('">=31.0.0"')}))
+def test_version_range_uses_values_common_to_its_versions(audit: Audit) -> None:
+    cluster = only_cluster(audit({"Chart.yaml": chart('">=31.0.0"')}))
 
     assert broker_count(cluster).data == 3
     assert all(node.version.is_unknown for node in cluster.nodes)
 
 
-def test_defaults_of_very_old_chart_are_unknown(check: Check) -> None:
-    report = check({"Chart.yaml": chart("7.0.0")})
+def test_defaults_of_very_old_chart_are_unknown(audit: Audit) -> None:
+    report = audit({"Chart.yaml": chart("7.0.0")})
 
-    assert broker_count(only(report)).is_unknown
+    assert broker_count(only_cluster(report)).is_unknown
     assert not report.notices
 
 
-def test_old_charts_start_one_broker_with_zookeeper(check: Check) -> None:
-    cluster = only(check({"Chart.yaml": chart("18.5.0")}))
+def test_old_charts_start_one_broker_with_zookeeper(audit: Audit) -> None:
+    cluster = only_cluster(audit({"Chart.yaml": chart("18.5.0")}))
 
     assert broker_count(cluster).data == 1
     assert [node.software for node in cluster.nodes] == ["kafka", "zookeeper"]
     assert set(protocols(cluster).values()) == {"PLAINTEXT"}
 
 
-def test_brokers_beside_controllers_are_a_node_of_their_own(check: Check) -> None:
+def test_brokers_beside_controllers_are_a_node_of_their_own(audit: Audit) -> None:
     values = "kafka:\n  controller: {controllerOnly: true}\n  broker: {replicaCount: 4}\n"
-    cluster = only(check({"Chart.yaml": chart("31.5.0"), "values.yaml": values}))
+    cluster = only_cluster(audit({"Chart.yaml": chart("31.5.0"), "values.yaml": values}))
 
     assert broker_count(cluster).data == 4
     votes = quorum(cluster)
@@ -104,7 +88,7 @@ def test_brokers_beside_controllers_are_a_node_of_their_own(check: Check) -> Non
     ],
 )
 def test_ports_of_machines_lead_to_listeners(
-    check: Check, version: str, values: str, is_exposed: bool
+    audit: Audit, version: str, values: str, is_exposed: bool
 ) -> None:
     open_to_all = "listeners: {client: {protocol: PLAINTEXT}, external: {protocol: PLAINTEXT}}"
     files = {
@@ -112,13 +96,13 @@ def test_ports_of_machines_lead_to_listeners(
         "values.yaml": f"kafka:\n  {open_to_all}\n  {values}\n",
     }
 
-    ports = all_ports(only(check(files)))
+    ports = all_ports(only_cluster(audit(files)))
 
     assert any(is_broker_port(port).or_else(False) for port in ports) is is_exposed
 
 
-def test_environment_values_override_chart_values(check: Check) -> None:
-    report = check(
+def test_environment_values_override_chart_values(audit: Audit) -> None:
+    report = audit(
         {
             "Chart.yaml": chart("32.4.3"),
             "values.yaml": "kafka:\n  controller:\n    replicaCount: 1\n",
@@ -126,7 +110,7 @@ def test_environment_values_override_chart_values(check: Check) -> None:
         }
     )
 
-    assert broker_count(only(report)).data == 5
+    assert broker_count(only_cluster(report)).data == 5
 
 
 @pytest.mark.parametrize(
@@ -136,26 +120,26 @@ def test_environment_values_override_chart_values(check: Check) -> None:
         ("32.4.3", "overrideConfiguration", "\n      min.insync.replicas: 2"),
     ],
 )
-def test_settings_keep_their_place(check: Check, version: str, key: str, text: str) -> None:
+def test_settings_keep_their_location(audit: Audit, version: str, key: str, text: str) -> None:
     values = f"kafka:\n  controller:\n    {key}: {text}\n"
-    cluster = only(check({"Chart.yaml": chart(version), "values.yaml": values}))
+    cluster = only_cluster(audit({"Chart.yaml": chart(version), "values.yaml": values}))
 
     written = cluster.nodes[0].settings["min.insync.replicas"]
     assert (written.data, written.origins[0].line) == ("2", 4)
 
 
-def test_values_of_an_exporter_beside_a_copied_chart_are_not_its_own(check: Check) -> None:
+def test_values_of_an_exporter_beside_a_copied_chart_are_not_its_own(audit: Audit) -> None:
     copy = "name: kafka\nversion: 26.11.2\nhome: https://charts.bitnami.com/bitnami/kafka\n"
     image = "image: {{repository: {}, tag: {}}}\n"
     values = "controller: {replicaCount: 5}\n"
     exporter = image.format("danielqsj/kafka-exporter", "v1.4.2") + "replicaCount: 1\n"
     files = {"values.yaml": image.format("bitnami/kafka", "3.6.1") + values, "kafka.yaml": exporter}
-    cluster = only(check({"Chart.yaml": copy, **files}))
+    cluster = only_cluster(audit({"Chart.yaml": copy, **files}))
 
     assert {node.version.data for node in cluster.nodes} == {"3.6"}
 
 
-def test_install_script_supplies_version_and_values(check: Check) -> None:
+def test_install_script_supplies_version_and_values(audit: Audit) -> None:
     script = (
         "VERSION=18.3.1\n"
         "helm repo add bitnami https://charts.bitnami.com/bitnami\n"
@@ -163,9 +147,9 @@ def test_install_script_supplies_version_and_values(check: Check) -> None:
         "  --set persistence.enabled=false --version $VERSION\n"
     )
     values = "replicaCount: 3\ncontroller:\n  replicaCount: 0\n"
-    report = check({"kafka/install.sh": script, "kafka/values.yaml": values})
+    report = audit({"kafka/install.sh": script, "kafka/values.yaml": values})
 
-    assert broker_count(only(report)).data == 3
+    assert broker_count(only_cluster(report)).data == 3
     assert "data-not-persistent" in {finding.rule.id for finding in report.findings}
 
 
@@ -176,17 +160,17 @@ def test_install_script_supplies_version_and_values(check: Check) -> None:
         "helm:\n      values: |\n        controller:\n          replicaCount: 5",
     ],
 )
-def test_values_within_an_argo_cd_application(check: Check, values: str) -> None:
+def test_values_within_an_argo_cd_application(audit: Audit, values: str) -> None:
     application = (
         "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: kafka}\nspec:\n"
         "  source:\n    repoURL: registry-1.docker.io/bitnamicharts\n    chart: kafka\n"
         f"    targetRevision: 32.4.3\n    {values}\n"
     )
 
-    assert broker_count(only(check({"kafka.yaml": application}))).data == 5
+    assert broker_count(only_cluster(audit({"kafka.yaml": application}))).data == 5
 
 
-def test_values_within_a_flux_release(check: Check) -> None:
+def test_values_within_a_flux_release(audit: Audit) -> None:
     release = (
         "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: kafka}\nspec:\n"
         "  chart:\n    spec:\n      chart: kafka\n      version: 29.x.x\n"
@@ -194,14 +178,14 @@ def test_values_within_a_flux_release(check: Check) -> None:
         "  values:\n    controller: {replicaCount: 5}\n"
     )
 
-    assert broker_count(only(check({"kafka.yaml": release}))).data == 5
+    assert broker_count(only_cluster(audit({"kafka.yaml": release}))).data == 5
 
 
-def test_keys_of_two_generations_are_for_the_newer_chart(check: Check) -> None:
+def test_keys_of_two_generations_are_for_the_newer_chart(audit: Audit) -> None:
     values = "offsetsTopicReplicationFactor: 1\noverrideConfiguration: {}\n# bitnami/kafka\n"
     (ignored,) = (
         finding
-        for finding in check({"values.yaml": values}).findings
+        for finding in audit({"values.yaml": values}).findings
         if finding.rule.id == "helm-values-ignored"
     )
 
@@ -221,13 +205,14 @@ def test_keys_of_two_generations_are_for_the_newer_chart(check: Check) -> None:
     ],
     ids=["a chart of one's own", "no key of Kafka's", "switched off"],
 )
-def test_values_for_an_unknown_chart_are_not_judged(check: Check, files: dict[str, str]) -> None:
-    assert check(files).clusters == ()
+def test_values_for_an_unknown_chart_are_not_audited(audit: Audit, files: dict[str, str]) -> None:
+    assert audit(files).clusters == ()
 
 
 @pytest.mark.parametrize("versions", [">=20.0.0,<21.0.0", ">= 20.0.0, < 21", ">=20.0.0 <21.0.0"])
-def test_range_of_a_chart_keeps_both_bounds(check: Check, versions: str) -> None:
-    cluster = only(check({"Chart.yaml": chart(f"'{versions}'"), "values.yaml": "kafka: {}\n"}))
+def test_range_of_a_chart_keeps_both_bounds(audit: Audit, versions: str) -> None:
+    files = {"Chart.yaml": chart(f"'{versions}'"), "values.yaml": "kafka: {}\n"}
+    cluster = only_cluster(audit(files))
 
     assert [release.name for release in cluster.resources] == ["bitnami/kafka 20"]
 
@@ -242,20 +227,22 @@ def test_range_of_a_chart_keeps_both_bounds(check: Check, versions: str) -> None
     ],
 )
 def test_tokens_that_the_chart_replaces_are_not_secrets(
-    check: Check, password: str, is_secret: bool
+    audit: Audit, password: str, is_secret: bool
 ) -> None:
     jaas = (
         f'org.apache.kafka.common.security.plain.PlainLoginModule required password="{password}";'
     )
     values = f"kafka:\n  overrideConfiguration:\n    sasl.jaas.config: {jaas}\n"
-    report = check({"Chart.yaml": chart("32.4.3"), "values.yaml": values}, "secret-in-plaintext")
+    files = {"Chart.yaml": chart("32.4.3"), "values.yaml": values}
+    report = audit(files, select=("secret-in-plaintext",))
 
     assert bool(report.findings) is is_secret
 
 
-def test_passwords_in_values_are_readable_secrets(check: Check) -> None:
+def test_passwords_in_values_are_readable_secrets(audit: Audit) -> None:
     values = "kafka:\n  sasl:\n    client:\n      users: [app]\n      passwords: 7hd-Kq2x\n"
-    report = check({"Chart.yaml": chart("32.4.3"), "values.yaml": values}, "secret-in-plaintext")
+    files = {"Chart.yaml": chart("32.4.3"), "values.yaml": values}
+    report = audit(files, select=("secret-in-plaintext",))
 
     assert [finding.locations[0].line for finding in report.findings] == [5]
 
@@ -276,11 +263,9 @@ def test_passwords_in_values_are_readable_secrets(check: Check) -> None:
         ),
     ],
 )
-def test_fixes_are_written_into_the_values(
-    check: Check, version: str, values: str, new: str
-) -> None:
-    files = {"Chart.yaml": chart(version), "values.yaml": f"kafka:\n{values}\n"}
-    (finding,) = check(files, "auto-create-topics-enabled").findings
+def test_fixes_are_written_into_the_values(tree: Tree, version: str, values: str, new: str) -> None:
+    tree({"Chart.yaml": chart(version), "values.yaml": f"kafka:\n{values}\n"})
+    (finding,) = audit_with_edits(["."], Options(select=("auto-create-topics-enabled",))).findings
 
     (edit,) = finding.solution.edits
     assert edit.path == "values.yaml"
@@ -291,25 +276,27 @@ def test_fixes_are_written_into_the_values(
     ("line", "rule"),
     [("storageClass: nfs-csi", "network-file-system"), ("size: 5Gi", "retention-exceeds-capacity")],
 )
-def test_volumes_of_a_chart_are_judged(check: Check, line: str, rule: str) -> None:
+def test_volumes_of_a_chart_are_checked(audit: Audit, line: str, rule: str) -> None:
     limit = "logRetentionBytes: _4_000_000_000"
     values = f"kafka:\n  {limit}\n  persistence:\n    {line}\n"
-    report = check({"Chart.yaml": chart("20.0.0"), "values.yaml": values}, rule)
+    report = audit({"Chart.yaml": chart("20.0.0"), "values.yaml": values}, select=(rule,))
 
     assert [finding.rule.id for finding in report.findings] == [rule]
 
 
-def test_no_fix_writes_a_quantity_in_the_place_of_a_preset(check: Check) -> None:
+def test_no_fix_writes_a_quantity_in_the_place_of_a_preset(tree: Tree) -> None:
     values = "kafka: {controller: {resourcesPreset: small, heapOpts: -Xmx1G}}\n"
-    report = check({"Chart.yaml": chart("29.3.4"), "values.yaml": values}, "memory-misconfigured")
+    tree({"Chart.yaml": chart("29.3.4"), "values.yaml": values})
+    report = audit_with_edits(["."], Options(select=("memory-misconfigured",)))
 
     assert not report.findings[0].solution.edits
 
 
 @pytest.mark.parametrize("version", ["20.0.0", "26.0.0"])
-def test_default_is_labelled_and_its_key_is_in_the_fix(check: Check, version: str) -> None:
+def test_default_is_labelled_and_its_key_is_in_the_fix(audit: Audit, version: str) -> None:
     values = "kafka: {replicaCount: 3, controller: {replicaCount: 3}}\n"
-    report = check({"Chart.yaml": chart(version), "values.yaml": values}, "pods-not-spread")
+    files = {"Chart.yaml": chart(version), "values.yaml": values}
+    report = audit(files, select=("pods-not-spread",))
 
     assert report.findings[0].message.endswith("(the chart's default).")
     assert "podAntiAffinityPreset: hard" in report.findings[0].fix
@@ -342,44 +329,42 @@ SENTRY = "https://sentry-kubernetes.github.io/charts"
     ids=["dependency", "Argo CD", "Terraform"],
 )
 def test_chart_of_another_program_brings_kafka_with_its_values(
-    files: dict[str, str], check: Check
+    audit: Audit, files: dict[str, str]
 ) -> None:
-    cluster = only(check(files))
+    cluster = only_cluster(audit(files))
 
     broker = cluster.nodes[0]
     assert (broker.version.data, broker_count(cluster).data) == ("3.1", 3)
     assert broker.settings["log.retention.hours"].data == "72"
 
 
-def test_existing_claim_is_shared_by_all_brokers(check: Check) -> None:
+def test_existing_claim_is_shared_by_all_brokers(audit: Audit) -> None:
     values = "kafka:\n  replicaCount: 3\n  persistence: {existingClaim: data}\n"
-    report = check(
-        {"Chart.yaml": chart("16.2.0"), "values.yaml": values}, "storage-shared-between-brokers"
-    )
+    files = {"Chart.yaml": chart("16.2.0"), "values.yaml": values}
+    report = audit(files, select=("storage-shared-between-brokers",))
 
     (finding,) = report.findings
     assert finding.locations[0].line == 3
 
 
-def test_existing_claim_of_a_single_broker_is_not_shared(check: Check) -> None:
+def test_existing_claim_of_a_single_broker_is_not_shared(audit: Audit) -> None:
     values = "kafka:\n  replicaCount: 1\n  persistence: {existingClaim: data}\n"
-    report = check(
-        {"Chart.yaml": chart("16.2.0"), "values.yaml": values}, "storage-shared-between-brokers"
-    )
+    files = {"Chart.yaml": chart("16.2.0"), "values.yaml": values}
+    report = audit(files, select=("storage-shared-between-brokers",))
 
     assert report.clusters
     assert not report.findings
 
 
 @pytest.mark.parametrize(("directory", "expected"), [("/bitnami/kafka/logs", 0), ("/srv/kafka", 1)])
-def test_data_outside_the_volume_is_lost(check: Check, directory: str, expected: int) -> None:
+def test_data_outside_the_volume_is_lost(audit: Audit, directory: str, expected: int) -> None:
     values = f"kafka: {{overrideConfiguration: {{log.dirs: {directory}}}}}\n"
     files = {"Chart.yaml": chart("32.4.3"), "values.yaml": values}
-    assert len(check(files, "data-not-persistent").findings) == expected
+    assert len(audit(files, select=("data-not-persistent",)).findings) == expected
 
 
-def test_startup_probe_has_the_failure_threshold_of_the_chart(check: Check) -> None:
+def test_startup_probe_has_the_failure_threshold_of_the_chart(audit: Audit) -> None:
     values = "kafka: {startupProbe: {enabled: true}}\n"
-    cluster = only(check({"Chart.yaml": chart("15.5.1"), "values.yaml": values}))
+    cluster = only_cluster(audit({"Chart.yaml": chart("15.5.1"), "values.yaml": values}))
 
     assert cluster.nodes[0].pod.startup_probe.timeout.data == 180

@@ -1,15 +1,12 @@
-"""Argo CD and Flux install charts with values from several places, all of which count."""
+"""Argo CD and Flux merge Helm values from several sources, and all of them are audited."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 URL = "https://charts.bitnami.com/bitnami"
 CHART = {"repoURL": URL, "chart": "kafka", "targetRevision": "32.4.3"}
@@ -46,23 +43,15 @@ def release(**spec: Any) -> dict[str, Any]:
     ],
 )
 def test_values_of_all_places_count(
-    resource: dict[str, Any],
-    beside: str,
-    brokers: int | None,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
+    audit: Audit, resource: dict[str, Any], beside: str, brokers: int | None
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"other/kafka.yaml": yaml.safe_dump(resource), "other/beside.yaml": beside})
-    (cluster,) = audit_paths(["other/kafka.yaml"], Options()).clusters
+    files = {"other/kafka.yaml": yaml.safe_dump(resource), "other/beside.yaml": beside}
+    (cluster,) = audit(files, paths=["other/kafka.yaml"]).clusters
     replicas = cluster.nodes[0].replicas
     assert (replicas.data if replicas.is_known else None) == brokers
 
 
-def test_parameters_change_a_chart_of_the_same_repository(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_parameters_change_a_chart_of_the_same_repository(audit: Audit) -> None:
     source = {"path": "deploy", "helm": {"parameters": [{**PATH, "name": f"kafka.{PATH['name']}"}]}}
     dependency = {"name": "kafka", "version": "32.4.3", "repository": URL}
     chart = {"name": "shop", "dependencies": [dependency]}
@@ -73,6 +62,5 @@ def test_parameters_change_a_chart_of_the_same_repository(
         "deploy/Chart.yaml": yaml.safe_dump(chart),
         "deploy/values.yaml": yaml.safe_dump({"kafka": THREE}),
     }
-    write(tmp_path, files)
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit(files).clusters
     assert cluster.nodes[0].replicas.data == 5

@@ -1,16 +1,12 @@
-"""Lines that mean nothing to Helm hide no installation, and odd values stop no audit."""
+"""A Helm release is found despite comments, unused keys, unusual spelling or invalid values."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 
 import pytest
-from directories import write
 from effort import effort
-
-from kafkalint.audit import Options, audit_paths
-from kafkalint.engine.findings import Report
+from invocation import Audit
 
 URL = "https://charts.bitnami.com/bitnami"
 DEPENDENCY = f"{{name: kafka, version: 32.4.3, repository: {URL}}}"
@@ -20,11 +16,6 @@ VALUES = "controller: {replicaCount: 1}\n"
 SOURCE = f"{{repoURL: {URL}, chart : 'kafka', targetRevision: 32.4.3}}"
 RELEASE = f"apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {{source: {SOURCE}}}\n"
 INSTALL = "helm install kafka bitnami/kafka --version 32.4.3 -f values.yaml\n"
-
-
-def check(directory: Path, files: Mapping[str, str]) -> Report:
-    write(directory, files)
-    return audit_paths(["."], Options())
 
 
 @pytest.mark.parametrize(
@@ -38,19 +29,15 @@ def check(directory: Path, files: Mapping[str, str]) -> Report:
     ],
     ids=["comment", "switch without condition", "switch of a copy", "kind", "comment in values"],
 )
-def test_inert_lines_hide_no_installation(
-    files: Mapping[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_inert_lines_hide_no_installation(audit: Audit, files: Mapping[str, str]) -> None:
     marked = {path: f"# kafka\n{content}" for path, content in files.items()}
-    assert [each.platform for each in check(tmp_path, marked).clusters] == ["helm"]
+    assert [each.platform for each in audit(marked).clusters] == ["helm"]
 
 
-def test_an_inert_kind_hides_no_layer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_an_inert_kind_hides_no_layer(audit: Audit) -> None:
     layer = "# kafka\nkind: x\ncontroller: {replicaCount: 5}\n"
     files = {"Chart.yaml": COPY, "values.yaml": f"# kafka\n{VALUES}", "values-live.yaml": layer}
-    (cluster,) = check(tmp_path, files).clusters
+    (cluster,) = audit(files).clusters
     assert [node.replicas.data for node in cluster.nodes] == [5]
 
 
@@ -64,21 +51,17 @@ def test_an_inert_kind_hides_no_layer(tmp_path: Path, monkeypatch: pytest.Monkey
     ],
 )
 def test_values_for_production_count_whatever_they_set(
-    path: str, brokers: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    audit: Audit, path: str, brokers: int
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     layer = "controller: {replicaCount: 5}\n"
     files = {"Chart.yaml": COPY, "values.yaml": f"# kafka\n{VALUES}", path: layer}
-    (cluster,) = check(tmp_path, files).clusters
+    (cluster,) = audit(files).clusters
     assert [node.replicas.data for node in cluster.nodes] == [brokers]
 
 
-def test_a_secret_is_added_to_the_configuration(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_a_secret_is_added_to_the_configuration(audit: Audit) -> None:
     values = "config: num.io.threads=4\nsecretConfig: unclean.leader.election.enable=true\n"
-    (cluster,) = check(tmp_path, {"Chart.yaml": COPY, "values.yaml": f"# kafka\n{values}"}).clusters
+    (cluster,) = audit({"Chart.yaml": COPY, "values.yaml": f"# kafka\n{values}"}).clusters
     settings = cluster.nodes[0].settings
     assert {key: value.data for key, value in settings.items()} == {
         "num.io.threads": "4",
@@ -87,12 +70,9 @@ def test_a_secret_is_added_to_the_configuration(
 
 
 @pytest.mark.parametrize("key", ["minAvailable", "maxUnavailable"])
-def test_non_numeric_budget_does_not_stop_audit(
-    key: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_non_numeric_budget_does_not_stop_audit(audit: Audit, key: str) -> None:
     values = f"kafka: {{controller: {{pdb: {{create: true, {key}: x%}}}}}}\n"
-    assert check(tmp_path, {"Chart.yaml": SHOP, "values.yaml": values}).clusters
+    assert audit({"Chart.yaml": SHOP, "values.yaml": values}).clusters
 
 
 @pytest.mark.slow
@@ -101,26 +81,21 @@ def test_non_numeric_budget_does_not_stop_audit(
     ["helm " * 15_000, f"helm install kafka bitnami/kafka --version $V\n{chr(10) * 40_000}"],
     ids=["a long line", "blank lines"],
 )
-def test_a_script_is_read_once(
-    script: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_a_script_is_read_once(audit: Audit, script: str) -> None:
     with effort() as spent:
-        check(tmp_path, {"values.yaml": f"# kafka\n{VALUES}", "install.sh": script})
+        audit({"values.yaml": f"# kafka\n{VALUES}", "install.sh": script})
     assert spent.seconds < 2
 
 
-def test_no_password_of_a_list_is_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_no_password_of_a_list_is_shown(audit: Audit) -> None:
     passwords = "auth: {sasl: {jaas: {clientPasswords: [marigold, tangerine]}}}\n"
     block = (
         "auth:\n  sasl:\n    jaas:\n      clientPasswords:\n      - marigold\n      - tangerine\n"
     )
     install = INSTALL.replace("32.4.3", "20.0.0")
     for values in (passwords, block):
-        report = check(
-            tmp_path, {"install.sh": install, "values.yaml": f"# kafka\nreplicaCount: 1\n{values}"}
-        )
+        files = {"install.sh": install, "values.yaml": f"# kafka\nreplicaCount: 1\n{values}"}
+        report = audit(files)
         shown = "\n".join(report.texts.values())
         assert "replicaCount" in shown
         assert "marigold" not in shown
@@ -137,9 +112,6 @@ def test_no_password_of_a_list_is_shown(tmp_path: Path, monkeypatch: pytest.Monk
         ("Application", '"\\x41pplication"'),
     ],
 )
-def test_spelling_hides_no_release(
-    old: str, new: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    report = check(tmp_path, {"release.yaml": RELEASE.replace(old, new)})
+def test_spelling_hides_no_release(audit: Audit, old: str, new: str) -> None:
+    report = audit({"release.yaml": RELEASE.replace(old, new)})
     assert [each.platform for each in report.clusters] == ["helm"]

@@ -1,15 +1,14 @@
-"""Charts of strangers: what a few lines may cost, and that a notice names what is left out."""
+"""Very repetitive charts are audited quickly, and a notice reports what was skipped."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
 from effort import effort
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.readers.helm.releases import MAX_RELEASES
 
 pytestmark = pytest.mark.conformance
@@ -43,12 +42,11 @@ COMMAND = "helm install k bitnami/kafka --version $V --set a=b -f other.yaml\n"
     ids=["dependencies", "layers", "scripts", "name"],
 )
 def test_repetitive_charts_are_audited_quickly(
-    files: Mapping[str, str], left_out: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, audit: Audit, files: Mapping[str, str], left_out: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, files)
+    tree(files)
     with effort() as spent:
-        report = audit_paths(["."], Options())
+        report = audit()
     assert 0 < len(report.clusters) <= MAX_RELEASES
     assert left_out in " ".join(notice.message for notice in report.notices)
     assert report.incomplete is bool(left_out)

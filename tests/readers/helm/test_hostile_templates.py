@@ -1,17 +1,16 @@
-"""Templates of strangers: none reads other files, and none takes long or much memory."""
+"""Malicious Helm templates cannot read files outside their chart or make an audit slow."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from directories import write
 from effort import effort
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.usefixtures("tree")]
 
 KAFKA = (
     "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
@@ -20,12 +19,10 @@ KAFKA = (
 TWICE = "{{ $x = dict `a` $x `b` $x }}"
 
 
-def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, template: str) -> Report:
+def audit_template(template: str) -> Report:
     chart = "apiVersion: v2\nname: shop\nversion: 1.0.0\n"
     files = {"Chart.yaml": chart, "templates/a.yaml": KAFKA, "templates/kafka.yaml": template}
-    write(tmp_path / "chart", files)
-    monkeypatch.chdir(tmp_path / "chart")
-    return audit_paths(["."], Options())
+    return audit_files(files)
 
 
 @pytest.mark.parametrize(
@@ -58,31 +55,25 @@ def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, template: str) -> Rep
     ],
     ids=lambda template: template[:40],
 )
-def test_hostile_templates_are_audited_quickly(
-    template: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_hostile_templates_are_audited_quickly(template: str) -> None:
     with effort() as spent:
-        report = check(tmp_path, monkeypatch, f"# kafka\n{template}")
+        report = audit_template(f"# kafka\n{template}")
 
     assert report.clusters
     assert spent.seconds < 5
 
 
-def test_recursion_that_helm_allows_hides_no_broker_silently(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_recursion_that_helm_allows_hides_no_broker_silently() -> None:
     more = "{{ if . }}{{ include `x` (rest .) }}{{ end }}"
     template = f"{{{{ define `x` }}}}{more}{{{{ end }}}}{{{{ include `x` (until 99) }}}}\n{KAFKA}"
-    report = check(tmp_path, monkeypatch, template)
+    report = audit_template(template)
     assert report.incomplete
 
 
-def test_templates_read_no_file_outside_their_chart(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    write(tmp_path, {"secret": "4.1.0"})
+def test_templates_read_no_file_outside_their_chart() -> None:
+    Path("../secret").write_text("4.1.0")
     version = "{{ .Files.Get `../secret` | default `3.9.0` }}"
-    report = check(tmp_path, monkeypatch, KAFKA.replace("4.2.0", version).replace("a}", "b}"))
+    report = audit_template(KAFKA.replace("4.2.0", version).replace("a}", "b}"))
 
     releases = {node.version.data for cluster in report.clusters for node in cluster.nodes}
     assert releases == {"4.2", "3.9"}

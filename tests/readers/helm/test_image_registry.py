@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 CHART = """name: shop
 dependencies: [{name: kafka, version: 30.1.8, repository: "https://charts.bitnami.com/bitnami"}]
@@ -26,12 +22,9 @@ dependencies: [{name: kafka, version: 30.1.8, repository: "https://charts.bitnam
         ),
     ],
 )
-def test_only_docker_hub_withdrew_the_image(
-    tmp_path: Path, values: str, is_withdrawn: bool
-) -> None:
-    write(tmp_path, {"Chart.yaml": CHART, "values.yaml": values})
+def test_only_docker_hub_withdrew_the_image(audit: Audit, values: str, is_withdrawn: bool) -> None:
 
-    report = audit_paths([str(tmp_path)], Options(select=("image-withdrawn",)))
+    report = audit({"Chart.yaml": CHART, "values.yaml": values}, select=("image-withdrawn",))
 
     assert report.clusters
     assert bool(report.findings) == is_withdrawn
@@ -49,11 +42,10 @@ def test_only_docker_hub_withdrew_the_image(
         ("metrics: {kafka: {enabled: true}}", ""),  # Chart 29 removed it.
     ],
 )
-def test_each_enabled_image_has_its_own_value(tmp_path: Path, values: str, advice: str) -> None:
+def test_each_enabled_image_has_its_own_value(audit: Audit, values: str, advice: str) -> None:
     values = f"kafka: {{image: {{repository: bitnamilegacy/kafka}}, {values}}}"
-    write(tmp_path, {"Chart.yaml": CHART, "values.yaml": values})
 
-    report = audit_paths([str(tmp_path)], Options(select=("image-withdrawn",)))
+    report = audit({"Chart.yaml": CHART, "values.yaml": values}, select=("image-withdrawn",))
 
     assert bool(report.findings) == bool(advice)
     assert all(advice in finding.short_fix for finding in report.findings)

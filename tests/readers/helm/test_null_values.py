@@ -1,8 +1,10 @@
 """A finding about a key that a `null` removes points at the `null`."""
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 CHART = {
     "events/Chart.yaml": "apiVersion: v2\nname: events\nversion: 1.0.0\n",
@@ -62,8 +64,8 @@ spec:
 """
 
 
-def locations() -> dict[str, tuple[str, int]]:
-    findings = audit_paths(["."], Options()).findings
+def locations(files: dict[str, str]) -> dict[str, tuple[str, int]]:
+    findings = audit_files(CHART | files).findings
     return {item.rule.id: (item.locations[0].path, item.locations[0].line) for item in findings}
 
 
@@ -72,9 +74,8 @@ def locations() -> dict[str, tuple[str, int]]:
     [("events/values-prod.yaml", NULLS, 1), ("release.yaml", FLUX, 6), ("app.yaml", ARGO, 8)],
     ids=["values file", "Flux", "Argo CD"],
 )
-def test_each_finding_points_at_its_null(tree, path, content, line):
-    tree(CHART | {path: content})
-    by_rule = locations()
+def test_each_finding_points_at_its_null(path, content, line):
+    by_rule = locations({path: content})
 
     assert by_rule["authorizer-missing"] == (path, line)
     assert by_rule["no-client-authentication"] == (path, line + 1)
@@ -82,7 +83,7 @@ def test_each_finding_points_at_its_null(tree, path, content, line):
     assert by_rule["broker-rack-missing"][0] == "events/templates/kafka.yaml"
 
 
-def test_null_that_deletes_nothing_is_not_a_location(tree):
-    tree(CHART | {"events/values.yaml": "config: {a: b}\n", "events/values-prod.yaml": NULLS})
+def test_null_that_deletes_nothing_is_not_a_location():
+    files = {"events/values.yaml": "config: {a: b}\n", "events/values-prod.yaml": NULLS}
 
-    assert locations()["authorizer-missing"][0] == "events/templates/kafka.yaml"
+    assert locations(files)["authorizer-missing"][0] == "events/templates/kafka.yaml"

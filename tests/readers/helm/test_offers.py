@@ -1,22 +1,18 @@
-"""The command for a release that was not checked gets past the obstacle."""
+"""The command that a notice suggests for an unchecked Helm release makes it checkable."""
 
 from __future__ import annotations
 
-import json
 import shlex
 import subprocess
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from typing import Any
 
 import pytest
+from directories import Tree
+from invocation import Audit, Cli, audit_files
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.core.render_commands import PIPE_TO_CHECK, advised_pipeline
 from kafkalint.engine.requirements import Status
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 BROKERS = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -60,14 +56,14 @@ def application(source: str) -> str:
     return f"{header}spec:\n  destination: {{namespace: bus}}\n  source:\n{source}"
 
 
-def commands(options: Options | None = None) -> set[str]:
-    report = audit_paths(["."], options or Options())
+def suggested_commands(**options: Any) -> set[str]:
+    report = audit_files(**options)
     assert report.incomplete
     return set(map(advised_pipeline, report.notices)) - {""}
 
 
 def messages() -> str:
-    return "\n".join(notice.message for notice in audit_paths(["."], Options()).notices)
+    return "\n".join(notice.message for notice in audit_files().notices)
 
 
 class TestMissingValues:
@@ -82,34 +78,37 @@ class TestMissingValues:
         ids=["nested", "index", "required", "fail"],
     )
     def test_offered_file_decides_the_requirements(
-        self, tree: Tree, expression: str, capsys: pytest.CaptureFixture[str]
+        self, cli: Cli, tree: Tree, expression: str
     ) -> None:
         tree(chart(expression) | {"fleet/north.yaml": f"{SITE}storageClass: ssd\n"})
-        (command,) = commands()
+        (command,) = suggested_commands()
         assert command == f"{CHECK} fleet/north.yaml"
 
-        assert run([*shlex.split(command)[1:], "--format", "json"]) == 1
-        report = json.loads(capsys.readouterr().out)
+        result = cli(*shlex.split(command)[1:], "--format", "json")
+        assert result.status == 1
+        report = result.json
         (cluster,) = report["clusters"]
         assert "unknown" not in {row["status"] for row in cluster["requirements"]}
         assert not report["notices"]
 
     def test_production_comes_first(self, tree: Tree) -> None:
         tree(chart(NESTED) | {"fleet/a-qa.yaml": SITE, "fleet/b-prod.yaml": SITE})
-        assert commands() == {f"{CHECK} fleet/b-prod.yaml"}
+        assert suggested_commands() == {f"{CHECK} fleet/b-prod.yaml"}
 
     def test_environments_are_not_mixed(self, tree: Tree) -> None:
         tree(chart(NESTED) | PRODUCTION | {"fleet/qa.yaml": SITE})
-        assert commands() == {STRIMZI}
+        assert suggested_commands() == {STRIMZI}
 
     def test_file_is_offered_only_if_the_chart_renders_with_it(self, tree: Tree) -> None:
         both = NESTED + "{{ .Values.disk.suffix }}"
         tree(chart(both) | {"fleet/prod.yaml": SITE, "fleet/qa.yaml": SITE + "disk: {suffix: a}"})
-        assert commands() == {f"{CHECK} fleet/qa.yaml"}
+        assert suggested_commands() == {f"{CHECK} fleet/qa.yaml"}
 
     def test_file_is_added_to_those_of_the_release(self, tree: Tree) -> None:
         tree(chart(NESTED) | {"charts/events/values-prod.yaml": "brokers: 5", "site.yaml": SITE})
-        assert commands() == {f"{CHECK} charts/events/values-prod.yaml --values site.yaml"}
+        assert suggested_commands() == {
+            f"{CHECK} charts/events/values-prod.yaml --values site.yaml"
+        }
 
     @pytest.mark.parametrize(
         "others",
@@ -124,39 +123,40 @@ class TestMissingValues:
     )
     def test_without_a_file_kubernetes_is_asked(self, tree: Tree, others: dict[str, str]) -> None:
         tree(chart(NESTED) | others)
-        assert commands() == {STRIMZI}
+        assert suggested_commands() == {STRIMZI}
 
     def test_excluded_file_is_not_offered(self, tree: Tree) -> None:
         tree(chart(NESTED) | {"fleet/north.yaml": SITE})
-        assert commands(Options(exclude=("fleet",))) == {STRIMZI}
+        assert suggested_commands(exclude=("fleet",)) == {STRIMZI}
 
     def test_helm_is_not_offered_if_another_template_lacks_values(self, tree: Tree) -> None:
         files = chart('{{ printf "%x" 255 }}')
         tree(files)
-        assert commands() == {"helm template charts/events" + PIPE_TO_CHECK}
+        assert suggested_commands() == {"helm template charts/events" + PIPE_TO_CHECK}
         tree({"charts/events/templates/route.yaml": "host: {{ .Values.site.host }}"})
-        assert commands() == {STRIMZI}
+        assert suggested_commands() == {STRIMZI}
 
 
-def test_helm_is_offered_for_a_function_that_only_it_has(tree: Tree) -> None:
+def test_helm_is_offered_for_a_function_that_only_it_has(audit: Audit) -> None:
     files = chart()
     template = "charts/events/templates/kafka.yaml"
-    tree(files | {template: files[template].replace(".Values.brokers", 'adler32sum "a"')})
-    report = audit_paths(["."], Options())
+    report = audit(files | {template: files[template].replace(".Values.brokers", 'adler32sum "a"')})
     quorum = report.checklist_of(report.clusters[0])["quorum"]
     assert not report.incomplete
     assert quorum.values["command"] == "helm template charts/events" + PIPE_TO_CHECK
 
 
-def test_production_release_of_an_example_chart_keeps_the_audit_incomplete(tree: Tree) -> None:
+def test_production_release_of_an_example_chart_keeps_the_audit_incomplete(
+    audit: Audit, tree: Tree
+) -> None:
     examples = {f"examples/{path}": content for path, content in chart().items()}
     header = BROKERS.partition("metadata")[0]
     examples["examples/charts/events/templates/kafka.yaml"] = header + "{{ toYaml .Values.a.b }}"
-    tree(examples | {"bus/kafka.yaml": BROKERS.replace("{{ .Values.brokers }}", "3")})
-    assert not audit_paths(["."], Options("auto")).incomplete
-    assert audit_paths(["bus", "examples"], Options("auto")).incomplete
+    files = examples | {"bus/kafka.yaml": BROKERS.replace("{{ .Values.brokers }}", "3")}
+    assert not audit(files, environment="auto").incomplete
+    assert audit(paths=["bus", "examples"], environment="auto").incomplete
     tree({"prod/app.yaml": application("    repoURL: a\n    path: examples/charts/events\n")})
-    assert audit_paths(["."], Options("auto")).incomplete
+    assert audit(environment="auto").incomplete
 
 
 class TestBrokenChart:
@@ -165,19 +165,19 @@ class TestBrokenChart:
         self, tree: Tree, expression: str
     ) -> None:
         tree(chart(expression))
-        assert commands() == set()
+        assert suggested_commands() == set()
         assert "repair charts/events/templates/kafka.yaml" in messages()
 
     def test_syntax_error_is_reported_without_a_command(self, tree: Tree) -> None:
         tree(chart("{{ if }}"))
-        assert commands() == set()
+        assert suggested_commands() == set()
         assert messages() == "not valid template syntax: an operand is missing"
 
     def test_dependency_may_define_the_named_template(self, tree: Tree) -> None:
         files = chart('{{ include "disk.class" . }}')
         files["charts/events/Chart.yaml"] += "dependencies: [{name: disk, repository: 'oci://a.b'}]"
         tree(files)
-        (command,) = commands()
+        (command,) = suggested_commands()
         assert command.startswith("(helm dependency build charts/events >&2 && helm template ")
 
 
@@ -188,23 +188,23 @@ class TestUnevaluatedRelease:
 
     def test_values_file_is_checked_with_its_chart(self, tree: Tree) -> None:
         tree(chart() | PRODUCTION | {"argo.yaml": application(self.SOURCE)})
-        assert commands() == {f"{CHECK} charts/events/values-prod.yaml"}
+        assert suggested_commands() == {f"{CHECK} charts/events/values-prod.yaml"}
 
     def test_values_file_is_not_enough_beside_inline_values(self, tree: Tree) -> None:
         source = self.SOURCE + "      valuesObject: {brokers: 1}\n"
         tree(chart() | PRODUCTION | {"argo.yaml": application(source)})
-        assert commands() == {STRIMZI}
+        assert suggested_commands() == {STRIMZI}
 
     def test_all_files_of_a_script_are_passed(self, tree: Tree) -> None:
         script = "helm install events charts/events -f charts/events/values-prod.yaml -f eu.yaml"
         tree(chart() | PRODUCTION | {"deploy.sh": script, "eu.yaml": "brokers: 7\n"})
-        assert commands() == {f"{CHECK} charts/events/values-prod.yaml --values eu.yaml"}
+        assert suggested_commands() == {f"{CHECK} charts/events/values-prod.yaml --values eu.yaml"}
 
     def test_inline_values_of_a_remote_chart_do_not_follow_f(self, tree: Tree) -> None:
         source = "    repoURL: https://a.example\n    chart: kafka-ha\n    helm: {values: 'a: 1'}\n"
         tree({"argo.yaml": application(source)})
         kubectl = "kubectl get statefulset,deployment,configmap,service -n bus -o yaml"
-        assert commands() == {kubectl + PIPE_TO_CHECK}
+        assert suggested_commands() == {kubectl + PIPE_TO_CHECK}
 
 
 class TestHelmfile:
@@ -218,27 +218,27 @@ class TestHelmfile:
         helmfile = environments + '{{ range readDir "." }}{{ end }}\n' + release
         tree(chart() | {"helmfile.yaml.gotmpl": helmfile})
         command = "helmfile -f helmfile.yaml.gotmpl --environment live-prod template"
-        assert commands() == {command + PIPE_TO_CHECK}
+        assert suggested_commands() == {command + PIPE_TO_CHECK}
 
     def test_helmfile_that_lacks_values_is_not_offered(self, tree: Tree) -> None:
         helmfile = "releases:\n  - name: {{ .Values.bus.name }}\n    chart: ./charts/events\n"
         tree(chart() | {"helmfile.yaml.gotmpl": helmfile})
-        assert commands() == {STRIMZI}
+        assert suggested_commands() == {STRIMZI}
 
     def test_missing_values_file_is_to_be_generated(self, tree: Tree) -> None:
         helmfile = "releases: [{name: events, chart: ../charts/events, values: [sizing.yaml]}]"
         tree(chart() | {"eu/helmfile.yaml": helmfile})
-        assert commands() == set()
+        assert suggested_commands() == set()
         assert "create or generate eu/sizing.yaml" in messages()
 
     @pytest.mark.conformance
-    def test_real_helmfile_renders_production(self, tree: Tree) -> None:
+    def test_real_helmfile_renders_production(self, audit: Audit, tree: Tree) -> None:
         require("helmfile")
         tree(chart() | TIERS | {"helmfile.yaml.gotmpl": HELMFILE})
-        (command,) = (command for command in commands() if "TIER=prod" in command)
+        (command,) = (command for command in suggested_commands() if "TIER=prod" in command)
         renderer = command.removesuffix(PIPE_TO_CHECK).replace("VALUE", "bus")
         output = subprocess.check_output(["sh", "-c", renderer])
-        report = audit_paths(["-"], Options(stdin=output))
+        report = audit(paths=["-"], stdin=output)
         (cluster,) = report.clusters
         assert b"replicas: 5" in output
         assert report.checklist_of(cluster)["quorum"].status is Status.MET

@@ -1,4 +1,4 @@
-"""The ways in which organisations lay out, wrap and install their charts."""
+"""Charts are found and rendered in the repository layouts and wrappers that organisations use."""
 
 from __future__ import annotations
 
@@ -8,10 +8,12 @@ from pathlib import Path
 import pytest
 from checklists import checklists_of, statuses_of
 from directories import write
+from invocation import Audit, Cli, audit_files
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.core.notices import Notice
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -39,14 +41,8 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def unchecked(files: Mapping[str, str]) -> list[Notice]:
-    write(Path(), files)
-    return [notice for notice in audit_paths(["."], Options()).notices if notice.deployment]
+    return [notice for notice in audit_files(files).notices if notice.deployment]
 
 
 def wrapper(version: str, values: str) -> dict[str, str]:
@@ -94,13 +90,13 @@ def test_helmfile_uses_its_own_values(values: str) -> None:
     assert statuses_of(CHART | {"helmfile.yaml": helmfile})["quorum"] == "met"
 
 
-def test_defaults_that_may_be_replaced_predict_no_failure(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_defaults_that_may_be_replaced_predict_no_failure(cli: Cli) -> None:
     helmfile = "releases: [{name: bus, chart: ./bus, values: [generated.yaml]}]\n"
-    write(Path(), CHART | {"bus/values.yaml": "nodes: 3\n", "helmfile.yaml": helmfile})
-    assert run(["check"]) == 3
-    assert "Losing a broker" not in capsys.readouterr().out
+    files = CHART | {"bus/values.yaml": "nodes: 3\n", "helmfile.yaml": helmfile}
+    result = cli("check", files=files)
+
+    assert result.status == 3
+    assert "Losing a broker" not in result.stdout
 
 
 def test_invalid_output_is_one_deployment_without_a_line() -> None:
@@ -111,7 +107,7 @@ def test_invalid_output_is_one_deployment_without_a_line() -> None:
 
 
 @pytest.mark.parametrize("release", ["", "releases: [{name: bus, chart: ./bus, namespace: shop}]"])
-def test_zookeeper_is_found_in_the_namespace_of_the_release(release: str) -> None:
+def test_zookeeper_is_found_in_the_namespace_of_the_release(audit: Audit, release: str) -> None:
     def workload(name: str, variable: str, value: str) -> str:
         return (
             f"apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\n"
@@ -122,8 +118,8 @@ def test_zookeeper_is_found_in_the_namespace_of_the_release(release: str) -> Non
 
     pods = workload("kafka", "KAFKA_ZOOKEEPER_CONNECT", "zookeeper.{{ .Release.Namespace }}:2181")
     pods += workload("zookeeper", "ZOOKEEPER_CLIENT_PORT", "2181")
-    write(Path(), DESCRIPTION | {"bus/templates/pods.yaml": pods, "helmfile.yaml": release})
-    (cluster,) = audit_paths(["."], Options()).clusters
+    files = DESCRIPTION | {"bus/templates/pods.yaml": pods, "helmfile.yaml": release}
+    (cluster,) = audit(files).clusters
     assert {node.software for node in cluster.nodes} == {"kafka", "zookeeper"}
 
 
@@ -210,11 +206,13 @@ def test_another_kubernetes_cluster_does_not_supply_an_omitted_manifest() -> Non
     assert statuses_of(files)["quorum"] == "unknown: directory.exclude"
 
 
-def test_excluded_remote_release_is_not_reported(capsys: pytest.CaptureFixture[str]) -> None:
+def test_excluded_remote_release_is_not_reported(cli: Cli) -> None:
     items = [f"{{name: {name}, chart: vendor/shop, values: [{name}/values.yaml]}}" for name in "ab"]
     values = "kafka: {enabled: true, replicaCount: 3}\n"
     write(Path(), {"helmfile.yaml": f"releases: [{', '.join(items)}]\n"})
     write(Path(), {"a/values.yaml": values, "b/values.yaml": values})
     write(Path(), {".kafkalint.yaml": "exclude: [b/values.yaml]\n"})
-    assert run(["check"]) == 3
-    assert "1 deployment not checked" in capsys.readouterr().out
+    result = cli("check")
+
+    assert result.status == 3
+    assert "1 deployment not checked" in result.stdout

@@ -1,14 +1,14 @@
-"""Values for charts that are kept elsewhere are read by the names of Kafka's own settings."""
+"""Values for a chart that is not in the repository are recognised by Kafka's setting names."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 BITNAMI = "https://github.com/bitnami/charts/tree/main/bitnami/kafka"
 VALUES = """\
@@ -27,20 +27,16 @@ persistence: {enabled: false}
 """
 
 
-def check(directory: Path, monkeypatch: pytest.MonkeyPatch, **values: str) -> Report:
-    monkeypatch.chdir(directory)
-    write(directory, {f"{name}.yaml": f"# kafka\n{text}" for name, text in values.items()})
-    return audit_paths(["."], Options())
+def audit_values(**values: str) -> Report:
+    return audit_files({f"{name}.yaml": f"# kafka\n{text}" for name, text in values.items()})
 
 
 def lines(report: Report) -> dict[str, int]:
     return {each.rule.id: each.locations[0].span.line - 1 for each in report.findings}
 
 
-def test_explicit_values_are_audited_and_others_unknown(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    report = check(tmp_path, monkeypatch, prod=VALUES)
+def test_explicit_values_are_audited_and_others_unknown() -> None:
+    report = audit_values(prod=VALUES)
 
     assert lines(report) == {
         "broker-count-below-three": 1,
@@ -54,28 +50,24 @@ def test_explicit_values_are_audited_and_others_unknown(
     assert "authorizer-missing" in {each.rule.id for each in report.undecided}
 
 
-def test_pods_of_an_application_beside_kafka_are_not_brokers(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_pods_of_an_application_beside_kafka_are_not_brokers() -> None:
     own = "image: {repository: shop/web}\nreplicaCount: 1\nkafka:\n"
     settings = "offsetsTopicReplicationFactor: 3, transactionStateLogReplicationFactor: 3"
-    report = check(tmp_path, monkeypatch, shop=f"{own}  config: {{{settings}}}\n")
+    report = audit_values(shop=f"{own}  config: {{{settings}}}\n")
 
     assert [cluster.nodes[0].replicas.is_unknown for cluster in report.clusters] == [True]
     assert not report.findings
 
 
-def test_a_single_setting_makes_no_brokers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    report = check(tmp_path, monkeypatch, proxy="kafka: {allowEveryoneIfNoAclFound: true}\n")
+def test_a_single_setting_makes_no_brokers() -> None:
+    report = audit_values(proxy="kafka: {allowEveryoneIfNoAclFound: true}\n")
 
     assert not report.clusters
 
 
-def test_values_of_cp_helm_charts_are_known_by_their_keys(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_values_of_cp_helm_charts_are_known_by_their_keys() -> None:
     brokers, address = "cp-kafka: {enabled: true, brokers: 2}\n", "cp-kafka: {url: kafka:9092}\n"
-    report = check(tmp_path, monkeypatch, prod=brokers, rest=address)
+    report = audit_values(prod=brokers, rest=address)
 
     assert [cluster.files for cluster in report.clusters] == [("prod.yaml",)]
     assert lines(report)["broker-count-below-three"] == 1
@@ -83,17 +75,13 @@ def test_values_of_cp_helm_charts_are_known_by_their_keys(
 
 @pytest.mark.parametrize(("home", "count"), [("https://shop.example", 0), (BITNAMI, 1)])
 def test_values_for_a_chart_of_the_project_are_none_of_a_public_chart(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, home: str, count: int
+    audit: Audit, home: str, count: int
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     values = "# kafka\nbroker:\n  replicaCount: 3\n"
-    write(
-        tmp_path,
-        {
-            "chart/Chart.yaml": f"apiVersion: v2\nname: kafka\nversion: 30.1.0\nhome: {home}\n",
-            "chart/values.yaml": values,
-            "chart/templates/note.yaml": "kind: ConfigMap\ndata: {kafka: '{{ .Values.broker }}'}\n",
-            "live/kafka.yaml": values,
-        },
-    )
-    assert len(audit_paths(["."], Options()).clusters) == count
+    files = {
+        "chart/Chart.yaml": f"apiVersion: v2\nname: kafka\nversion: 30.1.0\nhome: {home}\n",
+        "chart/values.yaml": values,
+        "chart/templates/note.yaml": "kind: ConfigMap\ndata: {kafka: '{{ .Values.broker }}'}\n",
+        "live/kafka.yaml": values,
+    }
+    assert len(audit(files).clusters) == count

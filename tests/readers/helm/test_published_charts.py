@@ -1,18 +1,13 @@
-"""Releases of a repository's own published chart, with values from other directories."""
+"""Releases of a published chart whose source is in the same repository."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from directories import Tree
+from invocation import Audit, Cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.model.facts.nodes import brokers, process_count
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 CHART = {
     "charts/kafka/Chart.yaml": "apiVersion: v2\nname: kafka\nversion: 2.1.0\n",
@@ -64,7 +59,7 @@ FROM_CONFIG_MAP = FLUX.replace(
 OVERLAY = {"apps/eu/kustomization.yaml": "resources: [kafka.yaml]\n"}
 
 
-def applies(path: str) -> str:
+def flux_kustomization(path: str) -> str:
     return f"""\
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
@@ -80,10 +75,6 @@ def sizing(count: int, namespace: str = "bus") -> str:
     )
 
 
-def check(path: str = ".") -> Report:
-    return audit_paths([path], Options())
-
-
 def broker_counts(report: Report) -> list[int]:
     return [process_count(brokers(cluster)).or_else(0) for cluster in report.clusters]
 
@@ -93,47 +84,47 @@ class TestLocalSource:
     @pytest.mark.parametrize("overlay", [{}, OVERLAY], ids=["loose", "overlay"])
     @pytest.mark.parametrize("path", [".", "apps/eu"])
     def test_release_renders_the_chart_of_its_name_and_version(
-        self, tree: Tree, release: str, overlay: dict[str, str], path: str
+        self, audit: Audit, release: str, overlay: dict[str, str], path: str
     ) -> None:
-        tree(CHART | overlay | {"apps/eu/kafka.yaml": release, ".git/HEAD": "ref: refs/heads/main"})
-        report = check(path)
+        files = (
+            CHART | overlay | {"apps/eu/kafka.yaml": release, ".git/HEAD": "ref: refs/heads/main"}
+        )
+        report = audit(files, paths=[path])
         assert broker_counts(report) == [5]
         assert not report.incomplete
 
-    def test_helmfile_renders_it_too(self, tree: Tree) -> None:
+    def test_helmfile_renders_it_too(self, audit: Audit) -> None:
         release = "{name: bus, chart: acme/kafka, version: 2.1.0, values: [{brokers: 5}]}"
-        tree(CHART | {"helmfile.yaml": f"releases: [{release}]"})
-        assert broker_counts(check()) == [5]
+        assert broker_counts(audit(CHART | {"helmfile.yaml": f"releases: [{release}]"})) == [5]
 
-    def test_report_names_the_chart(self, tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-        tree(CHART | {"apps/eu/kafka.yaml": FLUX})
-        run(["check", "."])
-        assert "Checked with charts/kafka, which has the name" in capsys.readouterr().out
+    def test_report_names_the_chart(self, cli: Cli) -> None:
+        result = cli("check", ".", files=CHART | {"apps/eu/kafka.yaml": FLUX})
+        assert "Checked with charts/kafka, which has the name" in result.stdout
 
     @pytest.mark.parametrize("release", [FLUX, ARGO], ids=["flux", "argo"])
     @pytest.mark.parametrize("version", ["2.0.0", "2.x"])
-    def test_another_version_is_not_checked(self, tree: Tree, release: str, version: str) -> None:
-        tree(CHART | {"apps/eu/kafka.yaml": release.replace("2.1.0", version)})
-        report = check()
+    def test_another_version_is_not_checked(self, audit: Audit, release: str, version: str) -> None:
+        report = audit(CHART | {"apps/eu/kafka.yaml": release.replace("2.1.0", version)})
         assert 5 not in broker_counts(report)
         assert report.incomplete
 
-    def test_two_charts_of_that_name_and_version_are_ambiguous(self, tree: Tree) -> None:
+    def test_two_charts_of_that_name_and_version_are_ambiguous(self, audit: Audit) -> None:
         fork = {f"fork/{path}": content for path, content in CHART.items()}
-        tree(CHART | fork | {"apps/eu/kafka.yaml": FLUX})
-        assert 5 not in broker_counts(check())
+        assert 5 not in broker_counts(audit(CHART | fork | {"apps/eu/kafka.yaml": FLUX}))
 
-    def test_publisher_of_a_known_chart_does_not_serve_the_local_one(self, tree: Tree) -> None:
+    def test_publisher_of_a_known_chart_does_not_serve_the_local_one(
+        self, audit: Audit, tree: Tree
+    ) -> None:
         files = CHART | {"apps/eu/kafka.yaml": FLUX, "sources/platform.yaml": REPOSITORY}
         tree({path: content.replace("2.1.0", "32.4.3") for path, content in files.items()})
-        (installed,) = (item for item in check().clusters if "apps/eu/kafka.yaml" in item.files)
+        (installed,) = (item for item in audit().clusters if "apps/eu/kafka.yaml" in item.files)
         assert installed.platform == "helm"
 
 
 class TestValuesFrom:
     RELEASE = CHART | {
         "apps/eu/kafka.yaml": FROM_CONFIG_MAP,
-        "clusters/eu/apps.yaml": applies("apps/eu"),
+        "clusters/eu/apps.yaml": flux_kustomization("apps/eu"),
     }
 
     @pytest.mark.parametrize("overlay", [{}, OVERLAY], ids=["loose", "overlay"])
@@ -141,20 +132,22 @@ class TestValuesFrom:
         "files",
         [
             {"clusters/eu/sizing.yaml": sizing(7)},
-            {"clusters/eu/config.yaml": applies("config"), "config/sizing.yaml": sizing(7)},
+            {
+                "clusters/eu/config.yaml": flux_kustomization("config"),
+                "config/sizing.yaml": sizing(7),
+            },
             {
                 "clusters/eu/sizing.yaml": sizing(7),
-                "clusters/us/apps.yaml": applies("apps/us"),
+                "clusters/us/apps.yaml": flux_kustomization("apps/us"),
                 "clusters/us/sizing.yaml": sizing(2),
             },
         ],
         ids=["beside the Kustomization", "applied by another", "namesake in another cluster"],
     )
     def test_config_map_of_the_same_cluster_is_used(
-        self, tree: Tree, overlay: dict[str, str], files: dict[str, str]
+        self, audit: Audit, overlay: dict[str, str], files: dict[str, str]
     ) -> None:
-        tree(self.RELEASE | overlay | files)
-        report = check()
+        report = audit(self.RELEASE | overlay | files)
         assert broker_counts(report) == [7]
         assert not report.incomplete
 
@@ -166,28 +159,23 @@ class TestValuesFrom:
             {"clusters/eu/sizing.yaml": sizing(7), "clusters/eu/more.yaml": sizing(7)},
             {
                 "clusters/eu/sizing.yaml": sizing(7),
-                "clusters/us/apps.yaml": applies("apps/eu"),
+                "clusters/us/apps.yaml": flux_kustomization("apps/eu"),
                 "clusters/us/sizing.yaml": sizing(2),
             },
         ],
         ids=["other namespace", "other cluster", "two of that name", "two clusters disagree"],
     )
-    def test_any_other_config_map_is_unavailable(self, tree: Tree, files: dict[str, str]) -> None:
-        tree(self.RELEASE | OVERLAY | files)
-        (notice,) = check().notices
+    def test_any_other_config_map_is_unavailable(self, audit: Audit, files: dict[str, str]) -> None:
+        (notice,) = audit(self.RELEASE | OVERLAY | files).notices
         assert "the values of ConfigMap sizing are unavailable" in notice.message
 
-    def test_config_map_is_found_if_only_the_overlay_is_checked(self, tree: Tree) -> None:
+    def test_config_map_is_found_if_only_the_overlay_is_checked(self, audit: Audit) -> None:
         files = {"clusters/eu/sizing.yaml": sizing(7), ".git/HEAD": "ref: refs/heads/main"}
-        tree(self.RELEASE | OVERLAY | files)
-        assert broker_counts(check("apps/eu")) == [7]
+        assert broker_counts(audit(self.RELEASE | OVERLAY | files, paths=["apps/eu"])) == [7]
 
-    def test_nine_unknown_rows_become_one_sentence(
-        self, tree: Tree, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        tree(self.RELEASE)
-        run(["check", "."])
-        text = " ".join(capsys.readouterr().out.split())
+    def test_nine_unknown_rows_become_one_sentence(self, cli: Cli) -> None:
+        result = cli("check", ".", files=self.RELEASE)
+        text = " ".join(result.stdout.split())
         assert "? all The 9 requirements are unknown: the values of ConfigMap sizing" in text
         assert "? quorum" not in text
 
@@ -213,8 +201,8 @@ spec:
         ],
     )
     def test_computed_path_may_mean_a_chart_that_is_named(
-        self, tree: Tree, name: str, options: str, may_install: bool
+        self, audit: Audit, name: str, options: str, may_install: bool
     ) -> None:
         template = self.TEMPLATE.replace("NAME", name) + options
-        tree(CHART | {"root/Chart.yaml": "name: root", "root/templates/app.yaml": template})
-        assert check().incomplete is may_install
+        files = CHART | {"root/Chart.yaml": "name: root", "root/templates/app.yaml": template}
+        assert audit(files).incomplete is may_install

@@ -1,16 +1,16 @@
-"""Charts that make something else in another release, and functions as Helm has them."""
+"""Templates that depend on the release (`.Release`), and the precedence of named templates."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.limits import Budget
 from kafkalint.syntax.go_templates import syntax
 from kafkalint.syntax.go_templates.evaluation import Evaluator
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1
@@ -28,11 +28,10 @@ spec:
 RULE = "client-listener-plaintext"
 
 
-def verdict(directory: Path, tls: str, others: dict[str, str] | None = None) -> bool | None:
-    """Whether the rule holds for the listener of a chart; None where that is open."""
+def rule_passes(tls: str, others: dict[str, str] | None = None) -> bool | None:
+    """Return whether the chart's listener passes `RULE`, or None if that is unknown."""
     files = {"Chart.yaml": "name: orders\nversion: 1.0.0\n", "templates/kafka.yaml": KAFKA % tls}
-    write(directory, {**files, **(others or {})})
-    report = audit_paths([str(directory)], Options())
+    report = audit_files({**files, **(others or {})})
     if RULE in {each.rule.id for each in report.findings}:
         return False
     return True if RULE in {each.rule.id for each in report.passed} else None
@@ -55,21 +54,16 @@ def verdict(directory: Path, tls: str, others: dict[str, str] | None = None) -> 
         ('not (.Capabilities.APIVersions.Has "security.openshift.io/v1")', True),
     ],
 )
-def test_release_dependent_value_is_unknown(
-    tmp_path: Path, condition: str, expected: bool | None
-) -> None:
-    assert (
-        verdict(tmp_path, f"{{{{ if {condition} }}}}true{{{{ else }}}}false{{{{ end }}}}")
-        is expected
-    )
+def test_release_dependent_value_is_unknown(condition: str, expected: bool | None) -> None:
+    assert rule_passes(f"{{{{ if {condition} }}}}true{{{{ else }}}}false{{{{ end }}}}") is expected
 
 
-def test_first_file_defines_a_template_and_ignored_ones_do_not(tmp_path: Path) -> None:
+def test_first_file_defines_a_template_and_ignored_ones_do_not() -> None:
     definition = '{{ define "tls" }}%s{{ end }}'
     files = {"templates/_a.tpl": definition % "false", "templates/_b.tpl": definition % "true"}
-    assert verdict(tmp_path, '{{ include "tls" . }}', files) is False
+    assert rule_passes('{{ include "tls" . }}', files) is False
     ignored = {".helmignore": "# others\n_a.tpl\n"}
-    assert verdict(tmp_path, '{{ include "tls" . }}', ignored) is True
+    assert rule_passes('{{ include "tls" . }}', ignored) is True
 
 
 @pytest.mark.parametrize(

@@ -1,14 +1,13 @@
-"""A release has only its own inputs and its own output."""
+"""One Helm release's values and rendered resources do not affect another release."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree, write
+from invocation import audit_files
 from monitored_strimzi import KAFKA, RULES, statuses
-
-from kafkalint.audit import Options, audit_paths, find_configuration
 
 CHART = Path("charts/orders")
 DESCRIPTION = "apiVersion: v2\nname: orders\nversion: 2.1.0\n"
@@ -63,8 +62,7 @@ jobs:
 
 
 @pytest.fixture(autouse=True)
-def _chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def _chart(tree: Tree) -> None:
     files = {
         "Chart.yaml": DESCRIPTION,
         "values.yaml": "mode: bundled\nsize: 3\nalerts: false\n",
@@ -77,7 +75,7 @@ def _chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def notices() -> list[tuple[str, str]]:
-    report = audit_paths(["."], Options(configuration=find_configuration(["."])))
+    report = audit_files()
     return [(notice.kind, notice.path) for notice in report.notices]
 
 

@@ -1,4 +1,4 @@
-"""Charts with templates of their own are judged as what `helm template` makes of them."""
+"""Local charts get the same findings as their output from `helm template`."""
 
 from __future__ import annotations
 
@@ -9,22 +9,23 @@ from typing import Any
 
 import pytest
 import yaml
+from directories import Tree
+from invocation import Audit
 from solved_reports import audit_with_edits
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
+from kafkalint.audit import Options
 from kafkalint.engine.findings import Report
 
 CHART = Path(__file__).parent / "orders"
 RENDERED = CHART.with_suffix(".yaml")
-"""What `helm template` makes of the chart."""
+"""The recorded output of `helm template` for the chart."""
 VARIABLE = 'KAFKA_AUTO_CREATE_TOPICS_ENABLE: "true"'
 
 
 @pytest.fixture
-def report(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Report:
-    shutil.copytree(CHART, tmp_path / "orders")
-    monkeypatch.chdir(tmp_path)
+def report(tree: Tree) -> Report:
+    shutil.copytree(CHART, "orders")
     return audit_with_edits(["orders"], Options(pedantic=True))
 
 
@@ -33,11 +34,9 @@ def findings(report: Report) -> set[tuple[str, str, str]]:
 
 
 @pytest.mark.slow
-def test_findings_are_those_of_the_rendered_chart(report: Report) -> None:
+def test_findings_are_those_of_the_rendered_chart(audit: Audit, report: Report) -> None:
     content = RENDERED.read_bytes()
-    rendered = audit_paths(
-        ["-"], Options(stdin=content, stdin_filename="rendered.yaml", pedantic=True)
-    )
+    rendered = audit(paths=["-"], stdin=content, stdin_filename="rendered.yaml", pedantic=True)
 
     assert len(findings(report)) > 10
     assert findings(report) == findings(rendered)
@@ -66,12 +65,12 @@ def test_fixes_edit_the_values_and_add_only_text_to_a_config_map(report: Report)
     assert ("templates/settings.yaml", '  KAFKA_MIN_INSYNC_REPLICAS: "2"') in lines
 
 
-def test_hidden_files_are_not_templates(tmp_path: Path) -> None:
-    chart = shutil.copytree(CHART, tmp_path / "chart")
+def test_hidden_files_are_not_templates(audit: Audit) -> None:
+    chart = shutil.copytree(CHART, Path("chart"))
     (chart / "Chart.yaml").write_text("apiVersion: v2\nname: kafka\nversion: 1.0.0\n")
     (chart / "templates" / ".DS_Store").write_bytes(b"\x00\x80{{")
 
-    report = audit_paths([str(chart)], Options())
+    report = audit(paths=["chart"])
     assert report.findings
     assert not report.notices
 
@@ -87,16 +86,13 @@ def test_recorded_output_matches_helm() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["orders/values-prod.yaml", "kafka.yaml"])
-def test_values_for_production_are_rendered(
-    path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    shutil.copytree(CHART, tmp_path / "orders")
-    before = findings(audit_paths(["."], Options(pedantic=True)))
+def test_values_for_production_are_rendered(audit: Audit, path: str) -> None:
+    shutil.copytree(CHART, "orders")
+    before = findings(audit(pedantic=True))
     layer: dict[str, Any] = {"environment": {"KAFKA_AUTO_CREATE_TOPICS_ENABLE": "false"}}
     if path == "kafka.yaml":
         source = {"path": "orders", "helm": {"valuesObject": layer}}
         layer = {"apiVersion": "v1", "kind": "Application", "spec": {"source": source}}
-    (tmp_path / path).write_text(yaml.safe_dump(layer), encoding="utf-8")
-    after = findings(audit_paths(["."], Options(pedantic=True)))
+    Path(path).write_text(yaml.safe_dump(layer), encoding="utf-8")
+    after = findings(audit(pedantic=True))
     assert {rule for rule, _, _ in before - after} == {"auto-create-topics-enabled"}

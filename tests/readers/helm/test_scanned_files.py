@@ -1,13 +1,12 @@
-"""The files of a chart are searched for secrets unless only keywords were looked up in them."""
+"""A chart's files are searched for secrets, except those that were only scanned for keywords."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
+from invocation import Audit, Cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.knowledge.secrets import lines
 
 SECRET = "Zq8vLm3xTw7k"
@@ -41,22 +40,21 @@ spec:
 }
 
 
-def test_vendored_definitions_are_not_searched(tree, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_vendored_definitions_are_not_searched(
+    audit: Audit, monkeypatch: pytest.MonkeyPatch
+) -> None:
     searched: list[str] = []
     monkeypatch.setattr(lines, "misplaced", lambda text: searched.append(text) or ())
-    tree(CHART)
 
-    report = audit_paths(["."], Options())
+    report = audit(CHART)
 
     assert "crds/vendored.yaml" in report.used_paths
     assert DEFINITION not in searched
     assert CHART["files/broker.yaml"] in searched
 
 
-def test_secret_in_a_scanned_file_is_hidden_once_a_template_includes_it(tree) -> None:
-    tree(CHART)
-
-    run(["check", "--pedantic", "--format=json=report.json"])
+def test_secret_in_a_scanned_file_is_hidden_once_a_template_includes_it(cli: Cli) -> None:
+    cli("check", "--pedantic", "--format=json=report.json", files=CHART)
 
     report = Path("report.json").read_text()
     assert "unknown-key" in report

@@ -1,8 +1,7 @@
 """Saved defaults, test fixtures and the values of another version of a chart are not clusters."""
 
 import pytest
-
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
 
 CHART = {
     "relay/Chart.yaml": """\
@@ -27,7 +26,7 @@ SAVED = "reference/kafka-32.4.3.yaml"
 
 
 def is_audited(path: str, argument: str = ".") -> bool:
-    report = audit_paths([argument], Options())
+    report = audit_files(paths=[argument])
     has_cluster = any(path in cluster.files for cluster in report.clusters)
     is_skipped = any(notice[:2] == ("skipped", path) for notice in report.notices)
     assert has_cluster is not is_skipped
@@ -88,10 +87,10 @@ def test_values_of_a_version_in_the_range_of_a_dependency_are_audited(tree):
 
 
 @pytest.mark.parametrize("directory", ["test", "tests"])
-def test_fixtures_of_a_chart_are_no_clusters(tree, directory):
+def test_fixtures_of_a_chart_are_no_clusters(audit, directory):
     fixtures = {f"relay/{directory}/values/kafka-{name}.yaml": VALUES for name in ("tls", "prod")}
-    tree(CHART | fixtures | {f"relay/{directory}/values/kafka.yaml": DEFAULTS})
-    (cluster,) = audit_paths(["."], Options()).clusters
+    files = CHART | fixtures | {f"relay/{directory}/values/kafka.yaml": DEFAULTS}
+    (cluster,) = audit(files).clusters
     assert cluster.unit.uses_defaults
 
 

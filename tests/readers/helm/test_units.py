@@ -6,10 +6,11 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree, write
+from invocation import Audit, audit_files
 from solved_reports import audit_with_edits
 
-from kafkalint.audit import Inputs, Options, audit_paths
+from kafkalint.audit import Inputs, Options
 
 BITNAMI = "https://charts.bitnami.com/bitnami"
 DESCRIPTION = "apiVersion: v2\nname: events\nversion: 1.0.0\n"
@@ -69,14 +70,13 @@ spec:
 
 
 @pytest.fixture(autouse=True)
-def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def _in_repository(tree: Tree) -> None:
     subprocess.run(["git", "init", "--quiet"], check=True)
 
 
 @pytest.fixture(params=CHARTS)
-def chart(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
-    directory = tmp_path / "charts/events"
+def chart(request: pytest.FixtureRequest) -> Path:
+    directory = Path("charts/events")
     write(directory, {**CHARTS[request.param], "values.yaml": f"{size(1)}web: {{}}\n"})
     return directory
 
@@ -86,7 +86,7 @@ def size(count: object) -> str:
 
 
 def replicas(path: str = ".", *values: str, software: str = "kafka") -> dict[str, int]:
-    report = audit_paths([path], Options(inputs=Inputs(values=values)))
+    report = audit_files(paths=[path], inputs=Inputs(values=values))
     assert not report.notices
     names = [cluster.unit.name if cluster.unit else "" for cluster in report.clusters]
     assert len(set(names)) == len(names)
@@ -163,9 +163,11 @@ releases:
 
 @pytest.mark.parametrize("name", ["kafka", "redis"])
 @pytest.mark.parametrize("problem", ["helmfiles: [helmfile.yaml]", "{{ if }}"])
-def test_invalid_helmfile_is_reported_if_it_installs_kafka(name: str, problem: str) -> None:
-    write(Path(), {"helmfile.yaml": f"{problem}\nreleases:\n- chart: bitnami/{name}\n"})
-    kinds = [notice.kind for notice in audit_paths(["."], Options()).notices]
+def test_invalid_helmfile_is_reported_if_it_installs_kafka(
+    audit: Audit, name: str, problem: str
+) -> None:
+    files = {"helmfile.yaml": f"{problem}\nreleases:\n- chart: bitnami/{name}\n"}
+    kinds = [notice.kind for notice in audit(files).notices]
     assert kinds == (["unreadable"] if name == "kafka" else [])
 
 
@@ -230,10 +232,10 @@ def test_script_combines_the_values_of_a_public_chart() -> None:
     assert replicas() == {names[0]: 3, names[1]: 5}
 
 
-def test_missing_values_of_a_rendered_chart_are_an_unread_input() -> None:
+def test_missing_values_of_a_rendered_chart_are_an_unread_input(audit: Audit) -> None:
     write(Path("events"), {**CHARTS["templates"], "values.yaml": size(1)})
     write(Path(), {"helmfile.yaml": "releases: [{name: a, chart: events, values: [site.yaml]}]"})
-    report = audit_paths(["."], Options())
+    report = audit()
     assert report.incomplete
     assert "site.yaml" in str(report.clusters[0].gaps.unread[0].reason)
 
@@ -243,50 +245,46 @@ def test_missing_values_of_a_rendered_chart_are_an_unread_input() -> None:
     [("kafka", "", False), ("kafka", "# for bitnami/kafka\n", True), ("events", "", True)],
 )
 def test_example_of_a_local_kafka_chart_is_not_taken_for_a_public_one(
-    tree, name: str, comment: str, is_public: bool
+    audit: Audit, name: str, comment: str, is_public: bool
 ) -> None:
     roles = "broker:\n  replicaCount: 3\ncontroller:\n  replicaCount: 1\n"
-    tree(
-        {
-            "charts/mq/Chart.yaml": DESCRIPTION.replace("events", name),
-            "charts/mq/values.yaml": roles + "bus: {replicaCount: 3}\n",
-            "charts/mq/templates/kafka.yaml": TEMPLATE,
-            "examples/kafka/small.yml": comment + roles + "commonLabels: {team: data}\n",
-        }
-    )
+    files = {
+        "charts/mq/Chart.yaml": DESCRIPTION.replace("events", name),
+        "charts/mq/values.yaml": roles + "bus: {replicaCount: 3}\n",
+        "charts/mq/templates/kafka.yaml": TEMPLATE,
+        "examples/kafka/small.yml": comment + roles + "commonLabels: {team: data}\n",
+    }
 
-    platforms = {cluster.platform for cluster in audit_paths(["."], Options()).clusters}
+    platforms = {cluster.platform for cluster in audit(files).clusters}
 
     assert platforms == ({"strimzi", "helm"} if is_public else {"strimzi"})
 
 
-def test_missing_authentication_is_not_located_at_the_value_that_switches_tls(tree) -> None:
-    tree(
-        {
-            "Chart.yaml": DESCRIPTION,
-            "values.yaml": "tls: false\nbus: {replicaCount: 3}\n",
-            "templates/kafka.yaml": TEMPLATE.replace("tls: false", "tls: {{ .Values.tls }} "),
-        }
-    )
+def test_missing_authentication_is_not_located_at_the_value_that_switches_tls(audit: Audit) -> None:
+    files = {
+        "Chart.yaml": DESCRIPTION,
+        "values.yaml": "tls: false\nbus: {replicaCount: 3}\n",
+        "templates/kafka.yaml": TEMPLATE.replace("tls: false", "tls: {{ .Values.tls }} "),
+    }
 
-    findings = audit_paths(["."], Options()).findings
+    findings = audit(files).findings
 
     paths = {finding.rule.id: finding.locations[0].path for finding in findings}
     assert paths["client-listener-plaintext"] == "values.yaml"
     assert paths["no-client-authentication"] == "templates/kafka.yaml"
 
 
-def test_missing_authentication_is_located_at_the_values_that_list_the_listeners(tree) -> None:
+def test_missing_authentication_is_located_at_the_values_that_list_the_listeners(
+    audit: Audit,
+) -> None:
     listeners = "[{name: plain, port: 9092, type: internal, tls: false}]"
     passed = "{{- toYaml .Values.listeners | nindent 6 }}"
-    tree(
-        {
-            "Chart.yaml": DESCRIPTION,
-            "values.yaml": f"listeners: {listeners}\nbus: {{replicaCount: 3}}\n",
-            "templates/kafka.yaml": TEMPLATE.replace(listeners, passed),
-        }
-    )
+    files = {
+        "Chart.yaml": DESCRIPTION,
+        "values.yaml": f"listeners: {listeners}\nbus: {{replicaCount: 3}}\n",
+        "templates/kafka.yaml": TEMPLATE.replace(listeners, passed),
+    }
 
-    (finding,) = audit_paths(["."], Options(select=("no-client-authentication",))).findings
+    (finding,) = audit(files, select=("no-client-authentication",)).findings
 
     assert finding.locations[0].path == "values.yaml"

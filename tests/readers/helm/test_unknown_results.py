@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1
@@ -24,10 +24,9 @@ spec:
 POD = "---\nkind: Pod\nspec:\n  containers:\n    - image: %s\n"
 
 
-def check(directory: Path, addition: str) -> Report:
+def audit_chart(addition: str) -> Report:
     chart = "name: orders\nversion: 1.0.0\n"
-    write(directory, {"Chart.yaml": chart, "templates/kafka.yaml": KAFKA + addition})
-    return audit_paths([str(directory)], Options())
+    return audit_files({"Chart.yaml": chart, "templates/kafka.yaml": KAFKA + addition})
 
 
 @pytest.mark.parametrize(
@@ -39,8 +38,8 @@ def check(directory: Path, addition: str) -> Report:
         "{{ fromToml `` | toYaml }}",
     ],
 )
-def test_only_the_dependent_setting_is_unknown(tmp_path: Path, entry: str) -> None:
-    report = check(tmp_path, f"      {entry}\n")
+def test_only_the_dependent_setting_is_unknown(entry: str) -> None:
+    report = audit_chart(f"      {entry}\n")
     failed = {finding.rule.id for finding in report.findings}
     undecided = {check.rule.id for check in report.undecided}
 
@@ -49,8 +48,8 @@ def test_only_the_dependent_setting_is_unknown(tmp_path: Path, entry: str) -> No
     assert "min-isr-too-low" in undecided - failed
 
 
-def test_unknown_image_tag_hides_no_broker(tmp_path: Path) -> None:
-    assert not check(tmp_path, POD % "busybox:{{ hello }}").notices
+def test_unknown_image_tag_hides_no_broker() -> None:
+    assert not audit_chart(POD % "busybox:{{ hello }}").notices
 
 
 @pytest.mark.parametrize(
@@ -66,7 +65,7 @@ def test_unknown_image_tag_hides_no_broker(tmp_path: Path) -> None:
     ],
 )
 def test_template_is_reported_if_more_than_a_setting_is_unknown(
-    tmp_path: Path, addition: str, expected: str
+    addition: str, expected: str
 ) -> None:
-    notices = check(tmp_path, addition).notices
+    notices = audit_chart(addition).notices
     assert any(expected in str(notice.message) for notice in notices)

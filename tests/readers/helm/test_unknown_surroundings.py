@@ -15,6 +15,9 @@ from kafkalint.syntax.placeholders import MORE_ENTRIES
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.workspace import Files
 
+pytestmark = pytest.mark.usefixtures("tree")
+
+
 CHART = """\
 apiVersion: v2
 name: ledger
@@ -51,11 +54,6 @@ spec:
           env: [{name: KAFKA_CFG_ADVERTISED_LISTENERS, value: "PLAINTEXT://:9092"}]
 """
 NOT_RENDERED = "{{ if .Release.IsUpgrade }}\n# upgraded\n{{ end }}\n"
-
-
-@pytest.fixture(autouse=True)
-def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def rendered(template: str, sibling: str = "") -> str | None:

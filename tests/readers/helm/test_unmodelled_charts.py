@@ -1,17 +1,12 @@
-"""Nothing is guessed about a chart whose templates are neither rendered nor modelled."""
+"""No values are guessed for a chart that kafkalint can neither render nor look up in its data."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 BITNAMI = "https://charts.bitnami.com/bitnami"
 COPY = f"""\
@@ -50,10 +45,6 @@ kafka:
 PLATFORM = "name: shop\ndependencies: [{name: platform, repository: 'https://acme.example'}]\n"
 
 
-def check() -> Report:
-    return audit_paths(["."], Options())
-
-
 def statuses(report: Report) -> dict[str, Status]:
     (cluster,) = report.clusters
     return {name: row.status for name, row in report.checklist_of(cluster).items()}
@@ -69,35 +60,33 @@ class TestEditedCopy:
             f"{directory}/templates/service.yaml": SERVICE,
         }
 
-    def test_rendered_templates_count(self, tree: Tree) -> None:
-        tree(self.copy("kafka"))
-        checklist = statuses(check())
+    def test_rendered_templates_count(self, audit: Audit) -> None:
+        checklist = statuses(audit(self.copy("kafka")))
         assert checklist["quorum"] is Status.MET
         assert checklist["storage"] is Status.NOT_MET
 
-    def test_copy_in_a_parent_chart_is_rendered_too(self, tree: Tree) -> None:
+    def test_copy_in_a_parent_chart_is_rendered_too(self, audit: Audit) -> None:
         dependency = f"{{name: kafka, version: 21.4.0, repository: '{BITNAMI}'}}"
-        tree(
-            self.copy("charts/kafka") | {"Chart.yaml": f"name: shop\ndependencies: [{dependency}]"}
-        )
-        report = check()
+        files = self.copy("charts/kafka") | {
+            "Chart.yaml": f"name: shop\ndependencies: [{dependency}]"
+        }
+        report = audit(files)
         assert statuses(report)["storage"] is Status.NOT_MET
         assert "charts/kafka/values.yaml" in report.clusters[0].files
 
-    def test_original_does_not_stand_in_for_a_failed_template(self, tree: Tree) -> None:
+    def test_original_does_not_stand_in_for_a_failed_template(self, audit: Audit) -> None:
         condition = '{{ if include "common.enabled" . }}\n'
-        tree(self.copy("kafka", condition + STATEFUL_SET + "{{ end }}\n"))
-        report = check()
+        report = audit(self.copy("kafka", condition + STATEFUL_SET + "{{ end }}\n"))
         assert report.incomplete
         assert "broker-count-below-three" not in {finding.rule.id for finding in report.findings}
         assert all(statuses(report)["storage"] is not Status.MET for _ in report.clusters)
 
 
 class TestValuesWithoutChart:
-    def test_no_value_is_invalid(self, tree: Tree) -> None:
-        tree({"tracker/values.yaml": VALUES})
+    def test_no_value_is_invalid(self, audit: Audit) -> None:
+        files = {"tracker/values.yaml": VALUES}
         serious = {
-            finding.rule.id for finding in check().findings if finding.severity.word != "low"
+            finding.rule.id for finding in audit(files).findings if finding.severity.word != "low"
         }
         assert serious == {"replication-factor-below-two"}
 
@@ -109,9 +98,8 @@ class TestValuesWithoutChart:
         ],
         ids=["values", "release of another tool"],
     )
-    def test_only_a_values_file_follows_f(self, tree: Tree, content: str, command: str) -> None:
-        tree({"bus.yaml": content})
-        report = check()
+    def test_only_a_values_file_follows_f(self, audit: Audit, content: str, command: str) -> None:
+        report = audit({"bus.yaml": content})
         hint = report.checklist_of(report.clusters[0])["acls"].values["command"]
         assert str(hint).startswith(command)
 
@@ -119,11 +107,12 @@ class TestValuesWithoutChart:
 class TestKafkaInRemoteDependency:
     @pytest.mark.parametrize("path", ["shop/values.yaml", "shop/values-prod.yaml"])
     @pytest.mark.parametrize("others", ["", "    replicaCount: 1\n", "    logRetentionHours: 1\n"])
-    def test_enabled_kafka_is_not_checked(self, tree: Tree, path: str, others: str) -> None:
-        tree(
-            {"shop/Chart.yaml": PLATFORM, path: f"platform:\n  kafka:\n    enabled: true\n{others}"}
-        )
-        (notice,) = check().notices
+    def test_enabled_kafka_is_not_checked(self, audit: Audit, path: str, others: str) -> None:
+        files = {
+            "shop/Chart.yaml": PLATFORM,
+            path: f"platform:\n  kafka:\n    enabled: true\n{others}",
+        }
+        (notice,) = audit(files).notices
         assert (notice.kind, notice.path, notice.line) == ("unreadable", path, 3)
         assert "helm dependency build shop" in notice.message
 
@@ -131,15 +120,15 @@ class TestKafkaInRemoteDependency:
         "kafka",
         ["{enabled: false}", "{enabled: true, topics: [orders]}", "{enabled: true, broker: bus}"],
     )
-    def test_client_or_disabled_kafka_is_no_deployment(self, tree: Tree, kafka: str) -> None:
-        tree({"shop/Chart.yaml": PLATFORM, "shop/values.yaml": f"platform:\n  kafka: {kafka}\n"})
-        assert not check().notices
+    def test_client_or_disabled_kafka_is_no_deployment(self, audit: Audit, kafka: str) -> None:
+        files = {"shop/Chart.yaml": PLATFORM, "shop/values.yaml": f"platform:\n  kafka: {kafka}\n"}
+        assert not audit(files).notices
 
-    def test_values_of_a_release_count(self, tree: Tree) -> None:
+    def test_values_of_a_release_count(self, audit: Audit) -> None:
         source = "{repoURL: a, path: shop, helm: {valueFiles: [../eu.yaml]}}"
         application = (
             f"apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {{source: {source}}}"
         )
         values = "platform: {infra: {kafka: {enabled: true, replicas: 1}}}"
-        tree({"shop/Chart.yaml": PLATFORM, "app.yaml": application, "eu.yaml": values})
-        assert [notice.path for notice in check().notices] == ["eu.yaml"]
+        files = {"shop/Chart.yaml": PLATFORM, "app.yaml": application, "eu.yaml": values}
+        assert [notice.path for notice in audit(files).notices] == ["eu.yaml"]
