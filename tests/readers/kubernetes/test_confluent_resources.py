@@ -1,16 +1,15 @@
-"""What resources of Confluent for Kubernetes say of a cluster, and what they leave unknown."""
+"""Clusters defined by Confluent for Kubernetes resources, and the values that stay unknown."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.model.facts.quorum import quorum
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 IMAGE = "  image: {application: confluentinc/cp-server:7.9.0, init: confluentinc/init:2.11.0}\n"
 CONTROLLERS = (
@@ -22,27 +21,19 @@ KAFKA = (
     "  replicas: 3\n  dataVolumeCapacity: 100Gi\n"
     f"  dependencies: {{kRaftController: {{clusterRef: {{name: controllers}}}}}}\n{IMAGE}"
 )
-Check = Callable[..., Report]
 
 
-@pytest.fixture
-def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
-    """`check(spec, *rules)`: the report of a `Kafka` with more in its spec."""
-    monkeypatch.chdir(tmp_path)
-
-    def checker(spec: str = "", *rules: str, beside: str = CONTROLLERS) -> Report:
-        write(tmp_path, {"kafka.yaml": KAFKA + spec, "controllers.yaml": beside})
-        return audit_paths(["."], Options(select=rules))
-
-    return checker
+def audit_kafka(spec: str = "", *rules: str, beside: str = CONTROLLERS) -> Report:
+    """Audit a `Kafka` resource with `spec` appended, and the manifests in `beside`."""
+    return audit_files({"kafka.yaml": KAFKA + spec, "controllers.yaml": beside}, select=rules)
 
 
-def found(report: Report) -> set[str]:
+def rule_ids(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.findings}
 
 
-def test_controllers_of_another_resource_are_the_quorum(check: Check) -> None:
-    (cluster,) = check().clusters
+def test_controllers_of_another_resource_are_the_quorum() -> None:
+    (cluster,) = audit_kafka().clusters
 
     votes = quorum(cluster)
     assert votes is not None
@@ -50,25 +41,25 @@ def test_controllers_of_another_resource_are_the_quorum(check: Check) -> None:
     assert {node.version.data for node in cluster.nodes} == {"3.9"}
 
 
-def test_a_quorum_that_is_not_here_is_unknown(check: Check) -> None:
-    (cluster,) = check(beside="").clusters
+def test_a_quorum_that_is_not_here_is_unknown() -> None:
+    (cluster,) = audit_kafka(beside="").clusters
 
     assert str(cluster.gaps.unknown_nodes_reason) == "its KRaftController is not in these files"
 
 
-def test_brokers_of_another_data_center_are_unknown(check: Check) -> None:
+def test_brokers_of_another_data_center_are_unknown() -> None:
     offset = 'annotations: {platform.confluent.io/broker-id-offset: "100"}'
     stretched = KAFKA.replace("name: orders", f"name: shop, {offset}").replace("s: 3", "s: 2")
-    report = check("", "broker-count-below-three", beside=f"{CONTROLLERS}---\n{stretched}")
+    report = audit_kafka("", "broker-count-below-three", beside=f"{CONTROLLERS}---\n{stretched}")
 
     assert [each.cluster.name for each in report.undecided] == ["shop"]
 
 
-def test_listeners_without_tls_and_authentication_are_unsecured(check: Check) -> None:
+def test_listeners_without_tls_and_authentication_are_unsecured() -> None:
     assert {
         *("client-listener-plaintext", "no-client-authentication"),
         *("inter-broker-plaintext", "authorizer-missing"),
-    } <= found(check())
+    } <= rule_ids(audit_kafka())
 
 
 SECURED = """\
@@ -80,24 +71,24 @@ SECURED = """\
 """
 
 
-def test_secured_listeners_have_no_findings(check: Check) -> None:
+def test_secured_listeners_have_no_findings() -> None:
     rules = ("client-listener-plaintext", "no-client-authentication", "inter-broker-plaintext")
     more = ("authorizer-missing", "tls-listener-without-client-auth", "sasl-over-plaintext")
 
-    assert found(check(SECURED, *rules, *more)) == set()
+    assert rule_ids(audit_kafka(SECURED, *rules, *more)) == set()
 
 
-def test_operator_computed_values_are_unknown(check: Check) -> None:
+def test_operator_computed_values_are_unknown() -> None:
     rules = ("replication-factor-below-two", "min-isr-too-low", "auto-create-topics-enabled")
-    report = check("", *rules)
+    report = audit_kafka("", *rules)
 
-    assert found(report) == set()
+    assert rule_ids(report) == set()
     assert {each.rule.id for each in report.undecided} == set(rules)
 
 
-def test_written_settings_are_judged_at_their_line(check: Check) -> None:
+def test_explicit_settings_are_reported_at_their_line() -> None:
     written = "  configOverrides:\n    server:\n      - default.replication.factor=1\n"
-    (finding,) = check(written, "replication-factor-below-two").findings
+    (finding,) = audit_kafka(written, "replication-factor-below-two").findings
 
     assert finding.locations[0].line == KAFKA.count("\n") + 3
 
@@ -105,13 +96,13 @@ def test_written_settings_are_judged_at_their_line(check: Check) -> None:
 SINGLE = KAFKA.replace("name: orders", "name: shop, namespace: retail").replace("s: 3", "s: 1")
 
 
-def test_brokers_are_counted_without_their_controllers(check: Check) -> None:
-    assert found(check("", "broker-count-below-three", beside=SINGLE))
+def test_brokers_are_counted_without_their_controllers() -> None:
+    assert rule_ids(audit_kafka("", "broker-count-below-three", beside=SINGLE))
 
 
-def test_kafka_without_namespace_joins_controllers_with_one(check: Check) -> None:
+def test_kafka_without_namespace_joins_controllers_with_one() -> None:
     controllers = CONTROLLERS.replace("name: controllers", "name: controllers, namespace: retail")
-    (cluster,) = check(beside=controllers).clusters
+    (cluster,) = audit_kafka(beside=controllers).clusters
 
     assert [node.name for node in cluster.nodes] == ["orders", "controllers"]
 
@@ -132,13 +123,11 @@ OVERRIDES = [f"{name}.storage.replication.factor=1" for name in ("config", "offs
         ("shop", "configOverrides: ${OVERRIDES}", False),
     ],
 )
-def test_connect_defaults_to_three_replicas(
-    check: Check, host: str, more: str, fails: bool
-) -> None:
+def test_connect_defaults_to_three_replicas(host: str, more: str, fails: bool) -> None:
     connect = (
         "apiVersion: platform.confluent.io/v1beta1\nkind: Connect\nmetadata: {name: sinks}\nspec:\n"
         f"{IMAGE}  dependencies: {{kafka: {{bootstrapEndpoint: '{host}:9071'}}}}\n  {more}\n"
     )
-    report = check("", "auxiliary-topic-exceeds-brokers", beside=f"{SINGLE}---\n{connect}")
+    report = audit_kafka("", "auxiliary-topic-exceeds-brokers", beside=f"{SINGLE}---\n{connect}")
 
     assert bool(report.findings) is fails

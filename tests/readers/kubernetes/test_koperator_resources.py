@@ -1,13 +1,14 @@
-"""What a `KafkaCluster` of koperator says of its brokers."""
+"""Brokers defined by Koperator's `KafkaCluster` resource."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 CLUSTER = """\
 apiVersion: kafka.banzaicloud.io/v1beta1
@@ -35,17 +36,16 @@ spec:
 CLAIM = "pvcSpec: {resources: {requests: {storage: 10Gi}}}"
 
 
-def check(directory: Path, *rules: str, **fields: str) -> Report:
+def audit_cluster(*rules: str, **fields: str) -> Report:
     text = CLUSTER
     chosen = {"alone": "true", "storage": CLAIM, "third": "2", "type": "ssl", **fields}
     for name, value in chosen.items():
         text = text.replace(f"{{{name}}}", value)
-    (directory / "kafka.yaml").write_text(text)
-    return audit_paths([str(directory)], Options(select=rules))
+    return audit_files({"kafka.yaml": text}, select=rules)
 
 
-def test_each_broker_is_a_node_with_the_shared_settings(tmp_path: Path) -> None:
-    (cluster,) = check(tmp_path).clusters
+def test_each_broker_is_a_node_with_the_shared_settings() -> None:
+    (cluster,) = audit_cluster().clusters
 
     assert [node.name for node in cluster.nodes] == ["orders-0", "orders-1", "orders-2"]
     assert {node.settings["min.insync.replicas"].data for node in cluster.nodes} == {"2"}
@@ -61,8 +61,6 @@ def test_each_broker_is_a_node_with_the_shared_settings(tmp_path: Path) -> None:
         ("pods-not-spread", {"alone": "false"}),
     ],
 )
-def test_only_the_misconfigured_variant_is_reported(
-    tmp_path: Path, rule: str, fields: dict[str, str]
-) -> None:
-    assert check(tmp_path, rule).findings == ()
-    assert {finding.rule.id for finding in check(tmp_path, rule, **fields).findings} == {rule}
+def test_only_the_misconfigured_variant_is_reported(rule: str, fields: dict[str, str]) -> None:
+    assert audit_cluster(rule).findings == ()
+    assert {finding.rule.id for finding in audit_cluster(rule, **fields).findings} == {rule}

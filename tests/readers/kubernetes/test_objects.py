@@ -1,4 +1,4 @@
-"""Files of Kubernetes resources as objects."""
+"""Parsing of Kubernetes manifests into objects."""
 
 from __future__ import annotations
 

@@ -1,16 +1,13 @@
-"""Directories of manifests, read as an audit reads them."""
+"""Fixtures that write Kubernetes manifests and run the workload reader on them."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 from textwrap import dedent
 
 import pytest
-from directories import claimed, write
+from directories import Tree, claimed
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.kubernetes import workloads
@@ -18,13 +15,12 @@ from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Reading]:
-    """`read({path: content})`: what the source makes of these files."""
-    monkeypatch.chdir(tmp_path)
+def read(tree: Tree) -> Callable[..., Reading]:
+    """Return a function that writes files and returns what the workload reader finds in them."""
 
     def reader(files: Mapping[str, str]) -> Reading:
         files = {path: dedent(content) for path, content in files.items()}
-        write(tmp_path, files)
+        tree(files)
         workspace = Files()
         return workloads.read(claimed(workloads, files, workspace), workspace)
 
@@ -33,7 +29,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Readi
 
 @pytest.fixture
 def read_one(read: Callable[..., Reading]) -> Callable[..., Cluster]:
-    """`read_one(manifest, **others)`: the only cluster of kafka.yaml."""
+    """Return a function that reads a manifest as kafka.yaml and returns its only cluster."""
 
     def reader(manifest: str, others: Mapping[str, str] | None = None) -> Cluster:
         reading = read({"kafka.yaml": manifest, **(others or {})})
@@ -41,15 +37,3 @@ def read_one(read: Callable[..., Reading]) -> Callable[..., Cluster]:
         return reading.clusters[0]
 
     return reader
-
-
-@pytest.fixture
-def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Report]:
-    """`check({path: content}, rule…)`: the report of these files, by these rules alone."""
-    monkeypatch.chdir(tmp_path)
-
-    def checker(files: Mapping[str, str], *rules: str) -> Report:
-        write(tmp_path, {path: dedent(content) for path, content in files.items()})
-        return audit_paths(["."], Options(select=rules, pedantic=True))
-
-    return checker

@@ -1,4 +1,4 @@
-"""Manifests as people write them, with what a test changes in them."""
+"""Building blocks for Kubernetes manifests that run Kafka."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def stateful_set(
     replicas: int = 3,
     kind: str = "StatefulSet",
 ) -> str:
-    """A StatefulSet called kafka; the texts are added to its container, pod and spec."""
+    """Return a StatefulSet named kafka, with extra YAML for its container, pod and spec."""
     lines = [
         "apiVersion: apps/v1",
         f"kind: {kind}",

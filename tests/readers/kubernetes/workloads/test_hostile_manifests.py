@@ -1,4 +1,4 @@
-"""Manifests of strangers: what a few lines may cost, and what hides nothing."""
+"""Malicious manifests cannot slow an audit down, hide a broker or expose a Secret."""
 
 from __future__ import annotations
 
@@ -7,11 +7,10 @@ import re
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
 from effort import effort
+from invocation import Audit
 from pod_manifests import VARIABLES, stateful_set
-
-from kafkalint.audit import Options, audit_paths
 
 pytestmark = pytest.mark.conformance
 
@@ -56,13 +55,10 @@ UNSET = "unset a" + " unset a" * 8_000 + " !"
     ],
     ids=["environment", "script", "unset", "ConfigMaps", "pods", "one ConfigMap", "Services"],
 )
-def test_repetitive_manifests_are_audited_quickly(
-    manifest: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"kafka.yaml": manifest})
+def test_repetitive_manifests_are_audited_quickly(tree: Tree, audit: Audit, manifest: str) -> None:
+    tree({"kafka.yaml": manifest})
     with effort() as spent:
-        assert audit_paths(["."], Options()).clusters
+        assert audit().clusters
     assert spent.seconds < 2
 
 
@@ -74,23 +70,18 @@ def test_repetitive_manifests_are_audited_quickly(
         "resources: [kafka.yaml]\npatches: [{path: kafka.yaml}]\n",
     ],
 )
-def test_standalone_workload_is_not_a_patch(
-    kustomization: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"kafka.yaml": stateful_set(), "kustomization.yaml": kustomization})
-    assert audit_paths(["."], Options()).clusters
+def test_standalone_workload_is_not_a_patch(audit: Audit, kustomization: str) -> None:
+    assert audit({"kafka.yaml": stateful_set(), "kustomization.yaml": kustomization}).clusters
 
 
 @pytest.mark.parametrize("path", ["parts/kafka.conf", ".cache/kafka.yaml"])
 def test_manifest_of_any_name_is_read_where_a_kustomization_lists_it(
-    path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, audit: Audit, path: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     kustomization = f"resources: [{path}, binary.conf, gone.conf]\n"
-    write(tmp_path, {"kustomization.yaml": kustomization, path: stateful_set()})
-    (tmp_path / "binary.conf").write_bytes(b"\0")
-    report = audit_paths(["."], Options())
+    tree({"kustomization.yaml": kustomization, path: stateful_set()})
+    Path("binary.conf").write_bytes(b"\0")
+    report = audit()
     assert [cluster.files for cluster in report.clusters] == [(path, "kustomization.yaml")]
     assert [(each.kind, each.path) for each in report.notices] == [
         ("unreadable", "kustomization.yaml")
@@ -98,8 +89,7 @@ def test_manifest_of_any_name_is_read_where_a_kustomization_lists_it(
     assert "binary.conf" in report.notices[0].message
 
 
-def test_no_value_of_a_secret_is_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_no_value_of_a_secret_is_shown(audit: Audit) -> None:
     secret = """\
 ---
 apiVersion: v1
@@ -112,8 +102,7 @@ stringData:
   lines: |
     num.partitions=clementine
 """
-    write(tmp_path, {"kafka.yaml": stateful_set() + secret})
-    (shown,) = audit_paths(["."], Options()).texts.values()
+    (shown,) = audit({"kafka.yaml": stateful_set() + secret}).texts.values()
     assert "server.properties: " in shown
     assert not {"bWFyaWdvbGQ", "tangerine", "clementine"} & {*re.findall(r"\w+", shown)}
 
@@ -127,12 +116,8 @@ stringData:
     ],
     ids=["Services", "containers", "workloads"],
 )
-def test_notice_lists_skipped_content(
-    manifest: str, left_out: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"kafka.yaml": manifest})
-    report = audit_paths(["."], Options())
+def test_notice_lists_skipped_content(audit: Audit, manifest: str, left_out: str) -> None:
+    report = audit({"kafka.yaml": manifest})
     assert report.clusters
     assert left_out in [each.message for each in report.notices if each.kind == "unreadable"]
 
@@ -147,15 +132,14 @@ def test_notice_lists_skipped_content(
     ids=["one patch", "replicas", "many patches"],
 )
 def test_patches_of_many_workloads_are_audited_quickly(
-    changes: str, is_known: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, audit: Audit, changes: str, is_known: bool
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     patch = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: kafka-1}\nspec: {a: b}\n"
     kustomization = f"resources: [kafka.yaml]\n{changes}"
     files = {"kafka.yaml": NAMED, "patch.yaml": patch, "kustomization.yaml": kustomization}
-    write(tmp_path, files)
+    tree(files)
     with effort() as spent:
-        report = audit_paths(["."], Options())
+        report = audit()
     assert spent.seconds < 4
     left_out = [each.path for each in report.notices if "too complex" in each.message]
     assert left_out == ([] if is_known else ["kustomization.yaml"])

@@ -1,12 +1,12 @@
-"""One cluster gives the same findings in whichever form it is written, wherever the facts agree."""
+"""One cluster gets the same findings as manifests, Compose, properties, Strimzi or Helm values."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 from textwrap import indent
 
 import pytest
+from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
 from kafkalint.engine.findings import Report
@@ -16,25 +16,25 @@ SHARED = {
     "KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE": "true",
     "KAFKA_NUM_PARTITION": "6",
 }
-OF_PODS = {"disruption-budget-missing", "log-dir-is-volume-root"}
-"""What plain manifests leave open, and other forms do not have or do by themselves."""
-OTHER_FACTS = {
+POD_RULES = {"disruption-budget-missing", "log-dir-is-volume-root"}
+"""The rules that report only the plain Kubernetes manifests, and no other format."""
+DIFFERING_RULES = {
     "compose": {
-        *(*OF_PODS, "pods-not-spread", "broker-rack-missing"),
+        *(*POD_RULES, "pods-not-spread", "broker-rack-missing"),
         *("no-restart-or-healthcheck", "single-host-deployment", "stop-grace-period-short"),
         "memory-misconfigured",  # Docker reserves no memory
-        "retention-without-size",  # only there do services share a disk
+        "retention-without-size",  # only Compose services share a disk
     },
-    "server.properties": {  # it says nothing of images, Java's options and machines
-        *(*OF_PODS, "pods-not-spread", "no-metrics-pipeline", "future-timestamps-accepted"),
+    "server.properties": {  # it has no image, JVM options or hosts
+        *(*POD_RULES, "pods-not-spread", "no-metrics-pipeline", "future-timestamps-accepted"),
         "memory-misconfigured",
     },
     "strimzi": {  # the operator protects its own listeners
-        *(*OF_PODS, "controller-listener-plaintext", "inter-broker-plaintext"),
+        *(*POD_RULES, "controller-listener-plaintext", "inter-broker-plaintext"),
         "future-timestamps-accepted",
     },
     "bitnami": {  # another image
-        *(*OF_PODS, "image-withdrawn"),
+        *(*POD_RULES, "image-withdrawn"),
         "kafka-version-unsupported",
         "retention-exceeds-capacity",  # its volumes have 8 GiB
     },
@@ -77,7 +77,7 @@ def manifests() -> str:
 
 
 def properties(number: int) -> str:
-    """The same broker as a server.properties of a machine of its own."""
+    """Return the server.properties of one broker of the cluster."""
     voters = ",".join(f"{other}@kafka-{other}:9093" for other in range(3))
     return (
         f"process.roles=broker,controller\nnode.id={number}\nlog.dirs=/var/lib/kafka/data\n"
@@ -88,7 +88,7 @@ def properties(number: int) -> str:
 
 
 def strimzi() -> str:
-    """The same cluster as resources of Strimzi, which protects the internal listeners itself."""
+    """Return the cluster as Strimzi resources; the operator secures the internal listeners."""
     return (
         "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: kafka}\nspec:\n  kafka:\n"
         "    listeners: [{name: plain, port: 9092, type: internal, tls: false}]\n"
@@ -100,7 +100,7 @@ def strimzi() -> str:
 
 
 def chart_values() -> str:
-    """The same cluster as an application of Argo CD that installs bitnami/kafka."""
+    """Return the cluster as an Argo CD Application that installs bitnami/kafka."""
     listeners = ", ".join(
         f"{name}: {{protocol: PLAINTEXT}}" for name in ("client", "controller", "interbroker")
     )
@@ -114,7 +114,7 @@ def chart_values() -> str:
 
 
 def settings(separator: str) -> str:
-    """What all forms set, as lines with Kafka's own keys."""
+    """Return the shared settings as lines of a Kafka key, the separator and the value."""
     keys = {name.removeprefix("KAFKA_").replace("_", ".").lower(): SHARED[name] for name in SHARED}
     return "".join(f"{key}{separator}{text}\n" for key, text in keys.items())
 
@@ -133,11 +133,11 @@ FORMS = {
 
 @pytest.mark.parametrize("form", FORMS)
 def test_manifests_give_the_findings_of_the_same_cluster_in_another_form(
-    check: Callable[..., Report], form: str, tmp_path: Path
+    audit: Audit, form: str
 ) -> None:
-    of_manifests = findings(check({"kafka.yaml": manifests()}))
-    (tmp_path / "kafka.yaml").unlink()
-    of_form = findings(check(FORMS[form]))
+    manifest_findings = findings(audit({"kafka.yaml": manifests()}, pedantic=True))
+    Path("kafka.yaml").unlink()
+    form_findings = findings(audit(FORMS[form], pedantic=True))
 
-    assert {rule for rule, _ in of_form ^ of_manifests} == OTHER_FACTS[form]
-    assert len(of_form & of_manifests) > 8
+    assert {rule for rule, _ in form_findings ^ manifest_findings} == DIFFERING_RULES[form]
+    assert len(form_findings & manifest_findings) > 8

@@ -1,4 +1,4 @@
-"""What the pods of a manifest make Kafka read: variables, scripts, ConfigMaps."""
+"""Kafka settings that pods get from variables, scripts and ConfigMaps."""
 
 from __future__ import annotations
 

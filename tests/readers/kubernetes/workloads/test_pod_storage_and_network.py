@@ -1,10 +1,11 @@
-"""Where pods keep their data, and who reaches them."""
+"""The volumes of Kafka pods, and the Services and ports that expose them."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
 import pytest
+from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
 from kafkalint.engine.findings import Report
@@ -39,21 +40,22 @@ def rules(report: Report) -> set[str]:
     ],
 )
 def test_only_scratch_volumes_lose_the_data(
-    check: Callable[..., Report], pod: str, spec: str, is_lost: bool
+    audit: Audit, pod: str, spec: str, is_lost: bool
 ) -> None:
     manifest = stateful_set(container=MOUNT, pod=pod, spec=spec, replicas=1)
 
-    assert bool(rules(check({"kafka.yaml": manifest}, "data-not-persistent"))) is is_lost
+    report = audit({"kafka.yaml": manifest}, select=("data-not-persistent",), pedantic=True)
+
+    assert bool(rules(report)) is is_lost
 
 
 @pytest.mark.parametrize(("path", "moves"), [("/tmp/kafka-logs", True), ("/srv/kafka", False)])
-def test_new_claim_holds_the_data_and_starts_empty(
-    check: Callable[..., Report], path: str, moves: bool
-) -> None:
+def test_new_claim_holds_the_data_and_starts_empty(audit: Audit, path: str, moves: bool) -> None:
     variables = VARIABLES + f"- {{name: KAFKA_LOG_DIRS, value: {path}}}\n"
     manifest = stateful_set(variables, replicas=3)
 
-    (finding, *_) = check({"kafka.yaml": manifest}, "data-not-persistent").findings
+    report = audit({"kafka.yaml": manifest}, select=("data-not-persistent",), pedantic=True)
+    (finding, *_) = report.findings
 
     assert ("Set log.dirs to the mountPath" in finding.fix) is moves
     assert "--cascade=orphan" in finding.fix
@@ -61,13 +63,12 @@ def test_new_claim_holds_the_data_and_starts_empty(
 
 
 @pytest.mark.parametrize(("replicas", "is_shared"), [(1, False), (2, True)])
-def test_claim_is_shared_only_by_several_pods(
-    check: Callable[..., Report], replicas: int, is_shared: bool
-) -> None:
+def test_claim_is_shared_only_by_several_pods(audit: Audit, replicas: int, is_shared: bool) -> None:
     pod = "volumes: [{name: data, persistentVolumeClaim: {claimName: kafka}}]"
     manifest = stateful_set(container=MOUNT, pod=pod, replicas=replicas, kind="Deployment")
 
-    report = check({"kafka.yaml": manifest}, "storage-shared-between-brokers")
+    files = {"kafka.yaml": manifest}
+    report = audit(files, select=("storage-shared-between-brokers",), pedantic=True)
 
     assert bool(rules(report)) is is_shared
 
@@ -75,12 +76,10 @@ def test_claim_is_shared_only_by_several_pods(
 @pytest.mark.parametrize(
     ("kind", "is_exposed"), [("ClusterIP", False), ("NodePort", True), ("LoadBalancer", False)]
 )
-def test_node_ports_publish_a_broker(
-    check: Callable[..., Report], kind: str, is_exposed: bool
-) -> None:
+def test_node_ports_publish_a_broker(audit: Audit, kind: str, is_exposed: bool) -> None:
     manifest = stateful_set() + SERVICE.format(name="outside", type=kind)
 
-    (cluster,) = check({"kafka.yaml": manifest}).clusters
+    (cluster,) = audit({"kafka.yaml": manifest}, pedantic=True).clusters
 
     assert any(port.port.host_ip.or_else(None) == "" for port in all_ports(cluster)) is is_exposed
 
@@ -95,22 +94,22 @@ def test_node_ports_publish_a_broker(
     ],
 )
 def test_a_port_is_published_whatever_ports_are_beside_it(
-    check: Callable[..., Report], old: str, new: str, pod: str
+    audit: Audit, old: str, new: str, pod: str
 ) -> None:
     ports = "ports: [{containerPort: 9092}, {containerPort: 9999}]"
     service = SERVICE.format(name="outside", type="ClusterIP").replace(old, new)
     manifest = stateful_set(container=ports, pod=pod) + service
 
-    (cluster,) = check({"kafka.yaml": manifest}).clusters
+    (cluster,) = audit({"kafka.yaml": manifest}, pedantic=True).clusters
     reach = [exposure(each).data for each in listeners(cluster.nodes[0]) if each.port.data == 9092]
     assert reach == ["public" if new or pod else "network"]
 
 
-def test_single_pod_service_publishes_only_that_pod(check: Callable[..., Report]) -> None:
+def test_single_pod_service_publishes_only_that_pod(audit: Audit) -> None:
     service = SERVICE.format(name="outside", type="NodePort")
     one = service.replace("app: kafka", "statefulset.kubernetes.io/pod-name: kafka-1")
 
-    (cluster,) = check({"kafka.yaml": stateful_set() + one}).clusters
+    (cluster,) = audit({"kafka.yaml": stateful_set() + one}, pedantic=True).clusters
 
     assert [port.service for port in all_ports(cluster)] == ["kafka-1"]
 
@@ -131,10 +130,11 @@ def test_single_pod_service_publishes_only_that_pod(check: Callable[..., Report]
     ],
 )
 def test_service_called_kafka_keeps_the_confluent_image_from_starting(
-    check: Callable[..., Report], service: str, pod: str, variables: str, starts: bool
+    audit: Audit, service: str, pod: str, variables: str, starts: bool
 ) -> None:
     own = VARIABLES + POD_NAME + ADVERTISED + POD_INDEX + variables
-    report = check({"kafka.yaml": stateful_set(own, pod=pod) + service}, "image-refuses-to-start")
+    files = {"kafka.yaml": stateful_set(own, pod=pod) + service}
+    report = audit(files, select=("image-refuses-to-start",), pedantic=True)
 
     problems = {(finding.code, finding.item) for finding in report.findings}
     assert problems == (set() if starts else {("service-link-conflict", "KAFKA_PORT")})
@@ -178,10 +178,8 @@ def test_related_programs_are_not_brokers(read: Callable[..., Reading]) -> None:
 @pytest.mark.parametrize(
     "rule", ["no-restart-or-healthcheck", "single-host-deployment", "platform-not-recommended"]
 )
-def test_docker_rules_are_not_held_against_kubernetes(
-    check: Callable[..., Report], rule: str
-) -> None:
-    assert rules(check({"kafka.yaml": stateful_set()}, rule)) == set()
+def test_docker_rules_are_not_held_against_kubernetes(audit: Audit, rule: str) -> None:
+    assert rules(audit({"kafka.yaml": stateful_set()}, select=(rule,), pedantic=True)) == set()
 
 
 ENSEMBLE = """\
@@ -213,11 +211,9 @@ BROKER = """\
 
 
 @pytest.mark.parametrize("rule", ["zk-connect-incomplete", "node-id-duplicate"])
-def test_ensemble_service_and_explicit_ids_are_accepted(
-    check: Callable[..., Report], rule: str
-) -> None:
+def test_ensemble_service_and_explicit_ids_are_accepted(audit: Audit, rule: str) -> None:
     files = {"kafka.yaml": stateful_set(BROKER, replicas=1), "zookeeper.yaml": ENSEMBLE}
-    report = check(files, rule)
+    report = audit(files, select=(rule,), pedantic=True)
 
     assert [len(cluster.nodes) for cluster in report.clusters] == [4]
     assert rules(report) == set()
@@ -243,7 +239,7 @@ spec: {template: {spec: {containers: [{name: zookeeper, image: "zookeeper:3.9"}]
 
 
 @pytest.mark.parametrize(("beside", "clusters"), [("clickhouse.yaml", 0), ("web.yaml", 1)])
-def test_the_zookeeper_of_another_program_is_not_judged(
+def test_the_zookeeper_of_another_program_is_not_audited(
     read: Callable[..., Reading], beside: str, clusters: int
 ) -> None:
     reading = read({"zookeeper.yaml": ONE_SERVER, beside: "kind: Service\n"})
@@ -252,9 +248,7 @@ def test_the_zookeeper_of_another_program_is_not_judged(
     assert len(reading.notices) == 1 - clusters
 
 
-def test_brokers_are_counted_with_zookeeper_in_another_directory(
-    check: Callable[..., Report],
-) -> None:
+def test_brokers_are_counted_with_zookeeper_in_another_directory(audit: Audit) -> None:
     variables = "- {name: KAFKA_ZOOKEEPER_CONNECT, value: 'zookeeper:2181'}\n"
     broker = stateful_set(f"{variables}- {{name: KAFKA_BROKER_ID, value: '1'}}", replicas=1)
     server = stateful_set("- {name: ZOO_MY_ID, value: '1'}", image="zookeeper:3.9", replicas=1)
@@ -262,6 +256,6 @@ def test_brokers_are_counted_with_zookeeper_in_another_directory(
         "kafka/kafka.yaml": broker,
         "zookeeper/zookeeper.yaml": (server + HEADLESS).replace("kafka", "zookeeper"),
     }
-    found = {finding.rule.id for finding in check(files, "broker-count-below-three").findings}
+    report = audit(files, select=("broker-count-below-three",), pedantic=True)
 
-    assert found == {"broker-count-below-three"}
+    assert rules(report) == {"broker-count-below-three"}

@@ -1,14 +1,15 @@
-"""What is found in overlays and templates agrees with what the real tools make of them."""
+"""Findings for overlays and templates match those for the output of Kustomize and Helm."""
 
 from __future__ import annotations
 
 import shutil
 import subprocess
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
+from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, VARIABLES, stateful_set
 from tools import require
 
@@ -46,28 +47,26 @@ def rules(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.findings}
 
 
-def agree(written: Report, rendered: Report) -> None:
-    """Nothing else is found in the files, and nothing is missing that is not undecided there."""
-    undecided = {each.rule.id for each in written.undecided}
+def assert_same_findings(source: Report, rendered: Report) -> None:
+    """Assert that both reports have the same rules, except those undecided in the source."""
+    undecided = {each.rule.id for each in source.undecided}
 
-    assert len(rules(written)) > 5
-    assert rules(written) <= rules(rendered)
-    assert rules(rendered) <= rules(written) | undecided
+    assert len(rules(source)) > 5
+    assert rules(source) <= rules(rendered)
+    assert rules(rendered) <= rules(source) | undecided
 
 
-def put_out(tmp_path: Path, *command: str) -> Mapping[str, str]:
-    """What a tool makes of the files, which are gone afterwards."""
+def render_and_delete(*command: str) -> Mapping[str, str]:
+    """Run the tool, delete its input files, and return its output as a file to audit."""
     require(command[0])
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
-    for path in tmp_path.iterdir():
+    done = subprocess.run(command, capture_output=True, text=True, check=True)
+    for path in Path().iterdir():
         shutil.rmtree(path)
     return {"rendered/kafka.yaml": done.stdout}
 
 
 @pytest.mark.parametrize("overlay", OVERLAYS)
-def test_overlays_are_read_as_kustomize_does(
-    tmp_path: Path, check: Callable[..., Report], overlay: str
-) -> None:
+def test_overlays_are_read_as_kustomize_does(audit: Audit, overlay: str) -> None:
     changes = "".join(f"{key}: {value}\n" for key, value in OVERLAYS[overlay].items())
     service = HEADLESS
     if "nameSuffix" in changes:  # Kubernetes sets KAFKA_PORT only for a Service called kafka
@@ -80,14 +79,14 @@ def test_overlays_are_read_as_kustomize_does(
     }
     if "patches/kafka.yaml" in changes:
         files[f"{directory}/patches/kafka.yaml"] = MERGE
-    written = check(files)
+    source = audit(files, pedantic=True)
 
-    assert rules(written) == rules(check(put_out(tmp_path, "kustomize", "build", directory)))
+    rendered = audit(render_and_delete("kustomize", "build", directory), pedantic=True)
+
+    assert rules(source) == rules(rendered)
 
 
-def test_fixed_id_and_address_are_reported_where_an_overlay_adds_pods(
-    check: Callable[..., Report],
-) -> None:
+def test_fixed_id_and_address_are_reported_where_an_overlay_adds_pods(audit: Audit) -> None:
     fixed = "- {name: KAFKA_NODE_ID, value: '0'}\n"
     variables = VARIABLES + fixed + ADVERTISED.replace("$(POD_NAME).", "")
     files = {
@@ -96,24 +95,26 @@ def test_fixed_id_and_address_are_reported_where_an_overlay_adds_pods(
         "base/kustomization.yaml": "resources: [kafka.yaml]\n",
     }
 
-    assert {"node-id-duplicate", "advertised-listener-unusable"} <= rules(check(files))
+    report = audit(files, pedantic=True)
+
+    assert {"node-id-duplicate", "advertised-listener-unusable"} <= rules(report)
 
 
-def test_an_overlay_may_keep_the_data_elsewhere(check: Callable[..., Report]) -> None:
+def test_an_overlay_may_keep_the_data_elsewhere(audit: Audit) -> None:
     volume = "volumes: [{name: data, emptyDir: {}}]"
     patch = f"{WORKLOAD}spec: {{template: {{spec: {{{volume}}}}}, volumeClaimTemplates: []}}\n"
     mount = "volumeMounts: [{name: data, mountPath: /var/lib/kafka/data}]"
     claims = "volumeClaimTemplates: [{metadata: {name: data}, spec: {}}]"
     overlay = "resources: [../../base]\npatches: [{path: x.yaml}]\n"
     scratch = "volumes: [{name: scratch, emptyDir: {}}]"
-    report = check(
-        {
-            "base/kafka.yaml": stateful_set(container=mount, pod=scratch, spec=claims),
-            "base/kustomization.yaml": "resources: [kafka.yaml]\n",
-            "overlays/test/kustomization.yaml": overlay,
-            "overlays/test/x.yaml": patch,
-        }
-    )
+    files = {
+        "base/kafka.yaml": stateful_set(container=mount, pod=scratch, spec=claims),
+        "base/kustomization.yaml": "resources: [kafka.yaml]\n",
+        "overlays/test/kustomization.yaml": overlay,
+        "overlays/test/x.yaml": patch,
+    }
+
+    report = audit(files, pedantic=True)
 
     assert len(rules(report)) > 5
     assert "data-not-persistent" in rules(report)
@@ -127,24 +128,24 @@ IMAGES = {
 
 @pytest.mark.parametrize(("name", "image"), IMAGES.items())
 def test_literal_parts_of_templates_are_read_as_helm_does(
-    tmp_path: Path, check: Callable[..., Report], name: str, image: str
+    tree: Tree, audit: Audit, name: str, image: str
 ) -> None:
     manifest = stateful_set(replicas=1, image=image)
     manifest = manifest.replace("replicas: 1", "replicas: {{ .Values.replicas }}")
-    write(tmp_path, {"chart/templates/_names.tpl": "{{- define 'x' }}{{ end }}".replace("'", '"')})
+    tree({"chart/templates/_names.tpl": "{{- define 'x' }}{{ end }}".replace("'", '"')})
     files = {
         "chart/Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0\n",
         "chart/values.yaml": "replicas: 3\nimage: {repository: apache/kafka, tag: 4.2.0}\n",
         f"chart/templates/{name}": manifest + HEADLESS,
     }
-    written = check(files)
+    source = audit(files, pedantic=True)
 
-    agree(written, check(put_out(tmp_path, "helm", "template", "shop", "chart")))
+    rendered = audit(render_and_delete("helm", "template", "shop", "chart"), pedantic=True)
+
+    assert_same_findings(source, rendered)
 
 
-def test_templated_values_produce_no_findings(
-    check: Callable[..., Report],
-) -> None:
+def test_templated_values_produce_no_findings(audit: Audit) -> None:
     command = (
         "command:\n  - sh\n  - -c\n  - |\n    export KAFKA_ADVERTISED_LISTENERS="
         'PLAINTEXT://${HOSTNAME}.{{ template "kafka.name" . }}:9092\n'
@@ -153,7 +154,9 @@ def test_templated_values_produce_no_findings(
     claims = "volumeClaimTemplates: [{metadata: {name: data}, spec: {}}]"
     directory = '{{- if .Values.logs }}\n- {name: KAFKA_LOG_DIRS, value: "{{ .Values.logs }}"}\n'
     variables = f"{VARIABLES}{POD_INDEX}{directory}{{{{- end }}}}\n"
-    report = check({"chart/templates/kafka.yaml": stateful_set(variables, command, spec=claims)})
+    manifest = stateful_set(variables, command, spec=claims)
+
+    report = audit({"chart/templates/kafka.yaml": manifest}, pedantic=True)
 
     assert len(rules(report)) > 2
     assert not {"volume-misses-log-dir", "listener-map-invalid"} & rules(report)
