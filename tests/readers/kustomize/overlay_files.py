@@ -1,4 +1,4 @@
-"""A base with Strimzi and a base with a StatefulSet."""
+"""Two Kustomize bases for tests: one with Strimzi resources and one with a StatefulSet."""
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 import subprocess
-from pathlib import Path
 from typing import Any
 
 import pytest
-from directories import write
+from directories import Tree
 from overlay_files import PODS, STRIMZI, json_patch
 from tools import require
 
@@ -179,13 +178,10 @@ def built_by_kafkalint(directory: str) -> dict[str, Any] | None:
 
 
 @pytest.mark.parametrize("name", [*VALID, *INVALID])
-def test_build_equals_that_of_kustomize(
-    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_build_equals_that_of_kustomize(tree: Tree, name: str) -> None:
     require("kustomize")
-    monkeypatch.chdir(tmp_path)
     overlay = f"resources: [../base, ../pods]\n{(VALID | INVALID)[name]}\n"
-    write(tmp_path, {**FILES, "prod/kustomization.yaml": overlay})
+    tree({**FILES, "prod/kustomization.yaml": overlay})
     expected = built_by_kustomize("prod")
 
     assert (expected is None) == (name in INVALID)

@@ -1,26 +1,21 @@
-"""The variables of `substituteFrom` are resolved as far as the deployed objects prove them."""
+"""Flux's `substituteFrom` variables are resolved only from objects known to be deployed."""
 
 from __future__ import annotations
 
-from pathlib import Path
 from textwrap import indent
 
 import pytest
-from directories import write
+from invocation import audit_files
 from overlay_files import KAFKA, STRIMZI
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 SETTINGS = "{kind: ConfigMap, name: settings}"
 OVERRIDES = "{kind: ConfigMap, name: overrides, optional: true}"
 SECRET = "{kind: Secret, name: passwords}"
 UNKNOWN = "unknown"
 DEFAULT = "2 in base/kafka.yaml"
-
-
-@pytest.fixture(autouse=True)
-def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def flux(path: str, *references: str, substitute: str = "") -> str:
@@ -41,8 +36,7 @@ def data(pairs: str, name: str = "settings", kind: str = "ConfigMap") -> str:
 
 def min_isr(files: dict[str, str]) -> str:
     kafka = KAFKA.replace("min.insync.replicas: 2", "min.insync.replicas: ${ISR:=2}")
-    write(Path.cwd(), {**STRIMZI, "base/kafka.yaml": kafka, **files})
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit_files({**STRIMZI, "base/kafka.yaml": kafka, **files}).clusters
     value = cluster.nodes[0].settings["min.insync.replicas"]
     return f"{value.data} in {value.origins[0].path}" if value.is_known else UNKNOWN
 

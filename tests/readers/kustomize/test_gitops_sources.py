@@ -1,4 +1,4 @@
-"""Argo CD and Flux can change the manifests that they apply."""
+"""Patches and options with which Argo CD and Flux change the manifests that they apply."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ spec:
         ("plugin: {name: vault}", "unknown: plugin"),
     ],
 )
-def test_options_of_an_application_are_applied_or_open(options: str, status: str) -> None:
+def test_options_of_an_application_are_applied_or_unknown(options: str, status: str) -> None:
     component = {"open/kustomization.yaml": f"kind: Component\n{PATCHES}\n"}
     assert statuses_of({**BASE, **component, "app.yaml": application(options)})["acls"] == status
 
@@ -72,7 +72,7 @@ def test_recursive_source_reaches_manifests_in_subdirectories() -> None:
     assert statuses_of(files)["acls"] == "unknown: directory.exclude"
 
 
-def test_patches_of_an_application_set_are_open() -> None:
+def test_patches_of_an_application_set_are_unknown() -> None:
     application_set = """\
 apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
@@ -86,7 +86,7 @@ spec:
     assert statuses_of({**BASE, "set.yaml": application_set})["acls"] == "unknown: patches"
 
 
-def test_patches_that_an_overlay_adds_to_an_application_are_open() -> None:
+def test_patches_that_an_overlay_adds_to_an_application_are_unknown() -> None:
     files = {
         "argo/kustomization.yaml": "resources: [app.yaml]\npatches: [{path: site.yaml}]\n",
         "argo/app.yaml": application(""),
@@ -95,7 +95,7 @@ def test_patches_that_an_overlay_adds_to_an_application_are_open() -> None:
     assert statuses_of({**BASE, **files})["acls"] == "unknown: patches"
 
 
-def test_deprecated_patches_of_flux_are_open() -> None:
+def test_deprecated_patches_of_flux_are_unknown() -> None:
     kustomization = """\
 apiVersion: kustomize.toolkit.fluxcd.io/v1beta2
 kind: Kustomization
@@ -108,12 +108,12 @@ spec: {path: ./apps, prune: true, patchesStrategicMerge: [{kind: Kafka}]}
     )
 
 
-def test_patches_for_the_root_of_the_repository_are_open() -> None:
+def test_patches_for_the_root_of_the_repository_are_unknown() -> None:
     files = {path.removeprefix("apps/kafka/"): text for path, text in BASE.items()}
     files["argo/app.yaml"] = application(f"kustomize: {{{PATCHES}}}", path=".")
     assert statuses_of(files)["acls"] == "unknown: patches"
 
 
-def test_patches_in_an_override_file_are_open() -> None:
+def test_patches_in_an_override_file_are_unknown() -> None:
     overrides = {"apps/kafka/.argocd-source.yaml": f"kustomize: {{{PATCHES}}}"}
     assert statuses_of(BASE | overrides)["acls"] == "unknown: patches"

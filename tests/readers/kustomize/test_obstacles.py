@@ -1,19 +1,18 @@
-"""`kustomize build` is offered only for an overlay that it can build."""
+"""A notice suggests `kustomize build` only if Kustomize can build the overlay."""
 
 from __future__ import annotations
 
 import subprocess
-from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from invocation import Audit, audit_files
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.render_commands import PIPE_TO_CHECK, advised_pipeline
 
-Tree = Callable[[Mapping[str, str]], Path]
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -30,10 +29,10 @@ REMOTE = "https://git.acme.example/bases/kafka"
 PATCH = "patches: [{target: {kind: Kafka}, patch: '[{op: remove, path: /spec/cruiseControl}]'}]"
 
 
-def notice_for(tree: Tree, kustomization: str) -> Notice:
+def notice_for(kustomization: str) -> Notice:
     files = {"eu/kafka.yaml": KAFKA, "shared/kafka.yaml": KAFKA, "eu/schema.json": "{}"}
-    tree(files | {"eu/kustomization.yaml": kustomization})
-    (notice,) = (item for item in audit_paths(["."], Options()).notices if item.kind != "skipped")
+    report = audit_files(files | {"eu/kustomization.yaml": kustomization})
+    (notice,) = (item for item in report.notices if item.kind != "skipped")
     return notice
 
 
@@ -49,10 +48,8 @@ def notice_for(tree: Tree, kustomization: str) -> Notice:
     ],
     ids=["file", "file beside a remote base", "component", "kustomization", "schema", "patch"],
 )
-def test_what_stops_kustomize_too_gets_no_command(
-    tree: Tree, kustomization: str, advice: str
-) -> None:
-    notice = notice_for(tree, kustomization)
+def test_what_stops_kustomize_too_gets_no_command(kustomization: str, advice: str) -> None:
+    notice = notice_for(kustomization)
     assert advice in notice.message
     assert not advised_pipeline(notice)
 
@@ -66,17 +63,15 @@ def test_what_stops_kustomize_too_gets_no_command(
         (f"resources: [{REMOTE}, ../shared/kafka.yaml]", "--load-restrictor LoadRestrictionsNone "),
     ],
 )
-def test_command_has_the_options_that_the_overlay_needs(
-    tree: Tree, kustomization: str, options: str
-) -> None:
-    command = advised_pipeline(notice_for(tree, kustomization))
+def test_command_has_the_options_that_the_overlay_needs(kustomization: str, options: str) -> None:
+    command = advised_pipeline(notice_for(kustomization))
     assert command == f"kustomize build {options}eu{PIPE_TO_CHECK}"
 
 
 @pytest.mark.conformance
-def test_real_kustomize_builds_what_kafkalint_cannot(tree: Tree) -> None:
+def test_real_kustomize_builds_what_kafkalint_cannot(audit: Audit) -> None:
     require("kustomize")
-    notice = notice_for(tree, "resources: [../shared/kafka.yaml]\nopenapi: {path: schema.json}")
+    notice = notice_for("resources: [../shared/kafka.yaml]\nopenapi: {path: schema.json}")
     renderer = advised_pipeline(notice).removesuffix(PIPE_TO_CHECK)
     output = subprocess.check_output(["sh", "-c", renderer])
-    assert audit_paths(["-"], Options(stdin=output)).clusters
+    assert audit(paths=["-"], stdin=output).clusters

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from textwrap import indent
 
 import pytest
-from directories import write
+from invocation import audit_files
 from overlay_files import KAFKA, STRIMZI, json_patch
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Finding
+
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 PROD = "prod/kustomization.yaml"
 BASE = "resources: [../base]\n"
@@ -37,15 +38,10 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def findings(rule: str, files: dict[str, str]) -> list[Finding]:
     kafka = KAFKA.replace("    config:\n", FIELDS)
-    write(Path.cwd(), {**STRIMZI, "base/kafka.yaml": kafka, **files})
-    return [item for item in audit_paths(["."], Options()).findings if item.rule.id == rule]
+    report = audit_files({**STRIMZI, "base/kafka.yaml": kafka, **files})
+    return [item for item in report.findings if item.rule.id == rule]
 
 
 def location(rule: str, files: dict[str, str]) -> str:
