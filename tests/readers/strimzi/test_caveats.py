@@ -1,4 +1,4 @@
-"""Every field of Strimzi's resources is read, irrelevant or open."""
+"""Each Strimzi field is read, listed as irrelevant, or makes a requirement unknown."""
 
 from __future__ import annotations
 
@@ -64,7 +64,9 @@ def test_no_wildcard_classifies_a_new_field(parent: str) -> None:
         ({"sidecar.istio.io/inject": "true"}, {}),
     ],
 )
-def test_only_annotations_of_strimzi_are_open(annotations: object, expected: object) -> None:
+def test_only_strimzi_annotations_make_requirements_unknown(
+    annotations: object, expected: object
+) -> None:
     changes = {"metadata.annotations": annotations, "metadata.generation": 4}
     assert open_with(resource("Kafka", changes)) == expected
 
@@ -77,7 +79,7 @@ def test_older_operator_ignores_disabled_node_pools() -> None:
     assert open_with(resource("Kafka", changes)) == ALL_UNKNOWN
 
 
-def test_open_field_of_a_pool_costs_only_its_requirement() -> None:
+def test_unsupported_pool_field_makes_only_its_requirement_unknown() -> None:
     pool = resource("KafkaNodePool", {"spec.template.pod.schedulerName": "packer"})
     assert open_with(pool) == {"zones": "unknown"}
 

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 import yaml
 from directories import commit
+from invocation import Audit
 from ready_strimzi import open_with, resource
 from transcripts import output_of
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.model.facts.listeners.resolution import listeners
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -26,7 +26,9 @@ def brokers(count: int, annotations: dict[str, str] = INTERNAL) -> dict[str, obj
     }
 
 
-def write(configuration: dict[str, object], template: object = None, replicas: int = 3) -> None:
+def write_cluster(
+    configuration: dict[str, object], template: object = None, replicas: int = 3
+) -> None:
     changes: dict[str, object] = {
         "spec.kafka.listeners.0.type": "loadbalancer",
         "spec.kafka.listeners.0.configuration": configuration,
@@ -54,17 +56,17 @@ def write(configuration: dict[str, object], template: object = None, replicas: i
     ],
 )
 def test_every_service_needs_an_internal_annotation(
-    configuration: dict[str, object], template: object, is_public: bool
+    audit: Audit, configuration: dict[str, object], template: object, is_public: bool
 ) -> None:
-    write(configuration, template)
+    write_cluster(configuration, template)
 
-    (cluster,) = audit_paths(["."], Options()).kafka_clusters
+    (cluster,) = audit().kafka_clusters
     assert listeners(cluster.nodes[0])[0].is_external.data == is_public
 
 
 @pytest.mark.slow
 def test_fix_adds_no_broker_with_a_public_load_balancer() -> None:
-    write({**BOOTSTRAP, **brokers(1)}, replicas=1)
+    write_cluster({**BOOTSTRAP, **brokers(1)}, replicas=1)
 
     output = output_of("fix --new --write")
 
@@ -74,7 +76,7 @@ def test_fix_adds_no_broker_with_a_public_load_balancer() -> None:
 
 @pytest.mark.slow
 def test_pull_request_that_adds_such_a_broker_says_so() -> None:
-    write({**BOOTSTRAP, **brokers(3)})
+    write_cluster({**BOOTSTRAP, **brokers(3)})
     commit()
     added = {"metadata.name": "more", "spec.roles": ["broker"]}
     Path("more.yaml").write_text(yaml.safe_dump(resource("KafkaNodePool", added)))
@@ -85,9 +87,9 @@ def test_pull_request_that_adds_such_a_broker_says_so() -> None:
     assert "✅" not in comment
 
 
-def test_node_ids_that_a_new_cluster_lacks_prove_nothing() -> None:
+def test_node_ids_that_a_new_cluster_lacks_prove_nothing(audit: Audit) -> None:
     listed = [{"broker": node_id, "annotations": INTERNAL} for node_id in (1, 2, 3)]
-    write({**BOOTSTRAP, "brokers": listed})
+    write_cluster({**BOOTSTRAP, "brokers": listed})
 
-    (cluster,) = audit_paths(["."], Options()).kafka_clusters
+    (cluster,) = audit().kafka_clusters
     assert listeners(cluster.nodes[0])[0].is_external.is_unknown

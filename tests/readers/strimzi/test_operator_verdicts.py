@@ -1,17 +1,18 @@
-"""What the Strimzi operator refuses, drops or warns about is found before `kubectl apply`.
+"""Resources that the Strimzi operator rejects, ignores or warns about are reported.
 
-The verdicts are those of the operator's source, 1.2.0: the class that checks each condition, and
-the reason of its warning where it only warns.
+The cases come from the source of Strimzi 1.2.0, grouped by the class that checks them. A case that
+only causes a warning is named after the warning's reason.
 """
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
+from invocation import audit_files
 
-from kafkalint import audit
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 ORDERS = """\
 apiVersion: kafka.strimzi.io/v1
@@ -58,7 +59,7 @@ metadata: {name: metrics}
 data: {kafka-metrics.yml: "rules: []"}
 """
 OLDER = (("strimzi.io/v1", "strimzi.io/v1beta2"), ("4.3.1", "3.9.0"))
-"""KRaft with a version of Kafka that still knew ZooKeeper."""
+"""Replacements that select API v1beta2 and Kafka 3.9, which still supports ZooKeeper."""
 
 LISTENER = """\
       - name: secure
@@ -71,7 +72,7 @@ LISTENER = """\
 
 
 def listener(text: str) -> tuple[str, str]:
-    """The only listener of the cluster, written in another way."""
+    """Return the (old, new) pair that replaces the listener with fields separated by "; "."""
     lines = "".join(f"        {line}\n" for line in text.split("; "))
     return LISTENER, f"      - {lines.lstrip()}"
 
@@ -192,28 +193,25 @@ VERDICTS: dict[str, tuple[Any, ...]] = {
 }
 
 
-def rules(directory: Path, text: str) -> set[str]:
-    """Return the rule and the rule/code of every finding on a manifest."""
-    (directory / "kafka.yaml").write_text(text)
-    report = audit.audit_paths(
-        [str(directory)], audit.Options(environment="production", pedantic=True)
-    )
+def rules(text: str) -> set[str]:
+    """Audit the manifest, and return the rule id and the "rule/code" name of each finding."""
+    report = audit_files({"kafka.yaml": text}, pedantic=True)
     return {name for finding in report.findings for name in (finding.rule.id, finding.name)}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("condition", VERDICTS)
-def test_condition_that_the_operator_objects_to_is_found(condition: str, tmp_path: Path) -> None:
+def test_condition_that_the_operator_objects_to_is_found(condition: str) -> None:
     *changes, rule = VERDICTS[condition]
     text = ORDERS
     for old, new in changes:
         assert old in text
         text = text.replace(old, new)
-    assert rule in rules(tmp_path, text)
+    assert rule in rules(text)
 
 
-def test_resource_that_the_operator_accepts_has_no_objection(tmp_path: Path) -> None:
-    found = rules(tmp_path, ORDERS)
+def test_resource_that_the_operator_accepts_has_no_objection() -> None:
+    found = rules(ORDERS)
     assert not {REFUSED, DROPPED, "strimzi-api-removed"} & found
 
 
@@ -221,14 +219,12 @@ def test_resource_that_the_operator_accepts_has_no_objection(tmp_path: Path) -> 
     "key",
     ["ssl.cipher.suites", "zookeeper.connection.timeout.ms", "controller.quorum.fetch.timeout.ms"],
 )
-def test_exception_from_a_forbidden_prefix_is_passed_on(key: str, tmp_path: Path) -> None:
-    assert DROPPED not in rules(
-        tmp_path, ORDERS.replace("min.insync", f"{key}: 1\n      min.insync")
-    )
+def test_exception_from_a_forbidden_prefix_is_passed_on(key: str) -> None:
+    assert DROPPED not in rules(ORDERS.replace("min.insync", f"{key}: 1\n      min.insync"))
 
 
-def test_passwords_without_tls_are_accepted_and_reported(tmp_path: Path) -> None:
-    found = rules(tmp_path, ORDERS.replace("tls: true", "tls: false"))
+def test_passwords_without_tls_are_accepted_and_reported() -> None:
+    found = rules(ORDERS.replace("tls: true", "tls: false"))
     assert REFUSED not in found
     assert "sasl-over-plaintext" in found
 
@@ -236,6 +232,6 @@ def test_passwords_without_tls_are_accepted_and_reported(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     "version", ["3.9.0.1.4", "3.9.2", "3.9.9"], ids=["vendor", "last patch", "later patch"]
 )
-def test_version_that_some_operator_runs_is_not_refused(version: str, tmp_path: Path) -> None:
+def test_version_that_some_operator_runs_is_not_refused(version: str) -> None:
     older = ORDERS.replace(*OLDER[0]).replace("4.3.1", version)
-    assert f"{REFUSED}/version-not-in-api" not in rules(tmp_path, older)
+    assert f"{REFUSED}/version-not-in-api" not in rules(older)

@@ -1,4 +1,4 @@
-"""The statuses that follow from the fields of Strimzi's resources."""
+"""How the fields of Strimzi resources decide the statuses of the checklist requirements."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ from typing import Any
 import pytest
 import yaml
 from directories import commit
+from invocation import Audit, Cli, audit_files
 from ready_clusters import open_requirements
 from ready_strimzi import member, open_with, resource
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.model.facts.authorization import KEYCLOAK, STANDARD
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -25,7 +24,7 @@ ANNOTATIONS = {"strimzi.io/kraft": "enabled", "strimzi.io/node-pools": "enabled"
 
 
 def fixes_of(rule: str) -> list[str]:
-    findings = audit_paths(["."], Options()).findings
+    findings = audit_files().findings
     return [str(finding.fix) for finding in findings if finding.rule.id == rule]
 
 
@@ -90,13 +89,11 @@ def test_topic_counts_in_the_watched_namespace(operator: str, namespace: str, st
 
 
 @pytest.mark.parametrize("roles", ["broker", "broker controller"])
-def test_spread_must_not_count_dedicated_controllers(
-    roles: str, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_spread_must_not_count_dedicated_controllers(cli: Cli, roles: str) -> None:
     controllers = pool("voters", "controller")
     assert open_with(pool("data", roles), controllers) == ZONES_UNKNOWN
-    run(["check", "--format", "json"])
-    assert "add strimzi.io/broker-role to the `matchLabelKeys`" in capsys.readouterr().out
+    result = cli("check", "--format", "json")
+    assert "add strimzi.io/broker-role to the `matchLabelKeys`" in result.stdout
     by_role = pool("data", roles, {f"{SPREAD}.matchLabelKeys": ["strimzi.io/broker-role"]})
     assert open_with(by_role, controllers) == {}
 
@@ -104,13 +101,15 @@ def test_spread_must_not_count_dedicated_controllers(
 @pytest.mark.slow
 @pytest.mark.parametrize("roles", ["broker", "broker controller"])
 @pytest.mark.parametrize("changes", [{}, {"spec.template": None}])
-def test_fix_spreads_separate_pools_by_role(roles: str, changes: dict[str, object]) -> None:
+def test_fix_spreads_separate_pools_by_role(
+    cli: Cli, roles: str, changes: dict[str, object]
+) -> None:
     voters = pool(
         "voters", "controller", {**changes, "spec.replicas": 3 if roles == "broker" else 2}
     )
     assert open_with(pool("data", roles, changes), voters) == ZONES_UNKNOWN
-    run(["fix", "--new", "--write"])
-    assert run(["check", "--require-ready"]) == 0
+    cli("fix", "--new", "--write")
+    assert cli("check", "--require-ready").status == 0
 
 
 def test_spread_within_pools_of_one_pod_proves_nothing() -> None:
@@ -146,9 +145,9 @@ def test_template_of_a_pool_overrides_that_of_the_kafka(
 
 
 @pytest.mark.slow
-def test_fix_copies_a_template_that_the_operator_may_not_merge() -> None:
+def test_fix_copies_a_template_that_the_operator_may_not_merge(cli: Cli) -> None:
     with_shared_spread("4.1.0", {"podSet": {}})
-    run(["fix", "--new", "--write"])
+    cli("fix", "--new", "--write")
     assert open_requirements() == {}
 
 
@@ -195,9 +194,9 @@ def test_pools_that_are_pinned_to_zones(zones: str, expected: object) -> None:
     assert open_with(*pools) == expected
 
 
-def test_generated_settings_follow_the_mode_and_the_listeners() -> None:
+def test_generated_settings_follow_the_mode_and_the_listeners(audit: Audit) -> None:
     open_with(pool("nodes", "${ROLE}"))
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit().clusters
     (node,) = cluster.nodes
     assert node.settings["listener.name.tls-9093.sasl.enabled.mechanisms"].data == "SCRAM-SHA-512"
     assert "zookeeper.ssl.client.enable" not in node.settings
@@ -210,7 +209,7 @@ def connect(name: str, group: str) -> dict[str, Any]:
     return member("KafkaConnect", spec, name=name, annotations=annotations)
 
 
-def test_connector_in_another_file_creates_topics_through_its_worker() -> None:
+def test_connector_in_another_file_creates_topics_through_its_worker(audit: Audit) -> None:
     config = {
         "topic.creation.default.replication.factor": 1,
         "topic.creation.default.partitions": 3,
@@ -222,14 +221,16 @@ def test_connector_in_another_file_creates_topics_through_its_worker() -> None:
     connector = member("KafkaConnector", spec, labels={"strimzi.io/cluster": "capture"})
     Path("connector.yaml").write_text(yaml.safe_dump(connector))
     assert open_with(connect("capture", "capture"))["replication"] == "not-met"
-    codes = {finding.problem.code for finding in audit_paths(["."], Options()).findings}
+    codes = {finding.problem.code for finding in audit().findings}
     assert "plugin-missing" in codes
 
 
 @pytest.mark.parametrize(("group", "peers"), [("capture", ["capture"]), ("export", [])])
-def test_connect_clusters_with_one_group_are_peers(group: str, peers: list[str]) -> None:
+def test_connect_clusters_with_one_group_are_peers(
+    audit: Audit, group: str, peers: list[str]
+) -> None:
     open_with(connect("capture", "capture"), connect("export", group))
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit().clusters
     assert [name for service in cluster.related_services for name in service.group_peers] == peers
 
 
@@ -287,17 +288,17 @@ def test_monitoring_needs_the_metrics_config_map(change: dict[str, object]) -> N
 
 
 @pytest.mark.slow
-def test_pull_request_that_removes_the_metrics_config_map_fails(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_pull_request_that_removes_the_metrics_config_map_fails(cli: Cli) -> None:
     cluster = [resource("Kafka"), resource("KafkaNodePool")]
     Path("kafka.yaml").write_text(yaml.safe_dump_all(cluster))
     Path("metrics.yaml").write_text(yaml.safe_dump(resource("ConfigMap")))
     commit()
     Path("metrics.yaml").unlink()
 
-    assert run(["check", "--since", "HEAD"]) == 3
-    assert "the operator stops without it" in " ".join(capsys.readouterr().out.split())
+    result = cli("check", "--since", "HEAD")
+
+    assert result.status == 3
+    assert "the operator stops without it" in " ".join(result.stdout.split())
 
 
 def test_name_from_kubernetes_is_reported_and_costs_no_requirement() -> None:
@@ -319,11 +320,11 @@ def test_ephemeral_pool_counts_only_with_replicas(replicas: int, is_reported: bo
 
 @pytest.mark.parametrize(("version", "is_rejected"), [("3.8.0", True), ("3.6.1", False)])
 def test_enabled_node_pools_must_exist_unless_the_crd_may_require_replicas(
-    version: str, is_rejected: bool
+    audit: Audit, version: str, is_rejected: bool
 ) -> None:
     changes = {"metadata.annotations": ANNOTATIONS, "spec.kafka.version": version}
     kafka = resource("Kafka", {**V1BETA2, **changes, "spec.kafka.replicas": 3})
     Path("kafka.yaml").write_text(yaml.safe_dump(kafka))
 
-    names = [finding.name for finding in audit_paths(["."], Options()).findings]
+    names = [finding.name for finding in audit().findings]
     assert ("strimzi-resource-refused/node-pools-missing" in names) == is_rejected

@@ -1,12 +1,10 @@
-"""Which resources make up a Strimzi cluster, and what stays unknown of it."""
+"""How Strimzi resources are combined into a cluster, and which values stay unknown."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import Audit
 
-from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import exposure
@@ -55,70 +53,62 @@ spec:
 """
 
 
-def check(directory: Path, files: dict[str, str], *paths: str) -> Report:
-    for name, text in files.items():
-        (directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (directory / name).write_text(text)
-    named = [str(directory / path) for path in paths] or [str(directory)]
-    return audit.audit_paths(named, audit.Options(environment="production"))
-
-
 def rules(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.findings}
 
 
-def the_cluster(report: Report) -> Cluster:
+def only_cluster(report: Report) -> Cluster:
     (cluster,) = report.clusters
     return cluster
 
 
-def test_node_pools_of_other_files_belong_to_the_cluster(tmp_path: Path) -> None:
+def test_node_pools_of_other_files_belong_to_the_cluster(audit: Audit) -> None:
     brokers = POOL.replace("name: nodes", "name: brokers").replace(
         "[broker, controller]", "[broker]"
     )
     controllers = POOL.replace("[broker, controller]", "[controller]")
     files = {"kafka.yaml": KAFKA, "pools/brokers.yaml": brokers, "pools/quorum.yaml": controllers}
-    cluster = the_cluster(check(tmp_path, files))
+    cluster = only_cluster(audit(files))
     voters = quorum(cluster)
     assert broker_count(cluster).data == 3
     assert voters is not None and voters.size.data == 3
 
 
-def test_single_file_is_judged_with_the_pools_beside_it(tmp_path: Path) -> None:
-    report = check(tmp_path, {"kafka.yaml": KAFKA, "pool.yaml": POOL}, "kafka.yaml")
-    assert broker_count(the_cluster(report)).data == 3
+def test_single_file_is_audited_with_the_pools_beside_it(audit: Audit) -> None:
+    report = audit({"kafka.yaml": KAFKA, "pool.yaml": POOL}, paths=["kafka.yaml"])
+    assert broker_count(only_cluster(report)).data == 3
 
 
-def test_cluster_without_its_pools_has_an_unknown_number_of_brokers(tmp_path: Path) -> None:
-    report = check(tmp_path, {"kafka.yaml": KAFKA})
-    assert broker_count(the_cluster(report)).is_unknown
+def test_cluster_without_its_pools_has_an_unknown_number_of_brokers(audit: Audit) -> None:
+    report = audit({"kafka.yaml": KAFKA})
+    assert broker_count(only_cluster(report)).is_unknown
     assert "strimzi-resource-refused" not in rules(report)
 
 
-def test_alternatives_with_one_name_keep_their_own_pools(tmp_path: Path) -> None:
+def test_alternatives_with_one_name_keep_their_own_pools(audit: Audit) -> None:
     single = POOL.replace("replicas: 3", "replicas: 1")
     files = {"small.yaml": f"{single}---\n{KAFKA}", "large.yaml": f"{POOL}---\n{KAFKA}"}
-    report = check(tmp_path, files)
+    report = audit(files)
     counts = {
         cluster.id.rpartition("/")[2]: broker_count(cluster).data for cluster in report.clusters
     }
     assert counts == {"small.yaml#orders": 1, "large.yaml#orders": 3}
 
 
-def test_last_pool_of_a_name_in_a_file_counts(tmp_path: Path) -> None:
+def test_last_pool_of_a_name_in_a_file_counts(audit: Audit) -> None:
     single = POOL.replace("replicas: 3", "replicas: 1")
-    cluster = the_cluster(check(tmp_path, {"all.yaml": f"{KAFKA}---\n{POOL}---\n{single}"}))
+    cluster = only_cluster(audit({"all.yaml": f"{KAFKA}---\n{POOL}---\n{single}"}))
     assert broker_count(cluster).data == 1
 
 
-def test_namespaces_keep_pools_apart(tmp_path: Path) -> None:
+def test_namespaces_keep_pools_apart(audit: Audit) -> None:
     kafka = KAFKA.replace("name: orders", "name: orders\n  namespace: shop", 1)
     pool = POOL.replace("name: nodes", "name: nodes\n  namespace: bank", 1)
-    cluster = the_cluster(check(tmp_path, {"all.yaml": f"{kafka}---\n{pool}"}))
+    cluster = only_cluster(audit({"all.yaml": f"{kafka}---\n{pool}"}))
     assert broker_count(cluster).is_unknown
 
 
-def test_overlay_replaces_the_values_of_its_base(tmp_path: Path) -> None:
+def test_overlay_replaces_the_values_of_its_base(audit: Audit) -> None:
     overlay = """\
 resources: [../../base]
 patches:
@@ -137,13 +127,13 @@ patches:
         "overlays/production/kustomization.yaml": overlay,
         "overlays/production/replicas.yaml": f"{patch}spec: {{replicas: 3}}\n",
     }
-    report = check(tmp_path, files)
-    count = broker_count(the_cluster(report))
+    report = audit(files)
+    count = broker_count(only_cluster(report))
     assert count.data == 3
     assert not {"broker-count-below-three", "min-isr-too-low"} & rules(report)
 
 
-def test_overlay_changes_nothing_but_its_own_base(tmp_path: Path) -> None:
+def test_overlay_changes_nothing_but_its_own_base(audit: Audit) -> None:
     patch = "{op: replace, path: /spec/replicas, value: 5}"
     overlay = (
         f"resources: [../base]\npatches:\n- target: {{kind: KafkaNodePool}}\n  patch: '[{patch}]'\n"
@@ -153,10 +143,10 @@ def test_overlay_changes_nothing_but_its_own_base(tmp_path: Path) -> None:
         "base/kafka.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n",
         "overlay/kustomization.yaml": overlay,
     }
-    assert broker_count(the_cluster(check(tmp_path, files))).data == 3
+    assert broker_count(only_cluster(audit(files))).data == 3
 
 
-def test_value_of_a_helm_template_is_unknown(tmp_path: Path) -> None:
+def test_value_of_a_helm_template_is_unknown(audit: Audit) -> None:
     template = (
         KAFKA.replace("    authorization:\n      type: simple\n", "")
         .replace("name: orders", "name: {{ .Release.Name }}")
@@ -167,28 +157,28 @@ def test_value_of_a_helm_template_is_unknown(tmp_path: Path) -> None:
         )
         .replace("tls: true", "tls: {{ .Values.tls }}")
     )
-    report = check(tmp_path, {"templates/kafka.yaml": template})
-    assert the_cluster(report).name == "{{ .Release.Name }}"
+    report = audit({"templates/kafka.yaml": template})
+    assert only_cluster(report).name == "{{ .Release.Name }}"
     assert not {"client-listener-plaintext", "broker-rack-missing"} & rules(report)
 
 
-def test_role_that_a_helm_template_fills_in_leaves_the_mode_undecided(tmp_path: Path) -> None:
+def test_role_that_a_helm_template_fills_in_leaves_the_mode_undecided(audit: Audit) -> None:
     pool = POOL.replace("[broker, controller]", "\n    - {{ .Values.role }}")
-    report = check(tmp_path, {"templates/kafka.yaml": f"{KAFKA}---\n{pool}"})
+    report = audit({"templates/kafka.yaml": f"{KAFKA}---\n{pool}"})
     assert "zookeeper-mode-deprecated" in {each.rule.id for each in report.undecided}
 
 
 @pytest.mark.parametrize(
     "inserted", ["{{ toYaml .Values.config | indent 6 }}", "      {{ .Values.config }}"]
 )
-def test_settings_that_a_helm_template_inserts_are_unknown(tmp_path: Path, inserted: str) -> None:
+def test_settings_that_a_helm_template_inserts_are_unknown(audit: Audit, inserted: str) -> None:
     template = KAFKA[: KAFKA.index("    config:")] + f"    config:\n{inserted}\n"
-    report = check(tmp_path, {"templates/kafka.yaml": f"{template}---\n{POOL}"})
+    report = audit({"templates/kafka.yaml": f"{template}---\n{POOL}"})
     undecided = {each.rule.id for each in report.undecided}
     assert {"replication-factor-below-two", "unclean-leader-election-enabled"} <= undecided
 
 
-def test_user_has_its_acls_by_the_name_that_its_listener_gives_it(tmp_path: Path) -> None:
+def test_user_has_its_acls_by_the_name_that_its_listener_gives_it(audit: Audit) -> None:
     user = """\
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
@@ -205,13 +195,13 @@ spec:
 """
     for kind, principal in (("tls", "User:CN=billing"), ("scram-sha-512", "User:billing")):
         text = f"{KAFKA}---\n{POOL}---\n{user.replace('TYPE', kind)}"
-        acls = the_cluster(check(tmp_path, {"kafka.yaml": text})).acls
+        acls = only_cluster(audit({"kafka.yaml": text})).acls
         assert {acl.principal.data for acl in acls} == {principal}
         assert [acl.operation.data for acl in acls] == ["read", "describe_configs"]
         assert {acl.pattern.data for acl in acls} == {"prefixed"}
 
 
-def test_cluster_of_zookeeper_times_is_read_from_the_kafka_resource(tmp_path: Path) -> None:
+def test_cluster_of_zookeeper_times_is_read_from_the_kafka_resource(audit: Audit) -> None:
     old = (
         KAFKA.replace("strimzi.io/v1", "strimzi.io/v1beta2")
         .replace(
@@ -222,22 +212,21 @@ def test_cluster_of_zookeeper_times_is_read_from_the_kafka_resource(tmp_path: Pa
             "  zookeeper:\n    replicas: 1\n    storage: {type: ephemeral}\n  entityOperator:",
         )
     )
-    report = check(tmp_path, {"kafka.yaml": old})
-    assert broker_count(the_cluster(report)).data == 3
+    report = audit({"kafka.yaml": old})
+    assert broker_count(only_cluster(report)).data == 3
     found = rules(report)
     assert {"quorum-too-small", "data-not-persistent", "zookeeper-mode-deprecated"} <= found
     assert not any(rule.startswith("zk-") for rule in found)
 
 
-def test_broken_manifest_is_reported_with_its_line(tmp_path: Path) -> None:
-    report = check(
-        tmp_path, {"kafka.yaml": KAFKA, "topic.yaml": "kind: [\napiVersion: kafka.strimzi.io/v1\n"}
-    )
+def test_broken_manifest_is_reported_with_its_line(audit: Audit) -> None:
+    files = {"kafka.yaml": KAFKA, "topic.yaml": "kind: [\napiVersion: kafka.strimzi.io/v1\n"}
+    report = audit(files)
     (notice,) = [each for each in report.notices if each.kind == "unreadable"]
     assert notice.path.endswith("topic.yaml") and notice.line
 
 
-def test_misspelt_cluster_label_is_found(tmp_path: Path) -> None:
+def test_misspelt_cluster_label_is_found(audit: Audit) -> None:
     topic = """\
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -246,14 +235,14 @@ metadata:
   labels: {strimz.io/cluster: orders}
 spec: {partitions: 12, replicas: 3}
 """
-    report = check(tmp_path, {"kafka.yaml": f"{KAFKA}---\n{POOL}", "topics.yaml": topic})
+    report = audit({"kafka.yaml": f"{KAFKA}---\n{POOL}", "topics.yaml": topic})
     assert "strimzi-resource-without-effect" in rules(report)
     labels = "commonLabels: {strimzi.io/cluster: orders}\n"
     customized = {"kustomization.yaml": f"resources: [kafka.yaml, topics.yaml]\n{labels}"}
-    assert "strimzi-resource-without-effect" not in rules(check(tmp_path, customized))
+    assert "strimzi-resource-without-effect" not in rules(audit(customized))
 
 
-def test_connect_with_default_topics_needs_three_brokers(tmp_path: Path) -> None:
+def test_connect_with_default_topics_needs_three_brokers(audit: Audit) -> None:
     connect = """\
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaConnect
@@ -270,25 +259,25 @@ spec:
         f"{name}.storage.replication.factor: -1" for name in ("config", "offset", "status")
     )
     for config, is_found in (("", True), (written, False)):
-        report = check(tmp_path, {"all.yaml": single + connect.replace("CONFIG", config)})
+        report = audit({"all.yaml": single + connect.replace("CONFIG", config)})
         assert ("strimzi-resource-without-effect" in rules(report)) is is_found
 
 
-def test_annotation_that_turns_internal_encryption_off_is_found(tmp_path: Path) -> None:
+def test_annotation_that_turns_internal_encryption_off_is_found(audit: Audit) -> None:
     security = '\'{"encryption": {"type": "none"}, "authentication": {"type": "none"}}\''
     annotation = f"annotations: {{strimzi.io/internal-cluster-security: {security}}}"
     text = f"{KAFKA}---\n{POOL}"
     between = {"inter-broker-plaintext", "controller-listener-plaintext"}
-    assert not between & rules(check(tmp_path, {"kafka.yaml": text}))
+    assert not between & rules(audit({"kafka.yaml": text}))
     open_text = text.replace("name: orders", f"name: orders\n  {annotation}", 1)
-    assert between <= rules(check(tmp_path, {"kafka.yaml": open_text}))
+    assert between <= rules(audit({"kafka.yaml": open_text}))
 
 
-def test_super_user_with_a_prefix_of_its_own_has_no_effect(tmp_path: Path) -> None:
+def test_super_user_with_a_prefix_of_its_own_has_no_effect(audit: Audit) -> None:
     for name, is_found in (("User:admin", True), ("admin", False)):
         users = f"type: simple\n      superUsers: ['{name}']"
         text = f"{KAFKA}---\n{POOL}".replace("type: simple", users)
-        found = rules(check(tmp_path, {"kafka.yaml": text}))
+        found = rules(audit({"kafka.yaml": text}))
         assert ("strimzi-resource-without-effect" in found) is is_found
 
 
@@ -298,14 +287,14 @@ def test_definitions_of_resources_are_not_read() -> None:
     assert strimzi.claims("kafka.yaml", KAFKA.encode())
 
 
-def test_operator_managed_settings_are_not_reported(tmp_path: Path) -> None:
+def test_operator_managed_settings_are_not_reported(audit: Audit) -> None:
     old = KAFKA.replace("/v1\n", "/v1beta2\n").replace("4.3.1", "2.7.0")
     old = old.replace("scram-sha-512", "oauth")
     old = old.replace(
         "  entityOperator", "    replicas: 3\n  zookeeper: {replicas: 3}\n  entityOperator"
     )
 
-    assert "kafka-version-unsupported" in (found := rules(check(tmp_path, {"kafka.yaml": old})))
+    assert "kafka-version-unsupported" in (found := rules(audit({"kafka.yaml": old})))
     assert not {"key-not-in-version", "oauthbearer-unsecured"} & found
 
 
@@ -314,7 +303,7 @@ def test_operator_managed_settings_are_not_reported(tmp_path: Path) -> None:
     [("9092", "port-without-listener"), ("9093", "security-missing")],
 )
 def test_console_in_another_file_finds_no_listener_for_it(
-    tmp_path: Path, port: str, problem: str
+    audit: Audit, port: str, problem: str
 ) -> None:
     console = f"""\
 apiVersion: apps/v1
@@ -332,7 +321,7 @@ spec:
               value: orders-kafka-bootstrap:{port}
 """
     files = {"kafka.yaml": f"{KAFKA}---\n{POOL}", "console.yaml": console}
-    report = check(tmp_path, files)
+    report = audit(files)
     (finding,) = (x for x in report.findings if x.rule.id == "related-service-misconfigured")
     assert finding.code == problem
     assert finding.locations[0].path.endswith("console.yaml")
@@ -352,10 +341,10 @@ _ANNOTATED = "annotations: {service.beta.kubernetes.io/aws-load-balancer-interna
     ],
 )
 def test_load_balancer_of_a_private_network_is_not_public(
-    tmp_path: Path, configuration: str, expected: str
+    audit: Audit, configuration: str, expected: str
 ) -> None:
     balanced = f"type: loadbalancer\n        configuration: {configuration}\n"
     kafka = KAFKA.replace("type: internal\n", balanced)
-    cluster = the_cluster(check(tmp_path, {"kafka.yaml": f"{kafka}---\n{POOL}"}))
+    cluster = only_cluster(audit({"kafka.yaml": f"{kafka}---\n{POOL}"}))
     own = next(each for each in listeners(cluster.nodes[0]) if each.name == "SECURE-9093")
     assert exposure(own).data == expected

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 RULES = ("strimzi-field-misplaced", "strimzi-api-removed", "strimzi-resource-refused")
 ZOOKEEPER = "replicas: 3\n  zookeeper: {replicas: 3, storage: {type: ephemeral}}"
@@ -28,9 +27,8 @@ def subscription(spec: str) -> str:
     )
 
 
-def outcome(directory: Path, files: dict[str, str]) -> str:
-    write(directory, files)
-    report = audit_paths([str(directory)], Options(select=RULES))
+def finding_codes(files: dict[str, str]) -> str:
+    report = audit_files(files, select=RULES)
     assert report.clusters
     codes = [finding.name.partition("/")[2] for finding in report.findings]
     return " ".join(codes + ["unknown"] * len(report.undecided))
@@ -87,8 +85,8 @@ def outcome(directory: Path, files: dict[str, str]) -> str:
         ("{{- if .Values.legacy }}\n    replicas: 3\n    {{- end }}", ""),
     ],
 )
-def test_fields_are_validated(tmp_path: Path, text: str, expected: str) -> None:
-    assert outcome(tmp_path, {"kafka.yaml": kafka(text)}) == expected
+def test_fields_are_validated(text: str, expected: str) -> None:
+    assert finding_codes({"kafka.yaml": kafka(text)}) == expected
 
 
 def member(kind: str, spec: str, api: str = "v1") -> str:
@@ -112,8 +110,8 @@ def pool(more: str = "", size: str = "1Gi", replicas: str = "3", api: str = "v1"
         ("200", "type-invalid"),
     ],
 )
-def test_volume_size_is_a_quantity(tmp_path: Path, size: str, expected: str) -> None:
-    assert outcome(tmp_path, {"kafka.yaml": kafka("") + pool(size=size)}) == expected
+def test_volume_size_is_a_quantity(size: str, expected: str) -> None:
+    assert finding_codes({"kafka.yaml": kafka("") + pool(size=size)}) == expected
 
 
 @pytest.mark.parametrize("api", ["v1beta2", "v1"])
@@ -129,41 +127,35 @@ def test_volume_size_is_a_quantity(tmp_path: Path, size: str, expected: str) -> 
         ("memory: 8Gi", "cpu: 1", ""),
     ],
 )
-def test_requests_are_within_limits(
-    tmp_path: Path, api: str, requests: str, limits: str, expected: str
-) -> None:
+def test_requests_are_within_limits(api: str, requests: str, limits: str, expected: str) -> None:
     nodes = pool(f"resources: {{requests: {{{requests}}}, limits: {{{limits}}}}}", api=api)
 
-    assert outcome(tmp_path, {"kafka.yaml": kafka("", api) + nodes}) == expected
+    assert finding_codes({"kafka.yaml": kafka("", api) + nodes}) == expected
 
 
 @pytest.mark.parametrize(
     ("override", "expected"), [("", "request-exceeds-limit"), ("resources: {}", "")]
 )
-def test_resources_of_the_kafka_count_if_a_pool_inherits_them(
-    tmp_path: Path, override: str, expected: str
-) -> None:
+def test_resources_of_the_kafka_count_if_a_pool_inherits_them(override: str, expected: str) -> None:
     shared = kafka("resources: {requests: {cpu: 2}, limits: {cpu: 1}}", "v1beta2")
 
-    assert outcome(tmp_path, {"kafka.yaml": shared + pool(override, api="v1beta2")}) == expected
+    assert finding_codes({"kafka.yaml": shared + pool(override, api="v1beta2")}) == expected
 
 
 @pytest.mark.parametrize(("value", "expected"), [("", ""), ("null", "setting-null")])
-def test_kustomize_may_remove_a_key_without_a_value(
-    tmp_path: Path, value: str, expected: str
-) -> None:
+def test_kustomize_may_remove_a_key_without_a_value(value: str, expected: str) -> None:
     files = {
         "kafka.yaml": kafka(f"config:\n      num.partitions: {value}"),
         "kustomization.yaml": "resources: [kafka.yaml]",
     }
 
-    assert outcome(tmp_path, files) == expected
+    assert finding_codes(files) == expected
 
 
-def test_topic_accepts_a_list(tmp_path: Path) -> None:
+def test_topic_accepts_a_list() -> None:
     topic = member("KafkaTopic", "config: {cleanup.policy: [compact, delete]}")
 
-    assert outcome(tmp_path, {"kafka.yaml": kafka("") + topic}) == ""
+    assert finding_codes({"kafka.yaml": kafka("") + topic}) == ""
 
 
 TWO_HOSTS = "{broker: 3, host: a.example}, {broker: 4, host: b.example}"
@@ -182,13 +174,11 @@ TWO_HOSTS = "{broker: 3, host: a.example}, {broker: 4, host: b.example}"
         (f"brokers: [{TWO_HOSTS}], hostTemplate: 'b{{nodeId}}.example'", "3", ""),
     ],
 )
-def test_ingress_needs_a_host_for_each_broker(
-    tmp_path: Path, options: str, replicas: str, expected: str
-) -> None:
+def test_ingress_needs_a_host_for_each_broker(options: str, replicas: str, expected: str) -> None:
     ingress = f"type: ingress, configuration: {{bootstrap: {{host: k.example}}, {options}}}"
     text = kafka("").replace("type: internal", ingress) + pool(replicas=replicas)
 
-    assert outcome(tmp_path, {"kafka.yaml": text}) == expected
+    assert finding_codes({"kafka.yaml": text}) == expected
 
 
 @pytest.mark.parametrize(
@@ -200,22 +190,22 @@ def test_ingress_needs_a_host_for_each_broker(
     ],
 )
 def test_specific_problem_replaces_that_of_the_schema(
-    tmp_path: Path, before: str, after: str, expected: str
+    before: str, after: str, expected: str
 ) -> None:
     text = (kafka("") + pool()).replace(before, after)
 
-    assert outcome(tmp_path, {"kafka.yaml": text}) == expected
+    assert finding_codes({"kafka.yaml": text}) == expected
 
 
 @pytest.mark.parametrize(
     ("constraint", "expected"),
     [("0.31.0", "field-missing"), (">=0.30.0 <0.32.0", "field-missing"), (">=0.31.0 <0.33.0", "")],
 )
-def test_every_release_must_require_a_field(tmp_path: Path, constraint: str, expected: str) -> None:
+def test_every_release_must_require_a_field(constraint: str, expected: str) -> None:
     acls = "authorization: {type: simple, acls: [{resource: {type: cluster}}]}"
     files = {"user.yaml": member("KafkaUser", acls, "v1beta2"), **pinned("oci.yaml", constraint)}
 
-    assert outcome(tmp_path, files) == expected
+    assert finding_codes(files) == expected
 
 
 @pytest.mark.parametrize(
@@ -227,20 +217,18 @@ def test_every_release_must_require_a_field(tmp_path: Path, constraint: str, exp
     ],
 )
 def test_later_release_may_extend_an_enum_that_has_grown(
-    tmp_path: Path, listener_type: str, constraint: str, expected: str
+    listener_type: str, constraint: str, expected: str
 ) -> None:
     text = kafka("").replace("internal", listener_type)
 
-    assert expected in outcome(tmp_path, {"kafka.yaml": text, **pinned("oci.yaml", constraint)})
+    assert expected in finding_codes({"kafka.yaml": text, **pinned("oci.yaml", constraint)})
 
 
 @pytest.mark.parametrize(("release", "expected"), [("1.0", "field-unknown"), ("9.0", "unknown")])
-def test_new_field_depends_on_pinned_release(tmp_path: Path, release: str, expected: str) -> None:
+def test_new_field_depends_on_pinned_release(release: str, expected: str) -> None:
     operator = subscription(f"channel: strimzi-{release}.x")
 
-    assert (
-        outcome(tmp_path, {"kafka.yaml": kafka("diskless: true"), "olm.yaml": operator}) == expected
-    )
+    assert finding_codes({"kafka.yaml": kafka("diskless: true"), "olm.yaml": operator}) == expected
 
 
 @pytest.mark.parametrize(
@@ -257,20 +245,20 @@ def test_new_field_depends_on_pinned_release(tmp_path: Path, release: str, expec
         ("channel: '${CHANNEL}'", ""),
     ],
 )
-def test_subscription_selects_release(tmp_path: Path, spec: str, expected: str) -> None:
+def test_subscription_selects_release(spec: str, expected: str) -> None:
     files = {"apps/kafka.yaml": kafka(ZOOKEEPER, "v1beta2"), "infra/olm.yaml": subscription(spec)}
 
-    assert outcome(tmp_path, files) == expected
+    assert finding_codes(files) == expected
 
 
-def test_operator_of_another_installation_is_ignored(tmp_path: Path) -> None:
+def test_operator_of_another_installation_is_ignored() -> None:
     files = {
         "east/kafka.yaml": kafka(ZOOKEEPER, "v1beta2"),
         "west/apps/kafka.yaml": kafka(""),
         "west/infra/olm.yaml": subscription("channel: strimzi-0.50.x"),
     }
 
-    assert outcome(tmp_path, files) == ""
+    assert finding_codes(files) == ""
 
 
 FLUX = "apiVersion: source.toolkit.fluxcd.io/v1\nmetadata: {name: operator}\n"
@@ -300,10 +288,8 @@ def pinned(path: str, constraint: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("path", PINS)
 @pytest.mark.parametrize(("pin", "expected"), [("0.51.0", ""), ("1.0.1", "version-removed")])
-def test_pin_decides_whether_api_is_served(
-    tmp_path: Path, path: str, pin: str, expected: str
-) -> None:
-    assert outcome(tmp_path, {"kafka.yaml": kafka("", "v1beta2"), **pinned(path, pin)}) == expected
+def test_pin_decides_whether_api_is_served(path: str, pin: str, expected: str) -> None:
+    assert finding_codes({"kafka.yaml": kafka("", "v1beta2"), **pinned(path, pin)}) == expected
 
 
 RAW = "https://raw.githubusercontent.com/strimzi/strimzi-kafka-operator"
@@ -329,22 +315,18 @@ DEPLOYMENT = "install/cluster-operator/060-Deployment-strimzi-cluster-operator.y
         (f"{GITHUB}//examples/metrics/grafana-install?ref=1.0.1", ""),
     ],
 )
-def test_url_of_the_install_files_pins_the_operator(
-    tmp_path: Path, url: str, expected: str
-) -> None:
+def test_url_of_the_install_files_pins_the_operator(url: str, expected: str) -> None:
     kustomization = f"resources: [kafka.yaml, '{url}']"
     files = {"kafka.yaml": kafka("", "v1beta2"), "kustomization.yaml": kustomization}
 
-    assert outcome(tmp_path, files) == expected
+    assert finding_codes(files) == expected
 
 
-def test_remote_definition_of_the_kind_kafka_hides_no_cluster(tmp_path: Path) -> None:
+def test_remote_definition_of_the_kind_kafka_hides_no_cluster(audit: Audit) -> None:
     url = f"{RAW}/1.0.1/install/cluster-operator/040-Crd-kafka.yaml"
-    write(
-        tmp_path, {"kafka.yaml": kafka(""), "kustomization.yaml": f"resources: [kafka.yaml, {url}]"}
-    )
+    files = {"kafka.yaml": kafka(""), "kustomization.yaml": f"resources: [kafka.yaml, {url}]"}
 
-    assert not audit_paths([str(tmp_path)], Options(select=RULES)).notices
+    assert not audit(files, select=RULES).notices
 
 
 @pytest.mark.parametrize(
@@ -358,10 +340,10 @@ def test_remote_definition_of_the_kind_kafka_hides_no_cluster(tmp_path: Path) ->
         ("7.0.0", ""),
     ],
 )
-def test_every_release_of_a_range_must_fail(tmp_path: Path, constraint: str, expected: str) -> None:
+def test_every_release_of_a_range_must_fail(constraint: str, expected: str) -> None:
     files = {"kafka.yaml": kafka("version: 4.1.0"), **pinned("oci.yaml", constraint)}
 
-    assert ("version-not-in-operator" in outcome(tmp_path, files)) == bool(expected)
+    assert ("version-not-in-operator" in finding_codes(files)) == bool(expected)
 
 
 SERVED = {
@@ -373,24 +355,19 @@ SERVED = {
 
 
 @pytest.mark.parametrize("name", SERVED)
-def test_operator_serves_resources_without_their_cluster(tmp_path: Path, name: str) -> None:
+def test_operator_serves_resources_without_their_cluster(name: str) -> None:
     resource = f"apiVersion: kafka.strimzi.io/v1beta2\n{SERVED[name]}"
 
-    assert (
-        outcome(tmp_path, {"app.yaml": resource, **pinned("oci.yaml", "1.0.1")})
-        == "version-removed"
-    )
+    assert finding_codes({"app.yaml": resource, **pinned("oci.yaml", "1.0.1")}) == "version-removed"
 
 
-def test_starting_csv_is_only_a_floor(tmp_path: Path) -> None:
+def test_starting_csv_is_only_a_floor() -> None:
     olm = subscription("installPlanApproval: Manual, startingCSV: strimzi-cluster-operator.v0.40.0")
 
-    assert (
-        outcome(tmp_path, {"kafka.yaml": kafka("version: 4.1.0", "v1beta2"), "olm.yaml": olm}) == ""
-    )
+    assert finding_codes({"kafka.yaml": kafka("version: 4.1.0", "v1beta2"), "olm.yaml": olm}) == ""
 
 
-def test_dependency_pins_operator_for_each_values_file(tmp_path: Path) -> None:
+def test_dependency_pins_operator_for_each_values_file() -> None:
     files = {
         "operator/templates/kafka.yaml": kafka("replicas: {{ .Values.brokers }}", "v1beta2"),
         "operator/values.yaml": "brokers: 1",
@@ -398,13 +375,11 @@ def test_dependency_pins_operator_for_each_values_file(tmp_path: Path) -> None:
         **pinned("operator/Chart.yaml", "0.48.0"),
     }
 
-    assert outcome(tmp_path, files) == "node-pools-missing"
+    assert finding_codes(files) == "node-pools-missing"
 
 
 @pytest.mark.parametrize(
     ("api", "expected"), [("v1beta1", "unknown"), ("v1beta2", "storage-field-missing")]
 )
-def test_operator_outside_the_data_is_not_said_to_fail(
-    tmp_path: Path, api: str, expected: str
-) -> None:
-    assert outcome(tmp_path, {"kafka.yaml": kafka("storage: {type: jbod}", api)}) == expected
+def test_operator_outside_the_data_is_not_said_to_fail(api: str, expected: str) -> None:
+    assert finding_codes({"kafka.yaml": kafka("storage: {type: jbod}", api)}) == expected
