@@ -1,11 +1,9 @@
-"""A broker can be built on any image, including those that are known only by name."""
+"""A Dockerfile based on any image that kafkalint knows is audited without a crash."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from directories import Tree
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.core.package_data import json_table
@@ -30,7 +28,7 @@ services:
 
 @pytest.mark.parametrize("images", IMAGES.values(), ids=IMAGES)
 def test_broker_on_each_known_image_is_audited_without_a_crash(
-    tree: Callable[[Mapping[str, str]], Path], images: list[str]
+    tree: Tree, images: list[str]
 ) -> None:
     for number, image in enumerate(images):
         reference = image if ":" in image else f"{image}:7.6.0"

@@ -1,4 +1,4 @@
-"""The variables that a start command passes to the server, in comparison with bash."""
+"""The variables that a start command exports to Kafka match those that bash exports."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -76,7 +75,7 @@ def prepared(script: str, server: str, directory: str) -> str:
 
 
 @pytest.mark.parametrize("script", [*KNOWN, *UNKNOWN])
-def test_server_gets_the_variable(script: str) -> None:
+def test_server_gets_the_variable(audit: Audit, script: str) -> None:
     command = prepared(script, "/etc/confluent/docker/run", "/custom")
     service = {
         "image": "confluentinc/cp-kafka:7.8.0",
@@ -84,9 +83,8 @@ def test_server_gets_the_variable(script: str) -> None:
         "environment": {NAME: "1", "KAFKA_ZOOKEEPER_CONNECT": "zk:2181"},
         "volumes": [f"./{path}:/custom/{path}" for path in SCRIPTS],
     }
-    write(Path(), {"compose.yml": yaml.safe_dump({"services": {"kafka": service}})})
 
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit({"compose.yml": yaml.safe_dump({"services": {"kafka": service}})}).clusters
 
     value = cluster.nodes[0].settings.get("num.partitions")
     assert ("" if value is None else value.or_else(None)) == KNOWN.get(script)
