@@ -1,4 +1,4 @@
-"""Commands are found in every format and behind wrappers, but not in comments or messages."""
+"""Kafka commands are found in each file format and behind wrappers, but not in comments."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Overrides and topics are evaluated where units, tasks and jobs run their commands."""
+"""Kafka commands in systemd units, Ansible tasks, containers and Jobs affect the checklist."""
 
 from pathlib import Path
 
@@ -11,8 +11,6 @@ from ready_clusters import (
     example,
     open_requirements,
 )
-
-from kafkalint.cli import run
 
 pytestmark = pytest.mark.slow
 
@@ -60,10 +58,10 @@ def test_unit_that_edits_the_file_leaves_everything_unknown(tree):
 
 
 @pytest.mark.parametrize("option", ["--unsafe", "--new"])
-def test_fix_does_not_edit_a_file_that_an_override_outranks(tree, option):
+def test_fix_does_not_edit_a_file_that_an_override_outranks(cli, tree, option):
     files = example("vms")
     tree(files | {UNIT: f"ExecStart={START} {OVERRIDE}=1\n"})
-    run(["fix", "--write", "--select", "min-isr", option])
+    cli("fix", "--write", "--select", "min-isr", option)
     assert {path: Path(path).read_text() for path in files} == files
 
 

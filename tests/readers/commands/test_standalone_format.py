@@ -9,7 +9,7 @@ from machine_stacks import SCRIPT, terraform
 pytestmark = pytest.mark.usefixtures("tree")
 
 FORMAT = "/opt/kafka/bin/kafka-storage.sh format -t abc -c /etc/kafka/server.properties"
-ALONE = f"{FORMAT} --standalone"
+STANDALONE = f"{FORMAT} --standalone"
 JOIN = f"{FORMAT} --no-initial-controllers"
 SPLIT = "unknown: kafka-storage format --standalone"
 IMAGE = "apache/kafka:4.1.0"
@@ -71,9 +71,9 @@ def user_data(command):
 @pytest.mark.parametrize(
     ("command", "status"),
     [
-        (ALONE, SPLIT),
-        (f'if [ "$HOSTNAME" = bus-0 ]; then {ALONE}; fi', "met"),
-        (f'if [ "$DEBUG" != on ]; then {ALONE}; fi', SPLIT),
+        (STANDALONE, SPLIT),
+        (f'if [ "$HOSTNAME" = bus-0 ]; then {STANDALONE}; fi', "met"),
+        (f'if [ "$DEBUG" != on ]; then {STANDALONE}; fi', SPLIT),
     ],
     ids=["all", "first", "same-condition"],
 )
@@ -85,10 +85,10 @@ def test_command_that_all_controllers_share(deployment, command, status):
     ("command", "status"),
     [
         (f"sudo -u kafka {FORMAT} -s", SPLIT),
-        (f"if [ ! -f /data/meta.properties ]; then {ALONE}; fi", SPLIT),
-        (f"if is_first; then {ALONE}; else {JOIN}; fi", "met"),
-        (f"case $HOSTNAME in *-0) {ALONE};; esac", "met"),
-        (f"[ $ID -eq 0 ] && {ALONE}", "met"),
+        (f"if [ ! -f /data/meta.properties ]; then {STANDALONE}; fi", SPLIT),
+        (f"if is_first; then {STANDALONE}; else {JOIN}; fi", "met"),
+        (f"case $HOSTNAME in *-0) {STANDALONE};; esac", "met"),
+        (f"[ $ID -eq 0 ] && {STANDALONE}", "met"),
     ],
 )
 def test_only_a_condition_on_the_node_selects_one(command, status):
@@ -96,7 +96,7 @@ def test_only_a_condition_on_the_node_selects_one(command, status):
 
 
 def test_other_controllers_join_the_first():
-    assert statuses_of(compose(ALONE, JOIN))["quorum"] == "met"
+    assert statuses_of(compose(STANDALONE, JOIN))["quorum"] == "met"
 
 
 @pytest.mark.parametrize(
@@ -108,10 +108,10 @@ def test_other_controllers_join_the_first():
     ],
 )
 def test_hosts_of_a_task(keyword, status):
-    assert statuses_of(ansible(ALONE, keyword))["quorum"] == status
+    assert statuses_of(ansible(STANDALONE, keyword))["quorum"] == status
 
 
 @pytest.mark.parametrize(("others", "status"), [("true", SPLIT), (JOIN, "met")])
 def test_loose_script_needs_a_command_for_the_other_nodes(others, status):
-    files = compose("true") | {"format.sh": ALONE, "others.sh": others}
+    files = compose("true") | {"format.sh": STANDALONE, "others.sh": others}
     assert statuses_of(files)["quorum"] == status
