@@ -1,21 +1,14 @@
-"""Files on a broker's host are searched near its properties."""
-
-from pathlib import Path
+"""Looking for a truststore near a broker's properties file causes no notices."""
 
 import pytest
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 
 @pytest.mark.parametrize("location", ["/etc/kafka/tls/ca.pem", "ca.pem"])
-def test_search_for_a_store_reports_no_guessed_path(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, location: str
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_search_for_a_store_reports_no_guessed_path(audit: Audit, location: str) -> None:
     broker = "broker.id=1\nlog.dirs=/srv/kafka\nzookeeper.connect=zk:2181\n"
-    Path("server.properties").write_text(f"{broker}ssl.truststore.location={location}\n")
 
-    report = audit_paths(["."], Options())
+    report = audit({"server.properties": f"{broker}ssl.truststore.location={location}\n"})
 
     assert report.clusters
     assert not report.notices

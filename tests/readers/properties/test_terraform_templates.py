@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.phrases import Reason
 
 TEMPLATE = """\
@@ -28,12 +25,11 @@ CALL = 'templatefile("${path.module}/templates/server.properties.tftpl", VARIABL
     ],
 )
 def test_only_variables_that_are_not_passed_lack_a_value(
-    tree: Callable[[Mapping[str, str]], Path], expression: str, without_value: set[str]
+    audit: Audit, expression: str, without_value: set[str]
 ) -> None:
     main = f"locals {{\n  properties = {expression}\n  zone = 1\n}}\n"
-    tree({"main.tf": main, "templates/server.properties.tftpl": TEMPLATE})
 
-    report = audit_paths(["."], Options())
+    report = audit({"main.tf": main, "templates/server.properties.tftpl": TEMPLATE})
 
     (cluster,) = report.clusters
     zones_reason = report.checklist_of(cluster)["zones"].values["reason"]

@@ -1,12 +1,11 @@
-"""Directories of property files, read as an audit reads them."""
+"""A fixture that writes broker properties files and runs their reader."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
-from directories import claimed, write
+from directories import Tree, claimed
 
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers.interface import Reading
@@ -17,12 +16,11 @@ ReadDirectory = Callable[..., Reading]
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ReadDirectory:
-    """`read({path: content})`: what the source makes of the files it claims of that directory."""
-    monkeypatch.chdir(tmp_path)
+def read(tree: Tree) -> ReadDirectory:
+    """Return a function that writes files and returns what the broker reader finds in them."""
 
     def reader(files: Mapping[str, str], variables: Mapping[str, str] | None = None) -> Reading:
-        write(tmp_path, files)
+        tree(files)
         workspace = Files(variables, mask=without_secret)
         return brokers.read(claimed(brokers, files, workspace), workspace)
 

@@ -1,4 +1,4 @@
-"""Which property files are nodes of one cluster, and which are alternatives."""
+"""Which properties files are nodes of one cluster, and which are alternative configurations."""
 
 from __future__ import annotations
 
@@ -238,7 +238,7 @@ class TestHosts:
 
 
 class TestLocalZooKeeper:
-    """ZooKeeper's own file beside the brokers', where it is shown to be theirs."""
+    """A ZooKeeper configuration file joins the cluster only if the brokers connect to it."""
 
     SERVERS = "".join(f"server.{n}=zk{n}:2888:3888\n" for n in (1, 2, 3))
     STANDALONE = "dataDir=/data\nclientPort=2181\n"

@@ -1,4 +1,4 @@
-"""No text makes the sources of property files fail, and none is read that is not claimed."""
+"""Random text never crashes the properties readers, and they use only files that they claim."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A broker's file is known by its keys, whatever it is called."""
+"""A broker's properties file is detected by its keys, whatever its file name."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Templates of property files: what is certain stays, what depends becomes unknown."""
+"""Templates of properties files: literal settings are known, and unresolved ones are unknown."""
 
 from __future__ import annotations
 
@@ -239,7 +239,7 @@ def test_placeholders_of_erb_are_unknown_values(read):
 
 
 class TestVariables:
-    """Values that stand beside a template are taken, where nothing gives other ones."""
+    """Template variables are resolved from nearby files, unless something may override them."""
 
     LINE = "num.partitions={{ partitions }}\n"
 
@@ -406,7 +406,7 @@ class TestVariables:
 
 
 class TestConditions:
-    """Conditions over variables that stand beside a template are decided."""
+    """Template conditions are evaluated if nearby files define their variables."""
 
     TEMPLATE = (
         "{% if tls | bool %}\nsecurity.inter.broker.protocol=SSL\n"

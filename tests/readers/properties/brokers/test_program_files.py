@@ -1,4 +1,4 @@
-"""Connect and the Schema Registry, by the property files beside a broker's."""
+"""Kafka Connect and Schema Registry are detected from properties files next to a broker's."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One property file: a cluster of one node, its settings as written."""
+"""A single server.properties is read as a one-node cluster with its literal settings."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def test_secrets_are_marked(read):
     assert "hunter22" not in repr(node.settings)
 
 
-def test_placeholders_stay_text_for_the_facts_to_take_apart(read):
+def test_placeholders_are_kept_as_text(read):
     text = "SSL://${HOST}:9093"
     node = only_node(read({"s.properties": f"broker.id=1\nlog.dirs=/a\nlisteners={text}\n"}))
     assert node.settings["listeners"].data == text

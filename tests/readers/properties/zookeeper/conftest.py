@@ -1,12 +1,11 @@
-"""Directories of ZooKeeper's files, read as an audit reads them."""
+"""A fixture that writes ZooKeeper configuration files and runs their reader."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
-from directories import claimed, write
+from directories import Tree, claimed
 
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.properties import zookeeper
@@ -14,12 +13,11 @@ from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Reading]:
-    """`read({path: content})`: what the source makes of the files it claims of that directory."""
-    monkeypatch.chdir(tmp_path)
+def read(tree: Tree) -> Callable[..., Reading]:
+    """Return a function that writes files and returns what the ZooKeeper reader finds in them."""
 
     def reader(files: Mapping[str, str]) -> Reading:
-        write(tmp_path, files)
+        tree(files)
         workspace = Files()
         return zookeeper.read(claimed(zookeeper, files, workspace), workspace)
 

@@ -1,4 +1,4 @@
-"""zoo.cfg and its kin: servers, their ids, and the ensembles they form."""
+"""ZooKeeper configuration files such as zoo.cfg: servers, their ids, and their ensembles."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import pytest
 from kafkalint.readers.properties import zookeeper
 from kafkalint.readers.properties.zookeeper import ZOOKEEPER_ONLY_KEYS
 
-ALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
-TIMED = ALONE + "initLimit=10\nsyncLimit=5\n"
+STANDALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
+TIMED = STANDALONE + "initLimit=10\nsyncLimit=5\n"
 SERVERS = "".join(f"server.{n}=zk{n}:2888:3888\n" for n in (1, 2, 3))
 
 
@@ -28,7 +28,7 @@ class TestRecognition:
         ["zoo.cfg", "config/zookeeper.properties", "zoo.cfg.j2", "ensemble.conf", "etc/zoo_server"],
     )
     def test_file_is_recognised_by_keys_not_name(self, read, name):
-        node = only_node(read({name: ALONE}))
+        node = only_node(read({name: STANDALONE}))
         assert node.software == "zookeeper"
         assert node.settings["clientPort"].data == "2181"
         assert node.settings["clientPort"].origins[0].logical == "clientPort"
@@ -42,7 +42,7 @@ class TestRecognition:
             ("setup.cfg", "[metadata]\nname = a\ndataDir = b\n"),
             ("app.properties", "dataDir=/data\n"),
             ("server.properties", "broker.id=1\ndataDir=/data\nclientPort=2181\n"),
-            ("compose.yml", ALONE),
+            ("compose.yml", STANDALONE),
             ("zoo.cfg", "#dataDir=/data\n#clientPort=2181\n"),
             ("zoo.cfg.dynamic.next", SERVERS),
         ],
@@ -61,7 +61,7 @@ class TestRecognition:
 
 class TestServer:
     def test_server_without_server_lines_is_standalone(self, read):
-        (cluster,) = read({"zoo.cfg": ALONE}).clusters
+        (cluster,) = read({"zoo.cfg": STANDALONE}).clusters
         assert str(cluster.gaps.unknown_nodes_reason) == ""
         assert (cluster.id, cluster.platform) == ("zoo.cfg", "vm")
 
@@ -81,7 +81,7 @@ class TestServer:
         assert node.host.data == "zk2"
 
     def test_non_numeric_myid_is_ignored(self, read):
-        assert "myid" not in only_node(read({"zoo.cfg": ALONE, "myid": "one\n"})).settings
+        assert "myid" not in only_node(read({"zoo.cfg": STANDALONE, "myid": "one\n"})).settings
 
     def test_dynamic_configuration_is_read_where_it_is_beside(self, read):
         reading = read(
@@ -143,7 +143,7 @@ class TestEnsembles:
         assert clusters(read(files)) == [[path] for path in sorted(files)]
 
     def test_servers_that_run_alone_are_clusters_of_their_own(self, read):
-        files = {"a/zoo.cfg": ALONE, "a/zoo2.cfg": ALONE}
+        files = {"a/zoo.cfg": STANDALONE, "a/zoo2.cfg": STANDALONE}
         assert clusters(read(files)) == [[path] for path in sorted(files)]
 
 
@@ -168,9 +168,9 @@ class TestTemplatedKeys:
 
 
 def test_image_may_turn_the_admin_server_off(read):
-    alone = only_node(read({"zoo.cfg": ALONE}))
+    alone = only_node(read({"zoo.cfg": STANDALONE}))
     built = only_node(
-        read({"zoo.cfg": ALONE, "Dockerfile": "FROM zookeeper:3.9\nCOPY zoo.cfg /\n"})
+        read({"zoo.cfg": STANDALONE, "Dockerfile": "FROM zookeeper:3.9\nCOPY zoo.cfg /\n"})
     )
     assert (str(alone.incomplete_reason), str(built.incomplete_reason)) == (
         "",
