@@ -1,9 +1,8 @@
-"""Deployments with a few of their lines changed, checked and reported in every format.
+"""Mutate deployments at random, audit them, and write the reports in every format.
 
-Run as a program with a directory, a seed and a number of seconds, it changes the files below that
-directory again and again, and prints how many deployments it checked, what crashed, and the most
-time and memory that one of them took. `--only NUMBER` repeats a single one and keeps its files
-in the working directory.
+As a program, it takes a directory, a seed and a number of seconds. It audits mutations of the files
+in that directory, and prints their number, the crashes, and the longest time and peak memory.
+`--only NUMBER` repeats one mutation and keeps its files in the working directory.
 """
 
 from __future__ import annotations
@@ -28,10 +27,10 @@ from kafkalint.audit import Options
 from kafkalint.audit.pipeline import gc_disabled
 
 Deployment = Mapping[str, str]
-"""Paths to what the files hold."""
+"""File contents by path."""
 
-MOST_FILES = 12
-MOST_CHARACTERS = 200_000
+MAX_FILES = 12
+MAX_CHARACTERS = 200_000
 NUMBERS = ("0", "-1", "1", "2", "7", "2147483648", "9" * 30, "9" * 5000, "1e999", "1.5", "²", "")
 STYLE = reporters.Style(color=True, show=frozenset(reporters.SHOWABLE))
 
@@ -40,15 +39,15 @@ _NUMBER = re.compile(r"\d+")
 
 
 class Outcome(NamedTuple):
-    """Notices of crashes, how many findings, and the processor time with all reports."""
+    """The crash messages, number of findings and CPU time of one audit with its reports."""
 
     crashes: list[str]
     findings: int
     seconds: float
 
 
-def check(deployment: Deployment) -> Outcome:
-    """Check the files of `deployment` in a directory of their own, and write every report."""
+def audit_deployment(deployment: Deployment) -> Outcome:
+    """Audit the files in a temporary directory, and write the report in every format."""
     with (
         tempfile.TemporaryDirectory() as directory,
         contextlib.chdir(directory),
@@ -70,63 +69,63 @@ def write(deployment: Deployment) -> None:
         Path(path).write_text(text, encoding="utf-8")
 
 
-def mutated(deployment: Deployment, chance: random.Random) -> dict[str, str]:
-    """`deployment` with one to four changes, in whichever of its files."""
+def mutated(deployment: Deployment, rng: random.Random) -> dict[str, str]:
+    """Return a copy of the deployment with one to four random changes."""
     changed = dict(deployment)
-    for _ in range(chance.randint(1, 4)):
-        path = chance.choice(sorted(changed))
-        if len(changed) > 1 and chance.random() < 0.1:
+    for _ in range(rng.randint(1, 4)):
+        path = rng.choice(sorted(changed))
+        if len(changed) > 1 and rng.random() < 0.1:
             del changed[path]
             continue
         lines = changed[path].split("\n")
-        if chance.random() < 0.1:
-            others = changed[chance.choice(sorted(changed))].split("\n")
-            lines[chance.randrange(len(lines)) :] = others[chance.randrange(len(others)) :]
+        if rng.random() < 0.1:
+            others = changed[rng.choice(sorted(changed))].split("\n")
+            lines[rng.randrange(len(lines)) :] = others[rng.randrange(len(others)) :]
         else:
-            chance.choice(MUTATIONS)(lines, chance)
+            rng.choice(MUTATIONS)(lines, rng)
         changed[path] = "\n".join(lines)
     return changed
 
 
-def _delete(lines: list[str], chance: random.Random) -> None:
-    start = chance.randrange(len(lines))
-    del lines[start : start + chance.choice((1, 1, 1, 2, 5, 20))]
+def _delete(lines: list[str], rng: random.Random) -> None:
+    start = rng.randrange(len(lines))
+    del lines[start : start + rng.choice((1, 1, 1, 2, 5, 20))]
 
 
-def _duplicate(lines: list[str], chance: random.Random) -> None:
-    start = chance.randrange(len(lines))
-    lines[start:start] = lines[start : start + chance.choice((1, 1, 3, 10))]
+def _duplicate(lines: list[str], rng: random.Random) -> None:
+    start = rng.randrange(len(lines))
+    lines[start:start] = lines[start : start + rng.choice((1, 1, 3, 10))]
 
 
-def _swap(lines: list[str], chance: random.Random) -> None:
-    one, other = chance.randrange(len(lines)), chance.randrange(len(lines))
+def _swap(lines: list[str], rng: random.Random) -> None:
+    one, other = rng.randrange(len(lines)), rng.randrange(len(lines))
     lines[one], lines[other] = lines[other], lines[one]
 
 
-def _change_number(lines: list[str], chance: random.Random) -> None:
+def _change_number(lines: list[str], rng: random.Random) -> None:
     numbers = [(at, match) for at, line in enumerate(lines) for match in _NUMBER.finditer(line)]
     if numbers:
-        at, match = chance.choice(numbers)
+        at, match = rng.choice(numbers)
         line = lines[at]
-        lines[at] = line[: match.start()] + chance.choice(NUMBERS) + line[match.end() :]
+        lines[at] = line[: match.start()] + rng.choice(NUMBERS) + line[match.end() :]
 
 
-def _change_value(lines: list[str], chance: random.Random) -> None:
+def _change_value(lines: list[str], rng: random.Random) -> None:
     valued = [at for at, line in enumerate(lines) if _VALUE.search(line)]
     if valued:
-        at = chance.choice(valued)
-        value = chance.choice(("${X}", "${X:-3}", "", "null", "[]", "{}", '""', "a,b", "://"))
+        at = rng.choice(valued)
+        value = rng.choice(("${X}", "${X:-3}", "", "null", "[]", "{}", '""', "a,b", "://"))
         lines[at] = _VALUE.sub(lambda _: f" {value}", lines[at])
 
 
-def _indent(lines: list[str], chance: random.Random) -> None:
-    at = chance.randrange(len(lines))
-    lines[at] = lines[at].lstrip() if chance.random() < 0.5 else f"  {lines[at]}"
+def _indent(lines: list[str], rng: random.Random) -> None:
+    at = rng.randrange(len(lines))
+    lines[at] = lines[at].lstrip() if rng.random() < 0.5 else f"  {lines[at]}"
 
 
-def _truncate(lines: list[str], chance: random.Random) -> None:
-    del lines[chance.randrange(len(lines)) + 1 :]
-    lines[-1] = lines[-1][: chance.randint(0, len(lines[-1]))]
+def _truncate(lines: list[str], rng: random.Random) -> None:
+    del lines[rng.randrange(len(lines)) + 1 :]
+    lines[-1] = lines[-1][: rng.randint(0, len(lines[-1]))]
 
 
 MUTATIONS: Sequence[Callable[[list[str], random.Random], None]] = (
@@ -143,17 +142,20 @@ MUTATIONS: Sequence[Callable[[list[str], random.Random], None]] = (
 
 
 def deployments(root: Path) -> list[Deployment]:
-    """The first files of each directory below `root` and of those in it, if any speaks of Kafka."""
+    """Return a deployment for each directory below `root` whose files mention Kafka.
+
+    It has up to `MAX_FILES` files from the directory and its direct subdirectories.
+    """
     found = []
     for directory, _, names in sorted(os.walk(root)):
         here = Path(directory)
         near = [here / name for name in sorted(names)]
         near += sorted(path for path in here.glob("*/*") if path.is_file())
         texts: dict[str, str] = {}
-        for path in near[:MOST_FILES]:
+        for path in near[:MAX_FILES]:
             with contextlib.suppress(UnicodeDecodeError):
                 text = path.read_text(encoding="utf-8")
-                if len(text) <= MOST_CHARACTERS:
+                if len(text) <= MAX_CHARACTERS:
                     texts[str(path.relative_to(here))] = text
         if any("kafka" in text.lower() for text in texts.values()):
             found.append(texts)
@@ -161,10 +163,10 @@ def deployments(root: Path) -> list[Deployment]:
 
 
 def inputs(given: Sequence[Deployment], seed: int, start: int = 0) -> Iterator[dict[str, str]]:
-    """Changed deployments without end; each depends on `seed` and its number alone."""
+    """Yield mutated deployments endlessly, each reproducible from `seed` and its number."""
     while True:
-        chance = random.Random(f"{seed}-{start}")
-        yield mutated(chance.choice(given), chance)
+        rng = random.Random(f"{seed}-{start}")
+        yield mutated(rng.choice(given), rng)
         start += 1
 
 
@@ -179,14 +181,14 @@ def main() -> None:
     if chosen.only is not None:
         changed = next(inputs(given, chosen.seed, chosen.only))
         write(changed)
-        print(check(changed))
+        print(audit_deployment(changed))
         return
     crashes: Counter[str] = Counter()
     slowest, checked, end = (0.0, 0), 0, time.monotonic() + chosen.seconds
     for number, changed in enumerate(inputs(given, chosen.seed)):
         if time.monotonic() > end:
             break
-        outcome = check(changed)
+        outcome = audit_deployment(changed)
         for crash in outcome.crashes:
             if not crashes[crash]:
                 print(f"{number}: {crash}", flush=True)

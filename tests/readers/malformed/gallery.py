@@ -1,7 +1,7 @@
-"""Files that no reader may trip over: how each is made, and what is said of it.
+"""Malicious and malformed files, each with the error that its parser must report.
 
-Run as a program with the name of a hostile file, it reads that file and prints the seconds
-of processor time and the megabytes of memory that it took, and what was said.
+As a program, it takes the name of a malicious file, parses that file, and prints the CPU seconds,
+the peak memory in megabytes and the error message.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ Reader = Callable[[Text], object]
 
 
 class Broken(NamedTuple):
-    """A hostile or broken file: its bytes, and what is said of it ("" where it is read)."""
+    """A malicious or malformed file, and the pattern of its expected error ("" for none)."""
 
     name: str
     make: Callable[[], bytes]
-    says: str
+    error_pattern: str
     reader: Reader = yaml.read
 
 
@@ -39,7 +39,7 @@ def aliases_of_aliases() -> str:
 
 
 def bombs(levels: int) -> str:
-    """Many documents, each of which would be small enough alone."""
+    """Return 1,000 YAML documents with nested aliases, each within the size limit by itself."""
     lines = aliases_of_aliases().splitlines()[: levels + 1]
     return "\n---\n".join(["\n".join(lines)] * 1000)
 
@@ -75,11 +75,11 @@ MANY = "more than 300,000 values"
 REFINED = "100,000 blocks, anchors, tags or placeholders"
 LARGE = "files like this one are read up to"
 
-DEEP_HCL = "nested too deeply|takes too long to parse"  # which a busy machine finds first
+DEEP_HCL = "nested too deeply|takes too long to parse"  # depends on the machine's load
 
 
 HOSTILE = (
-    # Small files that stand for more than any machine holds.
+    # Small files that expand beyond any memory.
     Broken("alias-bomb.yml", text(aliases_of_aliases), "aliases that expand to over"),
     Broken("merge-bomb.yml", text(merges_of_merges), "aliases that expand to over"),
     Broken("merge-chain.yml", text(chain_of_merges), "merges that add over 200,000 keys"),
@@ -151,7 +151,7 @@ HOSTILE = (
     Broken(
         "template-of-9-mb.yml.j2", text(lambda: "{{" * 4_500_000), LARGE, template_of(yaml.read)
     ),
-    # HCL, whose grammar's own recovery from errors is what takes long.
+    # HCL, for which the parser's error recovery is slow.
     Broken("line-of-50-mb.tf", text(lambda: 'a = "' + "x" * 50_000_000), LARGE, hcl.read),
     Broken("deep-lists.tf", text(lambda: "a = " + "[" * 400_000), DEEP_HCL, hcl.read),
     Broken("deep-blocks.tf", text(lambda: "a {\n" * 60_000 + "}\n" * 60_000), DEEP_HCL, hcl.read),
@@ -161,7 +161,7 @@ HOSTILE = (
     Broken("conditions.tf", text(lambda: "a = " + "b?c:" * 120_000 + "d"), DEEP_HCL, hcl.read),
     Broken("attributes.tf", text(lambda: "a=1\n" * 124_000), "too many values|too long", hcl.read),
     Broken("dots.tf", text(lambda: "a = b" + ".c" * 240_000), DEEP_HCL, hcl.read),
-    # A fast machine reads it to the end, others give up before.
+    # A fast machine parses all of it, and a slow one times out.
     Broken(
         "quotes.tf", text(lambda: '"' * 490_000), "takes too long|too many levels|nested", hcl.read
     ),
@@ -177,7 +177,7 @@ SMALL = (
         "broken:2:1: unresolved merge conflict",
         hcl.read,
     ),
-    # Not text, or not the text that it says it is.
+    # Binary content and wrong encodings.
     Broken(
         "archive.yml",
         lambda: b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\xff",
@@ -198,7 +198,7 @@ SMALL = (
     Broken("empty.properties", lambda: b"", "", properties.read),
     Broken("empty.json", lambda: b"", "missing value", json.read),
     Broken("Dockerfile.empty", lambda: b"", "no FROM in this Dockerfile", dockerfile.read),
-    # Nearly right.
+    # Small syntax errors.
     Broken("duplicate-anchors.yml", lambda: b"a: &x 1\nb: &x 2\nc: *x\n", ""),
     Broken(
         "tabs.yml",
@@ -228,8 +228,8 @@ SMALL = (
 )
 
 
-def said(broken: Broken, data: bytes) -> str:
-    """What is said of the bytes of a broken file, "" where they are read."""
+def error_message(broken: Broken, data: bytes) -> str:
+    """Parse the data with the file's reader, and return the error message or ""."""
     try:
         broken.reader(decode("broken", data))
     except KafkalintError as error:
@@ -241,5 +241,5 @@ if __name__ == "__main__":
     (chosen,) = (broken for broken in HOSTILE if broken.name == sys.argv[1])
     data = chosen.make()
     with effort() as spent:
-        message = said(chosen, data)
+        message = error_message(chosen, data)
     print(f"{spent.seconds:.2f} {peak_megabytes()} {message}")

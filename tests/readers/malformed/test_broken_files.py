@@ -1,4 +1,4 @@
-"""Every file of the gallery is read or refused with words that help, soon and in little memory."""
+"""Each file in gallery.py is parsed or rejected with a helpful error, within resource limits."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.conformance
 
 SECONDS = 4.0
 MEGABYTES = 300
-REMEDIES = ("Skip the file with --exclude", "above its first use", "`terraform fmt`")
+HINTS = ("Skip the file with --exclude", "above its first use", "`terraform fmt`")
 
 
 @pytest.mark.parametrize("broken", HOSTILE, ids=lambda broken: broken.name)
@@ -30,18 +30,18 @@ def test_a_hostile_file_is_read_or_refused_within_limits(broken: Broken, checkou
     )
 
     assert run.returncode == 0, run.stderr
-    seconds, megabytes, said = run.stdout.split(" ", 2)
-    if broken.says:
-        assert re.search(broken.says, said)
-        assert any(remedy in said for remedy in REMEDIES)
+    seconds, megabytes, message = run.stdout.split(" ", 2)
+    if broken.error_pattern:
+        assert re.search(broken.error_pattern, message)
+        assert any(hint in message for hint in HINTS)
     else:
-        assert said.strip() == ""
+        assert message.strip() == ""
     assert float(seconds) < SECONDS
     assert float(megabytes) < MEGABYTES
 
 
 @pytest.mark.parametrize("broken", SMALL, ids=lambda broken: broken.name)
 def test_a_broken_file_is_read_or_refused_with_words_that_help(broken: Broken) -> None:
-    said = gallery.said(broken, broken.make())
+    message = gallery.error_message(broken, broken.make())
 
-    assert re.search(broken.says, said) if broken.says else said == ""
+    assert re.search(broken.error_pattern, message) if broken.error_pattern else message == ""

@@ -6,14 +6,13 @@ import json
 import subprocess
 import sys
 import tracemalloc
-from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from directories import Tree
 from effort import effort
+from invocation import Audit, Cli
 
 from kafkalint.audit import Options, audit_paths, configuration
-from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.findings import Report
@@ -22,7 +21,6 @@ from kafkalint.workspace import discovery
 
 pytestmark = pytest.mark.conformance
 
-Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = "process.roles=broker\nnode.id=1\nlisteners=PLAINTEXT://:9092\n"
 POD = "apiVersion: v1\nkind: Pod\nspec: {containers: [{name: kafka, image: apache/kafka}]}\n"
@@ -57,23 +55,22 @@ def test_text_that_expands_takes_little_memory(tree: Tree, files: dict[str, str]
     assert peak < 150_000_000
 
 
-def test_a_long_comment_does_not_hold_up_the_search_for_secrets(tree: Tree) -> None:
+def test_a_long_comment_does_not_hold_up_the_search_for_secrets(audit: Audit, tree: Tree) -> None:
     tree({"compose.yml": f"services:\n  kafka: [\n# -u{'=' * 150_000}\n"})
 
     with effort() as spent:
-        report = audit_paths(["."], Options())
+        report = audit()
 
     assert report.incomplete
     assert spent.seconds < 4
 
 
 def test_copies_of_a_large_file_are_not_all_read(
-    tree: Tree, monkeypatch: pytest.MonkeyPatch
+    audit: Audit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(discovery, "_MOST_BYTES", 2 * len(BROKER))
-    tree({f"{number}/server.properties": BROKER for number in range(9)})
 
-    report = audit_paths(["."], Options())
+    report = audit({f"{number}/server.properties": BROKER for number in range(9)})
 
     assert len(report.clusters) == 3
     assert report.incomplete
@@ -121,7 +118,7 @@ def test_secret_with_the_words_of_a_notice_takes_little_time() -> None:
     assert spent.seconds < 4
 
 
-def test_fix_that_never_satisfies_its_rule_changes_nothing(tree: Tree) -> None:
+def test_fix_that_never_satisfies_its_rule_changes_nothing(cli: Cli, tree: Tree) -> None:
     rule = {
         "id": "never-content",
         "title": "Never content",
@@ -140,6 +137,6 @@ def test_fix_that_never_satisfies_its_rule_changes_nothing(tree: Tree) -> None:
     compose = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n      A: b\n"
     directory = tree({"compose.yml": compose, "rules/never-content.yaml": json.dumps(rule)})
 
-    run("fix --write --unsafe --rules rules --select never-content --env production".split())
+    cli(*"fix --write --unsafe --rules rules --select never-content --env production".split())
 
     assert (directory / "compose.yml").read_text() == compose

@@ -1,4 +1,4 @@
-"""Deployments with changed lines never crash a check or a report."""
+"""Randomly mutated deployments never crash an audit or a reporter."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from itertools import islice
 from pathlib import Path
 
 import pytest
-from fuzzer import Deployment, check, deployments, inputs
+from fuzzer import Deployment, audit_deployment, deployments, inputs
 
 pytestmark = pytest.mark.conformance
 
@@ -116,11 +116,11 @@ ROOT = Path(__file__).parents[3]
 )
 def test_changed_lines_never_crash(given: list[Deployment]) -> None:
     for number, changed in enumerate(islice(inputs(given, SEED), CHANGES)):
-        assert check(changed).crashes == [], f"number {number} of seed {SEED}"
+        assert audit_deployment(changed).crashes == [], f"number {number} of seed {SEED}"
 
 
 HUGE = "9" * 5000
-"""More digits than Python takes for a number."""
+"""A number with more digits than `int()` accepts."""
 
 
 NUMBERED = [
@@ -139,12 +139,13 @@ NUMBERED = [
 
 
 @pytest.mark.parametrize("number", [HUGE, "²", "--5", "1e999", "1.0e999", "0x" + "f" * 5000])
-def test_no_number_is_too_odd(number: str) -> None:
+def test_extreme_numbers_never_crash(number: str) -> None:
     texts = [text.replace("NUMBER", number) for text in NUMBERED]
+    files = {f"{at}/compose.yml": text for at, text in enumerate(texts)}
 
-    assert check({f"{at}/compose.yml": text for at, text in enumerate(texts)}).crashes == []
+    assert audit_deployment(files).crashes == []
 
 
 @pytest.mark.parametrize("given", [OVERLAYS, MODULES])
-def test_unchanged_deployments_are_judged(given: Deployment) -> None:
-    assert check(given).findings
+def test_unchanged_deployments_have_findings(given: Deployment) -> None:
+    assert audit_deployment(given).findings
