@@ -1,35 +1,25 @@
-"""Directories of Terraform files, read as an audit reads them."""
+"""Fixtures that evaluate Terraform modules and expressions."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 import pytest
-from terraform_directories import Directories, Evaluate, Read, read_directory
+from directories import Tree
+from terraform_directories import Evaluate, Read, read_root_modules
 
 from kafkalint.core.values import Value
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Read:
-    """`read({path: content})`: the root modules among the files."""
-    monkeypatch.chdir(tmp_path)
-
-    def reader(
-        files: Mapping[str, str],
-        variables: Mapping[str, str] | None = None,
-        var_files: Sequence[str] = (),
-    ) -> Directories:
-        return read_directory(tmp_path, files, variables, var_files)
-
-    return reader
+def read(tree: Tree) -> Read:
+    """Return a function that writes Terraform files and evaluates their root modules."""
+    return read_root_modules
 
 
 @pytest.fixture
 def evaluate(read: Read) -> Evaluate:
-    """`evaluate("min(1, 2)")`: what an expression comes to in a module."""
+    """Return a function that evaluates an expression, such as `min(1, 2)`, in a module."""
 
     def evaluator(source: str, declared: str = "", **files: str) -> Value[Any]:
         resource = f'resource "aws_msk_cluster" "it" {{\n  it = {source}\n}}\n'

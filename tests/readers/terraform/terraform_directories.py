@@ -1,10 +1,12 @@
-"""Directories of Terraform files, and what is read out of them."""
+"""Evaluate Terraform files, and look up the resulting resources."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
+
+from directories import write
 
 from kafkalint.core.values import Value
 from kafkalint.knowledge.secrets.detection import without_secret
@@ -16,8 +18,8 @@ from kafkalint.readers.terraform.stacks import _raised_recursion_limit, read_sta
 from kafkalint.workspace.workspace import Files
 
 
-class Directories:
-    """The root modules of a directory of files, and their resources."""
+class RootModules:
+    """The evaluated root modules of a directory, with their resources."""
 
     def __init__(self, read: list[tuple[RootModule, Stack | None]]) -> None:
         self.roots = [root for root, _ in read]
@@ -25,12 +27,12 @@ class Directories:
 
     @property
     def stack(self) -> Stack:
-        """The only one."""
+        """The stack of the only root module."""
         (stack,) = self.stacks
         return stack
 
     def __getitem__(self, address: str) -> Resource:
-        """The resource of that address."""
+        """Return the resource with this Terraform address."""
         (found,) = (r for e in self.stacks for r in e.resources if r.address == address)
         return found
 
@@ -39,8 +41,8 @@ class Directories:
         return [resource.address for stack in self.stacks for resource in stack.resources]
 
     @property
-    def said(self) -> list[str]:
-        """What was told of the files."""
+    def notices(self) -> list[str]:
+        """The notices of all root modules, each as "KIND PATH:LINE MESSAGE"."""
         return [
             f"{notice.kind} {notice.path}:{notice.line} {notice.message}"
             for root in self.roots
@@ -51,23 +53,19 @@ class Directories:
         return self[address].value(*path)
 
     def data(self, address: str, *path: str) -> Any:
-        """Plain data of an argument; fails where it is not known."""
+        """Return a resource's argument as plain Python data, and assert that it is known."""
         value = self.value(address, *path)
         assert value.is_known, value
         return plain(value)
 
 
-def read_directory(
-    directory: Path,
+def read_root_modules(
     files: Mapping[str, str],
     variables: Mapping[str, str] | None = None,
     var_files: Sequence[str] = (),
-) -> Directories:
-    """Write `files` into `directory`, the working directory, and read them."""
-    for path, content in files.items():
-        target = directory / path
-        target.parent.mkdir(parents=True, exist_ok=True)
-        target.write_text(content)
+) -> RootModules:
+    """Write `files` to the working directory, and evaluate their root modules."""
+    write(Path(), files)
     workspace = Files(variables, var_files=var_files, mask=without_secret)
     claimed = []
     for path in files:
@@ -76,8 +74,8 @@ def read_directory(
             assert text is not None
             claimed.append(SourceFile(path, text))
     with _raised_recursion_limit():
-        return Directories(list(read_stacks(claimed, workspace)))
+        return RootModules(list(read_stacks(claimed, workspace)))
 
 
-Read = Callable[..., Directories]
+Read = Callable[..., RootModules]
 Evaluate = Callable[..., Value[Any]]

@@ -1,4 +1,4 @@
-"""The terraform of this machine, where there is one, to be asked what things come to."""
+"""Run the installed `terraform`, if there is one, to compare kafkalint's results with it."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from typing import Any
 import pytest
 
 TERRAFORM = shutil.which("terraform")
-needed = pytest.mark.skipif(not TERRAFORM, reason="there is no terraform to ask")
+needed = pytest.mark.skipif(not TERRAFORM, reason="terraform is not installed")
 
 
-def run(directory: Path, *arguments: str, said: str = "") -> str:
-    """What it answers in a directory, whatever its user has set; raises CalledProcessError."""
+def run(directory: Path, *arguments: str, stdin: str = "") -> str:
+    """Run `terraform` without the user's CLI configuration, and return its standard output."""
     (directory / "empty.tfrc").touch()
     return subprocess.run(
         [TERRAFORM or "terraform", *arguments],
-        input=said,
+        input=stdin,
         capture_output=True,
         text=True,
         cwd=directory,
@@ -36,7 +36,7 @@ def run(directory: Path, *arguments: str, said: str = "") -> str:
 
 
 def values(directory: Path, expressions: Sequence[str]) -> list[Any]:
-    """What the expressions are in a directory; raises CalledProcessError."""
-    answer = run(directory, "console", said=f"jsonencode([{', '.join(expressions)}])\n")
-    found: list[Any] = json.loads(json.loads(answer))
+    """Return the values of the expressions, as `terraform console` evaluates them."""
+    output = run(directory, "console", stdin=f"jsonencode([{', '.join(expressions)}])\n")
+    found: list[Any] = json.loads(json.loads(output))
     return found

@@ -1,18 +1,11 @@
-"""A directory can be a root module although another one calls it."""
+"""A Terraform directory can be a root module although another module calls it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-from directories import commit
+from directories import Tree, commit
+from invocation import Audit, Cli
 from ready_clusters import example
-
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 BACKEND = 'terraform {\n  backend "s3" {}\n}\n'
 CLOUD = 'terraform {\n  cloud {\n    organization = "shop"\n  }\n}\n'
@@ -32,11 +25,11 @@ CALL = 'module "kafka" {\n  source = "../.."\n}\n'
     ],
 )
 def test_called_directory_is_a_deployment_if_it_is_written_to_be_applied(
-    tree: Tree, settings: str, caller: str, is_root: bool
+    audit: Audit, settings: str, caller: str, is_root: bool
 ) -> None:
-    tree({**example("msk"), "settings.tf": settings, f"{caller}/main.tf": CALL})
+    files = {**example("msk"), "settings.tf": settings, f"{caller}/main.tf": CALL}
 
-    report = audit_paths(["."], Options(select=("guide",)))
+    report = audit(files, select=("guide",))
 
     units = {cluster.unit.path for cluster in report.kafka_clusters if cluster.unit}
     assert units == ({".", caller} if is_root else {caller})
@@ -44,15 +37,13 @@ def test_called_directory_is_a_deployment_if_it_is_written_to_be_applied(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("settings", [BACKEND, ""])
-def test_calling_a_root_deletes_nothing(
-    tree: Tree, capsys: pytest.CaptureFixture[str], settings: str
-) -> None:
+def test_calling_a_root_deletes_nothing(tree: Tree, cli: Cli, settings: str) -> None:
     tree({**example("msk"), "settings.tf": settings})
     base = commit()
     tree({"test/fixture/main.tf": CALL})
     commit()
 
-    status = run(["check", "--since", base, "--format", "markdown"])
+    result = cli("check", "--since", base, "--format", "markdown")
 
-    assert status == 0
-    assert "delet" not in capsys.readouterr().out
+    assert result.status == 0
+    assert "delet" not in result.stdout

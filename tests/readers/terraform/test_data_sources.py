@@ -1,4 +1,4 @@
-"""Topics belong to the cluster of another root module that a data source looks up by name."""
+"""Terraform topics belong to the cluster that a data source finds in another root module."""
 
 import pytest
 from ready_clusters import example, open_requirements

@@ -1,16 +1,14 @@
-"""`fileset` finds the files that OpenTofu finds, or its result is unknown."""
+"""Terraform's `fileset` matches the same files as in OpenTofu, or its result is unknown."""
 
 from __future__ import annotations
 
 import json
 import subprocess
-from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
+from invocation import CommandResult, run_cli
 from tools import require
-
-from kafkalint.cli import run
 
 FILES = ["a.yaml", "topics/.b.yaml", "topics/c1.json", "topics/d.yaml", "topics/eu/e.yaml"]
 MATCHES = {
@@ -39,20 +37,19 @@ resource "kafka_topic" "orders" {{
 
 
 @pytest.fixture(autouse=True)
-def _files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, dict.fromkeys(FILES, "{}\n"))
+def _files(tree: Tree) -> None:
+    tree(dict.fromkeys(FILES, "{}\n"))
 
 
-def check(directory: str, pattern: str, expected: list[str]) -> int:
-    """Return the exit status for a topic that has one replica if the files are as expected."""
-    write(Path(), {"main.tf": TOPIC.format(directory, pattern, ",".join(expected))})
-    return run(["check", "--select=replication-factor-below-two", "--format=json"])
+def check_fileset(directory: str, pattern: str, expected: list[str]) -> CommandResult:
+    """Check a topic that has one replica, a violation, only if `fileset` returns `expected`."""
+    files = {"main.tf": TOPIC.format(directory, pattern, ",".join(expected))}
+    return run_cli("check", "--select=replication-factor-below-two", "--format=json", files=files)
 
 
 @pytest.mark.parametrize(("directory", "pattern"), MATCHES)
 def test_matching_files(directory: str, pattern: str) -> None:
-    assert check(directory, pattern, MATCHES[directory, pattern]) == 1
+    assert check_fileset(directory, pattern, MATCHES[directory, pattern]).status == 1
 
 
 @pytest.mark.parametrize(
@@ -64,11 +61,11 @@ def test_matching_files(directory: str, pattern: str) -> None:
         (".", "../shared/*.yaml", "outside the checked directory"),
     ],
 )
-def test_other_patterns_are_unknown(
-    directory: str, pattern: str, reason: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert check(directory, pattern, []) != 1
-    assert reason in str(json.loads(capsys.readouterr().out)["undecided"])
+def test_other_patterns_are_unknown(directory: str, pattern: str, reason: str) -> None:
+    result = check_fileset(directory, pattern, [])
+
+    assert result.status != 1
+    assert reason in str(result.json["undecided"])
 
 
 @pytest.mark.conformance

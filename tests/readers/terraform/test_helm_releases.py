@@ -1,14 +1,10 @@
-"""Charts that Terraform installs are read like values files, at their lines."""
+"""The values of a Terraform `helm_release` are audited like a values file, with locations."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
 from checklists import statuses_of
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 RELEASE = """\
 variable "replicas" {}
@@ -37,12 +33,9 @@ resource "helm_release" "other" {
 """
 
 
-def test_values_of_a_release_are_those_of_its_chart(
-    tree: Callable[[Mapping[str, str]], Path],
-) -> None:
+def test_values_of_a_release_are_those_of_its_chart(audit: Audit) -> None:
     values = "extraConfig: x=1\ncontroller:\n  heapOpts: -Xmx2g -Xms2g\n"
-    tree({"main.tf": RELEASE, "values.yaml": values})
-    (cluster,) = audit_paths(["main.tf"], Options()).clusters
+    (cluster,) = audit({"main.tf": RELEASE, "values.yaml": values}, paths=["main.tf"]).clusters
     (node,) = cluster.nodes
     settings = node.settings["min.insync.replicas"]
     (directory,) = node.explicit_directories or ()

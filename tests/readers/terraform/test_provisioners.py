@@ -1,4 +1,4 @@
-"""Kafka's tools in a provisioner get the variables of their module."""
+"""Kafka commands in a Terraform provisioner are evaluated with their module's variables."""
 
 import pytest
 from ready_clusters import CREATE, DURABILITY_UNKNOWN, example, open_requirements

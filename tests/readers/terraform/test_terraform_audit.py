@@ -1,17 +1,12 @@
-"""Directories and files of Terraform as an audit meets them: what is judged, and what is said."""
+"""Whole audits of Terraform directories: their clusters, findings and notices."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
 from directories import git
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
-
-Audit = Callable[..., Report]
 
 MODULE = """\
 resource "aws_msk_cluster" "this" {
@@ -41,39 +36,26 @@ FILES = {
 }
 
 
-@pytest.fixture
-def audit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Audit:
-    monkeypatch.chdir(tmp_path)
-
-    def run(files: Mapping[str, str], *paths: str) -> Report:
-        for path, content in files.items():
-            (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / path).write_text(content)
-        return audit_paths(paths or (".",), Options(pedantic=True))
-
-    return run
-
-
-def rules(report: Report) -> set[str]:
+def rule_ids(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.findings}
 
 
 def test_directory_is_read_with_its_modules(audit: Audit) -> None:
-    report = audit(FILES)
+    report = audit(FILES, pedantic=True)
     (cluster,) = report.clusters
 
     assert cluster.name == "orders"
     assert {"live/main.tf", "msk/main.tf", "msk/server.properties"} <= set(cluster.files)
-    assert {"broker-count-below-three", "auto-create-topics-enabled"} <= rules(report)
-    assert not report.notices  # what is wrong in a directory without Kafka is not our business
+    assert {"broker-count-below-three", "auto-create-topics-enabled"} <= rule_ids(report)
+    assert not report.notices  # The syntax error is in a directory without Kafka.
 
 
 def test_properties_used_by_terraform_are_not_a_separate_broker(audit: Audit) -> None:
-    report = audit(FILES)
-    (found,) = (f for f in report.findings if f.rule.id == "auto-create-topics-enabled")
+    report = audit(FILES, pedantic=True)
+    (finding,) = (f for f in report.findings if f.rule.id == "auto-create-topics-enabled")
 
     assert [cluster.platform for cluster in report.clusters] == ["msk"]
-    assert [(o.path, o.line) for o in found.locations][:1] == [("msk/server.properties", 1)]
+    assert [(o.path, o.line) for o in finding.locations][:1] == [("msk/server.properties", 1)]
 
 
 @pytest.mark.parametrize(
@@ -87,7 +69,7 @@ def test_properties_used_by_terraform_are_not_a_separate_broker(audit: Audit) ->
 def test_secret_of_a_provider_counts_without_a_cluster(
     audit: Audit, provider: str, rule: str
 ) -> None:
-    assert rules(audit({"providers.tf": provider})) == ({rule} if rule else set())
+    assert rule_ids(audit({"providers.tf": provider}, pedantic=True)) == ({rule} if rule else set())
 
 
 def test_selected_workspace_is_known(audit: Audit) -> None:
@@ -95,7 +77,7 @@ def test_selected_workspace_is_known(audit: Audit) -> None:
         'resource "aws_msk_cluster" "this" {\n  cluster_name = terraform.workspace\n'
         "  number_of_broker_nodes = 3\n}\n"
     )
-    report = audit({"main.tf": text, ".terraform/environment": "preview"})
+    report = audit({"main.tf": text, ".terraform/environment": "preview"}, pedantic=True)
     assert report.clusters[0].name == "preview"
 
 
@@ -104,22 +86,22 @@ def test_a_secret_in_a_file_that_git_ignores_stays_on_this_machine(
     audit: Audit, ignored: str, is_found: bool
 ) -> None:
     git("init", "-q")
-    report = audit(
-        {
-            ".gitignore": f"{ignored}\n",
-            "terraform.tfvars": 'secret = "hunter2horse"\nname = "orders"\n',
-            "main.tf": (
-                'variable "secret" {}\nvariable "name" {}\n'
-                'provider "confluent" {\n  cloud_api_secret = var.secret\n}\n'
-                'resource "confluent_kafka_cluster" "this" {\n  display_name = var.name\n}\n'
-                'resource "confluent_kafka_topic" "this" {\n  topic_name = "orders"\n'
-                "  credentials {\n    secret = var.secret\n  }\n}\n"
-            ),
-        }
-    )
+    files = {
+        ".gitignore": f"{ignored}\n",
+        "terraform.tfvars": 'secret = "hunter2horse"\nname = "orders"\n',
+        "main.tf": (
+            'variable "secret" {}\nvariable "name" {}\n'
+            'provider "confluent" {\n  cloud_api_secret = var.secret\n}\n'
+            'resource "confluent_kafka_cluster" "this" {\n  display_name = var.name\n}\n'
+            'resource "confluent_kafka_topic" "this" {\n  topic_name = "orders"\n'
+            "  credentials {\n    secret = var.secret\n  }\n}\n"
+        ),
+    }
+
+    report = audit(files, pedantic=True)
 
     assert report.clusters[0].name == "orders"
-    assert ("secret-in-plaintext" in rules(report)) is is_found
+    assert ("secret-in-plaintext" in rule_ids(report)) is is_found
 
 
 API_KEY = 'credentials {\n key = "K4TQ"\n secret = "cfltW9rb27Hd0qLx"\n}\n'
@@ -138,7 +120,7 @@ API_KEY = 'credentials {\n key = "K4TQ"\n secret = "cfltW9rb27Hd0qLx"\n}\n'
 def test_literal_api_secret_is_high_and_names_its_resource(
     audit: Audit, kind: str, body: str
 ) -> None:
-    report = audit({"main.tf": f'resource "{kind}" "orders" {{\n{body}}}\n'})
+    report = audit({"main.tf": f'resource "{kind}" "orders" {{\n{body}}}\n'}, pedantic=True)
 
     (finding,) = (item for item in report.findings if item.rule.id == "secret-in-plaintext")
     assert finding.severity.name == "HIGH"
@@ -148,27 +130,27 @@ def test_literal_api_secret_is_high_and_names_its_resource(
 
 
 def test_a_finding_names_the_variable_and_the_call_too(audit: Audit) -> None:
-    report = audit(FILES)
-    (found,) = (f for f in report.findings if f.rule.id == "broker-count-below-three")
+    report = audit(FILES, pedantic=True)
+    (finding,) = (f for f in report.findings if f.rule.id == "broker-count-below-three")
 
-    assert [(o.path, o.line) for o in found.locations] == [
+    assert [(o.path, o.line) for o in finding.locations] == [
         ("msk/variables.tf", 3), ("msk/main.tf", 4), ("live/main.tf", 1),
     ]  # fmt: skip
 
 
 @pytest.mark.parametrize("path", ["live/main.tf", "msk/main.tf", "msk", "live"])
 def test_a_file_that_is_named_brings_the_rest_of_its_directory(path: str, audit: Audit) -> None:
-    report = audit({**FILES, ".git/HEAD": ""}, path)
+    report = audit({**FILES, ".git/HEAD": ""}, paths=[path], pedantic=True)
 
     assert len(report.clusters) == 1
-    assert "broker-count-below-three" in rules(report)
+    assert "broker-count-below-three" in rule_ids(report)
 
 
 def test_a_file_of_variables_that_is_named_has_only_its_own_findings(audit: Audit) -> None:
-    report = audit(FILES, "msk/variables.tf")
+    report = audit(FILES, paths=["msk/variables.tf"], pedantic=True)
 
     assert len(report.clusters) == 1
-    assert "broker-count-below-three" in rules(report)
+    assert "broker-count-below-three" in rule_ids(report)
     assert all(
         any(origin.path != "msk/main.tf" for origin in finding.locations)
         for finding in report.findings
@@ -176,37 +158,38 @@ def test_a_file_of_variables_that_is_named_has_only_its_own_findings(audit: Audi
     )
 
 
-def test_a_broken_file_makes_the_audit_incomplete_and_the_rest_is_judged(audit: Audit) -> None:
-    report = audit({**FILES, "msk/broken.tf": "locals {\n  a = = 1\n}\n"})
+def test_malformed_file_makes_the_audit_incomplete_and_the_rest_is_checked(audit: Audit) -> None:
+    report = audit({**FILES, "msk/broken.tf": "locals {\n  a = = 1\n}\n"}, pedantic=True)
 
     assert [(n.kind, n.path, n.line) for n in report.notices] == [
         ("unreadable", "msk/broken.tf", 2)
     ]
     assert report.incomplete
-    assert "broker-count-below-three" in rules(report)
+    assert "broker-count-below-three" in rule_ids(report)
 
 
 @pytest.mark.slow
 def test_directory_exceeding_limits_is_reported(audit: Audit) -> None:
     loops = "[for a in range(999) : [for b in range(999) : [for c in range(999) : a]]]"
-    report = audit({"main.tf": f'resource "aws_msk_cluster" "x" {{\n  tags = {loops}\n}}\n'})
+    report = audit(
+        {"main.tf": f'resource "aws_msk_cluster" "x" {{\n  tags = {loops}\n}}\n'}, pedantic=True
+    )
 
     assert report.incomplete and not report.clusters
     assert [(n.kind, n.path) for n in report.notices] == [("unreadable", "main.tf")]
     assert "too many" in report.notices[0].message
 
 
-def test_stdin_is_evaluated_with_sibling_files(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "variables.tf").write_text('variable "name" {}\nvariable "brokers" {}\n')
-    (tmp_path / "server.properties").write_text("")
-    (tmp_path / "terraform.tfvars").write_text("brokers = 1\n")
-    options = Options(stdin=MODULE.encode(), stdin_filename="main.tf")
-    report = audit_paths(("-",), options)
+def test_stdin_is_evaluated_with_sibling_files(audit: Audit) -> None:
+    files = {
+        "variables.tf": 'variable "name" {}\nvariable "brokers" {}\n',
+        "server.properties": "",
+        "terraform.tfvars": "brokers = 1\n",
+    }
 
-    assert "broker-count-below-three" in rules(report)
+    report = audit(files, paths=["-"], stdin=MODULE.encode(), stdin_filename="main.tf")
+
+    assert "broker-count-below-three" in rule_ids(report)
 
 
 SUBNETS = """\
@@ -326,25 +309,20 @@ module "orders" {
 
 
 @pytest.mark.parametrize("called", [COMMUNITY, CLOUDPOSSE], ids=["community", "cloudposse"])
-def test_published_modules_get_findings_of_their_resources(
-    called: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def found(name: str, content: str) -> tuple[set[tuple[str, str]], set[str]]:
-        (tmp_path / name).mkdir()
-        monkeypatch.chdir(tmp_path / name)
-        Path("main.tf").write_text(SUBNETS + content)
-        report = audit_paths((".",), Options(pedantic=True))
+def test_published_modules_get_findings_of_their_resources(audit: Audit, called: str) -> None:
+    def findings_and_undecided(content: str) -> tuple[set[tuple[str, str]], set[str]]:
+        report = audit({"main.tf": SUBNETS + content}, pedantic=True)
         return (
             {(finding.rule.id, finding.subject) for finding in report.findings},
             {undecided.rule.id for undecided in report.undecided},
         )
 
-    direct = found("direct", DIRECT)
+    direct = findings_and_undecided(DIRECT)
 
     assert ("auto-create-topics-enabled", "brokers 1, 2 and 3") in direct[0]
     if called == COMMUNITY:  # it has the volume size in ignore_changes
         direct[0].remove(("msk-storage-size-reset", "cluster orders"))
-    assert found("called", called) == direct
+    assert findings_and_undecided(called) == direct
 
 
 SIZED = 'variable "brokers" {}\n' + MODULE.replace("var.name", '"orders"')
@@ -360,10 +338,10 @@ SIZED = 'variable "brokers" {}\n' + MODULE.replace("var.name", '"orders"')
     ],
 )
 def test_unrelated_variable_files_are_ignored(audit: Audit, files: dict[str, str]) -> None:
-    assert not audit({"main.tf": SIZED, "server.properties": "", **files}).notices
+    assert not audit({"main.tf": SIZED, "server.properties": "", **files}, pedantic=True).notices
 
 
-WISH = 'variable "wanted" {\n  default = false\n}\n'
+WANTED = 'variable "wanted" {\n  default = false\n}\n'
 SWITCHED = 'resource "aws_msk_cluster" "this" {\n  count = var.wanted ? 1 : 0\n}\n'
 EACH = 'resource "confluent_kafka_cluster" "this" {\n  for_each = var.wanted ? ["a"] : []\n}\n'
 PUBLISHED = """\
@@ -375,18 +353,18 @@ module "kafka" {
 
 
 @pytest.mark.parametrize(
-    ("files", "place", "who"),
+    ("files", "line", "message"),
     [
-        ({"main.tf": WISH + SWITCHED}, 4, "aws_msk_cluster.this creates no cluster: its count"),
+        ({"main.tf": WANTED + SWITCHED}, 4, "aws_msk_cluster.this creates no cluster: its count"),
         (
-            {"main.tf": WISH + EACH},
+            {"main.tf": WANTED + EACH},
             4,
             "confluent_kafka_cluster.this creates no cluster: its for_each",
         ),
-        ({"main.tf": WISH + PUBLISHED}, 4, "module.kafka creates no cluster: its count"),
+        ({"main.tf": WANTED + PUBLISHED}, 4, "module.kafka creates no cluster: its count"),
         (
             {
-                "main.tf": WISH + 'module "kafka" {\n  source = "./msk"\n  count  = 0\n}\n',
+                "main.tf": WANTED + 'module "kafka" {\n  source = "./msk"\n  count  = 0\n}\n',
                 "msk/main.tf": SWITCHED.replace("var.wanted ? 1 : 0", "1"),
             },
             4,
@@ -395,14 +373,16 @@ module "kafka" {
     ],
 )
 def test_disabled_cluster_is_reported(
-    audit: Audit, files: dict[str, str], place: int, who: str
+    audit: Audit, files: dict[str, str], line: int, message: str
 ) -> None:
-    report = audit({**files, "terraform.tfvars": "wanted = false"}, "main.tf")
+    report = audit(
+        {**files, "terraform.tfvars": "wanted = false"}, paths=["main.tf"], pedantic=True
+    )
 
     assert not report.clusters
-    (said,) = report.notices
-    assert (said.kind, said.path, said.line) == ("skipped", "main.tf", place)
-    assert said.message.startswith(who)
+    (notice,) = report.notices
+    assert (notice.kind, notice.path, notice.line) == ("skipped", "main.tf", line)
+    assert notice.message.startswith(message)
 
 
 @pytest.mark.parametrize(
@@ -416,20 +396,20 @@ def test_disabled_cluster_is_reported(
     ids=["one is on", "no cluster", "what a module leaves out itself", "no module of Kafka's"],
 )
 def test_other_disabled_resources_are_not_reported(audit: Audit, content: str) -> None:
-    assert not audit({"main.tf": WISH + content, "site/main.tf": ""}).notices
+    assert not audit({"main.tf": WANTED + content, "site/main.tf": ""}, pedantic=True).notices
 
 
 def test_notice_identifies_the_input_that_disables_a_cluster(audit: Audit) -> None:
     call = 'module "kafka" {\n  source = "../msk"\n  wanted = false\n}\n'
-    report = audit({"dev/main.tf": call, "msk/main.tf": WISH + SWITCHED})
+    report = audit({"dev/main.tf": call, "msk/main.tf": WANTED + SWITCHED}, pedantic=True)
 
-    (said,) = report.notices
-    assert (said.path, said.line) == ("msk/main.tf", 4)
-    assert said.message.startswith("aws_msk_cluster.this creates no cluster for dev: its count")
+    (notice,) = report.notices
+    assert (notice.path, notice.line) == ("msk/main.tf", 4)
+    assert notice.message.startswith("aws_msk_cluster.this creates no cluster for dev: its count")
 
 
-def test_a_file_in_json_is_named_as_unread(audit: Audit) -> None:
-    report = audit({"main.tf.json": '{"resource": {"aws_msk_cluster": {"x": {}}}}'})
+def test_json_syntax_is_reported_as_unreadable(audit: Audit) -> None:
+    report = audit({"main.tf.json": '{"resource": {"aws_msk_cluster": {"x": {}}}}'}, pedantic=True)
 
     (notice,) = report.notices
     assert (notice.kind, notice.path) == ("unreadable", "main.tf.json")
@@ -447,13 +427,13 @@ module "kafka" {
 
 
 def test_label_without_parts_is_an_unknown_name(audit: Audit) -> None:
-    (cluster,) = audit({"main.tf": COMPONENT}).clusters
+    (cluster,) = audit({"main.tf": COMPONENT}, pedantic=True).clusters
 
     assert cluster.managed.name.is_unknown
     assert cluster.managed.configuration_name.is_unknown
 
 
 def test_disabling_every_access_method_does_not_prove_authentication(audit: Audit) -> None:
-    (cluster,) = audit({"main.tf": COMPONENT}).clusters
+    (cluster,) = audit({"main.tf": COMPONENT}, pedantic=True).clusters
 
     assert cluster.managed.authentication["unauthenticated"].is_unknown

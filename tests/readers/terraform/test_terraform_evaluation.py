@@ -1,4 +1,4 @@
-"""What is known of expressions that hold something unknown, and where values stand."""
+"""Terraform expressions with unknown or sensitive operands, and the locations of values."""
 
 from __future__ import annotations
 
@@ -315,12 +315,12 @@ def test_decoded_values_keep_source_lines(
     before = 2 if name == "main.tf" else 0
     topic = read({name: content, "main.tf": TOPICS % decoded})['kafka_topic.all["orders"]']
 
-    def places(*path: str) -> set[int]:
+    def lines_of(*path: str) -> set[int]:
         origins = topic.value(*path).origins
         return {origin.line - before for origin in origins if origin.path == name}
 
-    assert 2 in places("replication_factor")
-    assert places("config", "retention.ms") == {4}
+    assert 2 in lines_of("replication_factor")
+    assert lines_of("config", "retention.ms") == {4}
 
 
 FILES = {

@@ -1,8 +1,7 @@
-"""Expressions come to what Terraform says that they come to.
+"""kafkalint evaluates Terraform expressions to the same values as Terraform.
 
-`functions.json` holds expressions, most of them the examples of Terraform's documentation and
-their neighbours, with what Terraform 1.11.4 printed for each; where a terraform is installed it
-is asked again.
+`functions.json` holds expressions, mostly examples from Terraform's documentation and variations
+of them, with the results of Terraform 1.11.4. An installed `terraform` verifies them again.
 """
 
 from __future__ import annotations
@@ -28,32 +27,32 @@ from kafkalint.syntax.text import Text
 CASES: list[tuple[str, Any]] = json.loads(
     Path(__file__).with_name("functions.json").read_text(encoding="utf-8")
 )
-REFUSED = "refused"
+REJECTED = "refused"
 LITERALS = (
     re.compile(r'"[^"$%\\]*"|\b[\d.]+\b|\b(?:true|false|null)\b'),
     re.compile(r"(?<![\w)\]])\[[^\[\]]*\]|(?<![$%])\{[^{}]*\}"),
 )
-"""The scalars of an expression, and its innermost lists and objects."""
+"""Patterns for the scalars of an expression, and for its innermost lists and objects."""
 
 
 def result(source: str) -> Any:
-    """What an expression comes to here."""
+    """Evaluate an expression with kafkalint; return the result in the form of `functions.json`."""
     try:
         value = evaluate(hcl.read_expression(Text("x.tf", source)), Scope())
     except EvaluationError:
-        return REFUSED
+        return REJECTED
     assert value.is_known, value
     return {"is": plain(value)}
 
 
-def same(one: Any, other: Any) -> bool:
-    """Equal, and of the same types: 1 is neither 1.0 nor true."""
+def strictly_equal(one: Any, other: Any) -> bool:
+    """Return whether two values are equal and of the same type: 1 is neither 1.0 nor true."""
     return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
 
 
 @pytest.mark.parametrize(("source", "expected"), CASES, ids=[source for source, _ in CASES])
 def test_expression_matches_terraform_result(source: str, expected: Any) -> None:
-    assert same(result(source), expected)
+    assert strictly_equal(result(source), expected)
 
 
 @pytest.mark.parametrize("source", [source for source, _ in CASES])
@@ -98,13 +97,13 @@ def test_every_function_of_plain_data_has_a_case() -> None:
 
 @terraform_installed.needed
 def test_recorded_results_match_installed_terraform(tmp_path: Path) -> None:
-    asked = [(source, expected["is"]) for source, expected in CASES if expected != REFUSED]
-    answers = terraform_installed.values(tmp_path, [source for source, _ in asked])
+    valid_cases = [(source, expected["is"]) for source, expected in CASES if expected != REJECTED]
+    answers = terraform_installed.values(tmp_path, [source for source, _ in valid_cases])
 
     different = [
         source
-        for (source, expected), answer in zip(asked, answers, strict=True)
-        if not same(expected, answer)
+        for (source, expected), answer in zip(valid_cases, answers, strict=True)
+        if not strictly_equal(expected, answer)
     ]
     assert different == []
 
@@ -119,7 +118,7 @@ CLOSES = {"if": "%{ endif }", "else": "%{ endif }", "for": "%{ endfor }"}
 
 
 def heredoc(choose: random.Random) -> str:
-    """Any heredoc that is one."""
+    """Return a random, syntactically valid heredoc with interpolations and directives."""
     lines: list[str] = []
     opened: list[str] = []
     for _ in range(choose.randint(1, 6)):
@@ -137,7 +136,7 @@ def heredoc(choose: random.Random) -> str:
                 else:
                     piece = ""
             if line[-1:] in ("$", "%") and piece[1:2] == "{":
-                line += " "  # or it would be an escape, and what it opens never be closed
+                line += " "  # Otherwise the two would form the escape $${ or %%{.
             line += piece
         lines.append(line)
     lines += [CLOSES[word] for word in reversed(opened)]

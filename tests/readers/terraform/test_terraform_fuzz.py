@@ -1,19 +1,17 @@
-"""Whatever modules say, reading them ends soon, and gives resources or says why not."""
+"""Random and hostile Terraform modules are evaluated quickly, to resources or to a notice."""
 
 from __future__ import annotations
 
-import os
 import tempfile
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
-from pathlib import Path
+from contextlib import chdir
 
 import pytest
 from effort import effort
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from terraform_directories import Directories, read_directory
+from terraform_directories import RootModules, read_root_modules
 
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import Reference
@@ -79,22 +77,12 @@ leaves = st.sampled_from(
 anything = st.recursive(leaves, expressions, max_leaves=12)
 
 
-@contextmanager
-def working_in(directory: str) -> Iterator[Path]:
-    before = Path.cwd()
-    os.chdir(directory)
-    try:
-        yield Path(directory)
-    finally:
-        os.chdir(before)
+def read(files: dict[str, str]) -> RootModules:
+    with tempfile.TemporaryDirectory() as directory, chdir(directory):
+        return read_root_modules(files)
 
 
-def read(files: dict[str, str]) -> Directories:
-    with tempfile.TemporaryDirectory() as directory, working_in(directory) as here:
-        return read_directory(here, files)
-
-
-def values_of(found: Directories) -> Iterator[Value[object]]:
+def values_of(found: RootModules) -> Iterator[Value[object]]:
     stack = [v for e in found.stacks for r in e.resources for v in r.arguments.values()]
     while stack:
         value = stack.pop()
@@ -166,8 +154,8 @@ def test_modules_evaluate_to_values(parts: list[str], one: str, other: str, type
         }
     )
 
-    assert time.process_time() - started < 5  # a hundred times what it takes
-    assert all("not valid HCL syntax" not in said for said in found.said), found.said
+    assert time.process_time() - started < 5  # 100 times the usual duration
+    assert all("not valid HCL syntax" not in notice for notice in found.notices), found.notices
     for value in values_of(found):
         assert isinstance(value, Value)
         assert value.is_known or value.reason or value.is_absent
@@ -219,10 +207,10 @@ def test_hostile_modules_are_read_soon(name: str, content: str) -> None:
         found = read(files)
 
     assert spent.seconds < 4
-    assert found.stacks or found.said
+    assert found.stacks or found.notices
 
 
-def test_modules_that_multiply_are_refused() -> None:
+def test_too_many_module_calls_are_rejected() -> None:
     files = {}
     for n in range(12):
         calls = "".join(f'module "m{k}" {{\n  source = "../kafka{n + 1}"\n}}\n' for k in range(4))
@@ -233,5 +221,5 @@ def test_modules_that_multiply_are_refused() -> None:
 
     assert spent.seconds < 4
     assert not found.stacks
-    (notice,) = found.said
+    (notice,) = found.notices
     assert notice.startswith("unreadable kafka0/main.tf:0 calls more than 500 modules; run ")

@@ -1,12 +1,14 @@
-"""Root modules, the modules that they call, and the resources that they come to."""
+"""Evaluation of Terraform root modules, module calls, variables and resources."""
 
 from __future__ import annotations
 
 import random
+import re
+from contextlib import chdir
 from pathlib import Path
 
 import pytest
-from terraform_directories import Read, read_directory
+from terraform_directories import Read
 
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Reference
@@ -442,7 +444,7 @@ resource "aws_msk_cluster" "open" {
     assert not found["aws_msk_cluster.open"].arguments
 
 
-def test_the_nature_of_files_is_known_by_their_names(read: Read) -> None:
+def test_file_names_decide_the_precedence_of_variables_and_overrides(read: Read) -> None:
     found = read(
         {
             "main.tf": 'resource "aws_msk_cluster" "x" {\n  a = var.a\n  b = var.b\n  c = 1\n}',
@@ -460,8 +462,8 @@ def test_the_nature_of_files_is_known_by_their_names(read: Read) -> None:
     assert found.data("aws_msk_cluster.x", "b") == 3
     assert found.data("aws_msk_cluster.x", "c") == 2
     assert found.data("aws_msk_topic.t", "name") == "t-2"
-    place = found.value("aws_msk_cluster.x", "b").origins[-1]
-    assert (place.path, place.line) == ("z.auto.tfvars", 1)
+    origin = found.value("aws_msk_cluster.x", "b").origins[-1]
+    assert (origin.path, origin.line) == ("z.auto.tfvars", 1)
 
 
 VARIABLES = """\
@@ -521,7 +523,7 @@ def test_malformed_file_is_reported_and_others_are_audited(read: Read) -> None:
     )
 
     assert found.addresses == ["aws_msk_cluster.x"]
-    assert found.said[0].startswith("unreadable broken.tf:2 ")
+    assert found.notices[0].startswith("unreadable broken.tf:2 ")
     assert str(found.stack.incomplete_reason) == "broken.tf in the same directory cannot be read"
     value = found.value("aws_msk_cluster.x", "n")
     assert (
@@ -564,13 +566,11 @@ resource "aws_msk_cluster" "x" {
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_the_order_of_files_and_blocks_changes_nothing(
-    seed: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def told(files: dict[str, str], directory: Path) -> list[str]:
-        directory.mkdir()
-        monkeypatch.chdir(directory)
-        found = read_directory(directory, files)
+def test_the_order_of_files_and_blocks_changes_nothing(read: Read, seed: int) -> None:
+    def arguments_of(files: dict[str, str], directory: str) -> list[str]:
+        Path(directory).mkdir()
+        with chdir(directory):
+            found = read(files)
         return sorted(
             f"{resource.address} {name} {value.data!r} {value.reason}"
             for stack in found.stacks
@@ -578,9 +578,7 @@ def test_the_order_of_files_and_blocks_changes_nothing(
             for name, value in resource.arguments.items()
         )
 
-    def plain(lines: list[str]) -> list[str]:
-        import re
-
+    def without_locations(lines: list[str]) -> list[str]:
         return [re.sub(r"@ [^>]*>|Span\([^)]*\)", "", line) for line in lines]
 
     order = random.Random(seed)
@@ -594,7 +592,8 @@ def test_the_order_of_files_and_blocks_changes_nothing(
     items = [*scattered.items(), *list(FILES.items())[1:]]
     order.shuffle(items)
 
-    assert plain(told(dict(items), tmp_path / "one")) == plain(told(FILES, tmp_path / "two"))
+    shuffled = without_locations(arguments_of(dict(items), "shuffled"))
+    assert shuffled == without_locations(arguments_of(FILES, "original"))
 
 
 def test_remote_kafka_modules_are_unknown_and_reported(read: Read) -> None:
@@ -618,7 +617,7 @@ resource "aws_msk_cluster" "x" {
         }
     )
 
-    assert found.said == [
+    assert found.notices == [
         "unreadable main.tf:4 module kafka is not evaluated: example/kafka-streaming/aws is not "
         "installed: run `terraform init` to fetch it, or run "
         "`(terraform init >&2 && "
@@ -655,8 +654,8 @@ def test_user_variable_file_overrides_directory_files(
 
     assert found.data("aws_msk_cluster.x", "a") == 9
     assert found.data("aws_msk_cluster.x", "b") == [1, "${a:b}/"]
-    place = found.value("aws_msk_cluster.x", "a").origins[-1]
-    assert (place.path, place.line) == ("environments/production.tfvars", 2)
+    origin = found.value("aws_msk_cluster.x", "a").origins[-1]
+    assert (origin.path, origin.line) == ("environments/production.tfvars", 2)
 
 
 def test_override_merges_lifecycle_by_argument(read: Read) -> None:

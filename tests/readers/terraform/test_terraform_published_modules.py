@@ -1,16 +1,16 @@
-"""Published modules that we know come to the resources that they make of their arguments."""
+"""Well-known registry modules, such as the MSK modules, are evaluated to their resources."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 from terraform_directories import Read
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.values import Provenance
 from kafkalint.readers.cloud.resource import Reference
 from kafkalint.readers.terraform.remote_modules import registry_address
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 MSK = """\
 module "kafka" {
@@ -54,7 +54,7 @@ def test_cluster_is_located_at_the_module_call(read: Read) -> None:
     found = read({"main.tf": MSK})
     cluster = found[CLUSTER]
 
-    assert found.said == []
+    assert found.notices == []
     assert found.stack.files == ("main.tf",)
     assert (cluster.anchor.path, cluster.anchor.line) == ("main.tf", 1)
     assert found.data(CLUSTER, "number_of_broker_nodes") == 6
@@ -79,7 +79,7 @@ def test_module_defaults_are_platform_defaults(read: Read) -> None:
     assert found.value(CLUSTER, *IN_TRANSIT, "client_broker").provenance is Provenance.EXPLICIT
 
 
-def test_nothing_points_into_our_own_text(read: Read) -> None:
+def test_no_location_is_in_the_bundled_copy_of_a_module(read: Read) -> None:
     found = read({"main.tf": MSK})
     paths = {
         origin.path
@@ -250,7 +250,7 @@ def test_a_module_that_is_not_known_may_make_alarms(read: Read) -> None:
         str(alarm.incomplete_reason)
         == "example/alarms/aws is not installed: run `terraform init` to fetch it"
     )
-    assert found.said == []
+    assert found.notices == []
 
 
 @pytest.mark.parametrize(
@@ -326,7 +326,7 @@ def test_fetched_module_is_read_and_located_at_the_call(read: Read) -> None:
     found = read({**FETCHED, **named})
     cluster = "module.kafka.module.inner.aws_msk_cluster.x"
     (stack,) = (stack for stack in found.stacks if stack.name == "live")
-    resource = next(held for held in stack.resources if held.address == cluster)
+    resource = next(item for item in stack.resources if item.address == cluster)
 
     assert stack.files == ("live/main.tf",)
     assert (resource.anchor.path, resource.anchor.line) == ("live/main.tf", 1)
@@ -335,16 +335,16 @@ def test_fetched_module_is_read_and_located_at_the_call(read: Read) -> None:
     name = resource.value("cluster_name")
     assert (name.data, name.provenance) == ("orders", Provenance.PLATFORM)
     assert str(resource.value("storage_mode").reason) == "set by example/kafka/aws"
-    topic = next(held for held in stack.resources if held.type == "aws_sns_topic")
+    topic = next(item for item in stack.resources if item.type == "aws_sns_topic")
     assert topic.value("name").data == "orders"
-    assert not any("is not evaluated" in said for said in found.said)
+    assert not any("is not evaluated" in notice for notice in found.notices)
 
 
 def test_addresses_of_fetched_modules_are_not_read(read: Read) -> None:
     topic = 'resource "aws_sns_topic" "y" {\n  name = file(".terraform/modules/modules.json")\n}\n'
     found = read({**FETCHED, "live/main.tf": FETCHED["live/main.tf"] + topic})
     (stack,) = (stack for stack in found.stacks if stack.name == "live")
-    resource = next(held for held in stack.resources if held.address == "aws_sns_topic.y")
+    resource = next(item for item in stack.resources if item.address == "aws_sns_topic.y")
 
     assert "example/kafka" not in str(resource.value("name").data)
 
@@ -363,34 +363,29 @@ def cloudposse(*arguments: str) -> str:
     return "\n".join(('module "kafka" {', *common, *arguments, "}"))
 
 
-def is_reported(rule: str, text: str, directory: Path) -> bool:
-    (directory / "main.tf").write_text(text)
-    report = audit_paths([str(directory)], Options(select=(rule,)))
+def is_reported(rule: str, text: str) -> bool:
+    report = audit_files({"main.tf": text}, select=(rule,))
     assert report.clusters
     return bool(report.findings)
 
 
-def test_msk_module_leaves_the_volume_size_to_autoscaling(tmp_path: Path) -> None:
+def test_msk_module_leaves_the_volume_size_to_autoscaling() -> None:
     text = msk_with("broker_node_storage_info = { ebs_storage_info = { volume_size = 100 } }")
-    assert not is_reported("msk-storage-size-reset", text, tmp_path)
+    assert not is_reported("msk-storage-size-reset", text)
 
 
 @pytest.mark.parametrize(
     ("version", "resets"), [("2.3.1", False), ("~> 1.1", False), ("2.4.0", True), ("~> 2.0", True)]
 )
-def test_cloudposse_resets_the_volume_size_since_2_4(
-    tmp_path: Path, version: str, resets: bool
-) -> None:
+def test_cloudposse_resets_the_volume_size_since_2_4(version: str, resets: bool) -> None:
     text = cloudposse(f'version = "{version}"', "storage_autoscaling_max_capacity = 2000")
-    assert is_reported("msk-storage-size-reset", text, tmp_path) is resets
+    assert is_reported("msk-storage-size-reset", text) is resets
 
 
 @pytest.mark.parametrize(("suffix", "is_empty"), [("", False), ("_plaintext", True)])
-def test_bootstrap_output_has_every_enabled_connection_type(
-    tmp_path: Path, suffix: str, is_empty: bool
-) -> None:
+def test_bootstrap_output_has_every_enabled_connection_type(suffix: str, is_empty: bool) -> None:
     text = f'{MSK}output "kafka" {{ value = module.kafka.bootstrap_brokers{suffix} }}'
-    assert is_reported("msk-address-empty", text, tmp_path) is is_empty
+    assert is_reported("msk-address-empty", text) is is_empty
 
 
 @pytest.mark.parametrize(
@@ -402,9 +397,7 @@ def test_bootstrap_output_has_every_enabled_connection_type(
         ('computed_ingress_rules = ["all-tcp"]\nnumber_of_computed_ingress_rules = 1', False),
     ],
 )
-def test_every_form_of_ingress_rule_opens_a_port(
-    tmp_path: Path, rules: str, is_closed: bool
-) -> None:
+def test_every_form_of_ingress_rule_opens_a_port(rules: str, is_closed: bool) -> None:
     group = f"""
     module "group" {{
       source        = "terraform-aws-modules/security-group/aws"
@@ -413,18 +406,18 @@ def test_every_form_of_ingress_rule_opens_a_port(
     }}
     """
     text = msk_with("broker_node_security_groups = [module.group.security_group_id]") + group
-    assert is_reported("msk-port-closed", text, tmp_path) is is_closed
+    assert is_reported("msk-port-closed", text) is is_closed
 
 
-def test_additional_rule_of_cloudposse_can_open_the_cluster(tmp_path: Path) -> None:
+def test_additional_rule_of_cloudposse_can_open_the_cluster() -> None:
     text = cloudposse("""additional_security_group_rules = [{
       type = "ingress", protocol = "tcp", cidr_blocks = ["0.0.0.0/0"]
       from_port = 9094, to_port = 9094
     }]""")
-    assert is_reported("security-group-open", text, tmp_path)
+    assert is_reported("security-group-open", text)
 
 
 @pytest.mark.parametrize(("limit", "is_too_long"), [(0, True), (64, False)])
-def test_label_is_cut_to_its_limit(tmp_path: Path, limit: int, is_too_long: bool) -> None:
+def test_label_is_cut_to_its_limit(limit: int, is_too_long: bool) -> None:
     text = cloudposse(f'namespace = "{"n" * 70}"', f"id_length_limit = {limit}")
-    assert is_reported("msk-cluster-name-invalid", text, tmp_path) is is_too_long
+    assert is_reported("msk-cluster-name-invalid", text) is is_too_long

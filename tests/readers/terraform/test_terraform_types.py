@@ -1,4 +1,4 @@
-"""Modules, their variables' types and their outputs come to what Terraform says of them."""
+"""Type conversions of variables, and module outputs, have the same values as in Terraform."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 import terraform_installed
+from directories import Tree
 
 from kafkalint.readers.cloud.resource import plain
 from kafkalint.readers.terraform.module import Module, RootModule
@@ -85,12 +86,8 @@ EXPECTED = [
 
 
 @pytest.fixture
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "m").mkdir()
-    (tmp_path / "main.tf").write_text(ROOT)
-    (tmp_path / "m" / "main.tf").write_text(INNER)
-    return tmp_path
+def directory(tree: Tree) -> Path:
+    return tree({"main.tf": ROOT, "m/main.tf": INNER})
 
 
 def test_module_results_match_terraform(directory: Path) -> None:
@@ -105,6 +102,6 @@ def test_module_results_match_terraform(directory: Path) -> None:
 @terraform_installed.needed
 def test_recorded_results_match_installed_terraform(directory: Path) -> None:
     terraform_installed.run(directory, "init", "-backend=false")
-    asked = [f"local.{name}" for name in LOCALS] + [f"var.{name}" for name in VARIABLES]
+    expressions = [f"local.{name}" for name in LOCALS] + [f"var.{name}" for name in VARIABLES]
 
-    assert terraform_installed.values(directory, asked) == EXPECTED
+    assert terraform_installed.values(directory, expressions) == EXPECTED

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-from directories import git
+from directories import Tree, git
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_clusters, audit_paths
+from kafkalint.audit import Options, audit_clusters
 from kafkalint.engine.requirements import Checklist
 from kafkalint.model import Cluster, Unit
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 MODULE = """\
 variable "environment" { default = "dev" }
@@ -38,11 +34,11 @@ def checklist(cluster: Cluster) -> Checklist:
 
 
 def units(path: str = ".") -> list[Unit]:
-    return [cluster.unit for cluster in audit_paths([path], Options()).clusters if cluster.unit]
+    return [cluster.unit for cluster in audit_files(paths=[path]).clusters if cluster.unit]
 
 
-def rules() -> set[str]:
-    return {finding.rule.id for finding in audit_paths(["."], Options(pedantic=True)).findings}
+def rule_ids() -> set[str]:
+    return {finding.rule.id for finding in audit_files(pedantic=True).findings}
 
 
 @pytest.mark.slow
@@ -84,15 +80,13 @@ def test_only_an_unused_module_uses_defaults(tree: Tree) -> None:
     ],
 )
 def test_stacks_of_one_cluster_are_joined(
-    tree: Tree, host: str, other: str, topic: str, count: int
+    audit: Audit, host: str, other: str, topic: str, count: int
 ) -> None:
-    tree(
-        {
-            "prod/shop/main.tf": TOPIC % (host, "sales", ""),
-            f"{other}/main.tf": TOPIC % (host, topic, ""),
-        }
-    )
-    clusters = audit_paths(["."], Options()).clusters
+    files = {
+        "prod/shop/main.tf": TOPIC % (host, "sales", ""),
+        f"{other}/main.tf": TOPIC % (host, topic, ""),
+    }
+    clusters = audit(files).clusters
 
     assert len(clusters) == count
     assert sum(len(cluster.declared_topics) for cluster in clusters) == 2
@@ -106,23 +100,22 @@ def test_stacks_of_one_cluster_are_joined(
     ],
 )
 def test_remote_module_is_not_checked_except_for_broker_settings(
-    tree: Tree, path: str, form: str
+    audit: Audit, path: str, form: str
 ) -> None:
     source = "git::https://git.example/modules.git//"
-    tree(
+    report = audit(
         {
             f"a/{path}": form % (f"{source}kafka", 'config = { "default.replication.factor" = 1 }'),
             f"b/{path}": form % (f"{source}kafka-connect", 'kafka_brokers = "a:9092"'),
         }
     )
-    report = audit_paths(["."], Options())
     (cluster,) = report.clusters
     statuses = {name: result.status.value for name, result in checklist(cluster).items()}
 
     assert [(notice.kind, notice.path) for notice in report.notices] == [
         ("unreadable", f"a/{path}")
     ]
-    assert "replication-factor-below-two" in rules()
+    assert "replication-factor-below-two" in rule_ids()
     assert {name for name in statuses if statuses[name] != "unknown"} == {"replication", "min-isr"}
 
 
@@ -138,7 +131,7 @@ inputs = { number_of_broker_nodes = local.account.brokers }
     tree({"eu/events/terragrunt.hcl": unit, "eu/account.yaml": "name: prod\nbrokers: 2\n"})
 
     assert [(unit.name, unit.environment) for unit in units()] == [("eu/events", "prod")]
-    assert "broker-count-below-three" in rules()
+    assert "broker-count-below-three" in rule_ids()
 
 
 @pytest.mark.parametrize(("local", "is_reported"), [(3_600_000, False), (-2, True)])
@@ -150,7 +143,7 @@ def test_tiered_topic_needs_only_a_local_limit(tree: Tree, local: int, is_report
     )
     tree({"main.tf": TOPIC % (MSK, "audit", config)})
 
-    assert ("retention-unbounded" in rules()) == is_reported
+    assert ("retention-unbounded" in rule_ids()) == is_reported
 
 
 def test_parameters_and_pulumi_variables_declare_the_environment(tree: Tree) -> None:
@@ -173,22 +166,20 @@ def test_parameters_and_pulumi_variables_declare_the_environment(tree: Tree) -> 
         '"aws_msk_cluster" "this" {\n  client_authentication { unauthenticated = var.open }\n}',
     ],
 )
-def test_tls_is_met_if_no_input_can_disable_it(tree: Tree, resource: str) -> None:
-    tree({"main.tf": f'variable "open" {{}}\nresource {resource}\n'})
-    (cluster,) = audit_paths(["."], Options()).clusters
+def test_tls_is_met_if_no_input_can_disable_it(audit: Audit, resource: str) -> None:
+    (cluster,) = audit({"main.tf": f'variable "open" {{}}\nresource {resource}\n'}).clusters
 
     assert checklist(cluster)["tls"].status.value == "met"
 
 
 @pytest.mark.parametrize(("key", "is_known"), [('"shop"', True), ("var.team", False)])
-def test_principal_with_an_unknown_key_is_unknown(tree: Tree, key: str, is_known: bool) -> None:
+def test_principal_with_an_unknown_key_is_unknown(audit: Audit, key: str, is_known: bool) -> None:
     text = (
         'variable "team" {}\n'
         'resource "confluent_service_account" "app" { for_each = toset(["shop", "crm"]) }\n'
         'resource "kafka_acl" "read" {\n'
         '  acl_principal = "User:${confluent_service_account.app[KEY].id}"\n}\n'
     )
-    tree({"main.tf": text.replace("KEY", key)})
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit({"main.tf": text.replace("KEY", key)}).clusters
 
     assert cluster.acls[0].principal.is_known == is_known

@@ -1,18 +1,22 @@
-"""Each unit of Terragrunt deploys its module; defaults count only where all inputs are known."""
+"""Terragrunt units: their modules, inputs, includes and dependencies.
+
+The default of a module's variable counts only if all inputs of the unit are known.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Mapping
 
 import pytest
 from checklists import statuses_of
+from invocation import Audit, audit_files
 from terraform_directories import Read
 
-from kafkalint import audit
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.readers import terraform
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 MODULE = """\
 variable "name" {}
@@ -49,20 +53,10 @@ include "common" {
 RULE = "client-listener-plaintext"
 CLUSTER = "aws_msk_cluster.this"
 
-Check = Callable[[Mapping[str, str]], Report]
 
-
-@pytest.fixture
-def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
-    monkeypatch.chdir(tmp_path)
-
-    def checked(files: Mapping[str, str]) -> Report:
-        for path, content in files.items():
-            (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / path).write_text(content)
-        return audit.audit_paths(["."], audit.Options(environment=AUTO, pedantic=True))
-
-    return checked
+def audit_units(files: Mapping[str, str]) -> Report:
+    """Audit the files with the pedantic rules, and detect the environment of each unit."""
+    return audit_files(files, environment=AUTO, pedantic=True)
 
 
 @pytest.mark.parametrize(
@@ -104,10 +98,8 @@ unit "kafka" {
     ],
     ids=["plain", "shared", "shared-url", "by-path", "in-place", "stack"],
 )
-def test_defaults_of_module_called_by_units_are_not_reported(
-    check: Check, units: dict[str, str]
-) -> None:
-    report = check({"modules/msk/main.tf": MODULE, **units})
+def test_defaults_of_module_called_by_units_are_not_reported(units: dict[str, str]) -> None:
+    report = audit_units({"modules/msk/main.tf": MODULE, **units})
     findings = {finding.rule.id for finding in report.findings}
 
     assert RULE in {undecided.rule.id for undecided in report.undecided}
@@ -127,15 +119,15 @@ def unit(inputs: str) -> str:
     return f'terraform {{\n  source = "../../modules//msk"\n}}\ninputs = {{ {inputs} }}\n'
 
 
-def open_clusters(report: Report) -> dict[str, str]:
-    """The environments of those that take clients without TLS, by their directories."""
-    found = [each for each in report.findings if each.rule.id == RULE]
-    clusters = [cluster for each in found for cluster in each.clusters]
-    return {each.path: report.environment_of(each).name for each in clusters}
+def plaintext_clusters(report: Report) -> dict[str, str]:
+    """Return the environment of each cluster with a plaintext client listener, by its path."""
+    findings = [finding for finding in report.findings if finding.rule.id == RULE]
+    clusters = [cluster for finding in findings for cluster in finding.clusters]
+    return {cluster.path: report.environment_of(cluster).name for cluster in clusters}
 
 
-def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment(check: Check) -> None:
-    report = check(
+def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment() -> None:
+    report = audit_units(
         {
             "modules/msk/main.tf": MODULE,
             "dev/msk/terragrunt.hcl": unit('encryption = "PLAINTEXT"'),
@@ -144,18 +136,20 @@ def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment(check: Check
         }
     )
 
-    environments = {each.path: report.environment_of(each).name for each in report.clusters}
+    environments = {
+        cluster.path: report.environment_of(cluster).name for cluster in report.clusters
+    }
     assert environments == {
         "dev/msk": "development",
         "prod/logs": "production",
         "prod/orders": "production",
     }
-    assert open_clusters(report).keys() - {"dev/msk"} == {"prod/logs"}
+    assert plaintext_clusters(report).keys() - {"dev/msk"} == {"prod/logs"}
 
 
 @pytest.mark.parametrize("directory", ["prod/msk", "modules/msk"])
-def test_variable_file_overrides_inputs(check: Check, directory: str) -> None:
-    report = check(
+def test_variable_file_overrides_inputs(directory: str) -> None:
+    report = audit_units(
         {
             "modules/msk/main.tf": MODULE,
             "prod/msk/terragrunt.hcl": unit('encryption = "TLS"'),
@@ -163,12 +157,12 @@ def test_variable_file_overrides_inputs(check: Check, directory: str) -> None:
         }
     )
 
-    assert open_clusters(report) == {"prod/msk": "production"}
+    assert plaintext_clusters(report) == {"prod/msk": "production"}
 
 
 SOURCE = 'terraform {\n  source = "${get_repo_root()}/modules//msk"\n}\n'
 INCLUDE = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
-OPEN, SAFE = (f'inputs = {{ encryption = "{each}" }}\n' for each in ("PLAINTEXT", "TLS"))
+OPEN, SAFE = (f'inputs = {{ encryption = "{protocol}" }}\n' for protocol in ("PLAINTEXT", "TLS"))
 ELSEWHERE = 'read_terragrunt_config("env.hcl").locals'
 READ = 'read_terragrunt_config("${get_repo_root()}/root.hcl")'
 LOCAL_ROOT = "locals { root = get_parent_terragrunt_dir() }\n"
@@ -226,16 +220,19 @@ REQUIRED = 'required_var_files = ["${get_terragrunt_dir()}/../safe.tfvars"]\n  }
     ],
 )
 def test_unit_is_evaluated_with_locals_and_includes(
-    check: Check, own: str, shared: str, is_open: bool | None
+    own: str, shared: str, is_open: bool | None
 ) -> None:
     files = {"prod/msk/terragrunt.hcl": own, "root.hcl": shared}
     files["prod/open.tfvars"] = 'encryption = "PLAINTEXT"\n'
     files["prod/safe.tfvars"] = 'encryption = "TLS"\n'
-    report = check({"modules/msk/main.tf": MODULE, "_envcommon/msk.hcl": SOURCE + SAFE, **files})
-    undecided = {each.cluster.path for each in report.undecided if each.rule.id == RULE}
+    report = audit_units(
+        {"modules/msk/main.tf": MODULE, "_envcommon/msk.hcl": SOURCE + SAFE, **files}
+    )
+    undecided = {item.cluster.path for item in report.undecided if item.rule.id == RULE}
 
-    assert "prod/msk" in {each.path for each in report.clusters}
-    assert (None if "prod/msk" in undecided else "prod/msk" in open_clusters(report)) == is_open
+    assert "prod/msk" in {cluster.path for cluster in report.clusters}
+    is_reported = "prod/msk" in plaintext_clusters(report)
+    assert (None if "prod/msk" in undecided else is_reported) == is_open
 
 
 @pytest.mark.parametrize(
@@ -248,18 +245,18 @@ def test_unit_is_evaluated_with_locals_and_includes(
     ],
 )
 def test_files_beside_a_unit_join_its_module_unless_they_are_hidden(
-    check: Check, inputs: str, name: str, text: str
+    inputs: str, name: str, text: str
 ) -> None:
     beside = {"prod/msk/terragrunt.hcl": SOURCE + inputs, f"prod/msk/{name}": text}
-    report = check({"modules/msk/main.tf": MODULE, **beside})
+    report = audit_units({"modules/msk/main.tf": MODULE, **beside})
 
     assert len(report.clusters) == 1
-    assert open_clusters(report) == {"prod/msk": "production"}
+    assert plaintext_clusters(report) == {"prod/msk": "production"}
 
 
-def test_unit_is_not_taken_for_the_one_in_json_beside_it(check: Check) -> None:
+def test_unit_is_not_taken_for_the_one_in_json_beside_it() -> None:
     units = {"prod/msk/terragrunt.hcl": SOURCE + SAFE, "prod/msk/terragrunt.hcl.json": "{}"}
-    report = check({"modules/msk/main.tf": MODULE, **units})
+    report = audit_units({"modules/msk/main.tf": MODULE, **units})
 
     assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
 
@@ -268,14 +265,12 @@ def test_unit_is_not_taken_for_the_one_in_json_beside_it(check: Check) -> None:
     "own",
     [ARGUMENTS % "-var=encryption=PLAINTEXT", 'terraform { exclude_from_copy = ["*vars"] }\n'],
 )
-def test_files_of_variables_do_not_count_where_a_unit_may_overrule_them(
-    check: Check, own: str
-) -> None:
+def test_files_of_variables_do_not_count_where_a_unit_may_overrule_them(own: str) -> None:
     files = {"prod/msk/terragrunt.hcl": INCLUDE + own, "root.hcl": SOURCE}
     files["prod/msk/terraform.tfvars"] = 'encryption = "TLS"\n'
-    report = check({"modules/msk/main.tf": MODULE, **files})
+    report = audit_units({"modules/msk/main.tf": MODULE, **files})
 
-    assert RULE in {each.rule.id for each in report.undecided if each.cluster.path == "prod/msk"}
+    assert RULE in {item.rule.id for item in report.undecided if item.cluster.path == "prod/msk"}
 
 
 @pytest.mark.parametrize(
@@ -289,61 +284,65 @@ def test_files_of_variables_do_not_count_where_a_unit_may_overrule_them(
     ],
 )
 def test_unit_that_generates_a_part_of_its_cluster_is_not_read(
-    check: Check, path: str, contents: str, is_read: bool
+    path: str, contents: str, is_read: bool
 ) -> None:
     generate = f'generate "a" {{\n  path = "{path}"\n  contents = <<EOF\n{contents}\nEOF\n}}\n'
-    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + generate})
+    report = audit_units(
+        {"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + generate}
+    )
 
-    assert all(each.kind != "unreadable" for each in report.notices) is is_read
+    assert all(notice.kind != "unreadable" for notice in report.notices) is is_read
 
 
 @pytest.mark.parametrize(
     ("contents", "is_whole"), [('"terraform {}"', True), ('run_cmd("./pins.sh")', False)]
 )
 def test_generated_override_without_declarations_keeps_the_inputs(
-    check: Check, contents: str, is_whole: bool
+    contents: str, is_whole: bool
 ) -> None:
     generate = f'generate "a" {{\n  path = "versions_override.tf"\n  contents = {contents}\n}}\n'
     unit = SOURCE + generate + OPEN
-    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": unit})
+    report = audit_units({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": unit})
 
     assert any("tls" in finding.requirements for finding in report.findings) is is_whole
 
 
-def test_hidden_file_is_excluded_from_module(check: Check) -> None:
-    report = check({"prod/main.tf": MODULE, "prod/.main.tf": MODULE.replace("PLAINTEXT", "TLS")})
+def test_hidden_file_is_excluded_from_module() -> None:
+    report = audit_units(
+        {"prod/main.tf": MODULE, "prod/.main.tf": MODULE.replace("PLAINTEXT", "TLS")}
+    )
 
-    assert open_clusters(report) == {"prod": "production"}
+    assert plaintext_clusters(report) == {"prod": "production"}
 
 
 @pytest.mark.parametrize("source", ["stacks/kafka", "prod/stack"])
-def test_source_of_a_unit_is_no_second_cluster(check: Check, source: str) -> None:
+def test_source_of_a_unit_is_no_second_cluster(source: str) -> None:
     calling = unit('encryption = "TLS"').replace("modules//msk", source)
-    report = check({f"{source}/main.tf": MODULE, "prod/kafka/terragrunt.hcl": calling})
+    report = audit_units({f"{source}/main.tf": MODULE, "prod/kafka/terragrunt.hcl": calling})
 
-    assert [each.path for each in report.clusters] == ["prod/kafka"]
+    assert [cluster.path for cluster in report.clusters] == ["prod/kafka"]
 
 
-def test_root_called_by_unit_is_also_audited_alone(check: Check) -> None:
+def test_root_called_by_unit_is_also_audited_alone() -> None:
     calling = unit('encryption = "TLS"').replace("modules//msk", "prod/kafka")
-    report = check({"prod/kafka/main.tf": MODULE, "qa/kafka/terragrunt.hcl": calling})
+    report = audit_units({"prod/kafka/main.tf": MODULE, "qa/kafka/terragrunt.hcl": calling})
 
-    assert {each.path for each in report.clusters} == {"qa/kafka", "prod/kafka"}
-    assert open_clusters(report) == {"prod/kafka": "production"}
+    assert {cluster.path for cluster in report.clusters} == {"qa/kafka", "prod/kafka"}
+    assert plaintext_clusters(report) == {"prod/kafka": "production"}
 
 
-def test_unit_that_expands_without_end_is_named_and_no_crash(check: Check) -> None:
+def test_unit_that_expands_exponentially_is_unreadable() -> None:
     doubled = "".join(f"  l{n + 1} = [local.l{n}, local.l{n}]\n" for n in range(40))
     bomb = f"locals {{\n  l0 = 1\n{doubled}}}\ninputs = {{ a = local.l40 }}\n"
-    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + bomb})
+    report = audit_units({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + bomb})
 
     assert not report.crashes
     assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
 
 
-def test_unit_of_a_published_module_with_unknown_inputs_is_reported(check: Check) -> None:
+def test_unit_of_a_published_module_with_unknown_inputs_is_reported() -> None:
     source = "tfr:///terraform-aws-modules/msk-kafka-cluster/aws?version=3.1.0"
-    report = check(
+    report = audit_units(
         {
             "live/events/terragrunt.hcl": UNIT.replace("../../modules//msk", source),
             "live/vpc/terragrunt.hcl": UNIT.replace("msk", "vpc"),
@@ -360,12 +359,12 @@ def test_other_files_in_hcl_are_not_claimed() -> None:
     assert not terraform.claims("policy.hcl", b'path "secret/kafka" {\n  capabilities = []\n}\n')
 
 
-def test_secret_among_the_locals_is_hidden(check: Check) -> None:
+def test_secret_among_the_locals_is_hidden() -> None:
     own = 'locals { db_password = "Zq8vLm2Xw9RtB4" }\ninputs = { name = local.db_password }\n'
-    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + own})
+    report = audit_units({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + own})
 
     assert report.findings
-    assert not any("Zq8" in each.message for each in report.findings)
+    assert not any("Zq8" in finding.message for finding in report.findings)
 
 
 # Topics of a dependency.
@@ -397,7 +396,7 @@ MSK_TOPIC = TARGET + 'resource "aws_msk_topic" "refunds" {\n  cluster_arn = var.
 CLOUD_TOPIC = 'resource "confluent_kafka_topic" "refunds" {\n  topic_name = "refunds"\n}\n'
 BOTH = depends_on("orders") + depends_on("pair")
 FROM_ORDERS = "inputs = { target = dependency.orders.outputs.orders }\n"
-ESTATE = {
+CLUSTER_UNITS = {
     "shared.hcl": BOTH,
     "orders/terragrunt.hcl": "",
     "orders/main.tf": msk("orders"),
@@ -428,9 +427,9 @@ ESTATE = {
     ],
 )
 def test_topics_belong_to_the_cluster_of_their_dependency(
-    check: Check, unit: str, module: str, owner: str
+    unit: str, module: str, owner: str
 ) -> None:
-    report = check({**ESTATE, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
+    report = audit_units({**CLUSTER_UNITS, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
 
     assert [cluster.name for cluster in report.clusters if cluster.declared_topics] == [owner]
 
@@ -454,23 +453,23 @@ def test_topics_belong_to_the_cluster_of_their_dependency(
     ],
 )
 def test_topics_that_may_be_for_another_cluster_are_checked_separately(
-    check: Check, unit: str, module: str
+    unit: str, module: str
 ) -> None:
-    report = check({**ESTATE, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
+    report = audit_units({**CLUSTER_UNITS, "topics/terragrunt.hcl": unit, "topics/main.tf": module})
 
     assert [cluster.nodes for cluster in report.clusters if cluster.declared_topics] == [()]
 
 
-def test_declared_cluster_gets_the_topics_of_a_discovered_unit(check: Check) -> None:
-    check({**ESTATE, "topics/terragrunt.hcl": BOTH + FROM_ORDERS, "topics/main.tf": TOPICS})
-    Path(".kafkalint.yaml").write_text("clusters:\n  shop: {path: orders}\n")
+def test_declared_cluster_gets_the_topics_of_a_discovered_unit(audit: Audit) -> None:
+    topics = {"topics/terragrunt.hcl": BOTH + FROM_ORDERS, "topics/main.tf": TOPICS}
 
-    report = audit.audit_paths(["."], audit.Options(configuration=audit.find_configuration(["."])))
+    report = audit(
+        {**CLUSTER_UNITS, **topics, ".kafkalint.yaml": "clusters:\n  shop: {path: orders}\n"}
+    )
 
     assert [cluster.id for cluster in report.clusters if cluster.declared_topics] == ["shop"]
 
 
-@pytest.mark.usefixtures("tree")
 def test_subnets_of_a_dependency_prove_no_zones() -> None:
     module = """\
 variable "subnets" {}

@@ -1,14 +1,14 @@
-"""Plans and states, read as an audit reads them."""
+"""A fixture that parses Terraform plans and states."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Callable
 from typing import Any
 
 import pytest
-from terraform_documents import Answer
+from directories import Tree
+from terraform_documents import ParsedDocument
 
 from kafkalint.core.notices import Notice
 from kafkalint.readers.terraform import plans
@@ -17,25 +17,24 @@ from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Answer]:
-    """`read(document)`, as text or as data, with other files beside it: what comes of it."""
-    monkeypatch.chdir(tmp_path)
+def read(tree: Tree) -> Callable[..., ParsedDocument]:
+    """Return a function that parses a plan or state, given as JSON text or as data.
 
-    def reader(document: Any, path: str = "plan.json", **beside: str) -> Answer:
+    Keyword arguments are more files in the same directory: `main_tf=...` writes `main.tf`.
+    """
+
+    def reader(document: Any, path: str = "plan.json", **siblings: str) -> ParsedDocument:
         content = document if isinstance(document, str) else json.dumps(document)
-        files: Mapping[str, str] = {
-            path: content,
-            **{k.replace("_", "."): v for k, v in beside.items()},
-        }
-        for name, text in files.items():
-            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / name).write_text(text)
+        tree({path: content})
+        tree({name.replace("_", "."): text for name, text in siblings.items()})
         assert plans.claims(path, content.encode())
         workspace = Files()
         notices: list[Notice] = []
         text = workspace.read(path)
         assert text is not None
         found = read_file(text, workspace, notices)
-        return Answer(found.stack if found else None, notices, found.covers if found else set())
+        if not found:
+            return ParsedDocument(None, notices, set())
+        return ParsedDocument(found.stack, notices, found.covers)
 
     return reader

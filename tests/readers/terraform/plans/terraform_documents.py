@@ -1,4 +1,4 @@
-"""Plans and states as Terraform writes them, in small."""
+"""Builders of minimal Terraform plans and states in JSON."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from kafkalint.readers.cloud.resource import Resource, Stack
 CLUSTER = "aws_msk_cluster.orders"
 
 
-class Answer(NamedTuple):
-    """The stack that a file gives, what was said, and the configuration that it covers."""
+class ParsedDocument(NamedTuple):
+    """A parsed plan or state: its stack, its notices, and the `.tf` files that it replaces."""
 
     stack: Stack | None
     notices: list[Notice]
@@ -28,7 +28,7 @@ class Answer(NamedTuple):
 
 
 def resource(address: str, values: dict[str, Any], **more: Any) -> dict[str, Any]:
-    """A resource of planned values: its type and name are in its address."""
+    """Return an entry of a plan's `planned_values`, with the type and name from `address`."""
     local = address.partition("[")[0] if not address.startswith("module.") else address
     *_, kind, name = local.replace("]", "").split(".")
     name = name.partition("[")[0]
@@ -45,12 +45,12 @@ def resource(address: str, values: dict[str, Any], **more: Any) -> dict[str, Any
 
 
 def change(address: str, unknown: Any = False, **more: Any) -> dict[str, Any]:
-    """The change that creates a resource."""
-    made = resource(address, {})
-    del made["values"], made["sensitive_values"]
+    """Return an entry of a plan's `resource_changes` that creates the resource."""
+    entry = resource(address, {})
+    del entry["values"], entry["sensitive_values"]
     hidden = more.pop("sensitive", False)
     return {
-        **made,
+        **entry,
         "change": {
             "actions": ["create"],
             "before": None,
@@ -63,7 +63,7 @@ def change(address: str, unknown: Any = False, **more: Any) -> dict[str, Any]:
 
 
 def plan(*resources: dict[str, Any], **more: Any) -> dict[str, Any]:
-    """A plan of resources of the root module."""
+    """Return a plan whose root module has these resources."""
     return {
         "format_version": "1.2",
         "terraform_version": "1.11.4",
@@ -73,7 +73,7 @@ def plan(*resources: dict[str, Any], **more: Any) -> dict[str, Any]:
 
 
 def state(*resources: dict[str, Any], **more: Any) -> dict[str, Any]:
-    """A state file of format 4."""
+    """Return a state file in format version 4 with these resources."""
     return {
         "version": 4,
         "terraform_version": "1.11.4",
@@ -85,8 +85,8 @@ def state(*resources: dict[str, Any], **more: Any) -> dict[str, Any]:
     }
 
 
-def in_state(kind: str, name: str, *instances: Any, **more: Any) -> dict[str, Any]:
-    """A resource of a state with the attributes of each of its instances."""
+def state_resource(kind: str, name: str, *instances: Any, **more: Any) -> dict[str, Any]:
+    """Return a resource of a state file; each instance is a full entry or only its attributes."""
     return {
         **({"module": more.pop("module")} if "module" in more else {}),
         "mode": "managed",
@@ -94,8 +94,8 @@ def in_state(kind: str, name: str, *instances: Any, **more: Any) -> dict[str, An
         "name": name,
         "provider": 'provider["registry.terraform.io/hashicorp/aws"]',
         "instances": [
-            each if "attributes" in each else {"schema_version": 0, "attributes": each}
-            for each in instances
+            instance if "attributes" in instance else {"schema_version": 0, "attributes": instance}
+            for instance in instances
         ],
         **more,
     }

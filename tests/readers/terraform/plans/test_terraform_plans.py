@@ -1,4 +1,4 @@
-"""Plans: what will be, what is known only after apply, and where it is written."""
+"""Terraform plans in JSON: planned values, values known after apply, and source locations."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 from stacks import plain
-from terraform_documents import CLUSTER, Answer, change, plan, resource
+from terraform_documents import CLUSTER, ParsedDocument, change, plan, resource
 
 from kafkalint.readers.cloud.typed_arguments import visible_items
 from kafkalint.readers.terraform import plans
 
-Read = Callable[..., Answer]
+Read = Callable[..., ParsedDocument]
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
 
 
 def test_values_are_those_of_the_plan(read: Read) -> None:
-    answer = read(
+    parsed = read(
         plan(
             resource(
                 CLUSTER,
@@ -60,19 +60,19 @@ def test_values_are_those_of_the_plan(read: Read) -> None:
         )
     )
 
-    assert plain(answer.value("cluster_name")) == "orders"
-    assert plain(answer.value("number_of_broker_nodes")) == 3
-    assert plain(answer.value("broker_node_group_info", "client_subnets")) == [
+    assert plain(parsed.value("cluster_name")) == "orders"
+    assert plain(parsed.value("number_of_broker_nodes")) == 3
+    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
         "subnet-1",
         "subnet-2",
     ]
-    assert plain(answer.value("client_authentication", "unauthenticated")) is False
-    assert answer.value("tags").is_absent
-    assert answer.value("configuration_info", "arn").is_absent
-    assert answer.notices == []
+    assert plain(parsed.value("client_authentication", "unauthenticated")) is False
+    assert parsed.value("tags").is_absent
+    assert parsed.value("configuration_info", "arn").is_absent
+    assert parsed.notices == []
 
 
-def test_a_value_points_at_its_place_and_its_address(read: Read) -> None:
+def test_value_has_its_location_and_its_address(read: Read) -> None:
     text = json.dumps(plan(resource(CLUSTER, {"cluster_name": "orders"})), indent=2)
     (origin,) = read(text).value("cluster_name").origins
     line = text.splitlines()[origin.line - 1]
@@ -82,7 +82,7 @@ def test_a_value_points_at_its_place_and_its_address(read: Read) -> None:
     assert origin.logical == "aws_msk_cluster.orders.cluster_name"
 
 
-def test_places_are_right_on_one_long_line(read: Read) -> None:
+def test_locations_are_right_on_one_long_line(read: Read) -> None:
     text = json.dumps(plan(resource(CLUSTER, {"cluster_name": "orders"})))
     (origin,) = read(text).value("cluster_name").origins
 
@@ -91,7 +91,7 @@ def test_places_are_right_on_one_long_line(read: Read) -> None:
 
 
 def configured(**expressions: Any) -> dict[str, Any]:
-    """The configuration of the cluster, and of what it refers to."""
+    """Return a plan's `configuration` section, with these expressions for the cluster."""
     return {
         "root_module": {
             "resources": [
@@ -150,8 +150,8 @@ def test_computed_items_resolve_to_their_references(read: Read) -> None:
     )
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
 
-    answer = read(planned(unknown, configuration, SUBNET_A, SUBNET_B))
-    assert plain(answer.value("broker_node_group_info", "client_subnets")) == [
+    parsed = read(planned(unknown, configuration, SUBNET_A, SUBNET_B))
+    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
         "→aws_subnet.a.id",
         "→aws_subnet.b.id",
     ]
@@ -164,8 +164,8 @@ def test_a_splat_is_all_instances(read: Read) -> None:
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
     instances = [resource(f"aws_subnet.all[{n}]", {}, index=n) for n in range(2)]
 
-    answer = read(planned(unknown, configuration, *instances))
-    assert plain(answer.value("broker_node_group_info", "client_subnets")) == [
+    parsed = read(planned(unknown, configuration, *instances))
+    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
         "→aws_subnet.all[0].id",
         "→aws_subnet.all[1].id",
     ]
@@ -186,8 +186,8 @@ def test_unknown_list_keeps_its_length(read: Read, names: list[str]) -> None:
     configuration = configured(broker_node_group_info=[{"client_subnets": references(*names)}])
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
 
-    answer = read(planned(unknown, configuration, SUBNET_A))
-    assert plain(answer.value("broker_node_group_info", "client_subnets")) == ["?", "?"]
+    parsed = read(planned(unknown, configuration, SUBNET_A))
+    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == ["?", "?"]
 
 
 def test_unconfigured_attribute_is_not_set(read: Read) -> None:
@@ -196,30 +196,30 @@ def test_unconfigured_attribute_is_not_set(read: Read) -> None:
         "storage_mode": True,
         "broker_node_group_info": [{"connectivity_info": True, "client_subnets": [True, True]}],
     }
-    answer = read(
+    parsed = read(
         planned(
             unknown,
             configured(broker_node_group_info=[{"client_subnets": references("var.x")}]),
         )
     )
 
-    assert answer.value("storage_mode").is_absent
-    assert answer.value("broker_node_group_info", "connectivity_info").is_absent
+    assert parsed.value("storage_mode").is_absent
+    assert parsed.value("broker_node_group_info", "connectivity_info").is_absent
 
 
 def test_a_block_that_may_be_dynamic_is_unknown(read: Read) -> None:
-    answer = read(planned({"logging_info": True}, configured(cluster_name={"constant_value": "x"})))
+    parsed = read(planned({"logging_info": True}, configured(cluster_name={"constant_value": "x"})))
 
-    assert str(answer.value("logging_info").reason) == "known after apply"
+    assert str(parsed.value("logging_info").reason) == "known after apply"
 
 
-def test_without_a_configuration_it_is_unknown(read: Read) -> None:
+def test_computed_value_is_unknown_without_a_configuration(read: Read) -> None:
     assert read(planned({"storage_mode": True})).value("storage_mode").is_unknown
 
 
 def test_sensitive_values_are_never_shown(read: Read) -> None:
     version = "aws_secretsmanager_secret_version.app"
-    answer = read(
+    parsed = read(
         plan(
             resource(
                 version,
@@ -234,10 +234,10 @@ def test_sensitive_values_are_never_shown(read: Read) -> None:
         )
     )
 
-    assert str(answer.value("secret_string", of=version).reason).startswith("sensitive")
-    assert answer.value("nested", "password", of=version).is_unknown
-    assert answer.value("cluster_name").is_unknown
-    assert "hunter2" not in repr([each.arguments for each in answer.resources.values()])
+    assert str(parsed.value("secret_string", of=version).reason).startswith("sensitive")
+    assert parsed.value("nested", "password", of=version).is_unknown
+    assert parsed.value("cluster_name").is_unknown
+    assert "hunter2" not in repr([item.arguments for item in parsed.resources.values()])
 
 
 def module(name: str, *resources: dict[str, Any], **more: Any) -> dict[str, Any]:
@@ -317,11 +317,11 @@ def test_module_output_resolves_to_its_reference(read: Read) -> None:
 
 
 def test_a_plan_that_failed_may_leave_things_out(read: Read) -> None:
-    answer = read(plan(resource(CLUSTER, {"cluster_name": "orders"}), errored=True))
+    parsed = read(plan(resource(CLUSTER, {"cluster_name": "orders"}), errored=True))
 
-    assert answer.stack is not None
-    assert str(answer.stack.incomplete_reason) == "Terraform could not finish the plan"
-    assert plain(answer.value("cluster_name")) == "orders"
+    assert parsed.stack is not None
+    assert str(parsed.stack.incomplete_reason) == "Terraform could not finish the plan"
+    assert plain(parsed.value("cluster_name")) == "orders"
 
 
 def test_destroyed_and_deposed_resources_are_omitted(read: Read) -> None:
@@ -330,7 +330,7 @@ def test_destroyed_and_deposed_resources_are_omitted(read: Read) -> None:
     assert read(document).resources.keys() == {"aws_msk_configuration.orders"}
 
 
-def test_data_that_was_read_before_is_there(read: Read) -> None:
+def test_data_sources_come_from_the_prior_state(read: Read) -> None:
     document = plan(
         resource(CLUSTER, {}),
         prior_state={
@@ -381,7 +381,7 @@ resource "aws_msk_cluster" "orders" {
   }
 }
 """
-BESIDE = plan(
+PLAN_OF_SOURCE = plan(
     resource(
         CLUSTER,
         {
@@ -404,23 +404,23 @@ BESIDE = plan(
         (("cluster_name",), 11),
         (("broker_node_group_info", "client_subnets"), 14),
         (("logging_info", "broker_logs", "s3", "enabled"), 22),
-        (("kafka_version",), 10),  # written nowhere: the resource
+        (("kafka_version",), 10),  # not in the source, so located at the resource
     ],
 )
 def test_with_the_source_beside_it_values_point_there_first(
     read: Read, path: tuple[str, ...], line: int
 ) -> None:
-    answer = read(BESIDE, main_tf=SOURCE)
-    first, own = answer.value(*path).origins
+    parsed = read(PLAN_OF_SOURCE, main_tf=SOURCE)
+    first, in_plan = parsed.value(*path).origins
 
     assert (first.path, first.line) == ("main.tf", line)
     assert first.logical.startswith(CLUSTER)
-    assert own.path == "plan.json"
-    assert answer.covers == {"main.tf"}
+    assert in_plan.path == "plan.json"
+    assert parsed.covers == {"main.tf"}
 
 
 def test_lines_of_a_heredoc_are_found_in_the_source(read: Read) -> None:
-    text = read(BESIDE, main_tf=SOURCE).value(
+    text = read(PLAN_OF_SOURCE, main_tf=SOURCE).value(
         "server_properties", of="aws_msk_configuration.orders"
     )
 
@@ -431,16 +431,16 @@ def test_lines_of_a_heredoc_are_found_in_the_source(read: Read) -> None:
 
 
 def test_source_supplies_values_missing_from_plan(read: Read) -> None:
-    guard = read(BESIDE, main_tf=SOURCE).resources[CLUSTER].guards["prevent_destroy"]
+    guard = read(PLAN_OF_SOURCE, main_tf=SOURCE).resources[CLUSTER].guards["prevent_destroy"]
 
     assert (guard.data, guard.origins[0].line) == (True, 29)
 
 
 def test_malformed_source_does_not_affect_the_plan(read: Read) -> None:
-    answer = read(BESIDE, main_tf='resource "aws_msk_cluster" "orders" {')
+    parsed = read(PLAN_OF_SOURCE, main_tf='resource "aws_msk_cluster" "orders" {')
 
-    assert answer.notices == []
-    assert [origin.path for origin in answer.value("cluster_name").origins] == ["plan.json"]
+    assert parsed.notices == []
+    assert [origin.path for origin in parsed.value("cluster_name").origins] == ["plan.json"]
 
 
 EVENTS = """\
@@ -451,10 +451,10 @@ EVENTS = """\
 
 
 def test_events_of_a_plan_name_the_command_to_run(read: Read) -> None:
-    answer = read(EVENTS, "events.jsonl")
+    parsed = read(EVENTS, "events.jsonl")
 
-    assert answer.stack is None
-    (notice,) = answer.notices
+    assert parsed.stack is None
+    (notice,) = parsed.notices
     assert notice.kind == "unreadable"
     assert "terraform show -json" in notice.message
 
@@ -464,7 +464,7 @@ THREE_SUBNETS = [resource(f"aws_subnet.all[{n}]", {}, index=n) for n in range(3)
 
 
 def with_subnets(shown: list[str | None] | None, *names: str) -> dict[str, object]:
-    """Return the plan of a cluster with `count`; None stands for an unknown list or item."""
+    """Return a plan in which `client_subnets` is `shown`; None is an unknown list or item."""
     mask = True if shown is None else [item is None for item in shown]
     cluster = resource(
         CLUSTER,

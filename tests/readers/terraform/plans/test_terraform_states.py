@@ -1,4 +1,4 @@
-"""State files, and JSON that is broken, old, or something else."""
+"""Terraform state files, and plans or states that are malformed or in an unsupported format."""
 
 from __future__ import annotations
 
@@ -8,51 +8,51 @@ from typing import Any
 
 import pytest
 from stacks import plain
-from terraform_documents import CLUSTER, Answer, in_state, plan, resource, state
+from terraform_documents import CLUSTER, ParsedDocument, plan, resource, state, state_resource
 
 from kafkalint.readers.terraform.plans.stacks import read_files
 
-Read = Callable[..., Answer]
+Read = Callable[..., ParsedDocument]
 ARN = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
 
 
 def test_attributes_are_read(read: Read) -> None:
     document = state(
-        in_state("aws_msk_cluster", "orders", {"arn": ARN, "kafka_version": "3.8.x"}),
-        in_state("aws_s3_bucket", "web", {"bucket": "x"}),
+        state_resource("aws_msk_cluster", "orders", {"arn": ARN, "kafka_version": "3.8.x"}),
+        state_resource("aws_s3_bucket", "web", {"bucket": "x"}),
     )
-    answer = read(document, "terraform.tfstate")
+    parsed = read(document, "terraform.tfstate")
 
-    assert answer.resources.keys() == {CLUSTER}
-    assert plain(answer.value("kafka_version")) == "3.8.x"
-    assert answer.resources[CLUSTER].identities == (ARN,)
+    assert parsed.resources.keys() == {CLUSTER}
+    assert plain(parsed.value("kafka_version")) == "3.8.x"
+    assert parsed.resources[CLUSTER].identities == (ARN,)
 
 
 def test_text_that_is_empty_is_not_set(read: Read) -> None:
-    document = state(in_state("aws_kms_key", "kafka", {"description": "", "policy": None}))
+    document = state(state_resource("aws_kms_key", "kafka", {"description": "", "policy": None}))
 
-    answer = read(document | {"x": "kafka"}, "terraform.tfstate")
-    assert answer.value("description", of="aws_kms_key.kafka").is_absent
+    parsed = read(document | {"x": "kafka"}, "terraform.tfstate")
+    assert parsed.value("description", of="aws_kms_key.kafka").is_absent
 
 
 def test_zero_alarm_threshold_is_preserved(read: Read) -> None:
     document = state(
-        in_state(
+        state_resource(
             "aws_cloudwatch_metric_alarm",
             "kafka",
             {"threshold": 0, "datapoints_to_alarm": 0},
         )
     )
-    answer = read(document, "terraform.tfstate")
+    parsed = read(document, "terraform.tfstate")
 
     alarm = "aws_cloudwatch_metric_alarm.kafka"
-    assert plain(answer.value("threshold", of=alarm)) == 0
-    assert answer.value("datapoints_to_alarm", of=alarm).is_absent
+    assert plain(parsed.value("threshold", of=alarm)) == 0
+    assert parsed.value("datapoints_to_alarm", of=alarm).is_absent
 
 
 def test_instances_have_their_keys(read: Read) -> None:
     document = state(
-        in_state(
+        state_resource(
             "aws_msk_cluster",
             "orders",
             {"index_key": 0, "attributes": {}},
@@ -69,7 +69,7 @@ def test_instances_have_their_keys(read: Read) -> None:
 
 
 def test_data_sources_are_not_clusters(read: Read) -> None:
-    document = state(in_state("aws_msk_cluster", "other", {"arn": ARN}, mode="data"))
+    document = state(state_resource("aws_msk_cluster", "other", {"arn": ARN}, mode="data"))
 
     assert read(document, "terraform.tfstate").stack is None
 
@@ -93,20 +93,20 @@ def test_sensitive_attributes_are_not_shown(read: Read, path: Any) -> None:
     attributes = {"secret_string": "plain", "nested": [{"password": "plain"}]}
     last = path[0]["value"]
     document = state(
-        in_state(
+        state_resource(
             "aws_secretsmanager_secret_version",
             "kafka",
             {"attributes": attributes, "sensitive_attributes": [path]},
         )
     )
-    answer = read(document, "terraform.tfstate")
+    parsed = read(document, "terraform.tfstate")
 
-    version = answer.resources["aws_secretsmanager_secret_version.kafka"]
+    version = parsed.resources["aws_secretsmanager_secret_version.kafka"]
     assert "plain" not in repr(version.arguments[last])
 
 
 KEY = "arn:aws:kms:eu-west-1:123456789012:key/12ab"
-ENCRYPTED = in_state(
+ENCRYPTED = state_resource(
     "aws_msk_cluster", "orders", {"encryption_info": [{"encryption_at_rest_kms_key_arn": KEY}]}
 )
 KEY_PATH = ("encryption_info", "encryption_at_rest_kms_key_arn")
@@ -119,7 +119,7 @@ def test_state_does_not_determine_key_owner(read: Read) -> None:
 
 
 def test_a_key_of_the_same_state_is_the_customers(read: Read) -> None:
-    document = state(ENCRYPTED, in_state("aws_kms_key", "kafka", {"arn": KEY}))
+    document = state(ENCRYPTED, state_resource("aws_kms_key", "kafka", {"arn": KEY}))
 
     assert plain(read(document, "terraform.tfstate").value(*KEY_PATH)) == KEY
 
@@ -139,7 +139,7 @@ def test_source_determines_key_owner(read: Read, source: str, is_set: bool) -> N
     assert value.is_absent is not is_set
 
 
-def test_a_state_that_is_shown_is_the_same(read: Read) -> None:
+def test_state_from_terraform_show_is_read(read: Read) -> None:
     document = {
         "format_version": "1.0",
         "terraform_version": "1.11.4",
@@ -156,9 +156,9 @@ def test_old_state_formats_are_detected(read: Read, version: int) -> None:
         "terraform_version": "0.11.14",
         "modules": [{"resources": {"aws_msk_cluster.orders": {}}}],
     }
-    answer = read(document, "terraform.tfstate")
+    parsed = read(document, "terraform.tfstate")
 
-    (notice,) = answer.notices
+    (notice,) = parsed.notices
     assert notice.kind == "unreadable"
     assert f"state format {version} of Terraform before 0.12" in notice.message
 
@@ -178,19 +178,19 @@ GOOD = json.dumps(
 
 
 @pytest.mark.parametrize("cut", [150, 250, 330, len(GOOD) - 1])
-def test_a_file_that_breaks_off_is_unreadable(read: Read, cut: int) -> None:
-    answer = read(GOOD[:cut])
+def test_truncated_file_is_unreadable(read: Read, cut: int) -> None:
+    parsed = read(GOOD[:cut])
 
-    assert [notice.kind for notice in answer.notices] == ["unreadable"]
-    assert "the file is incomplete" in answer.notices[0].message
-    assert answer.stack is None
+    assert [notice.kind for notice in parsed.notices] == ["unreadable"]
+    assert "the file is incomplete" in parsed.notices[0].message
+    assert parsed.stack is None
 
 
 def test_syntax_error_is_reported_with_its_line(read: Read) -> None:
     text = json.dumps(json.loads(GOOD), indent=1).replace('"cluster_name": "orders"', '"x" oops')
-    answer = read(text)
+    parsed = read(text)
 
-    (notice,) = answer.notices
+    (notice,) = parsed.notices
     assert "oops" in text.splitlines()[notice.line - 1]
 
 
@@ -206,9 +206,11 @@ def test_syntax_error_is_reported_with_its_line(read: Read) -> None:
         {"version": 4, "terraform_version": "1", "resources": [1, {"instances": "kafka"}]},
         plan(resource(CLUSTER, {}), resource_changes="x", configuration=["x"]),
         plan(resource(CLUSTER, {}), resource_changes=[1, {}], configuration={"root_module": 1}),
-        state(in_state("aws_msk_cluster", "x", {"attributes": None})),
+        state(state_resource("aws_msk_cluster", "x", {"attributes": None})),
         state(
-            in_state("aws_msk_cluster", "x", {"attributes": {"a": {}}, "sensitive_attributes": 1})
+            state_resource(
+                "aws_msk_cluster", "x", {"attributes": {"a": {}}, "sensitive_attributes": 1}
+            )
         ),
     ],
 )
@@ -216,16 +218,16 @@ def test_unexpected_document_structure_does_not_crash(read: Read, document: Any)
     read(document)
 
 
-def test_deep_nesting_is_refused(read: Read) -> None:
-    answer = read('{"format_version": "1.2", "kafka": ' + "[" * 100_000)
+def test_deep_nesting_is_rejected(read: Read) -> None:
+    parsed = read('{"format_version": "1.2", "kafka": ' + "[" * 100_000)
 
-    assert [notice.kind for notice in answer.notices] == ["unreadable"]
+    assert [notice.kind for notice in parsed.notices] == ["unreadable"]
 
 
-def test_a_number_without_end_is_refused(read: Read) -> None:
-    answer = read('{"format_version": "1.2", "kafka": ' + "9" * 5000 + ', "values": {}}')
+def test_very_long_number_is_rejected(read: Read) -> None:
+    parsed = read('{"format_version": "1.2", "kafka": ' + "9" * 5000 + ', "values": {}}')
 
-    assert [notice.kind for notice in answer.notices] == ["unreadable"]
+    assert [notice.kind for notice in parsed.notices] == ["unreadable"]
 
 
 @pytest.mark.parametrize("number", ["1e999", "-0.0", "1E5", "9" * 60, "NaN"])
