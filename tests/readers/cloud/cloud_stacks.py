@@ -1,4 +1,4 @@
-"""Estates written down in Python: each argument on a line of its own, as in a file."""
+"""Builders of stacks of cloud resources, in which each argument has a line of its own."""
 
 from __future__ import annotations
 
@@ -16,44 +16,44 @@ PATH = "main.tf"
 
 
 class File:
-    """A file that is filled line by line."""
+    """An imaginary source file that gives each value the next line as its location."""
 
     def __init__(self, path: str = PATH) -> None:
         self.path = path
         self.line = 0
 
-    def place(self) -> Origin:
+    def next_origin(self) -> Origin:
         self.line += 1
         return Origin(self.path, Span(self.line, 1, self.line, 20))
 
     def value(self, data: Any, origin: Origin) -> Value[Any]:
-        """Dicts are blocks or maps, lists are lists; a Value stays what it is."""
+        """Wrap Python data in `Value` objects with locations; a `Value` keeps its own location."""
         if isinstance(data, Value):
             return data if data.origins else data.at((origin,))
         if isinstance(data, dict):
-            return Value({k: self.value(v, self.place()) for k, v in data.items()}, (origin,))
+            return Value({k: self.value(v, self.next_origin()) for k, v in data.items()}, (origin,))
         if isinstance(data, list):
             return Value(tuple(self.value(item, origin) for item in data), (origin,))
         if isinstance(data, str) and "\n" in data:
             return Value(
-                LocatedText(data, tuple(self.place() for _ in data.splitlines())), (origin,)
+                LocatedText(data, tuple(self.next_origin() for _ in data.splitlines())), (origin,)
             )
         return Value(data, (origin,))
 
 
 def stack(*resources: tuple[str, str, dict[str, Any]], **options: Any) -> Stack:
-    """A stack of (type, name, arguments); nested blocks are lists of dicts or dicts."""
+    """Build a stack from (type, name, arguments) tuples; a block is a dict or a list of dicts."""
     file = File()
-    made = []
+    built = []
     for kind, name, arguments in resources:
-        anchor = file.place()
+        anchor = file.next_origin()
         guards = arguments.pop("guards", {})
-        more = arguments.pop("identities", ())
-        held = {key: file.value(data, file.place()) for key, data in arguments.items()}
+        extra_names = arguments.pop("identities", ())
+        values = {key: file.value(data, file.next_origin()) for key, data in arguments.items()}
         address = f"{kind}.{name}"
-        called = (*more, *identities(held))
-        made.append(Resource(kind, address, anchor, held, guards=guards, identities=called))
-    return Stack("infra", Origin(PATH, Span(1, 1, 1, 1)), tuple(made), (PATH,), **options)
+        names = (*extra_names, *identities(values))
+        built.append(Resource(kind, address, anchor, values, guards=guards, identities=names))
+    return Stack("infra", Origin(PATH, Span(1, 1, 1, 1)), tuple(built), (PATH,), **options)
 
 
 def ref(address: str, attribute: str = "arn") -> Reference:
@@ -64,15 +64,15 @@ def var(name: str) -> Value[Any]:
     return unknown(verbatim(f"var.{name} has no value"))
 
 
-def only(made: Stack) -> Cluster:
-    """The one cluster of a stack."""
-    reading = clusters(made)
-    found = attach_alerts(reading.clusters, reading.alerts)
-    assert len(found) == 1, found
-    return found[0]
+def only_cluster(source: Stack) -> Cluster:
+    """Return the only cluster of a stack, with its alerts attached."""
+    reading = clusters(source)
+    attached = attach_alerts(reading.clusters, reading.alerts)
+    assert len(attached) == 1, attached
+    return attached[0]
 
 
-GOOD_PROPERTIES = """auto.create.topics.enable=false
+COMPLIANT_PROPERTIES = """auto.create.topics.enable=false
 default.replication.factor=3
 min.insync.replicas=2
 unclean.leader.election.enable=false
@@ -81,8 +81,8 @@ log.message.timestamp.after.max.ms=3600000
 """
 
 
-def good_msk(**changes: Any) -> tuple[str, str, dict[str, Any]]:
-    """A provisioned cluster with nothing to say against it, without arguments that are None."""
+def compliant_msk(**changes: Any) -> tuple[str, str, dict[str, Any]]:
+    """Return a provisioned MSK cluster without findings; a change to None omits the argument."""
     arguments: dict[str, Any] = {
         "cluster_name": "orders",
         "kafka_version": "3.8.x",
@@ -123,21 +123,23 @@ def good_msk(**changes: Any) -> tuple[str, str, dict[str, Any]]:
     )
 
 
-def surroundings(properties: str | None = GOOD_PROPERTIES) -> list[tuple[str, str, dict[str, Any]]]:
-    """What a good cluster needs beside it."""
-    found: list[tuple[str, str, dict[str, Any]]] = [
+def supporting_resources(
+    properties: str | None = COMPLIANT_PROPERTIES,
+) -> list[tuple[str, str, dict[str, Any]]]:
+    """Return the subnets, configuration and other resources that `compliant_msk` needs."""
+    resources: list[tuple[str, str, dict[str, Any]]] = [
         ("aws_subnet", zone, {"availability_zone": f"eu-central-1{zone}"}) for zone in "abc"
     ]
     if properties is not None:
-        found.append(
+        resources.append(
             (
                 "aws_msk_configuration",
                 "this",
                 {"name": "orders", "server_properties": properties},
             )
         )
-    found.append(("aws_kms_key", "msk", {"enable_key_rotation": True}))
-    found.append(
+    resources.append(("aws_kms_key", "msk", {"enable_key_rotation": True}))
+    resources.append(
         (
             "aws_security_group",
             "msk",
@@ -153,7 +155,7 @@ def surroundings(properties: str | None = GOOD_PROPERTIES) -> list[tuple[str, st
             },
         )
     )
-    found.append(
+    resources.append(
         (
             "aws_appautoscaling_target",
             "msk",
@@ -164,5 +166,7 @@ def surroundings(properties: str | None = GOOD_PROPERTIES) -> list[tuple[str, st
             },
         )
     )
-    found.append(("aws_appautoscaling_policy", "msk", {"resource_id": ref("aws_msk_cluster.this")}))
-    return found
+    resources.append(
+        ("aws_appautoscaling_policy", "msk", {"resource_id": ref("aws_msk_cluster.this")})
+    )
+    return resources

@@ -1,4 +1,4 @@
-"""The same deployment in the forms that programs put out: JSON of CloudFormation and of Pulumi."""
+"""Convert YAML sources to the JSON that the CDK and the Pulumi CLI would print for them."""
 
 from __future__ import annotations
 
@@ -15,44 +15,44 @@ UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 
 
 def template_in_json(path: Path) -> str:
-    """A template as CDK puts it out: JSON, and every function in its long form."""
+    """Return a CloudFormation template as the CDK writes it: JSON with long-form functions."""
     (document,) = yaml.read(Text(path.name, path.read_text()))
     assert document.root is not None
-    return json.dumps(_long(document.root), indent=1)
+    return json.dumps(_long_form(document.root), indent=1)
 
 
 def preview(path: Path) -> str:
-    """What `pulumi preview --json` says of a program: what others make is not known yet."""
-    steps = [{"op": "create", "urn": each["urn"], "newState": each} for each in _states(path)]
+    """Return the `pulumi preview --json` of a program, in which references are still unknown."""
+    steps = [{"op": "create", "urn": state["urn"], "newState": state} for state in _states(path)]
     text = json.dumps({"config": {}, "steps": steps}, indent=4)
     return re.sub(rf"{UNKNOWN}:\w+:\w+", UNKNOWN, text)
 
 
 def export(path: Path) -> str:
-    """What `pulumi stack export` says once all of it is made."""
+    """Return the `pulumi stack export` of a program after its deployment."""
     states = []
     for state in _states(path):
         arn = f"arn:aws:made:eu-west-1:123456789012:{state['urn'].rpartition('::')[2]}"
         states.append({**state, "id": f"id-{arn}", "outputs": {"arn": arn}})
     text = json.dumps({"version": 3, "deployment": {"resources": states}}, indent=4)
-    for state in states:  # what was unknown is what was made
+    for state in states:  # Replace the unknown markers with the deployed ARNs and ids.
         name = state["urn"].rpartition("::")[2]
         text = text.replace(f"{UNKNOWN}:{name}:arn", state["outputs"]["arn"])
         text = text.replace(f"{UNKNOWN}:{name}:id", state["id"])
     return re.sub(rf"{UNKNOWN}:\w+:\w+", "made", text)
 
 
-def _long(node: Node) -> Any:
+def _long_form(node: Node) -> Any:
     if node.tag.startswith("!"):
         name, node.tag = node.tag[1:], ""
-        held = _long(node)
-        if name == "GetAtt" and isinstance(held, str):
-            held = held.split(".", 1)
-        return {name if name in ("Ref", "Condition") else f"Fn::{name}": held}
+        arguments = _long_form(node)
+        if name == "GetAtt" and isinstance(arguments, str):
+            arguments = arguments.split(".", 1)
+        return {name if name in ("Ref", "Condition") else f"Fn::{name}": arguments}
     if isinstance(node, Mapping):
-        return {entry.key.text: _long(entry.value) for entry in node}
+        return {entry.key.text: _long_form(entry.value) for entry in node}
     if isinstance(node, Sequence):
-        return [_long(item) for item in node]
+        return [_long_form(item) for item in node]
     assert isinstance(node, Scalar)
     return _literal(node)
 
@@ -64,21 +64,21 @@ def _literal(scalar: Scalar) -> Any:
 
 
 def _states(path: Path) -> list[dict[str, Any]]:
-    """The resources of a program whose only expressions are references to each other."""
+    """Return the resource states of a Pulumi program whose only expressions are references."""
     (document,) = yaml.read(Text(path.name, path.read_text()))
     assert isinstance(document.root, Mapping)
     resources = document.root.mapping("resources")
     assert resources is not None
     urns: dict[str, str] = {}
     for entry in resources:
-        kind = _token(str(_long(entry.value)["type"]))
+        kind = _token(str(_long_form(entry.value)["type"]))
         urns[entry.key.text] = f"urn:pulumi:prod::orders::{kind}::{entry.key.text}"
-    made = []
+    states = []
     for entry in resources:
-        body = _long(entry.value)
+        body = _long_form(entry.value)
         inputs = body.get("properties", {})
         known_names = {"cluster.clusterName": inputs.get("clusterName", "orders")}
-        made.append(
+        states.append(
             {
                 "urn": urns[entry.key.text],
                 "custom": True,
@@ -90,11 +90,11 @@ def _states(path: Path) -> list[dict[str, Any]]:
                 },
             }
         )
-    return made
+    return states
 
 
 def _token(short: str) -> str:
-    """ "aws:msk:Cluster" as states have it: "aws:msk/cluster:Cluster"."""
+    """Expand a Pulumi type such as "aws:msk:Cluster" to "aws:msk/cluster:Cluster"."""
     package, module, name = short.split(":")
     return f"{package}:{module}/{name[:1].lower()}{name[1:]}:{name}"
 
@@ -104,7 +104,7 @@ def _names(value: Any) -> list[str]:
 
 
 def _resolved(value: Any, known_names: dict[str, Any]) -> Any:
-    """References as they stand in a state: a marker, but for what the other's inputs say."""
+    """Replace each `${resource.attribute}` with its known value, or else an unknown marker."""
     if isinstance(value, dict):
         return {key: _resolved(inner, known_names) for key, inner in value.items()}
     if isinstance(value, list):

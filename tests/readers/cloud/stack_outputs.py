@@ -1,11 +1,12 @@
-"""Builders and an audit for the tests of stack outputs."""
+"""Helpers that build and audit the outputs of Terraform and Pulumi stacks."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Mapping
 
-from kafkalint.audit import Options, audit_paths, find_configuration
+from invocation import audit_files
+
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 
@@ -30,13 +31,14 @@ def terraform(values: Mapping[str, object], sensitive: bool = False, indent: int
     return json.dumps(outputs, indent=indent)
 
 
-def audit(path: str = ".", stdin: str = "") -> Report:
-    options = Options(
-        "auto", configuration=find_configuration(["."]), stdin=stdin.encode(), pedantic=True
-    )
-    report = audit_paths([path], options)
-    assert not [notice for notice in report.notices if notice.kind == "bug"]
-    return report
+def audit_outputs(files: Mapping[str, str] | None = None, *, path: str = ".") -> Report:
+    """Audit the files with the pedantic rules, and detect the environment of each cluster."""
+    return audit_files(files, paths=[path], environment="auto", pedantic=True)
+
+
+def audit_stdin(text: str) -> Report:
+    """Audit `text` as standard input, with the same options as `audit_outputs`."""
+    return audit_files(paths=["-"], stdin=text.encode(), environment="auto", pedantic=True)
 
 
 def with_status(report: Report, status: Status) -> set[str]:

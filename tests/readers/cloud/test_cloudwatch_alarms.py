@@ -1,4 +1,4 @@
-"""An alarm needs a name of its own, and the region of its cluster."""
+"""A CloudWatch alarm counts only if it has a unique name and is in its cluster's region."""
 
 import json
 
@@ -52,7 +52,7 @@ def stack(cluster="", alarm="", suffix="${count.index}"):
 
 
 def monitoring(files):
-    """Return the status, or the key of the reason why it is unknown."""
+    """Return the status of the monitoring requirement, or the key of the reason if it has one."""
     (checklist,) = checklists_of(files)
     assessment = checklist["monitoring"]
     reason = assessment.values.get("reason")

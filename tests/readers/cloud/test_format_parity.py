@@ -1,9 +1,9 @@
-"""The same deployment gives the same findings, in whichever form it is written down.
+"""The same MSK deployment gives the same findings in every input format.
 
-Each directory of `deployments/` is one deployment: in Terraform, as a call of a module, as plans
-and states that Terraform made of both (see `maintenance/terraform_plans`), in Pulumi's YAML, as
-its preview and its exported stack, and as a template of CloudFormation in YAML and JSON. What a
-form cannot know has to be undecided there, and is listed here.
+Each directory of `deployments/` is one deployment: in Terraform, as a module call, as Terraform's
+plans and states of both (see `maintenance/terraform_plans`), in Pulumi YAML, as its preview and
+its exported stack, and as a CloudFormation template in YAML and JSON. If a format lacks the data
+for a rule, the rule must be undecided there, and is listed in `UNDECIDABLE_RULES`.
 """
 
 from __future__ import annotations
@@ -32,14 +32,14 @@ FORMS = {
     "pulumi-preview": "preview.json",
     "pulumi-export": "stack.json",
 }
-PUT_OUT = {
+GENERATED_FORMS = {
     "cloudformation-json": lambda directory: template_in_json(
         directory / "cloudformation/template.yaml"
     ),
     "pulumi-preview": lambda directory: preview(directory / "pulumi/Pulumi.yaml"),
     "pulumi-export": lambda directory: export(directory / "pulumi/Pulumi.yaml"),
 }
-"""Forms that are made of others here, as programs put them out."""
+"""The formats that the tests generate from a YAML source, each with its converter."""
 
 EXPECTED: dict[str, set[tuple[str, str]]] = {
     "secured": {("no-deletion-protection", "medium")},
@@ -79,15 +79,15 @@ EXPECTED: dict[str, set[tuple[str, str]]] = {
         ("msk-implicit-default-config", "high"),
     },
 }
-"""What each deployment is about; `at least`, as rules are added."""
+"""The rule ids and severities that each deployment must have; it may have more."""
 
-OF_A_STATE = {"data-at-rest-unencrypted"}
-"""A state holds the ARN of AWS' own key as it does a customer's."""
-OF_A_PLAN = {"no-deletion-protection"}
+UNDECIDABLE_IN_STATE = {"data-at-rest-unencrypted"}
+"""A state cannot show whether a KMS key's ARN is that of an AWS managed or a customer's key."""
+UNDECIDABLE_IN_PLAN = {"no-deletion-protection"}
 """Neither a plan nor a state holds `prevent_destroy`."""
-CANNOT_KNOW = {
-    **dict.fromkeys(("plan", "plan-of-module"), OF_A_PLAN),
-    **dict.fromkeys(("state", "state-of-module"), OF_A_STATE | OF_A_PLAN),
+UNDECIDABLE_RULES = {
+    **dict.fromkeys(("plan", "plan-of-module"), UNDECIDABLE_IN_PLAN),
+    **dict.fromkeys(("state", "state-of-module"), UNDECIDABLE_IN_STATE | UNDECIDABLE_IN_PLAN),
 }
 
 ADDRESSES = {
@@ -95,16 +95,16 @@ ADDRESSES = {
     "securityGroup": "the security group",
     "SecurityGroup": "the security group",
 }
-"""What has no name but that of its form's own making."""
+"""A common name for each resource whose address differs between the formats."""
 
 
 @cache
 def report(deployment: str, form: str) -> Report:
     directory = DEPLOYMENTS / deployment
     with pytest.MonkeyPatch.context() as patch, TemporaryDirectory() as temporary:
-        if form in PUT_OUT:
-            (Path(temporary) / FORMS[form]).write_text(PUT_OUT[form](directory))
-        patch.chdir(temporary if form in PUT_OUT else directory / form)
+        if form in GENERATED_FORMS:
+            (Path(temporary) / FORMS[form]).write_text(GENERATED_FORMS[form](directory))
+        patch.chdir(temporary if form in GENERATED_FORMS else directory / form)
         return audit_paths([FORMS[form]], Options(pedantic=True))
 
 
@@ -116,20 +116,20 @@ def findings(deployment: str, form: str) -> set[tuple[str, str, str]]:
 
 
 def undecided(deployment: str, form: str) -> set[tuple[str, str]]:
-    return {(each.rule.id, _subject(each.subject)) for each in report(deployment, form).undecided}
+    return {(item.rule.id, _subject(item.subject)) for item in report(deployment, form).undecided}
 
 
 def _subject(name: str) -> str:
-    for address, meant in ADDRESSES.items():
-        name = name.replace(address, meant)
+    for address, common_name in ADDRESSES.items():
+        name = name.replace(address, common_name)
     return name
 
 
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_deployment_has_expected_findings(deployment: str) -> None:
-    said = {(rule, severity) for rule, severity, _ in findings(deployment, "terraform")}
+    actual = {(rule, severity) for rule, severity, _ in findings(deployment, "terraform")}
 
-    assert said >= EXPECTED[deployment]
+    assert actual >= EXPECTED[deployment]
 
 
 def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None:
@@ -143,11 +143,12 @@ def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_every_form_gives_the_same_findings(deployment: str, form: str) -> None:
-    said, expected = findings(deployment, form), findings(deployment, "terraform")
-    missing = expected - said
+    actual = findings(deployment, form)
+    expected = findings(deployment, "terraform")
+    missing = expected - actual
 
-    assert said <= expected
-    assert {rule for rule, _, _ in missing} <= CANNOT_KNOW.get(form, set())
+    assert actual <= expected
+    assert {rule for rule, _, _ in missing} <= UNDECIDABLE_RULES.get(form, set())
     assert {(rule, subject) for rule, _, subject in missing} <= undecided(deployment, form)
 
 
@@ -156,13 +157,13 @@ def test_every_form_gives_the_same_findings(deployment: str, form: str) -> None:
 def test_undecided_checks_match_across_formats(deployment: str, form: str) -> None:
     more = undecided(deployment, form) - undecided(deployment, "terraform")
 
-    assert {rule for rule, _ in more} <= CANNOT_KNOW.get(form, set())
+    assert {rule for rule, _ in more} <= UNDECIDABLE_RULES.get(form, set())
 
 
 @pytest.mark.parametrize("form", sorted(FORMS))
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_nothing_is_left_unread(deployment: str, form: str) -> None:
-    said = report(deployment, form)
+    audited = report(deployment, form)
 
-    assert len(said.clusters) == 1
-    assert not said.notices
+    assert len(audited.clusters) == 1
+    assert not audited.notices

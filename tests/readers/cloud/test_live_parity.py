@@ -1,7 +1,7 @@
-"""The deployments of `deployments/`, asked of AWS: the same findings as their Terraform.
+"""A live audit of an AWS account gives the same findings as the Terraform in `deployments/`.
 
-The answers are those that AWS would give once each was made: what nobody chose is filled in
-with AWS' own defaults. Every one is checked against botocore's model of its service.
+The fake API responses are those that AWS would give after each deployment, with AWS' defaults for
+omitted arguments. Every response is validated against botocore's model of its service.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ AWS_KEY = f"arn:aws:kms:{REGION}:123456789012:key/0000"
 SUBNETS = ["subnet-a", "subnet-b", "subnet-c"]
 IAM = {"Sasl": {"Iam": {"Enabled": True}, "Scram": {"Enabled": False}}}
 CLOSED = {"Unauthenticated": {"Enabled": False}}
-NO_GUARD = {"no-deletion-protection"}
-"""AWS has none to be seen; in files there is `prevent_destroy`."""
+UNDECIDABLE_LIVE = {"no-deletion-protection"}
+"""The AWS API shows no deletion protection; only files have `prevent_destroy`."""
 
 
 def provisioned(**changes: Any) -> dict[str, Any]:
-    """A cluster for which nobody chose anything, but for `changes`."""
+    """Return the API's description of a provisioned cluster with AWS' defaults and `changes`."""
     info: dict[str, Any] = {
         "BrokerNodeGroupInfo": group(),
         "CurrentBrokerSoftwareInfo": {"KafkaVersion": "3.8.x"},
@@ -201,19 +201,21 @@ def _subject(name: str) -> str:
 @pytest.mark.slow
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_aws_gives_the_same_findings_as_terraform(deployment: str) -> None:
-    said = {
+    actual = {
         (finding.rule.id, finding.severity.word, _subject(finding.subject))
         for finding in report(deployment).findings
     }
-    wanted = {f for f in findings(deployment, "terraform") if f[0] not in NO_GUARD}
-    assert said == wanted
+    wanted = {f for f in findings(deployment, "terraform") if f[0] not in UNDECIDABLE_LIVE}
+    assert actual == wanted
 
 
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
 def test_undecided_checks_match_terraform(deployment: str) -> None:
-    open_ = {(each.rule.id, _subject(each.subject)) for each in report(deployment).undecided}
-    more = open_ - undecided(deployment, "terraform")
-    assert {rule for rule, _ in more} <= NO_GUARD
+    live_undecided = {
+        (item.rule.id, _subject(item.subject)) for item in report(deployment).undecided
+    }
+    more = live_undecided - undecided(deployment, "terraform")
+    assert {rule for rule, _ in more} <= UNDECIDABLE_LIVE
 
 
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))

@@ -1,11 +1,19 @@
-"""Amazon MSK clusters, as they come out of what is said of them."""
+"""The model and the findings of Amazon MSK clusters, built from in-memory resources."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from cloud_stacks import GOOD_PROPERTIES, good_msk, only, ref, stack, surroundings, var
+from cloud_stacks import (
+    COMPLIANT_PROPERTIES,
+    compliant_msk,
+    only_cluster,
+    ref,
+    stack,
+    supporting_resources,
+    var,
+)
 
 from kafkalint.checks.settings.keys import written_settings
 from kafkalint.core.phrases import verbatim
@@ -33,35 +41,39 @@ SECRET_VERSION = (
 )
 
 
-def msk(properties: str | None = GOOD_PROPERTIES, **changes: Any) -> Cluster:
-    return only(stack(*surroundings(properties), good_msk(**changes)))
+def msk(properties: str | None = COMPLIANT_PROPERTIES, **changes: Any) -> Cluster:
+    return only_cluster(stack(*supporting_resources(properties), compliant_msk(**changes)))
 
 
-def verdict(cluster: Cluster, environment: str = "production") -> evaluation.Evaluation:
+def msk_with(*resources: tuple[str, str, dict[str, Any]]) -> Cluster:
+    return only_cluster(stack(*supporting_resources(), compliant_msk(), *resources))
+
+
+def evaluate(cluster: Cluster, environment: str = "production") -> evaluation.Evaluation:
     return evaluation.evaluate([cluster], catalogue.load((), (), ()), environment)
 
 
-def rules(judgement: evaluation.Evaluation) -> set[str]:
-    return {finding.rule.id for finding in judgement.findings}
+def rule_ids(result: evaluation.Evaluation) -> set[str]:
+    return {finding.rule.id for finding in result.findings}
 
 
-def shown(node: Node) -> dict[str, str]:
-    return {each.name: each.protocol.or_else("?") for each in listeners(node)}
+def listener_protocols(node: Node) -> dict[str, str]:
+    return {listener.name: listener.protocol.or_else("?") for listener in listeners(node)}
 
 
-class TestAGoodCluster:
-    """A cluster that does all that is asked has no findings, and nothing is left open."""
+class TestCompliantCluster:
+    """An MSK cluster that follows all recommendations has no findings or undecided checks."""
 
     def test_has_no_findings(self) -> None:
-        assert rules(verdict(msk())) <= {"alert-missing-recommended"}
+        assert rule_ids(evaluate(msk())) <= {"alert-missing-recommended"}
 
     def test_everything_is_decided(self) -> None:
-        left = [said for said in verdict(msk()).undecided if not said.rule.id.startswith("alert-")]
+        left = [item for item in evaluate(msk()).undecided if not item.rule.id.startswith("alert-")]
         assert left == []
 
     @pytest.mark.parametrize("environment", ["production", "test", "development", "large-scale"])
     def test_in_every_environment(self, environment: str) -> None:
-        assert not any(f.severity.name == "CRITICAL" for f in verdict(msk(), environment).findings)
+        assert not any(f.severity.name == "CRITICAL" for f in evaluate(msk(), environment).findings)
 
     def test_express_brokers_need_no_more(self) -> None:
         group = {
@@ -70,7 +82,7 @@ class TestAGoodCluster:
         }
         cluster = msk(None, broker_node_group_info=[group], configuration_info=None)
         assert cluster.platform == "msk-express"
-        assert rules(verdict(cluster)) <= {"alert-missing-recommended"}
+        assert rule_ids(evaluate(cluster)) <= {"alert-missing-recommended"}
 
 
 class TestBrokers:
@@ -94,7 +106,7 @@ class TestBrokers:
         cluster = msk(broker_node_group_info=[group], number_of_broker_nodes=2)
         assert zone_count(cluster).data == 2
 
-    def test_no_subnets_at_all_are_to_be_given_yet(self) -> None:
+    def test_empty_subnet_list_counts_as_unknown(self) -> None:
         group = {"client_subnets": (), "instance_type": "kafka.m7g.large"}
         two = msk(number_of_broker_nodes=2, broker_node_group_info=[group])
         six = msk(number_of_broker_nodes=6, broker_node_group_info=[group])
@@ -121,7 +133,7 @@ class TestBrokers:
         assert len(cluster.nodes) == 3
         assert str(broker_count(cluster).reason) == "var.brokers has no value"
         assert zone_sizes(cluster).is_unknown
-        assert "cannot-lose-one-zone" not in rules(verdict(cluster))
+        assert "cannot-lose-one-zone" not in rule_ids(evaluate(cluster))
 
     def test_large_broker_count_is_grouped_by_zone(self) -> None:
         cluster = msk(number_of_broker_nodes=90)
@@ -191,28 +203,30 @@ class TestSettings:
             "auto.create.topics.enable"
         ]
         assert not is_set(node, "default.replication.factor")
-        judgement = verdict(cluster)
-        assert "msk-config-key-unsupported" not in rules(judgement)
-        assert "msk-config-key-unsupported" not in {said.rule.id for said in judgement.undecided}
+        result = evaluate(cluster)
+        assert "msk-config-key-unsupported" not in rule_ids(result)
+        assert "msk-config-key-unsupported" not in {item.rule.id for item in result.undecided}
 
-    def test_a_hole_in_a_line_leaves_the_others_known(self) -> None:
+    def test_unknown_value_in_one_line_leaves_the_others_known(self) -> None:
         text = "min.insync.replicas=2\ndefault.replication.factor=${var.rf}\n"
         origins = tuple(Origin("main.tf", Span(n, 1, n, 9)) for n in (40, 41))
-        held: Value[Any] = unknown(verbatim("var.rf has no value"), origins[0])
-        held = held.with_known_part(LocatedText(text, origins))
-        parts = [part for part in surroundings(None) if part[0] != "aws_msk_configuration"]
-        configuration = ("aws_msk_configuration", "this", {"server_properties": held})
-        settings = only(stack(*parts, configuration, good_msk())).nodes[0].settings
+        properties: Value[Any] = unknown(verbatim("var.rf has no value"), origins[0])
+        properties = properties.with_known_part(LocatedText(text, origins))
+        parts = [part for part in supporting_resources(None) if part[0] != "aws_msk_configuration"]
+        configuration = ("aws_msk_configuration", "this", {"server_properties": properties})
+        settings = only_cluster(stack(*parts, configuration, compliant_msk())).nodes[0].settings
         assert settings["min.insync.replicas"].data == "2"
         assert settings["min.insync.replicas"].origins[0].line == 40
         assert str(settings["default.replication.factor"].reason).endswith("${var.rf} is not known")
 
     def test_a_map_is_as_good_as_a_text(self) -> None:
-        parts = [part for part in surroundings(None) if part[0] != "aws_msk_configuration"]
+        parts = [part for part in supporting_resources(None) if part[0] != "aws_msk_configuration"]
         properties = {
             "server_properties": {"min.insync.replicas": 2, "auto.create.topics.enable": False}
         }
-        cluster = only(stack(*parts, ("aws_msk_configuration", "this", properties), good_msk()))
+        cluster = only_cluster(
+            stack(*parts, ("aws_msk_configuration", "this", properties), compliant_msk())
+        )
         settings = cluster.nodes[0].settings
         assert settings["min.insync.replicas"].data == "2"
         assert settings["auto.create.topics.enable"].data == "false"
@@ -220,49 +234,52 @@ class TestSettings:
 
 class TestListeners:
     def test_iam_alone(self) -> None:
-        assert shown(msk().nodes[0]) == {"CLIENT_IAM": "SASL_SSL", "REPLICATION_SECURE": "SSL"}
+        assert listener_protocols(msk().nodes[0]) == {
+            "CLIENT_IAM": "SASL_SSL",
+            "REPLICATION_SECURE": "SSL",
+        }
 
     def test_default_is_unauthenticated_tls(self) -> None:
         cluster = msk(client_authentication=None, encryption_info=None)
-        assert shown(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
-        assert "tls-listener-without-client-auth" in rules(verdict(cluster))
-        assert "client-listener-plaintext" not in rules(verdict(cluster))
+        assert listener_protocols(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
+        assert "tls-listener-without-client-auth" in rule_ids(evaluate(cluster))
+        assert "client-listener-plaintext" not in rule_ids(evaluate(cluster))
 
     def test_empty_block_has_no_effect(self) -> None:
         cluster = msk(client_authentication=[{}])
-        assert "tls-listener-without-client-auth" in rules(verdict(cluster))
+        assert "tls-listener-without-client-auth" in rule_ids(evaluate(cluster))
 
     def test_mutual_tls_requires_certificates(self) -> None:
         authorities = {"certificate_authority_arns": ["arn:aws:acm-pca:eu-central-1:1:ca/1"]}
         cluster = msk(client_authentication=[{"tls": [authorities]}])
-        assert shown(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
-        assert "tls-listener-without-client-auth" not in rules(verdict(cluster))
+        assert listener_protocols(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
+        assert "tls-listener-without-client-auth" not in rule_ids(evaluate(cluster))
 
     @pytest.mark.parametrize("how", ["PLAINTEXT", "TLS_PLAINTEXT"])
     def test_plaintext_clients(self, how: str) -> None:
         transit = {"client_broker": how, "in_cluster": True}
         cluster = msk(encryption_info=[{"encryption_in_transit": [transit]}])
-        found = verdict(cluster)
-        assert {"client-listener-plaintext", "no-client-authentication"} <= rules(found)
-        assert "inter-broker-plaintext" not in rules(found)
+        found = evaluate(cluster)
+        assert {"client-listener-plaintext", "no-client-authentication"} <= rule_ids(found)
+        assert "inter-broker-plaintext" not in rule_ids(found)
 
     def test_plaintext_between_brokers(self) -> None:
         transit = {"client_broker": "TLS", "in_cluster": False}
-        found = rules(verdict(msk(encryption_info=[{"encryption_in_transit": [transit]}])))
+        found = rule_ids(evaluate(msk(encryption_info=[{"encryption_in_transit": [transit]}])))
         assert "inter-broker-plaintext" in found
         assert "client-listener-plaintext" not in found
 
     def test_public_access_adds_listeners(self) -> None:
         group = {"connectivity_info": [{"public_access": [{"type": "SERVICE_PROVIDED_EIPS"}]}]}
         cluster = msk(broker_node_group_info=[group])
-        assert "CLIENT_IAM_PUBLIC" in shown(cluster.nodes[0])
-        assert "msk-public-access" in rules(verdict(cluster))
+        assert "CLIENT_IAM_PUBLIC" in listener_protocols(cluster.nodes[0])
+        assert "msk-public-access" in rule_ids(evaluate(cluster))
 
     def test_unknown_encryption_is_undecided(self) -> None:
         transit = {"client_broker": var("how")}
-        judgement = verdict(msk(encryption_info=[{"encryption_in_transit": [transit]}]))
-        assert "client-listener-plaintext" not in rules(judgement)
-        assert "client-listener-plaintext" in {said.rule.id for said in judgement.undecided}
+        result = evaluate(msk(encryption_info=[{"encryption_in_transit": [transit]}]))
+        assert "client-listener-plaintext" not in rule_ids(result)
+        assert "client-listener-plaintext" in {item.rule.id for item in result.undecided}
 
 
 class TestRelatedResources:
@@ -278,29 +295,28 @@ class TestRelatedResources:
                 "configs": '{"min.insync.replicas": "2"}',
             },
         )
-        cluster = only(stack(*surroundings(), good_msk(), topic))
-        (made,) = cluster.declared_topics
-        assert (made.name, made.partitions.data, made.replicas.data) == ("orders", 6, 2)
-        assert {"replication-factor-below-three", "min-isr-blocks-writes"} <= rules(
-            verdict(cluster)
-        )
+        cluster = msk_with(topic)
+        (declared,) = cluster.declared_topics
+        assert (declared.name, declared.partitions.data, declared.replicas.data) == ("orders", 6, 2)
+        reported = rule_ids(evaluate(cluster))
+        assert {"replication-factor-below-three", "min-isr-blocks-writes"} <= reported
         assert len(topics(cluster)) > 1
 
     def test_a_topic_of_another_cluster_is_not_its_own(self) -> None:
         other = ("aws_msk_cluster", "other", {"cluster_name": "other", "number_of_broker_nodes": 3})
         topic = ("aws_msk_topic", "t", {"name": "t", "cluster_arn": ref("aws_msk_cluster.other")})
-        found = clusters(stack(*surroundings(), good_msk(), other, topic)).clusters
+        found = clusters(stack(*supporting_resources(), compliant_msk(), other, topic)).clusters
         owners = [cluster.name for cluster in found if cluster.declared_topics]
         assert owners == ["other"]
 
     def test_a_password_in_a_secret_is_seen(self) -> None:
         secret = ("aws_secretsmanager_secret", "app", {"name": "AmazonMSK_app", "kms_key_id": "k"})
-        cluster = only(stack(*surroundings(), good_msk(), secret, SECRET_VERSION))
-        assert "secret-in-plaintext" in rules(verdict(cluster))
+        cluster = msk_with(secret, SECRET_VERSION)
+        assert "secret-in-plaintext" in rule_ids(evaluate(cluster))
 
     def test_unrelated_secrets_are_ignored(self) -> None:
         secret = ("aws_secretsmanager_secret", "app", {"name": "database"})
-        cluster = only(stack(*surroundings(), good_msk(), secret, SECRET_VERSION))
+        cluster = msk_with(secret, SECRET_VERSION)
         assert cluster.related_services == ()
 
     def test_alarms(self) -> None:
@@ -320,7 +336,7 @@ class TestRelatedResources:
                 "alarm_actions": [ref("aws_sns_topic.pager")],
             },
         )
-        (alert,) = only(stack(*surroundings(), good_msk(), alarm)).monitoring.alerts
+        (alert,) = msk_with(alarm).monitoring.alerts
         assert alert.metric.data == "OfflinePartitionsCount"
         assert (alert.comparison.data, alert.threshold.data) == ("gt", 0.0)
         assert alert.actions.data == ("aws_sns_topic.pager",)
@@ -331,20 +347,20 @@ class TestRelatedResources:
             "cpu",
             {"namespace": "AWS/EC2", "metric_name": "CPU"},
         )
-        assert only(stack(*surroundings(), good_msk(), alarm)).monitoring.alerts == ()
+        assert msk_with(alarm).monitoring.alerts == ()
 
 
-class TestElsewhere:
+class TestResourcesOfExternalClusters:
     def test_topics_of_a_cluster_that_is_not_here(self) -> None:
         topic = (
             "aws_msk_topic",
             "t",
             {"name": "t", "cluster_arn": var("arn"), "replication_factor": 1},
         )
-        cluster = only(stack(topic))
+        cluster = only_cluster(stack(topic))
         assert cluster.nodes == ()
-        assert "replication-factor-below-two" in rules(verdict(cluster))
-        assert "no-deletion-protection" not in rules(verdict(cluster))
+        assert "replication-factor-below-two" in rule_ids(evaluate(cluster))
+        assert "no-deletion-protection" not in rule_ids(evaluate(cluster))
 
     def test_a_policy_for_other_services_makes_no_cluster(self) -> None:
         policy = (
@@ -358,20 +374,20 @@ class TestElsewhere:
         allowed = '{"Statement": [{"Effect": "Allow", "Principal": "*", "Action": "kafka:*"}]}'
         of_one = {"cluster_arn": ref("aws_msk_cluster.this"), "policy": allowed}
         of_any = {"cluster_arn": "arn:aws:kafka:eu-central-1:1:cluster/x/1", "policy": allowed}
-        made = clusters(
+        reading = clusters(
             stack(
-                good_msk(),
+                compliant_msk(),
                 ("aws_msk_serverless_cluster", "other", {"cluster_name": "other"}),
                 ("aws_msk_cluster_policy", "one", of_one),
                 ("aws_msk_cluster_policy", "any", of_any),
             )
         )
-        told = {
-            each.name: [grant.name.rpartition(".")[2] for grant in each.managed.grants]
-            for each in made.clusters
-            if each.managed
+        grants = {
+            cluster.name: [grant.name.rpartition(".")[2] for grant in cluster.managed.grants]
+            for cluster in reading.clusters
+            if cluster.managed
         }
-        assert told == {"orders": ["one"], "other": [], "what these MSK clusters share": ["any"]}
+        assert grants == {"orders": ["one"], "other": [], "what these MSK clusters share": ["any"]}
 
 
 class TestServerless:
@@ -385,17 +401,17 @@ class TestServerless:
                 "guards": {"prevent_destroy": Value(True)},
             },
         )
-        judgement = verdict(only(stack(serverless)))
-        assert rules(judgement) == set()
-        assert [said.rule.id for said in judgement.undecided] == ["alert-missing-consumer-lag"]
+        result = evaluate(only_cluster(stack(serverless)))
+        assert rule_ids(result) == set()
+        assert [item.rule.id for item in result.undecided] == ["alert-missing-consumer-lag"]
 
 
 @pytest.mark.slow
 def test_malformed_values_do_not_crash() -> None:
     odd: list[Any] = [None, "text", 7, True, [], {}, [[]], [{"client_broker": {}}], var("x")]
-    for argument in good_msk()[2]:
+    for argument in compliant_msk()[2]:
         for value in odd:
             if argument != "guards":
-                found = clusters(stack(*surroundings(), good_msk(**{argument: value}))).clusters
-                for cluster in found:
-                    verdict(cluster)
+                malformed = stack(*supporting_resources(), compliant_msk(**{argument: value}))
+                for cluster in clusters(malformed).clusters:
+                    evaluate(cluster)

@@ -1,6 +1,6 @@
-"""CloudFormation's resources in the names, shapes and types of Terraform's AWS provider.
+"""CloudFormation properties are converted to the arguments of Terraform's AWS provider.
 
-`shapes.json` is what both say of themselves (see `maintenance/terraform_plans`).
+`shapes.json` holds the published schemas of both (see `maintenance/terraform_plans`).
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud import aws_shapes
 from kafkalint.readers.cloud.resource import snake
 
-WRITTEN = json.loads((Path(__file__).parent / "shapes.json").read_text())
+SHAPES = json.loads((Path(__file__).parent / "shapes.json").read_text())
 
-ONLY_THERE = {
+CLOUDFORMATION_ONLY = {
     "AWS::CloudWatch::Alarm": {
         "action_configuration",
         "evaluation_criteria",
@@ -31,7 +31,7 @@ ONLY_THERE = {
     "AWS::ApplicationAutoScaling::ScalableTarget": {"scheduled_actions"},
     "AWS::EC2::SecurityGroup": {
         "ingress.source_security_group_owner_id",
-        "egress.cidr_ip",  # nothing looks at egress
+        "egress.cidr_ip",  # No rule checks egress.
         "egress.cidr_ipv6",
         "egress.destination_prefix_list_id",
         "egress.destination_security_group_id",
@@ -62,15 +62,15 @@ ONLY_THERE = {
     },
     "AWS::SecretsManager::Secret": {"generate_secret_string", "secret_string", "type"},
 }
-"""What CloudFormation has a word for and Terraform's provider has not."""
+"""The CloudFormation properties that have no counterpart in Terraform's AWS provider."""
 
 COMPARED = sorted(
-    kind for kind in aws_shapes.shapes() if aws_shapes.terraform_type(kind) in WRITTEN["terraform"]
+    kind for kind in aws_shapes.shapes() if aws_shapes.terraform_type(kind) in SHAPES["terraform"]
 )
 
 
 def sample(shape: Any) -> Value[Any]:
-    """A value of a shape, everything in it text, as CloudFormation has it."""
+    """Return a sample value for a schema, with every scalar as a string, as in CloudFormation."""
     if isinstance(shape, dict):
         return Value({name: sample(inner) for name, inner in shape.items()})
     if isinstance(shape, list):
@@ -95,24 +95,25 @@ def differences(
 
 @pytest.mark.parametrize("kind", COMPARED)
 def test_every_property_becomes_the_argument_that_the_provider_has(kind: str) -> None:
-    made = aws_shapes.arguments(kind, sample(WRITTEN["cloudformation"][kind]))
-    found = dict(differences(made, WRITTEN["terraform"][aws_shapes.terraform_type(kind)]))
+    converted = aws_shapes.arguments(kind, sample(SHAPES["cloudformation"][kind]))
+    found = dict(differences(converted, SHAPES["terraform"][aws_shapes.terraform_type(kind)]))
 
-    assert {p for p, what in found.items() if what == "missing"} == ONLY_THERE.get(kind, set())
+    missing = {path for path, difference in found.items() if difference == "missing"}
+    assert missing == CLOUDFORMATION_ONLY.get(kind, set())
     assert set(found.values()) <= {"missing"}
 
 
 def arguments(kind: str, properties: Any) -> dict[str, Value[Any]]:
-    return aws_shapes.arguments(kind, written(properties))
+    return aws_shapes.arguments(kind, as_value(properties))
 
 
-def written(data: Any) -> Value[Any]:
+def as_value(data: Any) -> Value[Any]:
     if isinstance(data, Value):
         return data
     if isinstance(data, dict):
-        return Value({name: written(inner) for name, inner in data.items()})
+        return Value({name: as_value(inner) for name, inner in data.items()})
     if isinstance(data, list):
-        return Value(tuple(written(item) for item in data))
+        return Value(tuple(as_value(item) for item in data))
     return Value(data)
 
 
@@ -127,13 +128,13 @@ def written(data: Any) -> Value[Any]:
     ],
 )
 def test_client_certificates_are_a_block(tls: Any, expected: Any) -> None:
-    made = arguments("AWS::MSK::Cluster", {"ClientAuthentication": {"Tls": tls}})
+    converted = arguments("AWS::MSK::Cluster", {"ClientAuthentication": {"Tls": tls}})
 
-    assert plain(made["client_authentication"]) == [{"tls": expected}]
+    assert plain(converted["client_authentication"]) == [{"tls": expected}]
 
 
 def test_disabled_client_certificates_produce_no_block() -> None:
-    made = arguments(
+    converted = arguments(
         "AWS::MSK::Cluster",
         {
             "ClientAuthentication": {
@@ -142,11 +143,11 @@ def test_disabled_client_certificates_produce_no_block() -> None:
         },
     )
 
-    assert plain(made["client_authentication"]) == [{}]
+    assert plain(converted["client_authentication"]) == [{}]
 
 
 def test_children_of_unknown_value_are_unknown() -> None:
-    made = arguments(
+    converted = arguments(
         "AWS::MSK::Cluster",
         {
             "EncryptionInfo": {
@@ -155,27 +156,27 @@ def test_children_of_unknown_value_are_unknown() -> None:
         },
     )
 
-    (block,) = made["encryption_info"].data
+    (block,) = converted["encryption_info"].data
     assert block.data["encryption_at_rest_kms_key_arn"].is_unknown
 
 
 def test_a_switch_that_is_not_known_leaves_the_block_unknown() -> None:
-    made = arguments(
+    converted = arguments(
         "AWS::MSK::Cluster",
         {"ClientAuthentication": {"Tls": {"Enabled": unknown(verbatim("a parameter"))}}},
     )
 
-    (block,) = made["client_authentication"].data
+    (block,) = converted["client_authentication"].data
     assert block.data["tls"].is_unknown
 
 
 def test_names_with_an_unknown_one_among_them_are_unknown() -> None:
-    made = arguments(
+    converted = arguments(
         "AWS::CloudWatch::Alarm",
         {"Dimensions": [{"Name": unknown(verbatim("a parameter")), "Value": "orders"}]},
     )
 
-    assert made["dimensions"].is_unknown
+    assert converted["dimensions"].is_unknown
 
 
 @pytest.mark.parametrize(

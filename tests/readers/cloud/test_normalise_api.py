@@ -1,4 +1,4 @@
-"""Answers of AWS' API as resources; what an answer can hold, botocore's own model says."""
+"""AWS API responses are converted to the resources of Terraform's AWS provider."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ ORIGIN = Origin("inventory.yml", None, "eu-west-1.orders")
 ARN = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
 KEY = "arn:aws:kms:eu-west-1:123456789012:key/12ab"
 
-ONLY_THERE = {
+API_ONLY = {
     "broker_node_group_info.connectivity_info.network_type",
     "logging_info.authorizer_logs",
     "capacity.autoscaling.max_autoscaling_task_count",
@@ -33,11 +33,11 @@ ONLY_THERE = {
     "evaluation_window",
     "warm_up_configuration",
 }
-"""What the API has a word for and Terraform's provider (6.25) has not."""
+"""The fields of the AWS API that have no counterpart in Terraform's AWS provider 6.25."""
 
 
-def answer(service: str, operation: str, *path: str) -> Any:
-    """An answer with everything in it that the API can give."""
+def sample_response(service: str, operation: str, *path: str) -> Any:
+    """Return a sample response with every field that botocore's model of the operation has."""
     model = botocore_session.get_session().get_service_model(service)
     shape = model.operation_model(operation).output_shape
     for name in path:
@@ -63,65 +63,68 @@ CASES: dict[str, Callable[[], Resource]] = {
     "cluster": lambda: api.cluster(_provisioned(), ORIGIN),
     "serverless": lambda: api.cluster(_serverless(), ORIGIN),
     "configuration": lambda: api.configuration(
-        answer("kafka", "DescribeConfiguration"),
-        answer("kafka", "DescribeConfigurationRevision"),
+        sample_response("kafka", "DescribeConfiguration"),
+        sample_response("kafka", "DescribeConfigurationRevision"),
         ORIGIN,
     ),
     "secrets": lambda: api.scram_secrets(
-        ARN, answer("kafka", "ListScramSecrets", "SecretArnList"), ORIGIN
+        ARN, sample_response("kafka", "ListScramSecrets", "SecretArnList"), ORIGIN
     ),
-    "policy": lambda: api.cluster_policy(ARN, answer("kafka", "GetClusterPolicy"), ORIGIN),
-    "subnet": lambda: api.subnet(answer("ec2", "DescribeSubnets", "Subnets"), ORIGIN),
+    "policy": lambda: api.cluster_policy(ARN, sample_response("kafka", "GetClusterPolicy"), ORIGIN),
+    "subnet": lambda: api.subnet(sample_response("ec2", "DescribeSubnets", "Subnets"), ORIGIN),
     "group": lambda: api.security_group(
-        answer("ec2", "DescribeSecurityGroups", "SecurityGroups"), ORIGIN
+        sample_response("ec2", "DescribeSecurityGroups", "SecurityGroups"), ORIGIN
     ),
-    "alarm": lambda: api.alarm(answer("cloudwatch", "DescribeAlarms", "MetricAlarms"), ORIGIN),
-    "secret": lambda: api.secret(answer("secretsmanager", "DescribeSecret"), ORIGIN),
+    "alarm": lambda: api.alarm(
+        sample_response("cloudwatch", "DescribeAlarms", "MetricAlarms"), ORIGIN
+    ),
+    "secret": lambda: api.secret(sample_response("secretsmanager", "DescribeSecret"), ORIGIN),
     "target": lambda: api.scalable_target(
-        answer("application-autoscaling", "DescribeScalableTargets", "ScalableTargets"), ORIGIN
+        sample_response("application-autoscaling", "DescribeScalableTargets", "ScalableTargets"),
+        ORIGIN,
     ),
 }
 
 
 def _provisioned() -> dict[str, Any]:
-    made: dict[str, Any] = answer("kafka", "DescribeClusterV2", "ClusterInfo")
-    del made["Serverless"]
-    return {**made, "ClusterType": "PROVISIONED"}
+    info: dict[str, Any] = sample_response("kafka", "DescribeClusterV2", "ClusterInfo")
+    del info["Serverless"]
+    return {**info, "ClusterType": "PROVISIONED"}
 
 
 def _serverless() -> dict[str, Any]:
-    made: dict[str, Any] = answer("kafka", "DescribeClusterV2", "ClusterInfo")
-    del made["Provisioned"]
-    return {**made, "ClusterType": "SERVERLESS"}
+    info: dict[str, Any] = sample_response("kafka", "DescribeClusterV2", "ClusterInfo")
+    del info["Provisioned"]
+    return {**info, "ClusterType": "SERVERLESS"}
 
 
-def unlike(
+def schema_mismatches(
     arguments: dict[str, Value[Any]], shape: dict[str, Any], path: str = ""
 ) -> Iterator[str]:
-    """The paths that Terraform's provider has not, or has in another shape."""
+    """Yield the argument paths that the provider's schema lacks or has in another shape."""
     for name, value in arguments.items():
         here = f"{path}{name}"
-        if here in ONLY_THERE:
+        if here in API_ONLY:
             continue
         if name not in shape:
             yield here
         elif isinstance(shape[name], list):
             for item in value.data if isinstance(value.data, tuple) else ({here: None},):
                 if isinstance(shape[name][0], dict):
-                    yield from unlike(item.data, shape[name][0], f"{here}.")
+                    yield from schema_mismatches(item.data, shape[name][0], f"{here}.")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", sorted(CASES))
 def test_every_answer_becomes_the_arguments_that_the_provider_has(case: str) -> None:
-    made = CASES[case]()
+    resource = CASES[case]()
 
-    assert set(unlike(made.arguments, SHAPES[made.type])) == set()
-    assert made.arguments
-    assert made.anchor == ORIGIN
+    assert set(schema_mismatches(resource.arguments, SHAPES[resource.type])) == set()
+    assert resource.arguments
+    assert resource.anchor == ORIGIN
 
 
-def described(**more: Any) -> dict[str, Any]:
+def cluster_info(**more: Any) -> dict[str, Any]:
     return {
         "ClusterArn": ARN,
         "ClusterName": "orders",
@@ -144,18 +147,18 @@ def described(**more: Any) -> dict[str, Any]:
 
 
 def test_a_provisioned_cluster() -> None:
-    made = api.cluster(described(), ORIGIN)
+    resource = api.cluster(cluster_info(), ORIGIN)
 
-    assert made.type == "aws_msk_cluster"
-    assert made.address == "aws_msk_cluster.orders"
-    assert made.identities == (ARN, "orders")
-    assert plain(made.value("number_of_broker_nodes")) == 3
-    assert plain(made.value("kafka_version")) == "3.8.x"
-    assert plain(made.value("configuration_info", "revision")) == 4
-    assert plain(made.value("client_authentication", "sasl", "iam")) is True
-    assert not made.has("client_authentication", "tls")
-    place = made.value("number_of_broker_nodes").origins[0]
-    assert place == ORIGIN._replace(logical="eu-west-1.orders.NumberOfBrokerNodes")
+    assert resource.type == "aws_msk_cluster"
+    assert resource.address == "aws_msk_cluster.orders"
+    assert resource.identities == (ARN, "orders")
+    assert plain(resource.value("number_of_broker_nodes")) == 3
+    assert plain(resource.value("kafka_version")) == "3.8.x"
+    assert plain(resource.value("configuration_info", "revision")) == 4
+    assert plain(resource.value("client_authentication", "sasl", "iam")) is True
+    assert not resource.has("client_authentication", "tls")
+    origin = resource.value("number_of_broker_nodes").origins[0]
+    assert origin == ORIGIN._replace(logical="eu-west-1.orders.NumberOfBrokerNodes")
 
 
 @pytest.mark.parametrize(
@@ -163,22 +166,24 @@ def test_a_provisioned_cluster() -> None:
     [({KEY: "CUSTOMER"}, "known"), ({KEY: "AWS"}, "absent"), ({}, "unknown"), (None, "unknown")],
 )
 def test_detects_key_owner(keys: dict[str, str] | None, expected: str) -> None:
-    value = api.cluster(described(), ORIGIN, keys).value(
+    value = api.cluster(cluster_info(), ORIGIN, keys).value(
         "encryption_info", "encryption_at_rest_kms_key_arn"
     )
 
-    told = {"known": value.is_known, "absent": value.is_absent, "unknown": value.is_unknown}
-    assert [name for name, holds in told.items() if holds] == [expected]
+    states = {"known": value.is_known, "absent": value.is_absent, "unknown": value.is_unknown}
+    assert [name for name, holds in states.items() if holds] == [expected]
 
 
 def test_default_msk_configuration_produces_no_resource() -> None:
-    made = api.cluster(described(CurrentBrokerSoftwareInfo={"KafkaVersion": "3.8.x"}), ORIGIN)
+    resource = api.cluster(
+        cluster_info(CurrentBrokerSoftwareInfo={"KafkaVersion": "3.8.x"}), ORIGIN
+    )
 
-    assert made.value("configuration_info").is_absent
+    assert resource.value("configuration_info").is_absent
 
 
 def test_a_serverless_cluster() -> None:
-    made = api.cluster(
+    resource = api.cluster(
         {
             "ClusterArn": ARN,
             "ClusterName": "orders",
@@ -191,9 +196,9 @@ def test_a_serverless_cluster() -> None:
         ORIGIN,
     )
 
-    assert made.type == "aws_msk_serverless_cluster"
-    assert plain(made.value("vpc_config", "security_group_ids")) == ["sg-1"]
-    assert plain(made.value("client_authentication", "sasl", "iam", "enabled")) is True
+    assert resource.type == "aws_msk_serverless_cluster"
+    assert plain(resource.value("vpc_config", "security_group_ids")) == ["sg-1"]
+    assert plain(resource.value("client_authentication", "sasl", "iam", "enabled")) is True
 
 
 def test_properties_and_topics_are_decoded() -> None:
@@ -218,7 +223,7 @@ def test_properties_and_topics_are_decoded() -> None:
 
 
 def test_each_range_of_a_security_group_is_a_rule() -> None:
-    made = api.security_group(
+    resource = api.security_group(
         {
             "GroupId": "sg-1",
             "GroupName": "kafka",
@@ -235,7 +240,7 @@ def test_each_range_of_a_security_group_is_a_rule() -> None:
         ORIGIN,
     )
 
-    assert [plain(block) for block in made.blocks("ingress")] == [
+    assert [plain(block) for block in resource.blocks("ingress")] == [
         {"protocol": "tcp", "from_port": 9094, "to_port": 9098, "cidr_blocks": ["0.0.0.0/0"]},
         {"protocol": "tcp", "from_port": 9094, "to_port": 9098, "security_groups": ["sg-2"]},
     ]

@@ -1,11 +1,11 @@
-"""Confluent Cloud, Aiven, unsupported services, and Kafka's own Terraform provider."""
+"""Findings for Confluent Cloud, Aiven, unsupported services and the Mongey/kafka provider."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from cloud_stacks import only, ref, stack
+from cloud_stacks import only_cluster, ref, stack
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Value, unknown
@@ -24,9 +24,9 @@ vocabulary.load()
 GUARDED = {"prevent_destroy": Value(True)}
 
 
-def rules(cluster: Cluster) -> set[str]:
-    judgement = evaluation.evaluate([cluster], catalogue.load((), (), ()), "production")
-    return {finding.rule.id for finding in judgement.findings}
+def rule_ids(cluster: Cluster) -> set[str]:
+    result = evaluation.evaluate([cluster], catalogue.load((), (), ()), "production")
+    return {finding.rule.id for finding in result.findings}
 
 
 def confluent(**changes: Any) -> tuple[str, str, dict[str, Any]]:
@@ -42,7 +42,7 @@ def confluent(**changes: Any) -> tuple[str, str, dict[str, Any]]:
 
 class TestConfluentCloud:
     def test_dedicated_cluster_on_private_network_passes(self) -> None:
-        assert rules(only(stack(confluent()))) == set()
+        assert rule_ids(only_cluster(stack(confluent()))) == set()
 
     def test_topics_have_three_replicas_and_min_isr_two(self) -> None:
         topic = (
@@ -54,8 +54,8 @@ class TestConfluentCloud:
                 "config": {"retention.ms": "86400000"},
             },
         )
-        (made,) = only(stack(confluent(), topic)).declared_topics
-        assert (replication_factor(made).data, min_isr(made).data) == (3, 2)
+        (declared,) = only_cluster(stack(confluent(), topic)).declared_topics
+        assert (replication_factor(declared).data, min_isr(declared).data) == (3, 2)
 
     def test_topic_with_unknown_name_uses_its_resource_address(self) -> None:
         topic = (
@@ -66,28 +66,28 @@ class TestConfluentCloud:
                 "topic_name": unknown(verbatim("each.key is not known")),
             },
         )
-        cluster = only(stack(confluent(), topic))
-        (made,) = cluster.declared_topics
-        assert (made.name, str(made.unnamed)) == (
+        cluster = only_cluster(stack(confluent(), topic))
+        (declared,) = cluster.declared_topics
+        assert (declared.name, str(declared.unnamed)) == (
             'confluent_kafka_topic.each["a b"]',
             "each.key is not known",
         )
-        assert "topic-definition-invalid" not in rules(cluster)
+        assert "topic-definition-invalid" not in rule_ids(cluster)
 
     def test_one_zone(self) -> None:
-        cluster = only(stack(confluent(availability="SINGLE_ZONE")))
+        cluster = only_cluster(stack(confluent(availability="SINGLE_ZONE")))
         assert zone_count(cluster).data == 1
-        assert "brokers-in-too-few-zones" in rules(cluster)
+        assert "brokers-in-too-few-zones" in rule_ids(cluster)
 
-    def test_clients_always_log_in_over_tls(self) -> None:
-        (node,) = only(stack(confluent())).nodes
-        assert [each.protocol.data for each in listeners(node)] == ["SASL_SSL"]
+    def test_clients_always_authenticate_over_tls(self) -> None:
+        (node,) = only_cluster(stack(confluent())).nodes
+        assert [listener.protocol.data for listener in listeners(node)] == ["SASL_SSL"]
 
     def test_a_basic_cluster(self) -> None:
         changed = confluent(basic=[{}], dedicated=[], network=[])
-        assert {"cc-basic-cluster", "cc-public-endpoint"} <= rules(only(stack(changed)))
+        assert {"cc-basic-cluster", "cc-public-endpoint"} <= rule_ids(only_cluster(stack(changed)))
 
-    def test_acls_in_kafkas_own_words(self) -> None:
+    def test_acl_fields_are_converted_to_kafka_terms(self) -> None:
         principal = unknown(verbatim("it is known after apply")).with_known_part(
             "User:${confluent_service_account.app.id}"
         )
@@ -105,20 +105,20 @@ class TestConfluentCloud:
                 "permission": "ALLOW",
             },
         )
-        (made,) = only(stack(confluent(), entry)).acls
-        assert made.resource_type.data == "transactional_id"
-        assert (made.pattern.data, made.operation.data, made.permission.data) == (
+        (acl,) = only_cluster(stack(confluent(), entry)).acls
+        assert acl.resource_type.data == "transactional_id"
+        assert (acl.pattern.data, acl.operation.data, acl.permission.data) == (
             "prefixed",
             "write",
             "allow",
         )
-        assert made.principal.data == "User:${confluent_service_account.app.id}"
+        assert acl.principal.data == "User:${confluent_service_account.app.id}"
 
     def test_resources_of_an_external_cluster(self) -> None:
         topic = ("confluent_kafka_topic", "orders", {"topic_name": "orders"})
-        cluster = only(stack(topic))
+        cluster = only_cluster(stack(topic))
         assert cluster.nodes == ()
-        assert rules(cluster) == set()
+        assert rule_ids(cluster) == set()
 
 
 class TestKafkaProvider:
@@ -140,9 +140,9 @@ class TestKafkaProvider:
                 "acl_permission_type": "Allow",
             },
         )
-        cluster = only(stack(topic, entry))
-        assert [each.name for each in cluster.acls] == ["allow User:* all topic *"]
-        assert "replication-factor-below-two" in rules(cluster)
+        cluster = only_cluster(stack(topic, entry))
+        assert [acl.name for acl in cluster.acls] == ["allow User:* all topic *"]
+        assert "replication-factor-below-two" in rule_ids(cluster)
 
     def test_a_users_password(self) -> None:
         user = (
@@ -150,7 +150,7 @@ class TestKafkaProvider:
             "app",
             {"username": "app", "password": "hunter2horse"},
         )
-        assert "secret-in-plaintext" in rules(only(stack(user)))
+        assert "secret-in-plaintext" in rule_ids(only_cluster(stack(user)))
 
 
 def test_aiven() -> None:
@@ -180,13 +180,13 @@ def test_aiven() -> None:
             "config": [{"min_insync_replicas": "3"}],
         },
     )
-    cluster = only(stack(service, topic))
-    assert {"min-isr-blocks-writes", "auto-create-topics-enabled"} == rules(cluster)
+    cluster = only_cluster(stack(service, topic))
+    assert {"min-isr-blocks-writes", "auto-create-topics-enabled"} == rule_ids(cluster)
     assert cluster.nodes[0].version.data == "4.0"
 
 
 @pytest.mark.parametrize(
-    ("asked", "refused"),
+    ("user_config", "is_rejected"),
     [
         ({"tiered_storage": [{"enabled": True}]}, False),
         ({"tiered_storage": [{"enabled": False}]}, True),
@@ -194,8 +194,10 @@ def test_aiven() -> None:
         ({}, False),
     ],
 )
-def test_aiven_brings_the_brokers_remote_storage(asked: dict[str, Any], refused: bool) -> None:
-    config = {"kafka_version": "3.9", **asked}
+def test_aiven_brings_the_brokers_remote_storage(
+    user_config: dict[str, Any], is_rejected: bool
+) -> None:
+    config = {"kafka_version": "3.9", **user_config}
     service = ("aiven_kafka", "orders", {"service_name": "orders", "kafka_user_config": [config]})
     topic = (
         "aiven_kafka_topic",
@@ -208,9 +210,9 @@ def test_aiven_brings_the_brokers_remote_storage(asked: dict[str, Any], refused:
             "config": [{"remote_storage_enable": True}],
         },
     )
-    found = rules(only(stack(service, topic)))
+    found = rule_ids(only_cluster(stack(service, topic)))
     assert "invalid-value" not in found
-    assert ("topic-definition-invalid" in found) is refused
+    assert ("topic-definition-invalid" in found) is is_rejected
 
 
 def topics_by_cluster(found: Stack) -> dict[str, list[str]]:
@@ -258,7 +260,7 @@ def test_every_cluster_type_passes_the_prefilter_and_has_a_reader(kind: str) -> 
 
 @pytest.mark.parametrize("key", ["diskless_enable", "inkless_enable"])
 @pytest.mark.parametrize(
-    ("kept", "judged"),
+    ("diskless", "is_reported"),
     [
         (True, False),
         (False, True),
@@ -266,10 +268,11 @@ def test_every_cluster_type_passes_the_prefilter_and_has_a_reader(kind: str) -> 
         (None, True),
     ],
 )
-def test_diskless_topic_may_have_one_replica(key: str, kept: Any, judged: bool) -> None:
+def test_diskless_topic_may_have_one_replica(key: str, diskless: Any, is_reported: bool) -> None:
     topic = {"topic_name": "clicks", "partitions": 6, "replication": 1}
-    if kept is not None:
-        topic["config"] = [{key: kept}]
+    if diskless is not None:
+        topic["config"] = [{key: diskless}]
     assert (
-        "replication-factor-below-two" in rules(only(stack(("aiven_kafka_topic", "clicks", topic))))
-    ) is judged
+        "replication-factor-below-two"
+        in rule_ids(only_cluster(stack(("aiven_kafka_topic", "clicks", topic))))
+    ) is is_reported

@@ -1,4 +1,4 @@
-"""Outputs that list brokers, topics or clusters as objects, and shortened documents."""
+"""Stack outputs with lists of brokers, topics or clusters, and abridged plans and exports."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from stack_outputs import CONFLUENT, arn, audit, terraform, with_status
+from stack_outputs import CONFLUENT, arn, audit_outputs, audit_stdin, terraform, with_status
 from transcripts import output_of
 
 from kafkalint.engine.requirements import Status
@@ -59,14 +59,14 @@ def with_topic(**topic: object) -> Values:
     ],
 )
 def test_statuses(values: Values, met: str, not_met: str) -> None:
-    report = audit("-", terraform(values))
+    report = audit_stdin(terraform(values))
 
     assert with_status(report, Status.MET) == set(met.split())
     assert with_status(report, Status.NOT_MET) == set(not_met.split())
 
 
 def test_topic_lowers_min_isr_in_confluent_cloud() -> None:
-    report = audit("-", terraform({"endpoint": CONFLUENT, **with_topic(min_isr=1)}))
+    report = audit_stdin(terraform({"endpoint": CONFLUENT, **with_topic(min_isr=1)}))
 
     assert with_status(report, Status.NOT_MET) == {"min-isr"}
 
@@ -75,7 +75,7 @@ def test_parallel_map_of_arns_has_the_same_clusters() -> None:
     arns = {"a": arn("orders"), "b": arn("payments")}
     clusters = {"a": {"broker_count": 2}, "b": {"broker_count": 6}}
 
-    report = audit("-", terraform({"arns": arns, "kafka_clusters": clusters}))
+    report = audit_stdin(terraform({"arns": arns, "kafka_clusters": clusters}))
 
     sizes = {cluster.name: cluster.managed.brokers.data for cluster in report.clusters}
     assert sizes == {"orders": 2, "payments": 6}
@@ -84,7 +84,7 @@ def test_parallel_map_of_arns_has_the_same_clusters() -> None:
 def test_each_member_is_a_cluster_with_the_name_of_its_key() -> None:
     clusters = {"orders": {"broker_count": 1}, "payments": {"broker_count": 3}}
 
-    report = audit("-", terraform({"kafka_clusters": clusters}))
+    report = audit_stdin(terraform({"kafka_clusters": clusters}))
 
     sizes = {cluster.name: cluster.layout.brokers.data for cluster in report.clusters}
     assert sizes == {"orders": 1, "payments": 3}
@@ -102,9 +102,9 @@ def test_each_member_is_a_cluster_with_the_name_of_its_key() -> None:
     ],
 )
 def test_other_collections_are_no_cluster(values: Values) -> None:
-    Path("outputs.json").write_text(terraform({"kafka_user": "app", **values}))
+    files = {"outputs.json": terraform({"kafka_user": "app", **values})}
 
-    assert not audit().clusters
+    assert not audit_outputs(files).clusters
 
 
 @pytest.mark.parametrize(
@@ -152,13 +152,16 @@ EXPORTED = {
 def test_shortened_document_is_checked(document: Values) -> None:
     Path("stack.json").write_text(json.dumps(document))
 
-    for report in (audit(), audit("stack.json"), audit("-", json.dumps(document))):
+    for report in (
+        audit_outputs(),
+        audit_outputs(path="stack.json"),
+        audit_stdin(json.dumps(document)),
+    ):
         assert "quorum" in with_status(report, Status.NOT_MET)
 
 
 def test_plan_with_only_changes_is_not_checked() -> None:
-    Path("plan.json").write_text(json.dumps({"resource_changes": [RESOURCE]}))
 
-    (notice,) = audit().notices
+    (notice,) = audit_outputs({"plan.json": json.dumps({"resource_changes": [RESOURCE]})}).notices
 
     assert notice.find("terraform.shortened-plan")

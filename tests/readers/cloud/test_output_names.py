@@ -1,22 +1,32 @@
-"""Outputs that count because of their name, such as `broker_count`."""
+"""Stack outputs that kafkalint recognises by their name, such as `broker_count`."""
 
 from __future__ import annotations
 
 import json
 import runpy
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from stack_outputs import CONFLUENT, SERVERLESS, arn, audit, hosts, terraform, with_status
+from directories import Tree
+from invocation import Cli, run_cli
+from stack_outputs import (
+    CONFLUENT,
+    SERVERLESS,
+    arn,
+    audit_outputs,
+    audit_stdin,
+    hosts,
+    terraform,
+    with_status,
+)
 
-from kafkalint.cli import run
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
+pytestmark = pytest.mark.usefixtures("tree")
+
 Values = Mapping[str, object]
 
 IPS = ["10.4.1.7", "10.4.2.7", "10.4.3.7"]
@@ -41,13 +51,8 @@ min.insync.replicas=2
 """
 
 
-@pytest.fixture(autouse=True)
-def empty_directory(tree: Tree) -> None:
-    tree({})
-
-
 def ignored(report: Report) -> set[str]:
-    """Return the names in the notices about outputs that were not used."""
+    """Return the names of the outputs that the notices report as not used."""
     names = set()
     for notice in report.notices:
         assert notice.kind == "skipped"
@@ -58,15 +63,14 @@ def ignored(report: Report) -> set[str]:
 
 
 def assert_result(values: Values, met: str, not_met: str, not_used: str = "") -> None:
-    report = audit("-", terraform(values))
+    report = audit_stdin(terraform(values))
     assert with_status(report, Status.MET) == set(met.split())
     assert with_status(report, Status.NOT_MET) == set(not_met.split())
     assert ignored(report) == set(not_used.split())
 
 
-def requirements(capsys: Capture, *arguments: str) -> dict[str, dict[str, str]]:
-    run(["check", "--format=json", *arguments])
-    (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+def requirements() -> dict[str, dict[str, str]]:
+    (cluster,) = run_cli("check", "--format=json").json["clusters"]
     return {row["id"]: row for row in cluster["requirements"]}
 
 
@@ -167,7 +171,7 @@ def test_names_complete_an_msk_cluster(
 
 @pytest.mark.parametrize("values", [{"multi_az": False}, {"broker_count": 4, "azs": ZONES}])
 def test_names_do_not_prove_that_msk_rejects_a_cluster(values: Values) -> None:
-    report = audit("-", terraform({**MSK, **values}))
+    report = audit_stdin(terraform({**MSK, **values}))
     assert [finding.name for finding in report.findings if finding.impact == "broken"] == []
 
 
@@ -187,7 +191,7 @@ def test_other_names_and_types_say_nothing(values: Values, not_used: str) -> Non
     assert_result({**MSK, **values}, "storage", "", not_used)
 
 
-class TestWhere:
+class TestEnclosingObject:
     @pytest.mark.parametrize(
         "key", ["kafka", "mskCluster", "cluster_info", "kafka-security-config", "settings"]
     )
@@ -197,7 +201,7 @@ class TestWhere:
     @pytest.mark.parametrize("config", ["min.insync.replicas=1", {"min.insync.replicas": 1}])
     def test_config_in_an_object_called_kafka_holds_properties(self, config: object) -> None:
         assert_result({"kafka": {"config": config}}, "", "min-isr")
-        assert not audit("-", terraform({"cluster": {"config": config}})).clusters
+        assert not audit_stdin(terraform({"cluster": {"config": config}})).clusters
 
     def test_config_of_kafka_may_hold_names_instead(self) -> None:
         assert_result({"kafka": {"config": {"broker_count": 1}}}, "", "quorum zones")
@@ -217,14 +221,14 @@ class TestWhere:
             "summary": {"cluster_name": "west", "broker_count": 2},
             "replication_factor": 1,
         }
-        report = audit("-", terraform(values))
+        report = audit_stdin(terraform(values))
         violations = {(x.cluster.name, name) for x in report.findings for name in x.requirements}
         assert violations == {("east", "min-isr"), ("west", "quorum"), ("west", "zones")}
         assert ignored(report) == {"replication_factor"}
 
     def test_object_with_another_name_is_another_cluster(self) -> None:
         values = {**MSK, "kafka_info": {"cluster_name": "legacy", "broker_count": 1}}
-        report = audit("-", terraform(values))
+        report = audit_stdin(terraform(values))
         assert {cluster.name for cluster in report.clusters} == {"parcel-scans", "legacy"}
         assert {finding.cluster.name for finding in report.findings} == {"legacy"}
 
@@ -238,7 +242,7 @@ class TestWhere:
         ],
     )
     def test_names_do_not_count_for_a_platform_that_fixes_them(self, cluster: object) -> None:
-        report = audit("-", terraform({"bus": cluster, "kafka_replication_factor": 1}))
+        report = audit_stdin(terraform({"bus": cluster, "kafka_replication_factor": 1}))
         assert not report.findings
         assert ignored(report) == {"kafka_replication_factor"}
 
@@ -251,12 +255,12 @@ class TestWhere:
         ],
     )
     def test_names_do_not_count_for_an_unknown_platform(self, address: str) -> None:
-        report = audit("-", terraform({"kafka_bootstrap": address, "kafka_broker_count": 1}))
+        report = audit_stdin(terraform({"kafka_bootstrap": address, "kafka_broker_count": 1}))
         assert not report.clusters
         assert ignored(report) == {"kafka_broker_count"}
 
 
-class TestWhose:
+class TestOutputsOfOtherServices:
     @pytest.mark.parametrize(
         ("values", "not_met", "not_used"),
         [
@@ -282,7 +286,7 @@ class TestWhose:
         assert_result({**MSK, **values}, "storage", not_met, not_used)
 
     def test_notice_suggests_a_name_in_the_same_style(self) -> None:
-        report = audit("-", json.dumps({**MSK, "rabbitmqUrl": "x", "brokerCount": 1}))
+        report = audit_stdin(json.dumps({**MSK, "rabbitmqUrl": "x", "brokerCount": 1}))
         assert [notice.message for notice in report.notices] == [
             "not used: brokerCount (may belong to rabbitmqUrl; call it kafkaBrokerCount)"
         ]
@@ -336,7 +340,7 @@ def test_stronger_evidence_outranks_names_on_msk(
 def test_stronger_evidence_outranks_self_managed_names(
     values: Values, met: str, not_met: str, not_used: str
 ) -> None:
-    report = audit("-", terraform({"kafka_replication_factor": 3, "kafka": values}))
+    report = audit_stdin(terraform({"kafka_replication_factor": 3, "kafka": values}))
     assert with_status(report, Status.MET) == {"replication", *met.split()}
     assert with_status(report, Status.NOT_MET) == set(not_met.split())
     assert ignored(report) == {f"kafka.{name}" for name in not_used.split()}
@@ -353,15 +357,15 @@ class TestWithoutAnIdentifier:
             {"kafka_ips": IPS, "zookeeper_count": 1},
         ],
     )
-    def test_names_about_kafka_form_a_cluster(self, tree: Tree, values: Values) -> None:
-        tree({"outputs.json": json.dumps(values)})
-        assert [cluster.platform for cluster in audit().clusters] == ["vm"]
+    def test_names_about_kafka_form_a_cluster(self, values: Values) -> None:
+        files = {"outputs.json": json.dumps(values)}
+        assert [cluster.platform for cluster in audit_outputs(files).clusters] == ["vm"]
 
     @pytest.mark.parametrize("values", [{"kafka_broker_ips": IPS}, {"kafkaBrokerCount": 3}])
     def test_three_brokers_alone_are_a_cluster_with_unknown_requirements(
         self, values: Values
     ) -> None:
-        report = audit("-", terraform(values))
+        report = audit_stdin(terraform(values))
         assert with_status(report, Status.UNKNOWN) == set(REQUIREMENT_IDS)
         assert not ignored(report)
 
@@ -377,36 +381,33 @@ class TestWithoutAnIdentifier:
             {"pulsar_url": "x", "broker_count": 1, "replication_factor": 1},
         ],
     )
-    def test_other_names_leave_the_audit_incomplete(
-        self, tree: Tree, capsys: Capture, values: Values
-    ) -> None:
-        tree({"outputs.json": terraform(values)})
-        assert run(["check", "--format=json"]) == 3
-        report = json.loads(capsys.readouterr().out)
+    def test_other_names_leave_the_audit_incomplete(self, cli: Cli, values: Values) -> None:
+        result = cli("check", "--format=json", files={"outputs.json": terraform(values)})
+
+        assert result.status == 3
+        report = result.json
         assert not report["clusters"]
         assert any("docs/reference/outputs.md" in x["message"] for x in report["notices"])
 
-    def test_value_alone_is_an_envelope_only_in_requested_files(self, tree: Tree) -> None:
+    def test_value_alone_is_an_envelope_only_in_requested_files(self) -> None:
         content = json.dumps({"kafka_broker_count": {"value": 1}})
-        tree({"settings.json": content})
-        assert not audit().clusters
-        assert with_status(audit("settings.json"), Status.NOT_MET) == {"quorum", "zones"}
+        assert not audit_outputs({"settings.json": content}).clusters
+        report = audit_outputs(path="settings.json")
+        assert with_status(report, Status.NOT_MET) == {"quorum", "zones"}
 
 
 class TestReport:
-    def test_evidence_cites_names(self, tree: Tree, capsys: Capture) -> None:
+    def test_evidence_cites_names(self, tree: Tree) -> None:
         values = {"kafkaReplicationFactor": 2, "kafkaTlsEnabled": True, "kafkaAcls": False}
         tree({"outputs.json": json.dumps(values)})
-        rows = requirements(capsys)
+        rows = requirements()
         assert rows["tls"]["evidence"] == "stated by `kafkaTlsEnabled`"
         assert "kafkaReplicationFactor" in rows["replication"]["evidence"]
         assert "kafkaReplicationFactor" in rows["min-isr"]["evidence"]
         assert "kafkaAcls" in rows["acls"]["evidence"]
 
     @pytest.mark.parametrize("start", [MSK, {"kafka_tls": True}])
-    def test_following_the_hints_decides_the_requirements(
-        self, tree: Tree, capsys: Capture, start: Values
-    ) -> None:
+    def test_following_the_hints_decides_the_requirements(self, tree: Tree, start: Values) -> None:
         answers = {
             "kafka_broker_count": 6,
             "kafka_controller_count": 3,
@@ -421,25 +422,23 @@ class TestReport:
             "kafka_server_properties": "log.dirs=/srv/kafka",
         }
         tree({"outputs.json": terraform(start)})
-        hints = " ".join(row["hint"] or "" for row in requirements(capsys).values())
+        hints = " ".join(row["hint"] or "" for row in requirements().values())
         added = {name: value for name, value in answers.items() if f"`{name}`" in hints}
-        tree({"outputs.json": terraform({**start, **added})})
-        report = audit()
+        report = audit_outputs({"outputs.json": terraform({**start, **added})})
         assert with_status(report, Status.UNKNOWN) == {"monitoring"}
         assert not report.findings
         assert not report.notices
 
-    def test_hint_refers_to_a_sensitive_address(self, tree: Tree, capsys: Capture) -> None:
+    def test_hint_refers_to_a_sensitive_address(self, tree: Tree) -> None:
         values = {"kafka_bootstrap": "heron.corp.test:9092", "min_isr": 1}
         tree({"outputs.json": terraform(values, sensitive=True)})
-        hint = requirements(capsys)["quorum"]["hint"]
+        hint = requirements()["quorum"]["hint"]
         assert "live --bootstrap $(terraform output -raw kafka_bootstrap)" in hint
         assert "show -json" not in hint
 
-    def test_verbose_lists_other_outputs_by_name(self, tree: Tree, capsys: Capture) -> None:
-        tree({"outputs.json": terraform({**MSK, "min_isr": 2, "login": "heron"})})
-        run(["check", "--verbose"])
-        log = capsys.readouterr().err
+    def test_verbose_lists_other_outputs_by_name(self, cli: Cli) -> None:
+        files = {"outputs.json": terraform({**MSK, "min_isr": 2, "login": "heron"})}
+        log = cli("check", "--verbose", files=files).stderr
         assert "outputs.json: other outputs: login\n" in log
         assert "heron" not in log
 
@@ -458,39 +457,39 @@ class TestSeveralFiles:
             ([arn(), hosts(9098)], hosts(9098).replace("w8r2kd", "k3m9xa"), 2),
         ],
     )
-    def test_files_join_by_arn_or_hosts(
-        self, tree: Tree, one: object, other: object, clusters: int
-    ) -> None:
-        tree({"a.json": terraform({"bus": one}), "b.json": terraform({"bus": other})})
-        assert len(audit().clusters) == clusters
+    def test_files_join_by_arn_or_hosts(self, one: object, other: object, clusters: int) -> None:
+        files = {"a.json": terraform({"bus": one}), "b.json": terraform({"bus": other})}
+        assert len(audit_outputs(files).clusters) == clusters
 
-    def test_files_of_different_environments_stay_separate(self, tree: Tree) -> None:
-        tree({"dev/a.json": terraform(MSK), "prod/a.json": terraform({"bus": hosts(9098)})})
-        assert len(audit().clusters) == 2
+    def test_files_of_different_environments_stay_separate(self) -> None:
+        files = {"dev/a.json": terraform(MSK), "prod/a.json": terraform({"bus": hosts(9098)})}
+        assert len(audit_outputs(files).clusters) == 2
 
     @pytest.mark.parametrize("name", ["broker_count", "number_of_broker_nodes"])
-    def test_what_files_state_differently_is_unknown(self, tree: Tree, name: str) -> None:
+    def test_what_files_state_differently_is_unknown(self, name: str) -> None:
         one = terraform({**MSK, name: 2, "min_isr": 2})
         other = terraform({**MSK, name: 3, "replication_factor": 3})
-        tree({"a.json": one, "b.json": other})
-        report = audit()
+        report = audit_outputs({"a.json": one, "b.json": other})
         assert with_status(report, Status.MET) == {"storage", "replication", "min-isr"}
         assert not report.findings
         assert ignored(report) == {name}
 
-    def test_third_file_does_not_settle_a_difference(self, tree: Tree) -> None:
+    def test_third_file_does_not_settle_a_difference(self) -> None:
         counts = {"a.json": 2, "b.json": 3, "c.json": 2}
-        tree({path: terraform({**MSK, "number_of_broker_nodes": n}) for path, n in counts.items()})
-        report = audit()
+        files = {
+            path: terraform({**MSK, "number_of_broker_nodes": n}) for path, n in counts.items()
+        }
+        report = audit_outputs(files)
         assert not report.findings
         assert ignored(report) == {"number_of_broker_nodes"}
 
-    def test_configuration_joins_from_another_file(self, tree: Tree) -> None:
+    def test_configuration_joins_from_another_file(self) -> None:
         configuration = arn().replace(":cluster/", ":configuration/")
         cluster = {"arn": arn(), "configuration_info": {"arn": configuration}}
         exported = {"arn": configuration, "server_properties": "min.insync.replicas=1"}
-        tree({"a.json": terraform({"bus": cluster}), "b.json": terraform({"settings": exported})})
-        report = audit()
+        report = audit_outputs(
+            {"a.json": terraform({"bus": cluster}), "b.json": terraform({"settings": exported})}
+        )
         assert with_status(report, Status.NOT_MET) == {"min-isr"}
         assert not report.texts
         assert not report.notices
@@ -498,14 +497,14 @@ class TestSeveralFiles:
     def test_configuration_alone_is_no_cluster(self) -> None:
         configuration = arn().replace(":cluster/", ":configuration/")
         values = {"configuration_arn": configuration, "server_properties": "min.insync.replicas=1"}
-        report = audit("-", terraform(values))
+        report = audit_stdin(terraform(values))
         assert not report.clusters
         assert ignored(report) == {"server_properties"}
 
-    def test_declared_file_is_not_discovered_again(self, tree: Tree) -> None:
+    def test_declared_file_is_not_discovered_again(self) -> None:
         declaration = "clusters: {scans: {path: b.json}}"
-        tree({"a.json": terraform(MSK), "b.json": terraform(MSK), ".kafkalint.yaml": declaration})
-        assert [cluster.id for cluster in audit().clusters] == ["scans"]
+        files = {"a.json": terraform(MSK), "b.json": terraform(MSK), ".kafkalint.yaml": declaration}
+        assert [cluster.id for cluster in audit_outputs(files).clusters] == ["scans"]
 
     @pytest.mark.parametrize(
         ("address", "readers"),
@@ -517,17 +516,17 @@ class TestSeveralFiles:
         ],
     )
     def test_broker_file_replaces_outputs_with_its_address(
-        self, tree: Tree, address: Values, readers: list[str]
+        self, address: Values, readers: list[str]
     ) -> None:
         broker = "broker.id=1\nlisteners=PLAINTEXT://10.4.1.7:9092,SSL://localhost:9093\n"
-        tree({"server.properties": broker, "outputs.json": terraform({**address, "min_isr": 1})})
-        assert sorted(cluster.source.reader for cluster in audit().clusters) == readers
+        files = {"server.properties": broker, "outputs.json": terraform({**address, "min_isr": 1})}
+        assert sorted(cluster.source.reader for cluster in audit_outputs(files).clusters) == readers
 
-    def test_self_managed_outputs_join_by_address(self, tree: Tree) -> None:
+    def test_self_managed_outputs_join_by_address(self) -> None:
         one = terraform({"kafka_ips": IPS, "min_isr": 2})
         other = terraform({"kafka_brokers": f"{IPS[0]}:9094", "kafka_replication_factor": 3})
-        tree({"a.json": one, "b.json": other})
-        assert with_status(audit(), Status.MET) == {"replication", "min-isr"}
+        files = {"a.json": one, "b.json": other}
+        assert with_status(audit_outputs(files), Status.MET) == {"replication", "min-isr"}
 
 
 INSECURE_PROPERTIES = (
@@ -543,8 +542,8 @@ class TestSensitiveOutputs:
     @pytest.mark.parametrize("properties", [SECURE_PROPERTIES, INSECURE_PROPERTIES])
     def test_properties_decide_the_same(self, properties: str) -> None:
         values = {"server_properties": properties, "kafka_ips": IPS, "kafka_zones": ZONES}
-        public = audit("-", terraform(values))
-        sensitive = audit("-", terraform(values, sensitive=True))
+        public = audit_stdin(terraform(values))
+        sensitive = audit_stdin(terraform(values, sensitive=True))
         for status in Status:
             assert with_status(sensitive, status) == with_status(public, status)
 
@@ -578,13 +577,16 @@ class TestSensitiveOutputs:
             },
         ],
     )
-    def test_no_format_prints_their_text(self, tree: Tree, capsys: Capture, values: Values) -> None:
+    def test_no_format_prints_their_text(self, tree: Tree, cli: Cli, values: Values) -> None:
         tree({"outputs.json": terraform(values, sensitive=True)})
         formats = ("text", "json", "sarif", "markdown", "html")
         options = [f"--format={name}={name}.report" for name in formats]
         options += ["--full", "--edits", "--pedantic", "--show=passed,unknown", "--verbose"]
-        assert run(["check", *options]) in (0, 1)
-        texts = [*capsys.readouterr(), *(Path(f"{name}.report").read_text() for name in formats)]
+        result = cli("check", *options)
+
+        assert result.status in (0, 1)
+        reports = [Path(f"{name}.report").read_text() for name in formats]
+        texts = [result.stdout, result.stderr, *reports]
         lines = "\n".join(texts).lower().splitlines()
         assert [line for line in lines if "heron" in line or "egret" in line] == []
 

@@ -1,20 +1,29 @@
-"""`terraform output -json` and `pulumi stack output --json`."""
+"""Audits of the JSON that `terraform output` and `pulumi stack output` print."""
 
 from __future__ import annotations
 
 import json
-import subprocess
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from stack_outputs import CONFLUENT, SERVERLESS, arn, audit, hosts, terraform, with_status
+from directories import Tree, commit, git
+from invocation import Cli
+from stack_outputs import (
+    CONFLUENT,
+    SERVERLESS,
+    arn,
+    audit_outputs,
+    audit_stdin,
+    hosts,
+    terraform,
+    with_status,
+)
 
-from kafkalint.cli import run
 from kafkalint.engine.requirements import Status
 
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 CONFIGURATION = {
     "arn": arn().replace(":cluster/", ":configuration/"),
@@ -47,11 +56,6 @@ resource "aws_msk_cluster" "this" {
 }
 """
 PROVIDED = "quorum replication min-isr tls authentication acls"
-
-
-@pytest.fixture(autouse=True)
-def empty_directory(tree: Tree) -> None:
-    tree({})
 
 
 @pytest.mark.slow
@@ -116,7 +120,7 @@ def test_values_decide_only_what_they_prove(
     met: str,
     not_met: str,
 ) -> None:
-    report = audit("-", write(values))
+    report = audit_stdin(write(values))
     assert with_status(report, Status.MET) == {"storage", *met.split()}
     assert with_status(report, Status.NOT_MET) == set(not_met.split())
     for notice in report.notices:
@@ -136,7 +140,7 @@ def test_values_decide_only_what_they_prove(
     ],
 )
 def test_omitted_arguments_are_not_reported_as_missing(value: object) -> None:
-    report = audit("-", terraform({"a": value, "instance_type": "kafka.t3.small"}))
+    report = audit_stdin(terraform({"a": value, "instance_type": "kafka.t3.small"}))
     assert [finding.name for finding in report.findings] == []
 
 
@@ -168,28 +172,28 @@ def test_omitted_arguments_are_not_reported_as_missing(value: object) -> None:
     ],
 )
 def test_values_are_grouped_into_clusters(values: list[object], names: list[str]) -> None:
-    report = audit("-", terraform({"a": values}))
+    report = audit_stdin(terraform({"a": values}))
     assert sorted(cluster.name for cluster in report.clusters) == names
     assert len({cluster.id for cluster in report.clusters}) == len(names)
 
 
 def test_top_level_arguments_describe_none_of_several_clusters() -> None:
-    report = audit("-", terraform({"a": arn("a"), "b": arn("b"), "number_of_broker_nodes": 2}))
+    report = audit_stdin(terraform({"a": arn("a"), "b": arn("b"), "number_of_broker_nodes": 2}))
     assert len(report.clusters) == 2
     assert not report.findings
 
 
 class TestFiles:
-    def test_plain_json_is_read_only_on_request(self, tree: Tree) -> None:
-        tree({"outputs/app.json": json.dumps({"brokers": hosts(9092)})})
-        assert not audit().clusters
-        assert audit("outputs/app.json").clusters
-        tree({".kafkalint.yaml": "clusters: {scans: {path: outputs/app.json}}"})
-        assert [cluster.id for cluster in audit().clusters] == ["scans"]
+    def test_plain_json_is_read_only_on_request(self) -> None:
+        files = {"outputs/app.json": json.dumps({"brokers": hosts(9092)})}
+        assert not audit_outputs(files).clusters
+        assert audit_outputs(path="outputs/app.json").clusters
+        files = {".kafkalint.yaml": "clusters: {scans: {path: outputs/app.json}}"}
+        assert [cluster.id for cluster in audit_outputs(files).clusters] == ["scans"]
 
-    def test_outputs_are_found_in_a_directory(self, tree: Tree) -> None:
-        tree({"a.json": terraform({"a": arn("a")}), "StackOutput.json": json.dumps({"b": arn()})})
-        assert len(audit().clusters) == 2
+    def test_outputs_are_found_in_a_directory(self) -> None:
+        files = {"a.json": terraform({"a": arn("a")}), "StackOutput.json": json.dumps({"b": arn()})}
+        assert len(audit_outputs(files).clusters) == 2
 
     @pytest.mark.parametrize(
         "document",
@@ -201,21 +205,20 @@ class TestFiles:
         ],
     )
     def test_other_formats_are_not_outputs(self, document: object) -> None:
-        assert not audit("-", json.dumps(document)).clusters
+        assert not audit_stdin(json.dumps(document)).clusters
 
     @pytest.mark.parametrize("value", [arn(), hosts(9092)])
-    def test_source_replaces_outputs(self, tree: Tree, value: str) -> None:
-        tree({"infra/main.tf": HCL, "outputs.json": terraform({"a": value}, sensitive=True)})
-        assert [cluster.source.reader for cluster in audit().clusters] == ["terraform"]
+    def test_source_replaces_outputs(self, value: str) -> None:
+        files = {"infra/main.tf": HCL, "outputs.json": terraform({"a": value}, sensitive=True)}
+        assert [cluster.source.reader for cluster in audit_outputs(files).clusters] == ["terraform"]
 
-    def test_source_of_another_environment_replaces_nothing(self, tree: Tree) -> None:
-        tree({"dev/main.tf": HCL, "prod/outputs.json": terraform({"a": arn()})})
-        assert len(audit().clusters) == 2
+    def test_source_of_another_environment_replaces_nothing(self) -> None:
+        files = {"dev/main.tf": HCL, "prod/outputs.json": terraform({"a": arn()})}
+        assert len(audit_outputs(files).clusters) == 2
 
-    def test_compose_beside_outputs_stays_production(self, tree: Tree) -> None:
+    def test_compose_beside_outputs_stays_production(self) -> None:
         compose = "services: {kafka: {image: 'apache/kafka:4.1.0'}}"
-        tree({"compose.yaml": compose, "outputs.json": terraform({"a": arn()})})
-        report = audit()
+        report = audit_outputs({"compose.yaml": compose, "outputs.json": terraform({"a": arn()})})
         assert all(report.environment_of(cluster).is_production for cluster in report.clusters)
 
     @pytest.mark.parametrize(
@@ -223,17 +226,18 @@ class TestFiles:
         [(terraform({"a": "vpc-1"}), "terraform show -json"), ('{"a": 1}', "pulumi stack export")],
     )
     def test_outputs_without_a_cluster_are_incomplete(
-        self, tree: Tree, capsys: Capture, content: str, command: str
+        self, cli: Cli, content: str, command: str
     ) -> None:
-        tree({"stack.json": content})
-        assert run(["check", "stack.json"]) == 3
-        assert f"{command} | kafkalint check -" in capsys.readouterr().out
+        result = cli("check", "stack.json", files={"stack.json": content})
+
+        assert result.status == 3
+        assert f"{command} | kafkalint check -" in result.stdout
 
     @pytest.mark.parametrize("option", ["--unsafe", "--new", "--select=monitoring"])
-    def test_fix_writes_nothing(self, tree: Tree, option: str) -> None:
+    def test_fix_writes_nothing(self, tree: Tree, cli: Cli, option: str) -> None:
         content = terraform({"a": CLUSTER, "b": CONFIGURATION})
         directory = tree({"outputs.json": content})
-        assert run(["fix", "--write", option]) in (0, 1)
+        assert cli("fix", "--write", option).status in (0, 1)
         assert [path.read_text() for path in directory.iterdir()] == [content]
 
     @pytest.mark.parametrize(
@@ -245,13 +249,12 @@ class TestFiles:
         ],
     )
     def test_only_deleting_the_source_removes_a_cluster(
-        self, tree: Tree, others: Mapping[str, str], removed: str, status: int
+        self, tree: Tree, cli: Cli, others: Mapping[str, str], removed: str, status: int
     ) -> None:
         tree({"outputs.json": terraform({"a": arn()}), **others})
-        git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.com"]
-        for command in ("init", "add .", "commit -m base", f"rm {removed}"):
-            subprocess.run([*git, *command.split()], check=True, capture_output=True)
-        assert run(["check", "--since", "HEAD"]) == status
+        commit()
+        git("rm", removed)
+        assert cli("check", "--since", "HEAD").status == status
 
 
 @pytest.mark.parametrize(
@@ -270,24 +273,25 @@ class TestFiles:
     ],
 )
 def test_hint_has_a_command_on_one_line(
-    tree: Tree, capsys: Capture, value: object, sensitive: bool, options: str
+    cli: Cli, value: object, sensitive: bool, options: str
 ) -> None:
-    tree({"outputs.json": terraform({"bus": value}, sensitive)})
-    run(["check"])
-    assert f"`kafkalint live {options}`" in capsys.readouterr().out
+    result = cli("check", files={"outputs.json": terraform({"bus": value}, sensitive)})
+    assert f"`kafkalint live {options}`" in result.stdout
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("indent", [2, None])
 @pytest.mark.parametrize("sensitive", [True, False])
 def test_no_format_prints_sensitive_or_unrecognised_values(
-    tree: Tree, sensitive: bool, indent: int | None
+    tree: Tree, cli: Cli, sensitive: bool, indent: int | None
 ) -> None:
     cluster = CLUSTER | {"enhanced_monitoring": "heron", "url": f"heron {hosts(9092)}"}
     tree({"outputs.json": terraform({"a": cluster, "b": CONFIGURATION}, sensitive, indent)})
     formats = ("text", "concise", "json", "sarif", "github", "gitlab", "junit", "markdown", "html")
     options = [f"--format={name}={name}.report" for name in formats]
-    assert run(["check", "--full", "--edits", "--pedantic", "--show=passed,unknown", *options]) == 1
+    result = cli("check", "--full", "--edits", "--pedantic", "--show=passed,unknown", *options)
+
+    assert result.status == 1
     hidden = ["heron"]
     if sensitive:
         hidden += ["parcel", "w8r2kd", "444455556666", "subnet-0a1", "t3.small", "2.8.1"]
@@ -296,17 +300,19 @@ def test_no_format_prints_sensitive_or_unrecognised_values(
         assert [line for line in lines if any(text in line for text in hidden)] == []
 
 
-def test_data_in_sensitive_keys_is_not_printed(tree: Tree, capsys: Capture) -> None:
+def test_data_in_sensitive_keys_is_not_printed(cli: Cli) -> None:
     values = {"a": {arn(): hosts(9092)}, "server_properties": {"heron.token": "x"}}
-    tree({"outputs.json": terraform(values, sensitive=True)})
-    assert run(["check", "--full"]) == 1
-    report = capsys.readouterr().out
-    assert "444455556666" not in report
-    assert "heron" not in report
+    result = cli("check", "--full", files={"outputs.json": terraform(values, sensitive=True)})
+
+    assert result.status == 1
+    assert "444455556666" not in result.stdout
+    assert "heron" not in result.stdout
 
 
-def test_invalid_sensitive_properties_are_not_quoted(tree: Tree, capsys: Capture) -> None:
+def test_invalid_sensitive_properties_are_not_quoted(cli: Cli) -> None:
     properties = "num.partitions = Heron-71\nHeron-72"
-    tree({"o.json": terraform({"a": arn(), "server_properties": properties}, sensitive=True)})
-    assert run(["check", "--full"]) == 1
-    assert "Heron" not in capsys.readouterr().out
+    files = {"o.json": terraform({"a": arn(), "server_properties": properties}, sensitive=True)}
+    result = cli("check", "--full", files=files)
+
+    assert result.status == 1
+    assert "Heron" not in result.stdout

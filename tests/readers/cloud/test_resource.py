@@ -1,4 +1,4 @@
-"""Arguments by path, whatever stands there."""
+"""Looking up a resource's nested arguments by path, including absent and unknown ones."""
 
 from __future__ import annotations
 
@@ -10,25 +10,25 @@ from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Origin, Span, Value, unknown
 from kafkalint.readers.cloud.resource import Reference, Resource, wrap
 
-PLACE = Origin("main.tf", Span(1, 1, 1, 10))
+ANCHOR = Origin("main.tf", Span(1, 1, 1, 10))
 INNER = Origin("main.tf", Span(3, 1, 3, 10))
 
 
 def resource(arguments: dict[str, Value[Any]], incomplete_reason: Reason = NO_REASON) -> Resource:
     return Resource(
-        "aws_msk_cluster", "aws_msk_cluster.orders", PLACE, arguments, incomplete_reason
+        "aws_msk_cluster", "aws_msk_cluster.orders", ANCHOR, arguments, incomplete_reason
     )
 
 
 def test_an_argument_of_a_block() -> None:
-    made = resource({"client_authentication": wrap([{"sasl": [{"iam": True}]}], INNER)})
+    cluster = resource({"client_authentication": wrap([{"sasl": [{"iam": True}]}], INNER)})
 
-    value = made.value("client_authentication", "sasl", "iam")
+    value = cluster.value("client_authentication", "sasl", "iam")
     assert (value.data, value.origins) == (True, (INNER,))
 
 
 @pytest.mark.parametrize(
-    "held",
+    "argument",
     [
         wrap([{}], INNER),
         wrap([], INNER),
@@ -36,8 +36,8 @@ def test_an_argument_of_a_block() -> None:
         wrap([{"sasl": []}], INNER),
     ],
 )
-def test_missing_attribute_is_absent_at_its_parent(held: Value[Any]) -> None:
-    value = resource({"client_authentication": held}).value("client_authentication", "sasl")
+def test_missing_attribute_is_absent_at_its_parent(argument: Value[Any]) -> None:
+    value = resource({"client_authentication": argument}).value("client_authentication", "sasl")
 
     assert value.is_absent or value.data == ()
     assert value.origins == (INNER,)
@@ -46,11 +46,11 @@ def test_missing_attribute_is_absent_at_its_parent(held: Value[Any]) -> None:
 def test_without_a_block_it_is_absent_at_the_resource() -> None:
     value = resource({}).value("client_authentication", "sasl", "iam")
 
-    assert (value.is_absent, value.origins) == (True, (PLACE,))
+    assert (value.is_absent, value.origins) == (True, (ANCHOR,))
 
 
 @pytest.mark.parametrize(
-    "held",
+    "argument",
     [
         unknown(verbatim("a variable"), INNER),
         Value(Reference("local.authentication"), (INNER,)),
@@ -58,8 +58,10 @@ def test_without_a_block_it_is_absent_at_the_resource() -> None:
         Value((Value(Reference("data.x", "y"), (INNER,)),), (INNER,)),
     ],
 )
-def test_children_of_unknown_value_are_unknown(held: Value[Any]) -> None:
-    value = resource({"client_authentication": held}).value("client_authentication", "sasl", "iam")
+def test_children_of_unknown_value_are_unknown(argument: Value[Any]) -> None:
+    value = resource({"client_authentication": argument}).value(
+        "client_authentication", "sasl", "iam"
+    )
 
     assert value.is_unknown
     assert value.origins == (INNER,)
@@ -73,7 +75,7 @@ def test_attribute_possibly_set_elsewhere_is_unknown() -> None:
 
 @pytest.mark.parametrize("data", ["text", 3, Reference("local.x")])
 def test_non_block_value_is_an_unknown_block(data: Any) -> None:
-    made = resource({"ingress": Value((Value(data, (INNER,)),), (INNER,))})
+    cluster = resource({"ingress": Value((Value(data, (INNER,)),), (INNER,))})
 
-    (block,) = made.blocks("ingress")
+    (block,) = cluster.blocks("ingress")
     assert block.is_unknown

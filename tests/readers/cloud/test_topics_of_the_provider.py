@@ -1,12 +1,9 @@
-"""Topics of Mongey's provider belong to the only cluster beside them, unless it is told another."""
+"""Topics of the Mongey/kafka provider belong to the cluster that `bootstrap_servers` names."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 FILE = """\
 resource "aws_msk_cluster" "events" {{
@@ -26,9 +23,5 @@ resource "kafka_topic" "orders" {{
     ("address", "clusters"),
     [("aws_msk_cluster.events.bootstrap_brokers", 1), ('"kafka.example.com:9092"', 2)],
 )
-def test_provider_decides_whose_topics_they_are(
-    address: str, clusters: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "main.tf").write_text(FILE.format(address=address))
-    assert len(audit_paths(["."], Options()).clusters) == clusters
+def test_provider_decides_whose_topics_they_are(audit: Audit, address: str, clusters: int) -> None:
+    assert len(audit({"main.tf": FILE.format(address=address)}).clusters) == clusters
