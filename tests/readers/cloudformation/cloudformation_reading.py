@@ -1,12 +1,12 @@
-"""Templates of CloudFormation for tests."""
+"""A builder of CloudFormation templates for tests."""
 
 from __future__ import annotations
 
 HEAD = 'AWSTemplateFormatVersion: "2010-09-09"\n'
 
 
-def named(expression: str, *sections: str) -> str:
-    """A template with one cluster whose name is `expression`, in YAML, and more sections."""
+def template_with_name(expression: str, *sections: str) -> str:
+    """Return a YAML template with `sections` and one cluster whose name is `expression`."""
     more = "".join(f"{section.strip()}\n" for section in sections)
     return (
         f"{HEAD}{more}Resources:\n  Kafka:\n    Type: AWS::MSK::Cluster\n    Properties:\n"

@@ -1,4 +1,4 @@
-"""CloudFormation's functions, each in its long and its short form."""
+"""Evaluation of CloudFormation's intrinsic functions, in their long and short forms."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import base64
 from collections.abc import Callable
 
 import pytest
-from cloudformation_reading import named
+from cloudformation_reading import template_with_name
 from stacks import ReadStacks, plain
 
 Read = Callable[..., ReadStacks]
@@ -72,7 +72,7 @@ Conditions:
     ],
 )
 def test_static_values_are_known(read: Read, expression: str, expected: str) -> None:
-    stack = read(named(expression, PARAMETERS, MAPPINGS, CONDITIONS))
+    stack = read(template_with_name(expression, PARAMETERS, MAPPINGS, CONDITIONS))
 
     assert plain(stack.name()) == expected
     assert stack.notices == []
@@ -107,7 +107,7 @@ def test_static_values_are_known(read: Read, expression: str, expected: str) -> 
     ],
 )
 def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str) -> None:
-    name = read(named(expression, PARAMETERS, MAPPINGS, CONDITIONS)).name()
+    name = read(template_with_name(expression, PARAMETERS, MAPPINGS, CONDITIONS)).name()
 
     assert name.is_unknown
     assert reason in str(name.reason)
@@ -115,25 +115,25 @@ def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str
 
 
 def test_partly_known_string_keeps_literal_parts(read: Read) -> None:
-    name = read(named("!Sub '${AWS::StackName}-kafka-${Stage}'", PARAMETERS)).name()
+    name = read(template_with_name("!Sub '${AWS::StackName}-kafka-${Stage}'", PARAMETERS)).name()
 
     assert name.known_part == "${AWS::StackName}-kafka-prod"
 
 
 @pytest.mark.parametrize(("macro", "is_known"), [("Opener", False), ("AWS::Serverless", True)])
 def test_a_macro_may_change_every_resource(read: Read, macro: str, is_known: bool) -> None:
-    assert read(named("orders", f"Transform: [{macro}]")).name().is_known is is_known
+    assert read(template_with_name("orders", f"Transform: [{macro}]")).name().is_known is is_known
 
 
 def test_no_value_is_not_set(read: Read) -> None:
-    stack = read(named("!If [IsTest, x, !Ref 'AWS::NoValue']", PARAMETERS, CONDITIONS))
+    stack = read(template_with_name("!If [IsTest, x, !Ref 'AWS::NoValue']", PARAMETERS, CONDITIONS))
 
     assert stack.name().is_absent
 
 
 def test_a_value_points_at_its_line_and_at_the_parameter_that_decides_it(read: Read) -> None:
     name = read(
-        named("!Ref Stage", "Parameters:\n  Stage:\n    Type: String\n    Default: p")
+        template_with_name("!Ref Stage", "Parameters:\n  Stage:\n    Type: String\n    Default: p")
     ).name()
 
     assert [origin.line for origin in name.origins] == [10, 5]
@@ -142,11 +142,11 @@ def test_a_value_points_at_its_line_and_at_the_parameter_that_decides_it(read: R
 
 
 def test_the_user_gives_parameters(read: Read) -> None:
-    assert read(named("!Ref Open", PARAMETERS), Open="given").name().data == "given"
+    assert read(template_with_name("!Ref Open", PARAMETERS), Open="given").name().data == "given"
 
 
 def test_unknown_condition_keeps_fields_common_to_both_branches(read: Read) -> None:
-    template = named("x", PARAMETERS, CONDITIONS) + (
+    template = template_with_name("x", PARAMETERS, CONDITIONS) + (
         "      EncryptionInfo:\n"
         "        EncryptionInTransit: !If\n"
         "          - Unclear\n"
@@ -238,7 +238,7 @@ def test_properties_know_the_line_of_each(read: Read) -> None:
 
 
 def test_encoded_properties_stay_encoded(read: Read) -> None:
-    """The AWS clients encode them once more, so MSK reads the text in Base64 as a setting."""
+    """AWS clients encode ServerProperties again, so MSK gets the Base64 text as its settings."""
     text = read(PROPERTIES).resources["Encoded"].value("server_properties")
 
     assert base64.b64decode(text.data).decode() == "min.insync.replicas=2\nnum.partitions=6\n"

@@ -1,11 +1,11 @@
-"""Templates: what is one, resources and their guards, stacks within stacks, loops."""
+"""CloudFormation templates: detection, conditions, deletion policies, nested stacks, errors."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
 import pytest
-from cloudformation_reading import HEAD, named
+from cloudformation_reading import HEAD, template_with_name
 from stacks import ReadStacks, plain
 
 from kafkalint.readers import cloudformation
@@ -62,7 +62,9 @@ def test_template_lookalikes_are_skipped(read: Read, content: str) -> None:
 
 
 def test_yaml_and_json_are_equivalent(read: Read) -> None:
-    in_yaml = read(named("!Ref Name", "Parameters: {Name: {Type: String, Default: orders}}"))
+    in_yaml = read(
+        template_with_name("!Ref Name", "Parameters: {Name: {Type: String, Default: orders}}")
+    )
     in_json = read(
         {
             "template.json": '{"Parameters": {"Name": {"Type": "String", "Default": "orders"}},'
@@ -75,7 +77,7 @@ def test_yaml_and_json_are_equivalent(read: Read) -> None:
 
 
 def test_literals_are_text(read: Read) -> None:
-    template = named("2") + "      KafkaVersion: 3.8\n      NumberOfBrokerNodes: '3'\n"
+    template = template_with_name("2") + "      KafkaVersion: 3.8\n      NumberOfBrokerNodes: '3'\n"
     cluster = read(template).cluster()
 
     assert plain(cluster.value("cluster_name")) == "2"
@@ -84,7 +86,7 @@ def test_literals_are_text(read: Read) -> None:
 
 
 def test_a_resource_points_at_its_name(read: Read) -> None:
-    anchor = read(named("x")).cluster().anchor
+    anchor = read(template_with_name("x")).cluster().anchor
 
     assert (anchor.line, anchor.logical) == (3, "Resources.Kafka")
 
@@ -126,7 +128,7 @@ def test_conditions_leave_resources_out(read: Read) -> None:
     ("policy", "expected"), [("Retain", True), ("RetainExceptOnCreate", True), ("Delete", False)]
 )
 def test_policies_guard_against_deletion(read: Read, policy: str, expected: bool) -> None:
-    template = named("x").replace(
+    template = template_with_name("x").replace(
         "    Properties:", f"    DeletionPolicy: {policy}\n    Properties:"
     )
 
@@ -135,7 +137,7 @@ def test_policies_guard_against_deletion(read: Read, policy: str, expected: bool
 
 
 def test_deletion_protection_is_off_by_default(read: Read) -> None:
-    assert read(named("x")).cluster().guards == {}
+    assert read(template_with_name("x")).cluster().guards == {}
 
 
 def test_loops_are_not_expanded_and_decide_nothing(read: Read) -> None:
@@ -195,7 +197,7 @@ Resources:
 """
 
 
-def test_stacks_within_are_part_of_the_one_around_them(read: Read) -> None:
+def test_nested_stacks_are_part_of_their_parent(read: Read) -> None:
     stack = read(
         {
             "root.yaml": HEAD + ROOT,
@@ -204,15 +206,15 @@ def test_stacks_within_are_part_of_the_one_around_them(read: Read) -> None:
         }
     )
 
-    (around,) = stack.stacks
+    (parent,) = stack.stacks
     cluster = stack.resources["Kafka.Cluster"]
     assert plain(cluster.value("cluster_name")) == "orders"
     assert plain(cluster.value("broker_node_group_info", "client_subnets")) == ["→Network.A.id"]
-    assert around.files == ("root.yaml", "network.yaml", "kafka/msk.yaml")
-    assert str(around.incomplete_reason) == ""
+    assert parent.files == ("root.yaml", "network.yaml", "kafka/msk.yaml")
+    assert str(parent.incomplete_reason) == ""
 
 
-def test_a_stack_whose_template_is_elsewhere_leaves_the_estate_partial(read: Read) -> None:
+def test_remote_nested_template_makes_the_stack_incomplete(read: Read) -> None:
     template = ROOT.replace("./network.yaml", "https://bucket.s3.amazonaws.com/network.yaml")
     stack = read({"root.yaml": HEAD + template, "kafka/msk.yaml": HEAD + INNER})
 
@@ -255,7 +257,7 @@ def test_a_stack_whose_parameter_is_its_own_output_ends(read: Read) -> None:
         "      TemplateURL: inner.yaml\n"
         "      Parameters: {Name: !GetAtt Kafka.Outputs.Name}\n"
     )
-    inner = named("!Ref Name", "Parameters: {Name: {Type: String}}")
+    inner = template_with_name("!Ref Name", "Parameters: {Name: {Type: String}}")
     inner += "Outputs: {Name: {Value: !Ref Name}}\n"
     stack = read({"root.yaml": HEAD + root, "inner.yaml": inner})
 
@@ -263,7 +265,7 @@ def test_a_stack_whose_parameter_is_its_own_output_ends(read: Read) -> None:
 
 
 def test_undefined_name_is_reported_once(read: Read) -> None:
-    template = named("!Ref Nowhere") + "      KafkaVersion: !Sub '${Nowhere}.x'\n"
+    template = template_with_name("!Ref Nowhere") + "      KafkaVersion: !Sub '${Nowhere}.x'\n"
     stack = read(template)
 
     (notice,) = stack.notices
@@ -275,7 +277,7 @@ def test_undefined_name_is_reported_once(read: Read) -> None:
 
 def test_undefined_names_are_reported_together(read: Read) -> None:
     names = ", ".join(f"!Ref {letter}" for letter in "ABCDEFG")
-    template = named("!Ref Z") + f"      Tags: {{List: [{names}]}}\n"
+    template = template_with_name("!Ref Z") + f"      Tags: {{List: [{names}]}}\n"
     (notice,) = read(template).notices
 
     assert notice.line == 6
@@ -294,7 +296,7 @@ def test_undefined_names_are_reported_together(read: Read) -> None:
     ],
 )
 def test_names_a_macro_may_define_are_accepted(read: Read, transform: str, partial: str) -> None:
-    stack = read(named("!Ref FunctionRole", f"Transform: {transform}"))
+    stack = read(template_with_name("!Ref FunctionRole", f"Transform: {transform}"))
 
     assert stack.notices == []
     changes = "may change it" if transform.startswith("Company") else "may create FunctionRole"
@@ -303,14 +305,16 @@ def test_names_a_macro_may_define_are_accepted(read: Read, transform: str, parti
     assert bool(stack.stacks[0].incomplete_reason) is bool(partial)
 
 
-def test_the_languages_extensions_make_nothing(read: Read) -> None:
-    (notice,) = read(named("!Ref Nowhere", "Transform: AWS::LanguageExtensions")).notices
+def test_language_extensions_define_no_names(read: Read) -> None:
+    (notice,) = read(
+        template_with_name("!Ref Nowhere", "Transform: AWS::LanguageExtensions")
+    ).notices
 
     assert notice.message.startswith("Nowhere is not a parameter")
 
 
 def test_undefined_mapping_is_reported(read: Read) -> None:
-    (notice,) = read(named("!FindInMap [Stages, prod, Name]")).notices
+    (notice,) = read(template_with_name("!FindInMap [Stages, prod, Name]")).notices
 
     assert notice.message == "Fn::FindInMap finds no Stages.prod.Name in the template"
 
@@ -326,7 +330,7 @@ def test_undefined_mapping_is_reported(read: Read) -> None:
 def test_malformed_template_is_reported_with_its_line(
     read: Read, path: str, content: str, line: int
 ) -> None:
-    stack = read({path: content, "good.yaml": named("x")})
+    stack = read({path: content, "good.yaml": template_with_name("x")})
 
     assert len(stack.stacks) == 1
     (notice,) = stack.notices
@@ -374,10 +378,10 @@ def test_malformed_properties_do_not_crash(read: Read, properties: str) -> None:
     ],
 )
 def test_functions_with_wrong_arguments_are_unknown_at_worst(read: Read, expression: str) -> None:
-    assert read(named(expression)).cluster().type == "aws_msk_cluster"
+    assert read(template_with_name(expression)).cluster().type == "aws_msk_cluster"
 
 
-def test_a_template_whose_aliases_explode_is_refused(read: Read) -> None:
+def test_template_with_an_alias_bomb_is_rejected(read: Read) -> None:
     bomb = "x0: &x0 [a, a, a, a, a, a, a, a, a]\n" + "".join(
         f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 7)
     )
