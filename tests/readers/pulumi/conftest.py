@@ -1,12 +1,11 @@
-"""Programs and stacks of Pulumi, read as an audit reads them."""
+"""A fixture that parses Pulumi programs, previews and exported stacks."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
-from directories import claimed, write
+from directories import Tree, claimed
 from stacks import ReadStacks
 
 from kafkalint.core.notices import Notice
@@ -16,13 +15,12 @@ from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
-def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., ReadStacks]:
-    """`read(program)` or `read({path: content})`: the stacks, and what was said."""
-    monkeypatch.chdir(tmp_path)
+def read(tree: Tree) -> Callable[..., ReadStacks]:
+    """Return a function that parses a program, or files by path, into stacks and notices."""
 
     def reader(files: str | Mapping[str, str]) -> ReadStacks:
         files = {"Pulumi.yaml": files} if isinstance(files, str) else files
-        write(tmp_path, files)
+        tree(files)
         workspace = Files()
         notices: list[Notice] = []
         return ReadStacks(

@@ -1,10 +1,10 @@
-"""Programs of Pulumi for tests."""
+"""A builder of Pulumi YAML programs for tests."""
 
 from __future__ import annotations
 
 
-def named(expression: str, *sections: str) -> str:
-    """A program with one cluster whose name is `expression`, and more sections."""
+def program_with_name(expression: str, *sections: str) -> str:
+    """Return a program with `sections` and one cluster whose name is `expression`."""
     more = "".join(f"{section.strip()}\n" for section in sections)
     return (
         f"name: shop\nruntime: yaml\n{more}resources:\n  kafka:\n    type: aws:msk:Cluster\n"

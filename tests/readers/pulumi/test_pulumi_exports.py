@@ -1,4 +1,4 @@
-"""Previews and exported stacks: inputs, secrets, and what is not known yet."""
+"""Pulumi previews and exported stacks: inputs, outputs, secrets and unknown values."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ CONFIGURATION = "aws:msk/configuration:Configuration"
 
 
 def preview(*resources: dict[str, Any], op: str = "create") -> str:
-    steps = [{"op": op, "urn": each["urn"], "newState": each} for each in resources]
+    steps = [{"op": op, "urn": state["urn"], "newState": state} for state in resources]
     return json.dumps({"config": {}, "steps": steps, "changeSummary": {op: len(steps)}}, indent=2)
 
 
@@ -82,7 +82,7 @@ def test_inputs_are_the_arguments(read: Read, form: Callable[..., str]) -> None:
     assert stack.notices == []
 
 
-def test_a_value_points_at_its_place(read: Read) -> None:
+def test_value_has_its_location(read: Read) -> None:
     text = preview(ORDERS)
     (origin,) = read({"stack.json": text}).name().origins
 
@@ -94,7 +94,7 @@ def test_deleted_resources_are_omitted(read: Read) -> None:
     assert read({"stack.json": export({**ORDERS, "delete": True})}).stacks == []
 
 
-def test_resources_that_are_only_read_are_not_ours(read: Read) -> None:
+def test_external_resources_are_omitted(read: Read) -> None:
     assert read({"stack.json": export({**ORDERS, "external": True})}).stacks == []
 
 
@@ -108,19 +108,19 @@ def test_secrets_are_not_shown(read: Read, secret: Any) -> None:
 
 
 def test_computed_value_with_several_dependencies_is_unknown(read: Read) -> None:
-    made = {
+    state = {
         **ORDERS,
         "inputs": {"brokerNodeGroupInfo": {"clientSubnets": [UNKNOWN, UNKNOWN, UNKNOWN]}},
     }
-    stack = read({"stack.json": preview(made, *OTHERS)})
+    stack = read({"stack.json": preview(state, *OTHERS)})
 
     subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
     assert plain(subnets) == ["?", "?", "?"]
 
 
 def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
-    made = {**ORDERS, "inputs": {"brokerNodeGroupInfo": {"clientSubnets": UNKNOWN}}}
-    stack = read({"stack.json": preview(made, resource(SUBNET, "a", {}))})
+    state = {**ORDERS, "inputs": {"brokerNodeGroupInfo": {"clientSubnets": UNKNOWN}}}
+    stack = read({"stack.json": preview(state, resource(SUBNET, "a", {}))})
 
     subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
     assert subnets.is_unknown
@@ -129,17 +129,17 @@ def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
 
 def test_exported_stack_includes_outputs(read: Read) -> None:
     arn = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
-    made = {**ORDERS, "id": arn, "outputs": {"arn": arn}, "protect": True}
-    cluster = read({"stack.json": export(made)}).resources["orders"]
+    state = {**ORDERS, "id": arn, "outputs": {"arn": arn}, "protect": True}
+    cluster = read({"stack.json": export(state)}).resources["orders"]
 
     assert cluster.identities == (arn, "orders")
     assert cluster.guards["protect"].data is True
 
 
 def test_outputs_of_a_deployment_win_over_inputs(read: Read) -> None:
-    made = {**ORDERS, "outputs": {"numberOfBrokerNodes": 6, "enhancedMonitoring": "DEFAULT"}}
-    deployed = read({"stack.json": export(made)}).resources["orders"]
-    planned = read({"stack.json": preview(made)}).resources["orders"]
+    state = {**ORDERS, "outputs": {"numberOfBrokerNodes": 6, "enhancedMonitoring": "DEFAULT"}}
+    deployed = read({"stack.json": export(state)}).resources["orders"]
+    planned = read({"stack.json": preview(state)}).resources["orders"]
 
     assert plain(deployed.value("number_of_broker_nodes")) == 6
     assert plain(deployed.value("enhanced_monitoring")) == "DEFAULT"

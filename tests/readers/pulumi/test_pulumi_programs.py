@@ -1,11 +1,11 @@
-"""Programs in YAML: variables, interpolation, resources."""
+"""Pulumi YAML programs: variables, interpolation and resources."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 
 import pytest
-from pulumi_reading import named
+from pulumi_reading import program_with_name
 from stacks import ReadStacks, plain
 
 from kafkalint.readers import pulumi
@@ -67,7 +67,7 @@ def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
     ],
 )
 def test_static_values_are_known(read: Read, expression: str, expected: object) -> None:
-    assert plain(read(named(expression, VARIABLES)).name()) == expected
+    assert plain(read(program_with_name(expression, VARIABLES)).name()) == expected
 
 
 @pytest.mark.parametrize(
@@ -83,14 +83,14 @@ def test_static_values_are_known(read: Read, expression: str, expected: object) 
     ],
 )
 def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str) -> None:
-    name = read(named(expression, VARIABLES)).name()
+    name = read(program_with_name(expression, VARIABLES)).name()
 
     assert name.is_unknown
     assert reason in str(name.reason)
 
 
 def test_value_points_at_its_line_and_inputs(read: Read) -> None:
-    name = read(named("${stage}", "variables:\n  stage: prod")).name()
+    name = read(program_with_name("${stage}", "variables:\n  stage: prod")).name()
 
     assert [(origin.line, origin.logical) for origin in name.origins] == [
         (9, "resources.kafka.properties.clusterName"),
@@ -99,7 +99,7 @@ def test_value_points_at_its_line_and_inputs(read: Read) -> None:
 
 
 def test_a_secret_that_is_written_out_is_marked(read: Read) -> None:
-    name = read(named("{'fn::secret': hunter2}")).name()
+    name = read(program_with_name("{'fn::secret': hunter2}")).name()
 
     assert name.sensitive
     assert "hunter2" not in repr(name)
@@ -154,7 +154,7 @@ resources:
 def test_resources_have_terraforms_names_and_shapes(read: Read) -> None:
     resources = read(KAFKA).resources
 
-    assert {name: each.type for name, each in resources.items()} == {
+    assert {name: resource.type for name, resource in resources.items()} == {
         "configuration": "aws_msk_configuration",
         "cluster": "aws_msk_cluster",
         "alarm": "aws_cloudwatch_metric_alarm",
@@ -243,14 +243,16 @@ def test_malformed_program_is_reported_with_its_line(read: Read) -> None:
     assert notice.line in (2, 3)
 
 
-def test_a_program_whose_aliases_explode_is_refused(read: Read) -> None:
+def test_program_with_an_alias_bomb_is_rejected(read: Read) -> None:
     bomb = "x0: &x0 [a, a, a, a, a, a, a, a, a]\n" + "".join(
         f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 7)
     )
 
-    assert [notice.kind for notice in read(named("*x6", bomb)).notices] == ["unreadable"]
+    assert [notice.kind for notice in read(program_with_name("*x6", bomb)).notices] == [
+        "unreadable"
+    ]
 
 
 def test_empty_key_of_a_map_is_looked_up(read: Read) -> None:
-    stack = read(named('${names[""]}', 'variables: {names: {"": orders}}'))
+    stack = read(program_with_name('${names[""]}', 'variables: {names: {"": orders}}'))
     assert plain(stack.name()) == "orders"

@@ -1,6 +1,7 @@
-"""Audits of what the Pulumi 3.277 CLI printed for one MSK stack, whose AWS plugin was a stand-in.
+"""Audits of previews and exports that the Pulumi 3.277 CLI printed for one MSK stack.
 
-Steps that were not recorded are derived from the recorded ones, following Pulumi's source.
+The recordings used a fake AWS plugin. Steps that were not recorded are derived from the recorded
+ones, following Pulumi's source.
 """
 
 from __future__ import annotations
@@ -11,9 +12,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 RECORDED = Path(__file__).parent / "recorded"
 Json = dict[str, Any]
@@ -24,10 +27,8 @@ def recorded(name: str) -> Json:
     return document
 
 
-def audit(document: Json) -> Report:
-    report = audit_paths(["-"], Options(stdin=json.dumps(document, indent=1).encode()))
-    assert not [notice for notice in report.notices if notice.kind == "bug"]
-    return report
+def audit_document(document: Json) -> Report:
+    return audit_files(paths=["-"], stdin=json.dumps(document, indent=1).encode())
 
 
 def steps_of(document: Json, name: str) -> list[Json]:
@@ -35,13 +36,13 @@ def steps_of(document: Json, name: str) -> list[Json]:
 
 
 def min_isr(document: Json) -> str:
-    report = audit(document)
+    report = audit_document(document)
     (cluster,) = report.clusters
     return report.checklist_of(cluster)["min-isr"].status.value
 
 
 def effects(document: Json) -> list[str]:
-    findings = audit(document).findings
+    findings = audit_document(document).findings
     return [finding.name for finding in findings if finding.effect is not None]
 
 
@@ -67,7 +68,7 @@ def test_one_cluster_has_the_settings_after_the_update(name: str, expected: str)
 
 
 def test_unchanged_stack_is_audited_like_its_export() -> None:
-    preview, export = (audit(recorded(name)) for name in ("preview-unchanged", "export"))
+    preview, export = (audit_document(recorded(name)) for name in ("preview-unchanged", "export"))
     assert [item.name for item in preview.findings] == [item.name for item in export.findings]
 
 
@@ -93,7 +94,9 @@ def test_retained_cluster_keeps_its_data() -> None:
     preview = recorded("preview-new-name")
     preview["steps"][-1]["oldState"]["retainOnDelete"] = True
     assert effects(preview) == []
-    assert "resource-replaced/retained" in [change.name for change in audit(preview).changes]
+    assert "resource-replaced/retained" in [
+        change.name for change in audit_document(preview).changes
+    ]
 
 
 def test_replacing_a_namesake_does_not_replace_the_cluster() -> None:
@@ -121,7 +124,7 @@ def test_refreshed_cluster_that_the_program_drops_is_deleted() -> None:
     preview = recorded("preview-refresh-min-isr-1")
     preview["steps"][-1].update(op="delete", newState=None)
     assert effects(preview)
-    assert not any(cluster.nodes for cluster in audit(preview).clusters)
+    assert not any(cluster.nodes for cluster in audit_document(preview).clusters)
 
 
 def test_cluster_that_a_refresh_finds_gone_is_only_created() -> None:
@@ -141,14 +144,14 @@ def test_alias_after_a_refresh_is_the_same_cluster() -> None:
 def test_output_of_a_removed_input_is_outdated() -> None:
     preview = recorded("preview-min-isr-1")
     del steps_of(preview, "orders")[0]["newState"]["inputs"]["clientAuthentication"]
-    report = audit(preview)
+    report = audit_document(preview)
     assert report.checklist_of(report.clusters[0])["authentication"].status.value != "met"
 
 
 def test_output_that_the_update_leaves_alone_still_counts() -> None:
     preview = recorded("preview-min-isr-1")
     steps_of(preview, "orders")[0]["oldState"]["outputs"]["enhancedMonitoring"] = "PER_BROKER"
-    (cluster,) = audit(preview).clusters
+    (cluster,) = audit_document(preview).clusters
     assert cluster.managed is not None
     assert cluster.managed.monitoring_level.data == "PER_BROKER"
 
@@ -163,7 +166,7 @@ def test_known_revision_beside_a_changed_configuration_is_pinned() -> None:
 
 
 def test_preview_without_unchanged_resources_is_incomplete() -> None:
-    report = audit(without_unchanged(recorded("preview-min-isr-1")))
+    report = audit_document(without_unchanged(recorded("preview-min-isr-1")))
     assert report.incomplete
     assert "--show-sames" in report.notices[0].message
 
@@ -171,11 +174,11 @@ def test_preview_without_unchanged_resources_is_incomplete() -> None:
 @pytest.mark.parametrize(("severity", "is_incomplete"), [("error", True), ("warning", False)])
 def test_failed_preview_is_incomplete(severity: str, is_incomplete: bool) -> None:
     diagnostics = [{"message": "the program stopped", "severity": severity}]
-    report = audit({**recorded("preview-unchanged"), "diagnostics": diagnostics})
+    report = audit_document({**recorded("preview-unchanged"), "diagnostics": diagnostics})
     assert report.incomplete is is_incomplete
 
 
 def test_refresh_shows_the_unchanged_resources() -> None:
     preview = without_unchanged(recorded("preview-refresh-min-isr-1"))
-    assert not audit(preview).incomplete
+    assert not audit_document(preview).incomplete
     assert min_isr(preview) == "not-met"
