@@ -1,22 +1,20 @@
-"""What the machines of a stack add to the settings of their nodes."""
+"""Kafka clusters on a stack's VMs: zones, size, storage, and unsupported provisioning."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Mapping
 
 import pytest
 from checklists import statuses_of
+from directories import Tree
+from invocation import Audit, Cli, audit_files
 from machine_stacks import SCRIPT, TEMPLATE, ZONE, instance_values, plan, rendered, terraform
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners
 
 pytestmark = pytest.mark.usefixtures("tree")
-Tree = Callable[[Mapping[str, str]], Path]
 
 NETWORK = """
 variable "subnet" {}
@@ -108,18 +106,16 @@ def machines(*scripts: str) -> dict[str, str]:
     return files
 
 
-def test_resources_are_grouped_by_their_quorum(tree: Tree) -> None:
+def test_resources_are_grouped_by_their_quorum(audit: Audit) -> None:
     other = rendered(1, "a").replace("10.0.0.", "10.9.0.")
-    tree(machines(rendered(1, "a"), other, rendered(2, "b")))
 
-    clusters = audit_paths(["."], Options()).clusters
+    clusters = audit(machines(rendered(1, "a"), other, rendered(2, "b"))).clusters
 
     assert [len(cluster.nodes) for cluster in clusters] == [2, 1]
 
 
-def only_notice(tree: Tree, files: Mapping[str, str]) -> Notice:
-    tree(files)
-    report = audit_paths(["."], Options())
+def only_notice(files: Mapping[str, str]) -> Notice:
+    report = audit_files(files)
     assert not report.clusters
     (notice,) = [notice for notice in report.notices if notice.kind != "hint"]
     assert notice.deployment
@@ -127,10 +123,10 @@ def only_notice(tree: Tree, files: Mapping[str, str]) -> Notice:
     return notice
 
 
-def test_no_node_is_read_if_one_of_its_quorum_is_not(tree: Tree) -> None:
+def test_no_node_is_read_if_one_of_its_quorum_is_not() -> None:
     replaced = rendered(2, "b").replace("EOF\n/opt", "EOF\n/usr/local/bin/tune\n/opt")
 
-    notice = only_notice(tree, machines(rendered(1, "a"), replaced, rendered(3, "c")))
+    notice = only_notice(machines(rendered(1, "a"), replaced, rendered(3, "c")))
 
     assert (notice.path, notice.line) == ("n1.sh", 16)
 
@@ -176,8 +172,8 @@ UNREAD = {
 
 
 @pytest.mark.parametrize(("files", "reason"), UNREAD.values(), ids=list(UNREAD))
-def test_unread_machines_get_one_notice(tree: Tree, files: dict[str, str], reason: str) -> None:
-    assert only_notice(tree, files).find(reason)
+def test_unread_machines_get_one_notice(files: dict[str, str], reason: str) -> None:
+    assert only_notice(files).find(reason)
 
 
 def test_provisioner_of_another_machine_changes_nothing() -> None:
@@ -187,25 +183,24 @@ def test_provisioner_of_another_machine_changes_nothing() -> None:
     assert statuses_of(terraform(rest=rest))["zones"] == "met"
 
 
-def test_machine_with_client_tools_gets_no_notice(tree: Tree) -> None:
-    tree(machines("tar xf kafka_2.13-3.9.1.tgz\necho acks=all > client.properties\n"))
+def test_machine_with_client_tools_gets_no_notice(audit: Audit) -> None:
 
-    report = audit_paths(["."], Options())
+    report = audit(machines("tar xf kafka_2.13-3.9.1.tgz\necho acks=all > client.properties\n"))
 
     assert not report.clusters
     assert {notice.kind for notice in report.notices} <= {"hint"}
 
 
-def test_file_that_an_unread_script_edits_loses_its_findings(tree: Tree) -> None:
+def test_file_that_an_unread_script_edits_loses_its_findings(audit: Audit) -> None:
     properties = "broker.id=_NUMBER\nzookeeper.connect=z1:2181,z2:2181,z3:2181\nlog.dirs=/srv/k\n"
     script = "sed -i s/_NUMBER/1/ /opt/kafka/config/server.properties\nsystemctl start kafka\n"
     lost = {"invalid-value", "broker-rack-missing"}
 
-    tree({"image/server.properties": properties})
-    assert lost <= {finding.rule.id for finding in audit_paths(["."], Options()).findings}
+    files = {"image/server.properties": properties}
+    assert lost <= {finding.rule.id for finding in audit(files).findings}
 
-    tree({f"aws/{path}": text for path, text in machines(script).items()})
-    assert not lost & {finding.rule.id for finding in audit_paths(["."], Options()).findings}
+    files = {f"aws/{path}": text for path, text in machines(script).items()}
+    assert not lost & {finding.rule.id for finding in audit(files).findings}
 
 
 def test_same_index_into_the_lists_of_several_modules_is_no_other_zone() -> None:
@@ -223,10 +218,9 @@ def test_same_index_into_the_lists_of_several_modules_is_no_other_zone() -> None
     assert (statuses["quorum"], statuses["zones"]) == ("met", "unknown")
 
 
-def test_hash_in_a_plan_is_not_reported_beside_its_source(tree: Tree) -> None:
-    tree({**terraform(), **plan([{"user_data": "0a" * 20}])})
+def test_hash_in_a_plan_is_not_reported_beside_its_source(audit: Audit) -> None:
 
-    report = audit_paths(["."], Options())
+    report = audit({**terraform(), **plan([{"user_data": "0a" * 20}])})
 
     assert len(report.clusters) == 1
     assert not report.notices
@@ -245,15 +239,12 @@ def test_hash_in_a_plan_is_not_reported_beside_its_source(tree: Tree) -> None:
         ("local.switch", "unknown"),
     ],
 )
-def test_count_creates_all_brokers_unless_it_is_a_switch(
-    count: str, status: str, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_count_creates_all_brokers_unless_it_is_a_switch(cli: Cli, count: str, status: str) -> None:
     inputs = 'variable "on" { default = true }\nvariable "size" { default = 1 }\n'
     inputs += "locals { switch = var.on ? 1 : 0 }"
 
     assert statuses_of(terraform(count=count, rest=inputs))["quorum"] == status
-    run(["check", "."])
-    assert ("writes continue" in capsys.readouterr().out) == (status == "met")
+    assert ("writes continue" in cli("check", ".").stdout) == (status == "met")
 
 
 def test_constant_count_of_a_plan_creates_all_brokers() -> None:
@@ -268,19 +259,18 @@ def test_constant_count_of_a_plan_creates_all_brokers() -> None:
     ("name", "notices"),
     [("kafka", 1), ("prod_kafka_nodes", 1), ("kafka_clients", 0), ("mqtt_broker", 0)],
 )
-def test_machines_without_a_script_are_mentioned(tree: Tree, name: str, notices: int) -> None:
-    tree({"main.tf": terraform(user_data="null")["main.tf"].replace("node", name)})
+def test_machines_without_a_script_are_mentioned(audit: Audit, name: str, notices: int) -> None:
 
-    report = audit_paths(["."], Options())
+    report = audit({"main.tf": terraform(user_data="null")["main.tf"].replace("node", name)})
 
     found = [notice for notice in report.notices if "3 machines in 3 zones" in notice.message]
     assert [(notice.kind, notice.deployment) for notice in found] == [("skipped", "")] * notices
 
 
-def test_cloudformation_machine_without_a_script_is_mentioned(tree: Tree) -> None:
-    tree({"stack.yaml": "Resources:\n  KafkaNode1:\n    Type: AWS::EC2::Instance\n"})
+def test_cloudformation_machine_without_a_script_is_mentioned(audit: Audit) -> None:
+    files = {"stack.yaml": "Resources:\n  KafkaNode1:\n    Type: AWS::EC2::Instance\n"}
 
-    assert any("(1 machine)" in notice.message for notice in audit_paths(["."], Options()).notices)
+    assert any("(1 machine)" in notice.message for notice in audit(files).notices)
 
 
 MONITORING = {
@@ -318,11 +308,11 @@ def test_start_that_the_script_shows_must_emit_metrics(start: str, status: str) 
     assert statuses_of(files)["monitoring"] == status
 
 
-def test_published_port_is_as_exposed_as_its_machine(tree: Tree) -> None:
+def test_published_port_is_as_exposed_as_its_machine(audit: Audit) -> None:
     start = "docker run -p 9092:9092 -p 9093:9093 -v /etc/kafka:/mnt/shared/config apache/kafka"
-    tree(terraform(script=SCRIPT.replace(START, start).replace(":SSL\n", ":PLAINTEXT\n")))
+    files = terraform(script=SCRIPT.replace(START, start).replace(":SSL\n", ":PLAINTEXT\n"))
 
-    report = audit_paths(["."], Options())
+    report = audit(files)
 
     assert {exposure(item).data for item in listeners(report.clusters[0].nodes[0])} == {"network"}
     assert "control-port-exposed" not in {finding.rule.id for finding in report.active}
@@ -340,12 +330,12 @@ FILL_IN = "sed -i s/NUMBER_HERE/7/ /etc/kafka/server.properties"
     ],
 )
 def test_script_of_an_unevaluated_machine_fills_in_tokens(
-    tree: Tree, files: dict[str, str], is_reported: bool
+    tree: Tree, audit: Audit, files: dict[str, str], is_reported: bool
 ) -> None:
     settings = "broker.id=NUMBER_HERE\nzookeeper.connect=zk:2181\nlog.dirs=/data\n"
     tree(files | {"ami/server.properties": settings})
 
-    rules = {finding.rule.id for finding in audit_paths(["."], Options()).active}
+    rules = {finding.rule.id for finding in audit().active}
 
     assert rules.isdisjoint({"invalid-value", "broker-rack-missing"}) != is_reported
 
@@ -355,12 +345,11 @@ def test_script_of_an_unevaluated_machine_fills_in_tokens(
     [("docker-compose -f /srv/mq.yml up -d", True), ("systemctl start kafka", False)],
 )
 def test_compose_that_a_machine_starts_is_production(
-    tree: Tree, start: str, is_production: bool
+    audit: Audit, start: str, is_production: bool
 ) -> None:
     script = f"#cloud-config\nruncmd:\n- docker pull apache/kafka:4.1.1\n- {start}\n"
     compose = "services:\n  kafka:\n    image: apache/kafka:4.1.1\n"
-    tree(terraform(script=script) | {"compose.yml": compose})
 
-    report = audit_paths(["."], Options(environment="auto"))
+    report = audit(terraform(script=script) | {"compose.yml": compose}, environment="auto")
 
     assert report.environment_of(report.clusters[0]).is_production == is_production

@@ -1,4 +1,4 @@
-"""The servers that one machine's script starts, and the scripts that are not read."""
+"""Which Kafka servers a VM's boot script starts, and why some scripts cannot be evaluated."""
 
 from __future__ import annotations
 
@@ -212,7 +212,7 @@ def test_exit_in_a_function_ends_the_script():
     assert read(script).obstacle.reason.key == "script.early-exit"
 
 
-def test_test_that_the_grammar_misreads_is_not_passed_over():
+def test_misparsed_test_command_is_an_obstacle():
     assert read(f"{WRITE}[ -e / ] && setprop; {START}").obstacle is not None
 
 

@@ -1,21 +1,18 @@
-"""The same machines give the same cluster from every source, and in every encoding."""
+"""The same VMs give the same cluster in every stack format and encoding of the user data."""
 
 from __future__ import annotations
 
 import base64
 import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Callable
 
 import pytest
 from checklists import statuses_of
+from directories import Tree
+from invocation import Audit, Cli
 from machine_stacks import SCRIPT, TEMPLATE, ZONE, ZONES, instance_values, plan, rendered, terraform
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
-
 pytestmark = pytest.mark.usefixtures("tree")
-Tree = Callable[[Mapping[str, str]], Path]
 
 TEMPLATE_FILE = f"""
 data "template_file" "boot" {{
@@ -98,57 +95,55 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("files", SOURCES.values(), ids=list(SOURCES))
-def test_source_gives_three_nodes_in_three_zones(files: dict[str, str]) -> None:
+def test_source_gives_three_nodes_in_three_zones(audit: Audit, files: dict[str, str]) -> None:
     statuses = statuses_of(files)
 
     met = {name for name, status in statuses.items() if status == "met"}
     assert met == {"quorum", "zones", "replication", "min-isr", "tls", "storage"}
     assert statuses["monitoring"] == "unknown"
-    assert not audit_paths(["."], Options()).notices
+    assert not audit().notices
 
 
 @pytest.mark.parametrize("name", ["templatefile", "base64encode", "template_file"])
-def test_setting_is_located_at_its_line_of_the_script(tree: Tree, name: str) -> None:
-    tree(SOURCES[name])
+def test_setting_is_located_at_its_line_of_the_script(audit: Audit, name: str) -> None:
 
-    (cluster,) = audit_paths(["."], Options()).clusters
+    (cluster,) = audit(SOURCES[name]).clusters
 
     origin = cluster.nodes[0].settings["min.insync.replicas"].origins[0]
     assert (origin.path, origin.line) == ("boot.sh", 14)
 
 
-def test_script_is_checked_with_the_module_beside_it(tree: Tree) -> None:
-    tree(terraform())
+def test_script_is_checked_with_the_module_beside_it(audit: Audit) -> None:
 
-    (cluster,) = audit_paths(["boot.sh"], Options()).clusters
+    (cluster,) = audit(terraform(), paths=["boot.sh"]).clusters
 
     assert len(cluster.nodes) == 3
 
 
-def test_unknown_input_does_not_take_the_value_of_a_shell_variable() -> None:
+def test_unknown_input_does_not_take_the_value_of_a_shell_variable(audit: Audit) -> None:
     script = SCRIPT.replace("cat >", "copies=3\ncat >").replace("factor=3", "factor=${copies}")
     user_data = TEMPLATE.replace("{ id", "{ copies = var.copies, id")
     files = terraform(user_data=user_data, script=script, rest='variable "copies" {}')
 
     assert statuses_of(files)["replication"] == "unknown"
 
-    report = audit_paths(["."], Options())
+    report = audit()
     assessment = report.checklist_of(report.clusters[0])["replication"]
     assert "variables: {copies: VALUE}" in str(assessment.values["entry"])
 
 
-def test_imported_value_in_a_join_is_unknown() -> None:
+def test_imported_value_in_a_join_is_unknown(audit: Audit) -> None:
     def user_data(number: int, _zone: object) -> object:
         before, after = rendered(number, "a").split("factor=3")
         return {"Fn::Join": ["", [before, "factor=", {"Fn::ImportValue": "copies"}, after]]}
 
     assert statuses_of(cloudformation(user_data))["replication"] == "unknown"
-    assert "invalid-value" not in {item.rule.id for item in audit_paths(["."], Options()).findings}
+    assert "invalid-value" not in {item.rule.id for item in audit().findings}
 
 
 @pytest.mark.parametrize("default", ['default = "correct horse"', ""])
 def test_secret_is_neither_printed_nor_loses_the_script(
-    capsys: pytest.CaptureFixture[str], default: str
+    audit: Audit, cli: Cli, default: str
 ) -> None:
     script = SCRIPT.replace("log.dirs", "num.partitions=${phrase}\nlog.dirs")
     user_data = TEMPLATE.replace("{ id", "{ phrase = var.phrase, id")
@@ -157,16 +152,14 @@ def test_secret_is_neither_printed_nor_loses_the_script(
 
     assert statuses_of(files)["zones"] == "met"
 
-    run(["check", "--pedantic", "--format=json"])
-    assert "horse" not in capsys.readouterr().out
-    (cluster,) = audit_paths(["."], Options()).clusters
+    assert "horse" not in cli("check", "--pedantic", "--format=json").stdout
+    (cluster,) = audit().clusters
     assert "horse" not in cluster.nodes[0].settings["num.partitions"].or_else("")
 
 
-def test_script_that_no_machine_runs_is_one_node(tree: Tree) -> None:
-    tree({"install.sh": rendered(1, "a") + "echo started\n"})
+def test_script_that_no_machine_runs_is_one_node(audit: Audit) -> None:
 
-    report = audit_paths(["."], Options())
+    report = audit({"install.sh": rendered(1, "a") + "echo started\n"})
 
     assert [len(cluster.nodes) for cluster in report.clusters] == [1]
     assert report.checklist_of(report.clusters[0])["replication"].status.value == "met"
@@ -174,27 +167,26 @@ def test_script_that_no_machine_runs_is_one_node(tree: Tree) -> None:
 
 
 @pytest.mark.parametrize("files", [terraform(), {"install.sh": rendered(1, "a")}])
-def test_fix_edits_no_script(tree: Tree, files: dict[str, str]) -> None:
+def test_fix_edits_no_script(tree: Tree, cli: Cli, files: dict[str, str]) -> None:
     files = {path: text.replace("replicas=2", "replicas=1") for path, text in files.items()}
     directory = tree(files)
 
-    run(["fix", "--new"])
+    cli("fix", "--new")
 
     assert {path.name: path.read_text() for path in directory.iterdir()} == files
 
 
-def test_explain_prints_the_settings(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    tree(terraform(script=SCRIPT.replace("replicas=2", "replicas=1")))
+def test_explain_prints_the_settings(cli: Cli) -> None:
+    files = terraform(script=SCRIPT.replace("replicas=2", "replicas=1"))
 
-    run(["explain", "min-isr", "."])
+    result = cli("explain", "min-isr", ".", files=files)
 
-    assert "transaction.state.log.min.isr=2" in capsys.readouterr().out
+    assert "transaction.state.log.min.isr=2" in result.stdout
 
 
-def test_unread_script_is_not_taken_for_a_property_file(tree: Tree) -> None:
-    tree({"user-data.tpl": rendered(1, "a").replace("EOF\n/opt", "EOF\n./tune\n/opt")})
+def test_unread_script_is_not_taken_for_a_property_file(audit: Audit) -> None:
 
-    report = audit_paths(["."], Options())
+    report = audit({"user-data.tpl": rendered(1, "a").replace("EOF\n/opt", "EOF\n./tune\n/opt")})
 
     assert not report.clusters
     assert report.unchecked_deployments == {"user-data.tpl"}
