@@ -1,11 +1,16 @@
-"""Ansible inventories as deployment units."""
+"""Each Ansible inventory is a deployment, whose broker template is rendered for each host."""
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
+from directories import write
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.model.facts.quorum import quorum
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 HOSTS = "inventories/prod/hosts"
 TASKS = "roles/kafka/tasks/main.yml"
@@ -55,26 +60,19 @@ kafka_broker:
 """
 
 
-@pytest.fixture
-def read(tree):
-    def reader(files, path="."):
-        tree(files | {".git/HEAD": "ref: refs/heads/main\n"})
-        return read_clusters([path], Options())[:2]
-
-    return reader
+def read(files, path="."):
+    """Write the files to a Git repository, and return the clusters and notices of `path`."""
+    write(Path(), files | {".git/HEAD": "ref: refs/heads/main\n"})
+    return read_clusters([path], Options())[:2]
 
 
-@pytest.fixture
-def settings(read):
-    def of_first_node(files):
-        (cluster,), notices = read(files)
-        assert not notices
-        return cluster.nodes[0].settings
-
-    return of_first_node
+def first_node_settings(files):
+    (cluster,), notices = read(files)
+    assert not notices
+    return cluster.nodes[0].settings
 
 
-def test_file_with_the_extension_inventory_is_one(read):
+def test_file_with_the_extension_inventory_is_one():
     files = dict(PROJECT)
     files["inventories/prod/main.inventory"] = files.pop(HOSTS)
     (cluster,), _ = read(files)
@@ -82,7 +80,7 @@ def test_file_with_the_extension_inventory_is_one(read):
 
 
 @pytest.mark.parametrize("path", [".", "inventories/prod", HOSTS, "roles/kafka"])
-def test_template_is_rendered_for_each_host(read, path):
+def test_template_is_rendered_for_each_host(path):
     (cluster,), _ = read(PROJECT, path)
     first, _, last = (node.settings for node in cluster.nodes)
     assert cluster.unit.name == "inventories/prod"
@@ -93,13 +91,13 @@ def test_template_is_rendered_for_each_host(read, path):
     assert [(x.path, x.line) for x in first["broker.rack"].origins] == [(TEMPLATE, 10), (HOSTS, 2)]
 
 
-def test_each_inventory_is_a_unit(read):
+def test_each_inventory_is_a_unit():
     lab = "all:\n  vars: {env: dev}\n  children:\n    kafka:\n      hosts:\n        lab-[a:b]:\n"
     clusters, _ = read(PROJECT | {"inventories/lab/hosts.yml": lab})
     assert [(x.unit.environment, len(x.nodes)) for x in clusters] == [("dev", 2), ("", 3)]
 
 
-def test_groups_with_separate_quorums_are_separate_clusters(read):
+def test_groups_with_separate_quorums_are_separate_clusters():
     variables = {f"group_vars/{name}": f"peers: {name}\n" for name in ("east", "west")}
     clusters, _ = read(PROJECT | variables)
     assert [(x.name, len(x.nodes)) for x in clusters] == [("east", 2), ("west", 1)]
@@ -121,10 +119,10 @@ PRECEDENCE = [
 
 
 @pytest.mark.parametrize("count", range(1, len(PRECEDENCE) + 1))
-def test_variable_precedence(settings, count):
+def test_variable_precedence(count):
     layers = enumerate(PRECEDENCE[:count], 11)
     files = {path: text.replace("N", str(number)) for number, (path, text) in layers}
-    assert settings(PROJECT | files)["num.partitions"].data == str(count + 10)
+    assert first_node_settings(PROJECT | files)["num.partitions"].data == str(count + 10)
 
 
 @pytest.mark.parametrize(
@@ -138,18 +136,18 @@ def test_variable_precedence(settings, count):
         ("include_tasks: main.yml", "1"),
     ],
 )
-def test_tasks_set_variables(settings, task, expected):
+def test_tasks_set_variables(task, expected):
     files = {TASKS: f"- {task}\n{RENDER}", "roles/kafka/vars/a.yml": "partitions: 7\n"}
-    assert settings(PROJECT | files)["num.partitions"].data == expected
+    assert first_node_settings(PROJECT | files)["num.partitions"].data == expected
 
 
-def test_setting_from_a_dictionary_points_at_its_entry(settings):
+def test_setting_from_a_dictionary_points_at_its_entry():
     files = {"group_vars/kafka.yml": "extra:\n  log.dirs: /data\n  min.insync.replicas: 2\n"}
-    value = settings(PROJECT | files)["min.insync.replicas"]
+    value = first_node_settings(PROJECT | files)["min.insync.replicas"]
     assert (value.data, [origin.line for origin in value.origins]) == ("2", [13, 3])
 
 
-def test_role_without_inventory_uses_its_defaults_and_facts(read):
+def test_role_without_inventory_uses_its_defaults_and_facts():
     (cluster,), _ = read(ROLE | {TASKS: "- set_fact: {partitions: 5}\n" + RENDER})
     assert cluster.unit.uses_defaults
     assert cluster.nodes[0].settings["num.partitions"].data == "5"
@@ -165,18 +163,18 @@ def test_role_without_inventory_uses_its_defaults_and_facts(read):
         ({"site.yml": "- hosts: kafka\n  roles: [acme.apache-kafka]\n"}, "not in these files"),
     ],
 )
-def test_inventory_that_cannot_be_evaluated_is_reported(read, files, reason):
+def test_inventory_that_cannot_be_evaluated_is_reported(files, reason):
     _, notices = read(PROJECT | files)
     assert [(x.kind, x.path) for x in notices if reason in x.message] == [("unreadable", HOSTS)]
 
 
-def test_unrelated_inventory_is_ignored(read):
+def test_unrelated_inventory_is_ignored():
     files = {"hosts": "[web]\nw1 kafka=k1:9092\n", "site.yml": "- hosts: web\n  roles: [nginx]\n"}
     assert read(files) == ((), ())
 
 
-def test_confluent_inventory_overrides_the_defaults_of_the_collection(settings):
-    found = settings({"hosts.yml": CONFLUENT})
+def test_confluent_inventory_overrides_the_defaults_of_the_collection():
+    found = first_node_settings({"hosts.yml": CONFLUENT})
     expected = {
         "listeners": "INTERNAL://:9092,BROKER://:9091,LEGACY://:9095",
         "listener.security.protocol.map": "INTERNAL:SASL_SSL,BROKER:SASL_SSL,LEGACY:PLAINTEXT,"
@@ -191,9 +189,9 @@ def test_confluent_inventory_overrides_the_defaults_of_the_collection(settings):
     assert found["min.insync.replicas"].origins[0].line == 6
 
 
-def test_copy_of_the_collection_changes_its_defaults(settings):
+def test_copy_of_the_collection_changes_its_defaults():
     role = "collections/ansible_collections/confluent/platform/roles/variables"
-    found = settings(
+    found = first_node_settings(
         {
             "hosts.yml": CONFLUENT,
             "site.yml": "- hosts: kafka_broker\n  roles: [confluent.platform.kafka_broker]\n",
@@ -206,7 +204,7 @@ def test_copy_of_the_collection_changes_its_defaults(settings):
     assert found["inter.broker.listener.name"].is_unknown
 
 
-def test_sample_inventories_of_the_collection_are_ignored(read):
+def test_sample_inventories_of_the_collection_are_ignored():
     assert read({"docs/sample_inventories/tls.yml": CONFLUENT})[0] == ()
 
 
@@ -218,7 +216,7 @@ def test_sample_inventories_of_the_collection_are_ignored(read):
         "kafka_broker:\n  hosts:\n    <ip>:\n    <ip>:\n    <other ip>:\n",
     ],
 )
-def test_each_placeholder_is_a_host_with_an_unknown_address(read, hosts):
+def test_each_placeholder_is_a_host_with_an_unknown_address(hosts):
     (cluster,), _ = read({HOSTS: hosts})
     assert [node.host.is_unknown for node in cluster.nodes] == [True] * 3
 
@@ -227,7 +225,7 @@ def test_each_placeholder_is_a_host_with_an_unknown_address(read, hosts):
     ("target", "is_rendered"),
     [("/etc/kafka/server.properties", True), ("{{ config }}", True), ("/srv/notes.txt", False)],
 )
-def test_template_is_recognized_by_its_destination(read, target, is_rendered):
+def test_template_is_recognized_by_its_destination(target, is_rendered):
     files = PROJECT | {
         TASKS: f"- template: src=node.j2 dest={target}\n",
         "roles/kafka/vars/main.yml": "config: /etc/kafka/broker.properties\n",
@@ -237,6 +235,6 @@ def test_template_is_recognized_by_its_destination(read, target, is_rendered):
     assert ([len(cluster.nodes) for cluster in clusters] == [3]) is is_rendered
 
 
-def test_voters_with_placeholder_hosts_are_counted(read):
+def test_voters_with_placeholder_hosts_are_counted():
     (cluster,), _ = read(PROJECT | {HOSTS: "[kafka]\n<a>\n<b>\n<c>\n"})
     assert quorum(cluster).size.data == 3

@@ -1,4 +1,4 @@
-"""Restarts, units and archives come from the tasks that run on a broker's host."""
+"""Restarts, systemd units and Kafka archives come from the Ansible tasks of a broker's host."""
 
 from __future__ import annotations
 

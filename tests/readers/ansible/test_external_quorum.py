@@ -1,4 +1,4 @@
-"""An inventory lists all brokers, even if their quorum is configured elsewhere."""
+"""An Ansible inventory gives the number of brokers, even if it lacks their quorum's hosts."""
 
 import pytest
 from checklists import statuses_of

@@ -1,11 +1,10 @@
-"""What an Ansible project has, although it does not reach the brokers."""
+"""Ansible variables, inventories and scripts that do not affect the brokers' settings."""
 
 from __future__ import annotations
 
 import pytest
 from checklists import statuses_of
-
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -28,33 +27,29 @@ authorizer.class.name=kafka.security.authorizer.AclAuthorizer
 VARIABLES = {"inventory/group_vars/brokers.yml": "in_sync: 2\n"}
 
 
-def notices(tree, files):
-    tree(files)
-    return {notice.path: notice.message for notice in audit_paths(["."], Options()).notices}
+def notices(files):
+    return {notice.path: notice.message for notice in audit_files(files).notices}
 
 
 @pytest.mark.parametrize("path", ["inventory/group_vars/kafka.yml", "vars/group_vars/all/main.yml"])
-def test_variable_in_a_file_that_ansible_does_not_load_gets_a_notice(tree, path):
-    message = notices(tree, {**PROJECT, path: "in_sync: 2\n"})[path]
+def test_variable_in_a_file_that_ansible_does_not_load_gets_a_notice(path):
+    message = notices({**PROJECT, path: "in_sync: 2\n"})[path]
     assert message.startswith("sets in_sync, but Ansible does not load this file")
 
 
-def test_variables_of_other_groups_get_no_notice_if_nothing_is_missing(tree):
-    assert not notices(tree, {**PROJECT, **VARIABLES, "group_vars/web.yml": "in_sync: 1\n"})
+def test_variables_of_other_groups_get_no_notice_if_nothing_is_missing():
+    assert not notices({**PROJECT, **VARIABLES, "group_vars/web.yml": "in_sync: 1\n"})
 
 
-def test_dynamic_inventory_gets_a_notice(tree):
+def test_dynamic_inventory_gets_a_notice():
     files = {**PROJECT, "inventory/aws_ec2.yml": "plugin: amazon.aws.aws_ec2\n"}
     del files["inventory/hosts"]
-    assert (
-        "ansible-inventory -i inventory/aws_ec2.yml"
-        in notices(tree, files)["inventory/aws_ec2.yml"]
-    )
+    assert "ansible-inventory -i inventory/aws_ec2.yml" in notices(files)["inventory/aws_ec2.yml"]
 
 
-def test_omitted_setting_is_located_at_the_variable_that_omits_it(tree):
-    tree({**PROJECT, "site.yml": PROJECT["site.yml"] + "  vars:\n    uses_acls: false\n"})
-    findings = audit_paths(["."], Options()).findings
+def test_omitted_setting_is_located_at_the_variable_that_omits_it(audit):
+    files = {**PROJECT, "site.yml": PROJECT["site.yml"] + "  vars:\n    uses_acls: false\n"}
+    findings = audit(files).findings
     (finding,) = (finding for finding in findings if finding.rule.id == "authorizer-missing")
     lines = [(origin.path, origin.line) for origin in finding.locations]
     assert lines[:2] == [("site.yml", 4), (TEMPLATE, 6)]

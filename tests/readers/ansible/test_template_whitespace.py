@@ -1,4 +1,4 @@
-"""Whitespace around the tags of a template, in comparison with ansible-core."""
+"""Whitespace around Jinja tags is kept or removed as ansible-core does it."""
 
 from __future__ import annotations
 
@@ -10,9 +10,10 @@ from typing import NamedTuple
 import javaproperties
 import pytest
 from directories import write
+from invocation import Audit
 from tools import require
 
-from kafkalint.audit import Options, audit_paths, read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.model import Node
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -28,7 +29,10 @@ INDENTED = "broker.rack={% for name in ['a', 'b'] %}\n{{ name }}{# #}\n  {% endf
 
 
 class Sample(NamedTuple):
-    """The end of a broker's template, its settings, its first line and the options of its task."""
+    """A test case: the end of a broker's template, and the settings that it must render to.
+
+    `header` is the template's `#jinja2:` line, and `options` are those of the `template` task.
+    """
 
     body: str
     settings: dict[str, str]
@@ -101,11 +105,10 @@ def test_template_has_the_settings_that_ansible_writes(name: str, project: dict[
 @pytest.mark.parametrize("project", [{}, INVENTORY], ids=["role", "inventory"])
 @pytest.mark.parametrize(("name", "lines"), [("endif", [5]), ("plus", []), ("own-lines", [])])
 def test_notice_locates_a_setting_that_is_joined_to_the_previous_line(
-    name: str, lines: list[int], project: dict[str, str]
+    audit: Audit, name: str, lines: list[int], project: dict[str, str]
 ) -> None:
-    write(Path(), role(SAMPLES[name]) | project)
 
-    notices = audit_paths(["."], Options(select=("guide",))).notices
+    notices = audit(role(SAMPLES[name]) | project, select=("guide",)).notices
 
     assert [notice.line for notice in notices if notice.find("template.joined-setting")] == lines
 

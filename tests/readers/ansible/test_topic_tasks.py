@@ -1,4 +1,4 @@
-"""A task of a topic module that may break a requirement turns it from met into unknown."""
+"""An Ansible task that may create an under-replicated topic makes a met requirement unknown."""
 
 import pytest
 from ready_clusters import DURABILITY_UNKNOWN, MIN_ISR_UNKNOWN, example, open_requirements

@@ -1,4 +1,4 @@
-"""The files that `copy`, `lineinfile` and `replace` write, in comparison with ansible-core."""
+"""Ansible's `copy`, `lineinfile` and `replace` give the same settings as in ansible-core."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from pathlib import Path
 import javaproperties
 import pytest
 from directories import write
+from invocation import Cli
 from tools import require
 
 from kafkalint.audit import Options, read_clusters
-from kafkalint.cli import run
 from kafkalint.model import Node
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -35,7 +35,7 @@ COPY = (
 )
 UNPACK = "- unarchive: {src: 'https://example.org/kafka_2.13-3.9.1.tgz', dest: /opt}\n"
 SAMPLE = "/opt/kafka_2.13-3.9.1/config/server.properties"
-UNDECIDED = "  when: ansible_local.large\n"
+UNKNOWN_CONDITION = "  when: ansible_local.large\n"
 
 
 def edit(arguments: str, path: str = PATH) -> str:
@@ -206,10 +206,10 @@ def test_edit_of_a_file_that_is_not_shown_is_not_checked(earlier: str) -> None:
 @pytest.mark.parametrize(
     "tasks",
     [
-        edit(SET_ISR) + UNDECIDED,
-        substitute("replicas=1", "replicas=2") + UNDECIDED,
+        edit(SET_ISR) + UNKNOWN_CONDITION,
+        substitute("replicas=1", "replicas=2") + UNKNOWN_CONDITION,
         substitute("replicas=1", "replicas=2", ", before: zookeeper"),
-        edit("regexp: ^min, state: absent") + UNDECIDED,
+        edit("regexp: ^min, state: absent") + UNKNOWN_CONDITION,
         f"      {{% if ansible_local.large %}}\n      {ISR}=3\n      {{% endif %}}\n"
         + edit("regexp: replicas=1, state: absent"),
         edit(SET_ISR) + "  run_once: true\n",
@@ -277,13 +277,12 @@ def test_value_is_located_where_it_was_last_set(tasks: str, location: tuple[str,
     assert (source.path, source.line) == location
 
 
-def test_fix_does_not_edit_a_line_that_a_task_overwrites() -> None:
+def test_fix_does_not_edit_a_line_that_a_task_overwrites(cli: Cli) -> None:
     source = "roles/kafka/files/server.properties"
     tasks = f"- copy: {{src: server.properties, dest: {PATH}}}\n"
     tasks += edit("regexp: ^log.dirs, line: log.dirs=/tmp/mq")
-    write(Path(), project(tasks) | {source: CONTENT})
 
-    run(["fix", ".", "--new", "--write"])
+    cli("fix", ".", "--new", "--write", files=project(tasks) | {source: CONTENT})
 
     assert "log.dirs=/data/mq" in Path(source).read_text()
 
