@@ -1,13 +1,12 @@
-"""An alert belongs to the cluster that it selects, in whatever stack or directory it is."""
+"""An alert counts for the cluster that it selects, even from another stack or directory."""
 
 from __future__ import annotations
 
 import json
-from pathlib import Path
 from textwrap import indent
 
 import pytest
-from directories import write
+from directories import Tree
 from monitored_strimzi import KAFKA, RULES, monitoring, statuses
 
 SERVERLESS = 'resource "aws_msk_serverless_cluster" "main" { cluster_name = "orders" }\n'
@@ -59,11 +58,6 @@ TEMPLATE_ALARM = """\
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
@@ -74,15 +68,15 @@ def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         ("var.name", "unknown: var.name"),
     ],
 )
-def test_alarm_selects_its_cluster_by_name(name: str, expected: str) -> None:
-    write(Path(), {"main.tf": VARIABLE + SERVERLESS + LAG_ALARM % name})
+def test_alarm_selects_its_cluster_by_name(tree: Tree, name: str, expected: str) -> None:
+    tree({"main.tf": VARIABLE + SERVERLESS + LAG_ALARM % name})
     assert monitoring().startswith(expected)
 
 
 @pytest.mark.parametrize("name", ["var.name", "aws_msk_serverless_cluster.main.cluster_name"])
-def test_alarm_with_the_same_unknown_name_selects_the_cluster(name: str) -> None:
+def test_alarm_with_the_same_unknown_name_selects_the_cluster(tree: Tree, name: str) -> None:
     cluster = SERVERLESS.replace('"orders"', "var.name")
-    write(Path(), {"main.tf": VARIABLE + cluster + LAG_ALARM % name})
+    tree({"main.tf": VARIABLE + cluster + LAG_ALARM % name})
     assert monitoring() == "met"
 
 
@@ -96,27 +90,29 @@ def test_alarm_with_the_same_unknown_name_selects_the_cluster(name: str) -> None
         ("modules/alarms", '"orders"', "unknown: nothing in these files deploys"),
     ],
 )
-def test_alarm_counts_from_another_root_module(directory: str, name: str, expected: str) -> None:
-    write(Path(), {"msk/main.tf": SERVERLESS, f"{directory}/main.tf": VARIABLE + LAG_ALARM % name})
+def test_alarm_counts_from_another_root_module(
+    tree: Tree, directory: str, name: str, expected: str
+) -> None:
+    tree({"msk/main.tf": SERVERLESS, f"{directory}/main.tf": VARIABLE + LAG_ALARM % name})
     assert monitoring().startswith(expected)
 
 
-def test_alarm_beside_a_cluster_does_not_count_for_its_namesake() -> None:
-    write(Path(), {"eu/main.tf": SERVERLESS + LAG_ALARM % '"orders"', "us/main.tf": SERVERLESS})
+def test_alarm_beside_a_cluster_does_not_count_for_its_namesake(tree: Tree) -> None:
+    tree({"eu/main.tf": SERVERLESS + LAG_ALARM % '"orders"', "us/main.tf": SERVERLESS})
     assert statuses("monitoring") == ["met", "unknown"]
 
 
-def test_each_declaration_of_a_root_module_has_its_own_alarms() -> None:
+def test_each_declaration_of_a_root_module_has_its_own_alarms(tree: Tree) -> None:
     alarm = ALARM % ("count = var.alarms" + LAG_METRIC % '"orders"')
     entries = "clusters: {a: {path: msk}, b: {path: msk, variables: {alarms: 0}}}"
     module = 'variable "alarms" { default = 1 }\n' + SERVERLESS + alarm
-    write(Path(), {"msk/main.tf": module, ".kafkalint.yaml": entries})
+    tree({"msk/main.tf": module, ".kafkalint.yaml": entries})
     assert statuses("monitoring") == ["met", "unknown"]
 
 
-def test_module_that_is_not_installed_may_have_the_alarms() -> None:
+def test_module_that_is_not_installed_may_have_the_alarms(tree: Tree) -> None:
     call = 'module "msk_alarms" { source = "example/alarms/aws" }'
-    write(Path(), {"msk/main.tf": SERVERLESS, "alarms/main.tf": call})
+    tree({"msk/main.tf": SERVERLESS, "alarms/main.tf": call})
     assert "not installed" in monitoring()
 
 
@@ -132,9 +128,9 @@ def test_module_that_is_not_installed_may_have_the_alarms() -> None:
         (f"{LAG_QUERY} WHERE tag.team = 'mail'", "unknown: the query"),
     ],
 )
-def test_metrics_insights_query(query: str, expected: str) -> None:
+def test_metrics_insights_query(tree: Tree, query: str, expected: str) -> None:
     alarm = ALARM % f"metric_query {{ expression = {json.dumps(query)} }}"
-    write(Path(), {"main.tf": VARIABLE + EXPRESS + alarm})
+    tree({"main.tf": VARIABLE + EXPRESS + alarm})
     assert monitoring().startswith(expected)
 
 
@@ -146,20 +142,20 @@ def test_metrics_insights_query(query: str, expected: str) -> None:
         ('!Select [1, !Split ["/", !Ref Main]]', "met"),
     ],
 )
-def test_ref_of_a_cluster_is_its_arn(name: str, expected: str) -> None:
-    write(Path(), {"msk.yaml": TEMPLATE + TEMPLATE_ALARM % name})
+def test_ref_of_a_cluster_is_its_arn(tree: Tree, name: str, expected: str) -> None:
+    tree({"msk.yaml": TEMPLATE + TEMPLATE_ALARM % name})
     assert monitoring() == expected
 
 
-def test_alarm_counts_from_another_template() -> None:
-    write(Path(), {"msk.yaml": TEMPLATE, "alarms.yaml": "Resources:\n" + TEMPLATE_ALARM % "orders"})
+def test_alarm_counts_from_another_template(tree: Tree) -> None:
+    tree({"msk.yaml": TEMPLATE, "alarms.yaml": "Resources:\n" + TEMPLATE_ALARM % "orders"})
     assert monitoring() == "met"
 
 
-def test_alarms_in_a_loop_are_unknown() -> None:
+def test_alarms_in_a_loop_are_unknown(tree: Tree) -> None:
     loop = "Resources:\n  Fn::ForEach::Groups:\n    - Group\n    - [mail]\n    -\n"
     alarms = loop + indent(TEMPLATE_ALARM % "orders", "    ")
-    write(Path(), {"msk.yaml": TEMPLATE, "alarms.yaml": alarms})
+    tree({"msk.yaml": TEMPLATE, "alarms.yaml": alarms})
     assert "Fn::ForEach at alarms.yaml:2" in monitoring()
 
 
@@ -176,9 +172,9 @@ def test_alarms_in_a_loop_are_unknown() -> None:
         ("${var.name}", "unknown: ${var.name}"),
     ],
 )
-def test_datadog_monitor_selects_by_tags(tags: str, expected: str) -> None:
+def test_datadog_monitor_selects_by_tags(tree: Tree, tags: str, expected: str) -> None:
     monitor = DATADOG % f"aws.kafka.sum_offset_lag{{{tags}}}"
-    write(Path(), {"main.tf": VARIABLE + SERVERLESS + monitor})
+    tree({"main.tf": VARIABLE + SERVERLESS + monitor})
     assert monitoring().startswith(expected)
 
 
@@ -186,25 +182,25 @@ def test_datadog_monitor_selects_by_tags(tags: str, expected: str) -> None:
     ("cluster_id", "expected"),
     [("${confluent_kafka_cluster.main.id}", "met"), ("lkc-1", "unknown: its alerts select lkc-1")],
 )
-def test_confluent_cloud_is_selected_by_id(cluster_id: str, expected: str) -> None:
+def test_confluent_cloud_is_selected_by_id(tree: Tree, cluster_id: str, expected: str) -> None:
     metric = f"confluent_cloud.kafka.consumer_lag_offsets{{resource_id:{cluster_id}}}"
-    write(Path(), {"main.tf": CONFLUENT + DATADOG % metric})
+    tree({"main.tf": CONFLUENT + DATADOG % metric})
     assert monitoring().startswith(expected)
 
 
-def test_metric_of_another_platform_does_not_count() -> None:
-    write(Path(), {"main.tf": CONFLUENT + DATADOG % "aws.kafka.sum_offset_lag{*}"})
+def test_metric_of_another_platform_does_not_count(tree: Tree) -> None:
+    tree({"main.tf": CONFLUENT + DATADOG % "aws.kafka.sum_offset_lag{*}"})
     assert monitoring() == "unknown: no-alerts"
 
 
-def test_rule_beside_one_cluster_can_select_another() -> None:
+def test_rule_beside_one_cluster_can_select_another(tree: Tree) -> None:
     rules = RULES.replace("expr: ", "expr: '").replace(" > ", '{strimzi_io_cluster="stock"} > ')
     files = {
         "a/kafka.yaml": KAFKA,
         "a/rules.yaml": rules.replace("0}", "0'}"),
         "b/kafka.yaml": KAFKA.replace("orders", "stock"),
     }
-    write(Path(), files)
+    tree(files)
     assert statuses("monitoring") == ["unknown", "met"]
 
 
@@ -216,9 +212,9 @@ def test_rule_beside_one_cluster_can_select_another() -> None:
         ('"draft_status": "draft"', "unknown: no-alerts"),
     ],
 )
-def test_datadog_monitor_in_json(fields: str, expected: str) -> None:
+def test_datadog_monitor_in_json(tree: Tree, fields: str, expected: str) -> None:
     query = "avg(last_5m):max:aws.kafka.sum_offset_lag{cluster_name:orders} > 500"
     document = f'{{"type": "query alert", "query": "{query}", {fields}}}'
     monitor = f'resource "datadog_monitor_json" "lag" {{\nmonitor = <<EOT\n{document}\nEOT\n}}\n'
-    write(Path(), {"msk/main.tf": SERVERLESS, "alerts/main.tf": VARIABLE + monitor})
+    tree({"msk/main.tf": SERVERLESS, "alerts/main.tf": VARIABLE + monitor})
     assert monitoring().startswith(expected)

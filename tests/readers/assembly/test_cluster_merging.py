@@ -1,4 +1,4 @@
-"""Descriptions of one cluster come together; whatever may be two clusters stays two."""
+"""Descriptions of one cluster in several files are merged; possibly distinct ones are not."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ ENSEMBLE = {"server.1": "zk1:2888:3888", "server.2": "zk2:2888:3888", "server.3"
 
 
 def settings(**texts: str) -> dict[str, Value[str]]:
-    """`node_id="1"` is node.id=1; a text "?" is a value that is not known."""
+    """Return settings from keywords: `node_id="1"` is node.id=1, and "?" is an unknown value."""
     return {
         key.replace("_", "."): unknown(verbatim("filled in elsewhere"))
         if text == "?"
@@ -25,18 +25,20 @@ def settings(**texts: str) -> dict[str, Value[str]]:
     }
 
 
-def node(path: str, written: dict[str, Value[str]], *names: str, software: str = "kafka") -> Node:
+def node(
+    path: str, node_settings: dict[str, Value[str]], *names: str, software: str = "kafka"
+) -> Node:
     return Node(
         name=names[0] if names else path.rsplit("/", 1)[-1],
         anchor=Origin(path),
         software=software,
-        settings=written,
+        settings=node_settings,
         container=Container(names[0], None, names=names) if names else None,
         files=(path,),
     )
 
 
-def described(
+def cluster_of(
     path: str, *nodes: Node, unknown_nodes_reason: Reason = NO_REASON, platform: str = "vm"
 ) -> Cluster:
     return Cluster(
@@ -51,20 +53,20 @@ def described(
 
 
 def broker(path: str, **texts: str) -> Cluster:
-    """A broker's own property file."""
-    return described(
+    """Return the cluster that a single broker's properties file describes."""
+    return cluster_of(
         path, node(path, settings(**texts)), unknown_nodes_reason=verbatim("one of many")
     )
 
 
 def zookeeper(path: str, servers: dict[str, str] | None = None, **texts: str) -> Cluster:
-    """A ZooKeeper server's own file."""
-    written = settings(**texts) | {key: Value(text) for key, text in (servers or {}).items()}
-    return described(path, node(path, written, software="zookeeper"))
+    """Return the cluster that a single ZooKeeper server's configuration file describes."""
+    node_settings = settings(**texts) | {key: Value(text) for key, text in (servers or {}).items()}
+    return cluster_of(path, node(path, node_settings, software="zookeeper"))
 
 
 def compose(path: str, *services: str, **texts: str) -> Cluster:
-    """A Compose file in which the services numbered "kafka1=1" are brokers, others ZooKeeper."""
+    """Return a Compose cluster: a service "NAME=ID" is a broker, and "NAME" a ZooKeeper server."""
     nodes = []
     for service in services:
         name, _, number = service.partition("=")
@@ -72,7 +74,7 @@ def compose(path: str, *services: str, **texts: str) -> Cluster:
             nodes.append(node(path, settings(node_id=number, **texts), name))
         else:
             nodes.append(node(path, {}, name, software="zookeeper"))
-    return described(path, *nodes, platform="compose")
+    return cluster_of(path, *nodes, platform="compose")
 
 
 def files_of(*clusters: Cluster) -> list[tuple[str, ...]]:
@@ -80,7 +82,7 @@ def files_of(*clusters: Cluster) -> list[tuple[str, ...]]:
 
 
 def machine(path: str, number: int, connect: str = ZOOKEEPER, **texts: str) -> Cluster:
-    """A Compose file with one of the brokers that use an ensemble elsewhere."""
+    """Return a Compose cluster of one broker that uses an external ZooKeeper ensemble."""
     return compose(path, f"kafka{number}={number}", zookeeper_connect=connect, **texts)
 
 
@@ -100,7 +102,7 @@ class TestComposeFilesForOneMachineEach:
             == "the cluster may have more nodes than these files describe"
         )
 
-    def test_run_on_the_machines_that_their_listeners_name(self) -> None:
+    def test_advertised_listeners_determine_hosts(self) -> None:
         clusters = [
             machine(f"m{n}.yml", n, advertised_listeners=f"PLAINTEXT://host{n}.example.com:9092")
             for n in (1, 2)
@@ -155,9 +157,9 @@ class TestComposeFilesForOneMachineEach:
         ]
 
     def test_the_order_and_the_spaces_of_the_servers_do_not_matter(self) -> None:
-        turned = "zk2:2181, ZK3:2181 ,zk1:2181"
+        reordered = "zk2:2181, ZK3:2181 ,zk1:2181"
 
-        assert len(assemble([machine("a.yml", 1), machine("b.yml", 2, turned)])) == 1
+        assert len(assemble([machine("a.yml", 1), machine("b.yml", 2, reordered)])) == 1
 
     def test_another_ensemble_is_another_cluster(self) -> None:
         other = "other1:2181,other2:2181,other3:2181"
@@ -176,7 +178,7 @@ class TestComposeFilesForOneMachineEach:
             "prod/kafka1.yml",
         ]
 
-    def test_the_same_id_on_another_machine_is_a_mistake_to_be_seen_in_one_cluster(self) -> None:
+    def test_duplicate_id_on_another_machine_stays_in_one_cluster(self) -> None:
         clusters = [
             compose(
                 f"m{n}.yml",
@@ -356,30 +358,31 @@ class TestIds:
     def test_id_order_is_independent_of_file_order(self) -> None:
         clusters = [broker(f"{name}.properties") for name in "cab"]
 
-        told = [cluster.id for cluster in assemble(clusters)]
+        ids = [cluster.id for cluster in assemble(clusters)]
 
-        assert told == [cluster.id for cluster in assemble(reversed(clusters))]
-        assert told == sorted(told)
+        assert ids == [cluster.id for cluster in assemble(reversed(clusters))]
+        assert ids == sorted(ids)
 
 
 class TestKafkaVersion:
     def test_user_version_overrides_detected_version(self) -> None:
         read = Value("2.8", (Origin("a.properties"),), Provenance.IMAGE)
-        cluster = described("a.yml", node("a.yml", {}), node("b.yml", {}))
+        cluster = cluster_of("a.yml", node("a.yml", {}), node("b.yml", {}))
         object.__setattr__(cluster.nodes[0], "version", read)
 
-        (told,) = assemble([cluster], kafka_version="3.9")
+        (assembled,) = assemble([cluster], kafka_version="3.9")
 
-        for one, origin in zip(told.nodes, (Origin("a.properties"), Origin("b.yml")), strict=True):
+        origins = (Origin("a.properties"), Origin("b.yml"))
+        for one, origin in zip(assembled.nodes, origins, strict=True):
             assert one.version.data == "3.9"
             assert one.version.provenance is Provenance.SUPPLIED
             assert one.version.origins == (origin,)
-            assert one.cluster is told
+            assert one.cluster is assembled
 
     def test_kafka_version_does_not_apply_to_zookeeper(self) -> None:
-        (told,) = assemble([zookeeper("zoo.cfg")], kafka_version="3.9")
+        (assembled,) = assemble([zookeeper("zoo.cfg")], kafka_version="3.9")
 
-        assert told.nodes[0].version.is_absent
+        assert assembled.nodes[0].version.is_absent
 
     def test_detected_version_is_the_default(self) -> None:
         cluster = broker("a.properties")

@@ -1,14 +1,10 @@
-"""Monitors find a cluster in the namespace that its installer chooses."""
+"""A Prometheus monitor must search the namespace where Argo CD installs a Strimzi cluster."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from pathlib import Path
-
 import pytest
+from directories import Tree
 from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring
-
-Tree = Callable[..., Path]
 
 WITHOUT_NAMESPACE = KAFKA.replace(", namespace: kafka", "")
 LAYOUTS = {

@@ -1,10 +1,15 @@
-"""A separately described ZooKeeper belongs to the cluster that uses it, or to none."""
+"""A ZooKeeper ensemble in its own files is attached only to the Kafka cluster that uses it."""
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
+from directories import write
 
 from kafkalint.audit import Options, read_clusters
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 STANDALONE = "dataDir=/srv/zookeeper\nclientPort=2181\n"
 THREE = "zk1:2181,zk2:2181,zk3:2181"
@@ -19,30 +24,25 @@ def ensemble(*hosts):
     return STANDALONE + "".join(lines)
 
 
-@pytest.fixture
-def users(tree):
-    """The first file of each Kafka cluster that has ZooKeeper servers."""
-
-    def of(files):
-        tree(files)
-        clusters = read_clusters(["."], Options())[0]
-        return [
-            cluster.files[0]
-            for cluster in clusters
-            if {node.software for node in cluster.nodes} == {"kafka", "zookeeper"}
-        ]
-
-    return of
+def clusters_with_zookeeper(files):
+    """Return the first file of each Kafka cluster that has ZooKeeper servers attached."""
+    write(Path(), files)
+    clusters = read_clusters(["."], Options())[0]
+    return [
+        cluster.files[0]
+        for cluster in clusters
+        if {node.software for node in cluster.nodes} == {"kafka", "zookeeper"}
+    ]
 
 
-def test_order_of_the_addresses_does_not_matter(users):
+def test_order_of_the_addresses_does_not_matter():
     files = {
         "kafka/server-1.properties": broker(1, THREE),
         "kafka/server-2.properties": broker(2, "zk2:2181,zk3:2181,zk1:2181"),
         "zookeeper/zoo.cfg": ensemble("zk1", "zk2", "zk3"),
     }
 
-    assert users(files) == ["kafka/server-1.properties"]
+    assert clusters_with_zookeeper(files) == ["kafka/server-1.properties"]
 
 
 @pytest.mark.parametrize(
@@ -56,10 +56,10 @@ def test_order_of_the_addresses_does_not_matter(users):
         ("{{ servers }}", STANDALONE + "server.{{ number }}={{ host }}:2888:3888\n"),
     ],
 )
-def test_only_zookeeper_beside_the_brokers_is_theirs(users, connect, zookeeper):
+def test_only_zookeeper_beside_the_brokers_is_theirs(connect, zookeeper):
     files = {"kafka/server.properties": broker(1, connect), "zookeeper/zoo.cfg": zookeeper}
 
-    assert users(files) == ["kafka/server.properties"]
+    assert clusters_with_zookeeper(files) == ["kafka/server.properties"]
 
 
 @pytest.mark.parametrize(
@@ -76,8 +76,8 @@ def test_only_zookeeper_beside_the_brokers_is_theirs(users, connect, zookeeper):
     ],
     ids=["size", "hosts", "port", "no-template", "environment", "far", "several", "neighbour"],
 )
-def test_zookeeper_that_may_serve_something_else_is_not_attached(users, connect, files):
-    assert users({"kafka/server.properties": broker(1, connect), **files}) == []
+def test_zookeeper_that_may_serve_something_else_is_not_attached(connect, files):
+    assert clusters_with_zookeeper({"kafka/server.properties": broker(1, connect), **files}) == []
 
 
 def test_notice_does_not_deny_that_the_brokers_use_an_unmatched_zookeeper(tree):
@@ -91,7 +91,7 @@ def test_notice_does_not_deny_that_the_brokers_use_an_unmatched_zookeeper(tree):
 
 
 @pytest.mark.parametrize(("host", "is_attached"), [("10.0.0.5", True), ("10.0.0.9", False)])
-def test_container_is_reached_at_the_machine_that_the_broker_advertises(users, host, is_attached):
+def test_container_is_reached_at_the_machine_that_the_broker_advertises(host, is_attached):
     compose = f"""\
 services:
   zookeeper: {{image: "zookeeper:3.9", ports: ["2181:2181"]}}
@@ -102,13 +102,13 @@ services:
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.0.0.5:9092
 """
 
-    assert bool(users({"compose.yml": compose})) is is_attached
+    assert bool(clusters_with_zookeeper({"compose.yml": compose})) is is_attached
 
 
-def test_zookeeper_in_the_directory_of_another_product_is_not_attached(users):
+def test_zookeeper_in_the_directory_of_another_product_is_not_attached():
     files = {
         "kafka/server.properties": broker(1, "zk.example.com:2181"),
         "hbase/zoo.cfg": STANDALONE,
     }
 
-    assert users(files) == []
+    assert clusters_with_zookeeper(files) == []

@@ -1,4 +1,4 @@
-"""The files supply what a running cluster does not show, and nothing that it does show."""
+"""In a live audit, files supply the settings that the cluster hides, but override none."""
 
 from __future__ import annotations
 
@@ -12,6 +12,8 @@ from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import _readiness
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 STATIC = "STATIC_BROKER_CONFIG"
 ALLOW_EVERYONE = "allow.everyone.if.no.acl.found"
@@ -38,16 +40,11 @@ COMMON = {
 Settings = dict[str, str]
 
 
-@pytest.fixture(autouse=True)
-def _in_an_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def settings(number: int) -> Settings:
     if number in CONTROLLERS:
-        own = {"process.roles": "controller", "listeners": "CONTROLLER://:9093"}
+        properties = {"process.roles": "controller", "listeners": "CONTROLLER://:9093"}
     else:
-        own = {
+        properties = {
             "process.roles": "broker",
             "listeners": f"CLIENTS://kafka-{number}:9092",
             "inter.broker.listener.name": "CLIENTS",
@@ -55,16 +52,16 @@ def settings(number: int) -> Settings:
             "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
             "broker.rack": f"zone-{number}",
         }
-    return {"node.id": str(number), **COMMON, **own}
+    return {"node.id": str(number), **COMMON, **properties}
 
 
 def write_files(changes: Settings | None = None, only: int | None = None) -> None:
-    """Write the file of every node, with changes on all of them or `only` on one."""
+    """Write each node's properties file, applying `changes` to all nodes or to node `only`."""
     for number in (*BROKERS, *CONTROLLERS):
-        own = settings(number)
+        properties = settings(number)
         if only in (None, number):
-            own |= changes or {}
-        lines = [f"{key}={value}\n" for key, value in own.items() if value]
+            properties |= changes or {}
+        lines = [f"{key}={value}\n" for key, value in properties.items() if value]
         Path(f"kafka-{number}.properties").write_text("".join(lines))
 
 
@@ -78,7 +75,8 @@ def broker(number: int, *, hidden: str = "", is_read: bool = True) -> dict[str, 
     return described | {"configs": configs} if is_read else described
 
 
-def compare(**changes: Any) -> Report:
+def audit_snapshot(**changes: Any) -> Report:
+    """Audit a snapshot of a running cluster, against the working directory's files if any."""
     voters = [{"id": number, "log_end_offset": 9, "lag": 0} for number in CONTROLLERS]
     plain = {
         "version": snapshot.VERSION,
@@ -106,19 +104,19 @@ def rows_with(text: str, report: Report) -> set[str]:
 
 
 def test_rows_that_depend_on_unread_controllers_name_the_option() -> None:
-    limited = rows_with("brokers only (add --bootstrap-controller)", compare())
+    limited = rows_with("brokers only (add --bootstrap-controller)", audit_snapshot())
 
     assert limited == {"zones", "replication", "tls", "acls"}
 
 
 def test_controllers_are_unread_if_the_quorum_is_too() -> None:
-    assert "acls" in rows_with("brokers only", compare(quorum=None))
+    assert "acls" in rows_with("brokers only", audit_snapshot(quorum=None))
 
 
 def test_files_of_the_controllers_replace_the_limit() -> None:
     write_files()
 
-    report = compare()
+    report = audit_snapshot()
 
     assert rows_with("brokers only", report) == {"zones"}  # The controllers have no racks.
     assert rows_with("based on the files", report) == {"replication", "tls", "acls", "storage"}
@@ -128,15 +126,15 @@ def test_files_of_the_controllers_replace_the_limit() -> None:
 def test_authorizer_alone_does_not_meet_acls_if_they_were_not_read() -> None:
     write_files()
 
-    assert rows(compare())["acls"].status == "met"
-    assert rows(compare(acls=None))["acls"].status == "unknown"
+    assert rows(audit_snapshot())["acls"].status == "met"
+    assert rows(audit_snapshot(acls=None))["acls"].status == "unknown"
 
 
 def test_script_makes_file_based_requirements_unknown() -> None:
     write_files()
     Path("tune.sh").write_text("sed -i 's/^log.dirs=.*/log.dirs=/' kafka-1.properties\n")
 
-    statuses = {name: row.status for name, row in rows(compare()).items()}
+    statuses = {name: row.status for name, row in rows(audit_snapshot()).items()}
 
     assert (statuses["tls"], statuses["acls"]) == ("unknown", "unknown")
     assert statuses["authentication"] == "met"  # The brokers show it themselves.
@@ -147,7 +145,7 @@ def test_files_without_the_controllers_keep_the_limit() -> None:
     for number in CONTROLLERS:
         Path(f"kafka-{number}.properties").unlink()
 
-    limited = rows_with("brokers only", compare())
+    limited = rows_with("brokers only", audit_snapshot())
 
     assert limited == {"zones", "replication", "tls", "acls", "storage"}
 
@@ -156,7 +154,7 @@ def test_files_without_the_controllers_keep_the_limit() -> None:
 def test_file_of_an_unread_controller_can_violate_a_requirement(quorum: dict[str, None]) -> None:
     write_files({AUTHORIZER: ""}, only=102)
 
-    assert rows(compare(**quorum))["acls"].status == "not-met"
+    assert rows(audit_snapshot(**quorum))["acls"].status == "not-met"
 
 
 @pytest.mark.parametrize(
@@ -165,7 +163,7 @@ def test_file_of_an_unread_controller_can_violate_a_requirement(quorum: dict[str
 def test_hidden_value_is_that_of_the_files(in_files: str, status: str) -> None:
     write_files({ALLOW_EVERYONE: in_files})
 
-    report = compare(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
+    report = audit_snapshot(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
 
     assert rows(report)["acls"].status == status
 
@@ -178,7 +176,7 @@ def test_only_the_requirement_of_a_hidden_value_rests_on_the_files(
     for number in CONTROLLERS:
         Path(f"kafka-{number}.properties").unlink()
 
-    report = compare(brokers=[broker(number, hidden=hidden) for number in BROKERS])
+    report = audit_snapshot(brokers=[broker(number, hidden=hidden) for number in BROKERS])
 
     assert rows_with("based on the files", report) == {"storage", *based}
 
@@ -186,7 +184,7 @@ def test_only_the_requirement_of_a_hidden_value_rests_on_the_files(
 def test_files_stand_in_for_brokers_that_deny_their_settings() -> None:
     write_files()
 
-    report = compare(brokers=[broker(number, is_read=False) for number in BROKERS])
+    report = audit_snapshot(brokers=[broker(number, is_read=False) for number in BROKERS])
 
     expected = {"replication", "min-isr", "tls", "authentication", "acls", "storage"}
     assert rows_with("based on the files", report) == expected
@@ -201,7 +199,7 @@ def test_files_do_not_replace_the_settings_that_a_topic_reports() -> None:
         "configs": {"min.insync.replicas": {"value": "1", "source": STATIC}},
     }
 
-    report = compare(brokers=[broker(n, is_read=False) for n in BROKERS], topics=[orders])
+    report = audit_snapshot(brokers=[broker(n, is_read=False) for n in BROKERS], topics=[orders])
 
     assert rows(report)["min-isr"].status == "not-met"
 
@@ -215,7 +213,9 @@ def test_files_do_not_replace_what_the_connection_shows(
 ) -> None:
     write_files()
 
-    report = compare(brokers=[broker(number, is_read=False) for number in BROKERS], **observed)
+    report = audit_snapshot(
+        brokers=[broker(number, is_read=False) for number in BROKERS], **observed
+    )
 
     assert rows(report)[requirement].status == "not-met"
 
@@ -223,7 +223,7 @@ def test_files_do_not_replace_what_the_connection_shows(
 def test_secret_in_the_file_of_an_unread_node_is_not_in_the_model() -> None:
     write_files({"ssl.key.password": "correct-horse-battery"})
 
-    [cluster] = compare().clusters
+    [cluster] = audit_snapshot().clusters
 
     values = [value.or_else(None) for node in cluster.nodes for value in node.settings.values()]
     assert "correct-horse-battery" not in values
@@ -254,7 +254,7 @@ def test_node_pool_stands_for_each_node_of_its_role(is_read: bool) -> None:
     pools = [POOL.replace("ROLE", role) for role in ("broker", "controller")]
     Path("kafka.yaml").write_text("".join([STRIMZI, *pools]))
 
-    report = compare(brokers=[broker(number, is_read=is_read) for number in BROKERS])
+    report = audit_snapshot(brokers=[broker(number, is_read=is_read) for number in BROKERS])
 
     assert rows_with("brokers only", report) == {"zones"}  # Nothing spreads the controllers.
     assert {rows(report)[name].status for name in ("tls", "authentication", "acls")} == {"met"}
@@ -270,7 +270,7 @@ def write_zookeeper_files() -> None:
 def with_zookeeper(address: str) -> Report:
     configs = {"zookeeper.connect": {"value": address, "source": STATIC}}
     brokers = [{"id": n, "host": f"kafka-{n}", "configs": configs} for n in BROKERS]
-    return compare(brokers=brokers, quorum=None)
+    return audit_snapshot(brokers=brokers, quorum=None)
 
 
 def test_files_supply_the_ensemble_behind_one_address() -> None:
@@ -291,7 +291,7 @@ def test_broker_that_is_down_keeps_its_finding() -> None:
     write_files()
     fenced = broker(3, is_read=False) | {"fenced": True}
 
-    report = compare(brokers=[broker(1), broker(2), fenced])
+    report = audit_snapshot(brokers=[broker(1), broker(2), fenced])
 
     assert "broker-down" in {finding.rule.id for finding in report.active}
 
@@ -300,7 +300,7 @@ def test_disk_of_a_broker_that_denies_its_settings_keeps_its_finding() -> None:
     write_files()
     failed = broker(3, is_read=False) | {"log_dirs": [{"path": "/data", "error": "STORAGE"}]}
 
-    report = compare(brokers=[broker(1), broker(2), failed])
+    report = audit_snapshot(brokers=[broker(1), broker(2), failed])
 
     assert "log-directory-offline" in {finding.rule.id for finding in report.active}
 
@@ -314,7 +314,7 @@ def test_setting_for_all_brokers_overrides_the_file_of_an_unread_one(
     write_files({"min.insync.replicas": in_files})
     default = {"value": stored, "source": "DYNAMIC_DEFAULT_BROKER_CONFIG"}
 
-    report = compare(
+    report = audit_snapshot(
         brokers=[broker(number, is_read=False) for number in BROKERS],
         broker_defaults={"min.insync.replicas": default},
     )
@@ -327,11 +327,11 @@ def test_setting_for_all_brokers_overrides_the_file_of_an_unread_one(
 )
 def test_files_with_unresolved_ids_supply_what_they_agree_on(on_third: str, status: str) -> None:
     for number, value in zip(BROKERS, ("false", "false", on_third), strict=True):
-        own = settings(number) | {"node.id": f"${{ID_{number}}}", ALLOW_EVERYONE: value}
-        lines = [f"{key}={text}\n" for key, text in own.items()]
+        properties = settings(number) | {"node.id": f"${{ID_{number}}}", ALLOW_EVERYONE: value}
+        lines = [f"{key}={text}\n" for key, text in properties.items()]
         Path(f"kafka-{number}.properties").write_text("".join(lines))
 
-    report = compare(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
+    report = audit_snapshot(brokers=[broker(number, hidden=ALLOW_EVERYONE) for number in BROKERS])
 
     assert rows(report)["acls"].status == status
 
@@ -339,10 +339,12 @@ def test_files_with_unresolved_ids_supply_what_they_agree_on(on_third: str, stat
 def test_unresolved_authorizer_of_a_controller_keeps_the_limit() -> None:
     write_files({AUTHORIZER: "${AUTHORIZER}"}, only=103)
 
-    assert "acls" in rows_with("brokers only", compare())
+    assert "acls" in rows_with("brokers only", audit_snapshot())
 
 
 def test_topic_default_in_the_file_of_a_controller_is_compared_with_the_brokers() -> None:
     write_files({"default.replication.factor": "1"}, only=103)
 
-    assert [finding.rule.id for finding in compare().active] == ["kraft-controller-config-missing"]
+    report = audit_snapshot()
+
+    assert [finding.rule.id for finding in report.active] == ["kraft-controller-config-missing"]
