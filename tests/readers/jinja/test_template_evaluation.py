@@ -1,12 +1,17 @@
-"""Included templates and filters in a role without an inventory."""
+"""Jinja includes, filters and loops in the template of an Ansible role without an inventory."""
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
+from directories import write
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.model.facts.settings import effective
 from kafkalint.reporters._readiness import member_counts
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 PART = "roles/mq/templates/common.properties.j2"
 INCLUDE = "{% include 'common.properties.j2' %}\n"
@@ -14,24 +19,21 @@ BROKER = "broker.id={{ number }}\nlog.dirs=/data/mq\nzookeeper.connect={{ ensemb
 SWITCH = "{% if is_large | default(false) %}\nnum.partitions=9\n{% endif %}\n"
 
 
-@pytest.fixture
-def read(tree):
-    def reader(template, files):
-        role = {
-            "roles/mq/defaults/main.yml": "unused: 1\n",
-            "roles/mq/templates/server.properties.j2": BROKER + template,
-        }
-        tree(role | files)
-        (cluster,) = read_clusters(["."], Options())[0]
-        return cluster
-
-    return reader
+def read_role(template, files):
+    """Return the cluster of a role whose broker template ends with `template`."""
+    role = {
+        "roles/mq/defaults/main.yml": "unused: 1\n",
+        "roles/mq/templates/server.properties.j2": BROKER + template,
+    }
+    write(Path(), role | files)
+    (cluster,) = read_clusters(["."], Options())[0]
+    return cluster
 
 
-def test_included_settings_keep_their_location_and_are_no_second_node(read):
+def test_included_settings_keep_their_location_and_are_no_second_node():
     part = "broker.rack=a\nnum.io.threads={{ count }}\n{% set count = 2 %}\n"
     template = "{% set count = 6 %}\n" + INCLUDE + "num.partitions={{ count }}\n"
-    (node,) = read(template, {PART: part}).nodes
+    (node,) = read_role(template, {PART: part}).nodes
 
     threads = node.settings["num.io.threads"]
     assert (threads.data, threads.origins[0].path, threads.origins[0].line) == ("6", PART, 2)
@@ -39,40 +41,40 @@ def test_included_settings_keep_their_location_and_are_no_second_node(read):
     assert not node.incomplete_reason
 
 
-def test_include_can_supply_a_value(read):
-    (node,) = read(f"num.partitions={INCLUDE}", {PART: "12\n"}).nodes
+def test_include_can_supply_a_value():
+    (node,) = read_role(f"num.partitions={INCLUDE}", {PART: "12\n"}).nodes
 
     assert node.settings["num.partitions"].data == "12"
 
 
-def test_include_under_an_unknown_condition_gives_unknown_values(read):
+def test_include_under_an_unknown_condition_gives_unknown_values():
     template = "{% if ansible_local.large %}\n" + INCLUDE + "{% endif %}\n"
-    (node,) = read(template, {PART: "num.partitions=9\n"}).nodes
+    (node,) = read_role(template, {PART: "num.partitions=9\n"}).nodes
 
     assert node.settings["num.partitions"].is_unknown
 
 
-def test_circular_include_may_set_anything(read):
-    assert read(INCLUDE, {PART: INCLUDE}).nodes[0].incomplete_reason
+def test_circular_include_may_set_anything():
+    assert read_role(INCLUDE, {PART: INCLUDE}).nodes[0].incomplete_reason
 
 
-def test_default_filter_decides_a_condition(read):
-    assert "num.partitions" not in read(SWITCH, {}).nodes[0].settings
+def test_default_filter_decides_a_condition():
+    assert "num.partitions" not in read_role(SWITCH, {}).nodes[0].settings
 
 
-def test_default_filter_does_not_decide_what_a_host_overrides(read):
-    (node,) = read(SWITCH, {"host_vars/mq1.yml": "is_large: true\n"}).nodes
+def test_default_filter_does_not_decide_what_a_host_overrides():
+    (node,) = read_role(SWITCH, {"host_vars/mq1.yml": "is_large: true\n"}).nodes
 
     assert node.settings["num.partitions"].is_unknown
 
 
 @pytest.mark.parametrize(("role", "expected"), [("mq", 2), ("{role: mq, count: 3}", None)])
-def test_role_var_is_known_unless_a_role_parameter_may_override_it(read, role, expected):
+def test_role_var_is_known_unless_a_role_parameter_may_override_it(role, expected):
     files = {
         "roles/mq/vars/main.yml": "count: 2\n",
         "site.yml": f"- hosts: kafka\n  roles: [{role}]\n",
     }
-    (node,) = read("num.partitions={{ count }}\n", files).nodes
+    (node,) = read_role("num.partitions={{ count }}\n", files).nodes
 
     assert effective(node, "num.partitions").or_else(None) == expected
 
@@ -81,19 +83,21 @@ def test_role_var_is_known_unless_a_role_parameter_may_override_it(read, role, e
     ("listener", "protocol"),
     [("{}", "PLAINTEXT"), ("{ssl_enabled: true, sasl_protocol: scram}", "SASL_SSL")],
 )
-def test_cp_ansible_filter_chooses_the_protocol(read, listener, protocol):
+def test_cp_ansible_filter_chooses_the_protocol(listener, protocol):
     template = "listeners={{ main | kafka_protocol_defaults(false, 'none') }}://:9092\n"
-    (node,) = read(template, {"roles/mq/defaults/main.yml": f"main: {listener}\n"}).nodes
+    (node,) = read_role(template, {"roles/mq/defaults/main.yml": f"main: {listener}\n"}).nodes
 
     assert node.settings["listeners"].data == f"{protocol}://:9092"
 
 
-def test_zookeeper_template_is_not_counted_as_one_server(read):
+def test_zookeeper_template_is_not_counted_as_one_server():
     files = {
         "roles/zk/defaults/main.yml": "unused: 1\n",
         "roles/zk/templates/zoo.cfg.j2": "dataDir=/data/zk\nclientPort=2181\n{{ servers }}\n",
     }
-    cluster = read("zookeeper.connect={% for host in groups.zk %}{{ host }},{% endfor %}", files)
+    cluster = read_role(
+        "zookeeper.connect={% for host in groups.zk %}{{ host }},{% endfor %}", files
+    )
 
     assert len(cluster.nodes) == 2
     assert member_counts(cluster) == []
@@ -109,7 +113,7 @@ endpoints:
 
 
 def collecting(statement, loop="endpoints"):
-    """A template that builds `names` with `statement` in a loop, and writes it as a setting."""
+    """Return a template whose loop fills the list `names` with `statement`, for one setting."""
     return (
         f"{{% set names = [] %}}\n{{% for endpoint in {loop} %}}\n{statement}\n{{% endfor %}}\n"
         "early.start.listeners={{ names | join(',') }}\nnum.partitions=6\n"
@@ -125,8 +129,8 @@ def collecting(statement, loop="endpoints"):
         "{{ names.append(endpoint.name) }}",
     ],
 )
-def test_items_that_a_loop_appends_outlast_it(read, statement):
-    (node,) = read(collecting(statement), LISTENERS).nodes
+def test_items_that_a_loop_appends_outlast_it(statement):
+    (node,) = read_role(collecting(statement), LISTENERS).nodes
 
     assert node.settings["early.start.listeners"].data == "DATA,QUORUM"
     assert not node.incomplete_reason
@@ -140,8 +144,8 @@ def test_items_that_a_loop_appends_outlast_it(read, statement):
         ("endpoints | rejectattr('zone', 'defined')", "DATA,QUORUM"),
     ],
 )
-def test_items_are_selected_by_a_test(read, loop, names):
-    (node,) = read(collecting("{% do names.append(endpoint.name) %}", loop), LISTENERS).nodes
+def test_items_are_selected_by_a_test(loop, names):
+    (node,) = read_role(collecting("{% do names.append(endpoint.name) %}", loop), LISTENERS).nodes
 
     assert node.settings["early.start.listeners"].data == names
 
@@ -156,8 +160,8 @@ def test_items_are_selected_by_a_test(read, loop, names):
     ],
     ids=["condition", "item", "loop", "method"],
 )
-def test_list_with_an_unknown_change_makes_only_its_setting_unknown(read, template):
-    (node,) = read(template, LISTENERS).nodes
+def test_list_with_an_unknown_change_makes_only_its_setting_unknown(template):
+    (node,) = read_role(template, LISTENERS).nodes
 
     reason = str(node.settings["early.start.listeners"].reason)
     assert reason == "early.start.listeners: template statements generate the value"
@@ -166,22 +170,24 @@ def test_list_with_an_unknown_change_makes_only_its_setting_unknown(read, templa
 
 
 @pytest.mark.parametrize(("item", "is_known"), [("port", True), ("lookup('env', port)", False)])
-def test_variable_can_append_to_its_own_list(read, item, is_known):
+def test_variable_can_append_to_its_own_list(item, is_known):
     loop = f"{{% for port in [1, 2] %}}{{% set _ = ports.append({item}) %}}{{% endfor %}}"
     defaults = f'count: "{{% set ports = [] %}}{loop}{{{{ ports | length }}}}"\n'
-    (node,) = read("num.partitions={{ count }}\n", {"roles/mq/defaults/main.yml": defaults}).nodes
+    (node,) = read_role(
+        "num.partitions={{ count }}\n", {"roles/mq/defaults/main.yml": defaults}
+    ).nodes
 
     assert (node.settings["num.partitions"].data == "2") is is_known
 
 
-def test_lines_that_an_unknown_loop_joins_are_one_setting(read):
+def test_lines_that_an_unknown_loop_joins_are_one_setting():
     template = """\
 advertised.listeners={% for endpoint in ansible_local.endpoints %}
 {{- endpoint.name }}://
 {{- endpoint.address }}{% endfor %}
 
 """
-    (node,) = read(template, {}).nodes
+    (node,) = read_role(template, {}).nodes
 
     assert node.settings["advertised.listeners"].is_unknown
     assert not node.incomplete_reason
