@@ -1,4 +1,4 @@
-"""Alerting rules: where they are found, which clusters they watch, and whom they notify."""
+"""Alerts of Prometheus, Grafana and Datadog: their discovery, clusters and receivers."""
 
 from __future__ import annotations
 
@@ -8,12 +8,15 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
-from directories import all_files
+from directories import Tree, all_files, write
+from invocation import audit_files
 
-from kafkalint.audit import Audit, Options, audit_paths, audit_with_sources
+from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.engine.findings import Report
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 RULES = """\
 groups:
@@ -35,7 +38,6 @@ metadata: {{name: prometheus}}
 data:
   rules.yml: |
 {indent(RULES, "    ")}"""
-NOTHING: Mapping[str, bytes] = {}
 BROKER = """\
 services:
   kafka:
@@ -44,34 +46,33 @@ services:
 """
 
 
-def check(contents: Mapping[str, bytes] = NOTHING, rule: str = "monitoring") -> Report:
-    return audit(contents, rule).report
+def audit_alerts(files: Mapping[str, str] | None = None, rule: str = "monitoring") -> Report:
+    """Write the files, and audit every file by name with one rule or group of rules."""
+    write(Path(), files or {})
+    return audit_files(paths=all_files(), select=(rule,), pedantic=True)
 
 
-def audit(contents: Mapping[str, bytes], rule: str = "monitoring") -> Audit:
+def audit_edited(contents: Mapping[str, bytes], rule: str = "monitoring") -> Audit:
+    """Audit every file with unsaved `contents`, as `rounds.fix` does after each round."""
     return audit_with_sources(
         all_files(), Options(select=(rule,), pedantic=True, contents=contents)
     )
 
 
-def found(report: Report) -> dict[str, str]:
+def locations_by_rule(report: Report) -> dict[str, str]:
     return {finding.rule.id: str(finding.locations[0]) for finding in report.active}
-
-
-@pytest.fixture(autouse=True)
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 @pytest.mark.parametrize("text", [RULES, RESOURCE, CONFIG_MAP], ids=["file", "resource", "map"])
 def test_new_alerts_are_written_beside_those_that_are_there(text: str) -> None:
     Path("rules.yaml").write_text(text)
-    assert {"alert-missing-under-replicated", "alert-missing-recommended"} <= found(check()).keys()
-    assert "alert-missing-offline-partitions" not in found(check())
+    reported = locations_by_rule(audit_alerts()).keys()
+    assert {"alert-missing-under-replicated", "alert-missing-recommended"} <= reported
+    assert "alert-missing-offline-partitions" not in reported
 
-    fixed = rounds.fix(audit, Consent())
+    fixed = rounds.fix(audit_edited, Consent())
 
-    assert found(fixed.left).keys() == {"alert-missing-consumer-lag"}
+    assert locations_by_rule(fixed.left).keys() == {"alert-missing-consumer-lag"}
     added = fixed.contents["rules.yaml"].decode()
     assert added.startswith(text.rstrip("\n"))
     assert added.count("alert: Kafka") == 5
@@ -81,8 +82,8 @@ def test_templated_alert_is_parsed_except_for_placeholders() -> None:
     Path("rules.yaml").write_text(
         RESOURCE.replace("> 0", "> {{ .Values.limit }}").replace("kafka}", "{{ .Release.Name }}}")
     )
-    report = check()
-    assert "alert-missing-offline-partitions" not in found(report)
+    report = audit_alerts()
+    assert "alert-missing-offline-partitions" not in locations_by_rule(report)
     assert "alert-ineffective" in {undecided.rule.id for undecided in report.undecided}
 
 
@@ -93,47 +94,49 @@ def test_condition_of_a_template_does_not_decide_about_a_new_alert() -> None:
     )
     Path("rules.yaml").write_text(f"{RULES}{conditional}      {{{{- end }}}}\n")
     fixed = rounds.fix(
-        lambda contents: audit(contents, "alert-missing-under-replicated"), Consent()
+        lambda contents: audit_edited(contents, "alert-missing-under-replicated"), Consent()
     )
     text = fixed.contents["rules.yaml"].decode()
     assert text.index("UnderReplicated") < text.index("{{- if")
 
 
 def test_alerts_watch_the_clusters_of_the_closest_directory() -> None:
-    for place in ("one/compose.yml", "one/monitoring/rules.yml", "two/compose.yml"):
-        Path(place).parent.mkdir(parents=True, exist_ok=True)
-        Path(place).write_text(RULES if "rules" in place else BROKER)
-    watched = {cluster.files[0]: bool(cluster.monitoring.alerts) for cluster in check().clusters}
+    files = {
+        "one/compose.yml": BROKER,
+        "one/monitoring/rules.yml": RULES,
+        "two/compose.yml": BROKER,
+    }
+    clusters = audit_alerts(files).clusters
+
+    watched = {cluster.files[0]: bool(cluster.monitoring.alerts) for cluster in clusters}
     assert watched == {"one/compose.yml": True, "two/compose.yml": False}
 
 
 def test_without_alerts_it_is_undecided_whether_some_are_missing() -> None:
-    Path("compose.yml").write_text(BROKER)
-    report = check(rule="alert-missing-consumer-lag")
+    report = audit_alerts({"compose.yml": BROKER}, rule="alert-missing-consumer-lag")
     assert (len(report.active), len(report.undecided)) == (0, 1)
 
 
 def test_missing_metrics_are_reported_instead_of_alerts() -> None:
-    Path("compose.yml").write_text(BROKER.replace(", KAFKA_JMX_PORT: 9101", ""))
-    report = check()
-    assert found(report).keys() == {"no-metrics-pipeline"}
-    assert not [each for each in report.undecided if each.rule.id.startswith("alert-missing")]
-    Path("rules.yml").write_text(RULES)
-    assert found(check()).keys() == {"no-metrics-pipeline", "alert-metric-not-emitted"}
+    report = audit_alerts({"compose.yml": BROKER.replace(", KAFKA_JMX_PORT: 9101", "")})
+    assert locations_by_rule(report).keys() == {"no-metrics-pipeline"}
+    assert not [item for item in report.undecided if item.rule.id.startswith("alert-missing")]
+    report = audit_alerts({"rules.yml": RULES})
+
+    assert locations_by_rule(report).keys() == {"no-metrics-pipeline", "alert-metric-not-emitted"}
 
 
 def test_unrelated_alert_rules_create_no_cluster() -> None:
-    Path("rules.yml").write_text(RULES.replace("kafka", "redis"))
-    assert check().clusters == ()
+    assert audit_alerts({"rules.yml": RULES.replace("kafka", "redis")}).clusters == ()
 
 
 @pytest.mark.parametrize(
     "expression", ["(" * 5000 + "kafka", "-" * 3000 + "kafka", "kafka" + "+x" * 1900]
 )
-def test_expression_that_would_take_forever_is_left_undecided(expression: str) -> None:
-    Path("rules.yml").write_text(f"{RULES}      - alert: Kafka\n        expr: '{expression}'\n")
-    report = check(rule="alert-ineffective")
-    assert [str(each.reason) for each in report.undecided] == ["this expression is too long"]
+def test_very_long_expression_is_undecided(expression: str) -> None:
+    files = {"rules.yml": f"{RULES}      - alert: Kafka\n        expr: '{expression}'\n"}
+    report = audit_alerts(files, rule="alert-ineffective")
+    assert [str(item.reason) for item in report.undecided] == ["this expression is too long"]
 
 
 GRAFANA = """\
@@ -170,7 +173,7 @@ def test_rules_of_grafana(changes: dict[str, str], rules: set[str]) -> None:
     fields = {"paused": "false", "metric": "offlinepartitionscount", "limit": "0", **changes}
     Path("rules.yml").write_text(GRAFANA.format(**fields))
     known = {"alert-ineffective", "alert-missing-offline-partitions"}
-    assert found(check()).keys() & known == rules
+    assert locations_by_rule(audit_alerts()).keys() & known == rules
 
 
 MONITOR = """\
@@ -201,8 +204,8 @@ def test_monitors_of_datadog(query: str, codes: set[str]) -> None:
     monitor = {"name": "Kafka", "type": "query alert", "query": query}
     forms = {"monitor.json": json.dumps({"definition": monitor}), "main.tf": MONITOR.format(query)}
     for name, text in forms.items():
-        Path(name).write_text(text)
-        assert {finding.code for finding in check(rule="alert-ineffective").active} == codes, name
+        report = audit_alerts({name: text}, rule="alert-ineffective")
+        assert {finding.code for finding in report.active} == codes, name
         Path(name).unlink()
 
 
@@ -234,17 +237,13 @@ def test_metrics_have_the_names_that_the_jmx_exporter_gives_them(
     named = "kafka_controller_kafkacontroller_offlinepartitionscount"
     Path("rules.yml").write_text(RULES.replace(named, metric.replace("RIGHT", named)))
     Path("jmx.yml").write_text(rules)
-    assert (not check(rule="alert-metric-not-emitted").active) == is_right
+    assert (not audit_alerts(rule="alert-metric-not-emitted").active) == is_right
 
 
-def test_directories_of_one_environment_watch_the_same_cluster(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_directories_of_one_environment_watch_the_same_cluster(tree: Tree) -> None:
     for directory in ("brokers", "consumers", "staging"):
-        Path("alerts", directory).mkdir(parents=True)
-        Path("alerts", directory, "rules.yml").write_text(RULES)
-    sizes = {cluster.path: len(cluster.monitoring.alerts) for cluster in check().clusters}
+        tree({f"alerts/{directory}/rules.yml": RULES})
+    sizes = {cluster.path: len(cluster.monitoring.alerts) for cluster in audit_alerts().clusters}
     assert sizes == {"alerts": 2, "alerts/staging/rules.yml": 1}
 
 
@@ -281,7 +280,7 @@ policies: [{{receiver: nobody, routes: [{}]}}]
 
 
 def is_reported() -> bool:
-    return bool(audit_paths(all_files(), Options(select=("alert-without-action",))).active)
+    return bool(audit_files(paths=all_files(), select=("alert-without-action",)).active)
 
 
 @pytest.mark.parametrize(

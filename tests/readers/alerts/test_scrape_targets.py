@@ -1,15 +1,16 @@
-"""Scrape jobs beside a deployment: what Prometheus reaches of it, and what it does not."""
+"""Whether the targets of Prometheus scrape jobs reach a deployment's metrics exporters."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.configuration import parse
 from kafkalint.checks.monitoring.controllers import unscraped_controllers
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
 COMPOSE = f"""\
@@ -32,13 +33,9 @@ NODE = """\
 JOB = "scrape_configs:\n  - job_name: kafka\n    static_configs: [{{targets: [{}]}}]\n"
 
 
-@pytest.fixture(autouse=True)
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def found() -> dict[str, str]:
-    findings = audit_paths(["."], Options(select=("monitoring",))).active
+def codes_by_rule(files: dict[str, str]) -> dict[str, str]:
+    """Add the files to the directory, and return the code of each monitoring finding."""
+    findings = audit_files(files, select=("monitoring",)).active
     return {finding.rule.id: finding.code for finding in findings}
 
 
@@ -56,48 +53,45 @@ def found() -> dict[str, str]:
     ],
 )
 def test_only_an_exporter_answers_prometheus(target: str, problem: str) -> None:
-    Path("compose.yml").write_text(COMPOSE)
-    Path("prometheus.yml").write_text(JOB.format(target))
-    code = found().get("scrape-target-without-metrics", "")
+    files = {"compose.yml": COMPOSE, "prometheus.yml": JOB.format(target)}
+    code = codes_by_rule(files).get("scrape-target-without-metrics", "")
     assert code == problem
 
 
-def test_jobs_are_read_from_configured_paths(tree: Callable[..., Path]) -> None:
+def test_jobs_are_read_from_configured_paths(audit: Audit) -> None:
     far = "ops/monitoring/prometheus/kafka/jobs/prometheus.yml"
-    tree({"a/compose.yml": COMPOSE, far: JOB.format("kafka:7072")})
-    assert "scrape-target-without-metrics" not in found()
+    files = {"a/compose.yml": COMPOSE, far: JOB.format("kafka:7072")}
+    assert "scrape-target-without-metrics" not in codes_by_rule(files)
     configuration = parse("", str(Path.cwd()), b"alerts: [ops]")
-    chosen = Options(select=("monitoring",), configuration=configuration)
-    rules = {finding.rule.id for finding in audit_paths(["."], chosen).active}
+    report = audit(select=("monitoring",), configuration=configuration)
+    rules = {finding.rule.id for finding in report.active}
     assert "scrape-target-without-metrics" in rules
 
 
-def test_target_that_two_deployments_may_have_is_not_judged() -> None:
-    for name in ("production", "staging"):
-        Path(f"compose.{name}.yml").write_text(COMPOSE)
-    Path("prometheus.yml").write_text(JOB.format("kafka:7072"))
-    assert "scrape-target-without-metrics" not in found()
+def test_target_that_two_deployments_may_have_is_not_checked() -> None:
+    files = {f"compose.{name}.yml": COMPOSE for name in ("production", "staging")}
+    files["prometheus.yml"] = JOB.format("kafka:7072")
+
+    assert "scrape-target-without-metrics" not in codes_by_rule(files)
 
 
-def test_controller_with_metrics_needs_a_job_as_well() -> None:
+def test_controller_with_metrics_needs_a_job_as_well(audit: Audit) -> None:
     nodes = [("controller", 1, "CONTROLLER://:9093"), ("broker", 2, "PLAINTEXT://:9092")]
     text = "services:\n" + "".join(
         NODE.format(name=role, role=role, number=number, listener=listener, agent=AGENT)
         for role, number, listener in nodes
     )
-    Path("compose.yml").write_text(text)
-    Path("prometheus.yml").write_text(JOB.format("broker:7071"))
-    (finding,) = audit_paths(["."], Options(select=("controllers-not-scraped",))).active
+    files = {"compose.yml": text, "prometheus.yml": JOB.format("broker:7071")}
+    (finding,) = audit(files, select=("controllers-not-scraped",)).active
     assert unscraped_controllers(finding.cluster).data == ("controller",)
-    Path("prometheus.yml").write_text(JOB.format("broker:7071, controller:7071"))
-    assert not found()
+    assert not codes_by_rule({"prometheus.yml": JOB.format("broker:7071, controller:7071")})
 
 
 def test_exporter_that_is_described_elsewhere_may_report_the_metrics() -> None:
-    Path("compose.yml").write_text(COMPOSE.replace(AGENT, "-Xms1g"))
-    assert "no-metrics-pipeline" in found()
-    Path("prometheus.yml").write_text(JOB.format("kminion:8080"))
-    assert "no-metrics-pipeline" not in found()
+    files = {"compose.yml": COMPOSE.replace(AGENT, "-Xms1g")}
+    assert "no-metrics-pipeline" in codes_by_rule(files)
+    files = {"prometheus.yml": JOB.format("kminion:8080")}
+    assert "no-metrics-pipeline" not in codes_by_rule(files)
 
 
 LAG = "groups: [{name: kafka, rules: [{alert: Lag, expr: kafka_consumergroup_lag > 9999}]}]"
@@ -108,13 +102,11 @@ LAG = "groups: [{name: kafka, rules: [{alert: Lag, expr: kafka_consumergroup_lag
     [
         ("kafka:7071", True),
         ("kafka:7071, node-exporter:9100", True),
-        ("kafka:7071, lag:9308", False),  # which may be the exporter
+        ("kafka:7071, lag:9308", False),  # This target may be the exporter.
         ("kafka:7071, kafka-exporter:9308", False),
     ],
 )
 def test_alert_needs_an_exporter_that_prometheus_scrapes(targets: str, is_reported: bool) -> None:
-    Path("compose.yml").write_text(COMPOSE)
-    Path("prometheus.yml").write_text(JOB.format(targets))
-    Path("rules.yml").write_text(LAG)
-    code = found().get("alert-metric-not-emitted", "")
+    files = {"compose.yml": COMPOSE, "prometheus.yml": JOB.format(targets), "rules.yml": LAG}
+    code = codes_by_rule(files).get("alert-metric-not-emitted", "")
     assert code == ("exporter-not-scraped" if is_reported else "")
