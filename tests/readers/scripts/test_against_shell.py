@@ -1,4 +1,7 @@
-"""Real bash and GNU sed run each script below a temporary root, with stubs for other programs."""
+"""kafkalint derives the same settings from a boot script as real bash and GNU sed write.
+
+Each script runs below a temporary root directory, with stubs for all other programs.
+"""
 
 from __future__ import annotations
 
