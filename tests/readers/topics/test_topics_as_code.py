@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 TOPICCTL = """\
 meta: {name: orders, cluster: main, environment: production, region: eu-west-1}
@@ -50,19 +49,13 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def audit(files: dict[str, str]) -> Report:
-    write(Path.cwd(), files)
-    return audit_paths(["."], Options(select=("min-isr-blocks-writes",)))
+def audit_topics(files: dict[str, str]) -> Report:
+    return audit_files(files, select=("min-isr-blocks-writes",))
 
 
 @pytest.mark.parametrize("text", [TOPICCTL, f"{JIKKOU}---\n{CONFIG_MAP}", NAIS])
 def test_topic_is_audited(text: str) -> None:
-    report = audit({"orders.yaml": text})
+    report = audit_topics({"orders.yaml": text})
     (topic,) = report.clusters[0].declared_topics
     assert (topic.partitions.data, topic.replicas.data) == (6, 3)
     assert topic.settings["retention.ms"].data == "7200000"
@@ -79,14 +72,14 @@ def test_topic_is_audited(text: str) -> None:
     ],
 )
 def test_setting_that_other_inputs_decide_is_unknown(text: str) -> None:
-    (topic,) = audit({"orders.yaml": text}).clusters[0].declared_topics
+    (topic,) = audit_topics({"orders.yaml": text}).clusters[0].declared_topics
     assert topic.settings["min.insync.replicas"].is_unknown
 
 
 def test_topics_are_grouped_by_cluster_and_environment() -> None:
     files = dict.fromkeys(("a/all.yaml", "a/prod/b.yaml", "a/dev/b.yaml"), NAIS)
     files |= {"eu.yaml": TOPICCTL, "us.yaml": TOPICCTL.replace("eu-west", "us-west")}
-    assert {cluster.files for cluster in audit(files).clusters} == {
+    assert {cluster.files for cluster in audit_topics(files).clusters} == {
         ("a/all.yaml", "a/prod/b.yaml"),
         ("a/dev/b.yaml",),
         ("eu.yaml",),
@@ -95,10 +88,10 @@ def test_topics_are_grouped_by_cluster_and_environment() -> None:
 
 
 def test_invalid_file_is_not_checked() -> None:
-    report = audit({"orders.yaml": TOPICCTL + "  placement: [\n"})
+    report = audit_topics({"orders.yaml": TOPICCTL + "  placement: [\n"})
     assert [notice[:2] for notice in report.notices] == [("unreadable", "orders.yaml")]
 
 
 def test_nais_accepts_exponential_notation() -> None:
-    report = audit({"orders.yaml": NAIS + "    retentionBytes: 2.5e+9\n"})
+    report = audit_topics({"orders.yaml": NAIS + "    retentionBytes: 2.5e+9\n"})
     assert report.clusters[0].declared_topics[0].settings["retention.bytes"].data == "2500000000"
