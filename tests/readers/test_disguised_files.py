@@ -1,15 +1,12 @@
-"""A deployment is recognised however its file spells what it is."""
+"""Readers recognise a deployment despite unusual quoting, escapes, tags and anchors."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
 from effort import effort
+from invocation import Audit
 
 from kafkalint import readers
-from kafkalint.audit import Options, audit_paths
 
 STATEFUL_SET = """\
 apiVersion: apps/v1
@@ -54,16 +51,10 @@ TERRAFORM = 'resource "aws_msk_cluster" "orders" {\n  cluster_name = "orders"\n}
     ],
 )
 def test_disguise_hides_no_cluster(
-    path: str,
-    content: str,
-    plain: str,
-    disguise: str,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
+    audit: Audit, path: str, content: str, plain: str, disguise: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {path: content.replace(plain, disguise) if plain else content})
-    assert audit_paths(["."], Options()).clusters
+    text = content.replace(plain, disguise) if plain else content
+    assert audit({path: text}).clusters
 
 
 @pytest.mark.parametrize(

@@ -1,20 +1,18 @@
-"""Readers supply the knowledge of their platform's files that discovery needs."""
+"""Discovery follows each platform's conventions for file names, variable files and symlinks."""
 
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from directories import git
+from directories import Tree, git
 
 from kafkalint import readers
 from kafkalint.workspace.discovery import discover, is_loaded_by_name
 
-Tree = Callable[[Mapping[str, str]], Path]
 MSK = 'resource "aws_msk_cluster" "orders" {}\n'
 COMPOSE = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n"
 
 
-def claimed(path: str) -> list[str]:
+def discovered_paths(path: str) -> list[str]:
     result = discover([path], readers.claims([]), conventions=readers.conventions())
     return [file.path for file in result.files]
 
@@ -32,14 +30,14 @@ def test_terraform_variable_file_brings_its_module(tree: Tree, path: str) -> Non
     tree({"msk/main.tf": MSK, "envs/prod.tfvars": "brokers = 3\n"})
     git("init")  # Outside a repository, nothing above a named directory is read.
 
-    assert claimed(path) == ["msk/main.tf"]
+    assert discovered_paths(path) == ["msk/main.tf"]
 
 
 def test_linked_terraform_file_belongs_to_both_modules(tree: Tree) -> None:
     tree({"eu/main.tf": MSK, "us/README.md": ""})
     Path("us/main.tf").symlink_to("../eu/main.tf")
 
-    assert claimed(".") == ["eu/main.tf", "us/main.tf"]
+    assert discovered_paths(".") == ["eu/main.tf", "us/main.tf"]
 
 
 def test_linked_compose_file_counts_only_beside_an_env_file(tree: Tree) -> None:
@@ -47,4 +45,4 @@ def test_linked_compose_file_counts_only_beside_an_env_file(tree: Tree) -> None:
     Path("us/compose.yml").symlink_to("../eu/compose.yml")
     Path("docs/compose.yml").symlink_to("../eu/compose.yml")
 
-    assert claimed(".") == ["eu/compose.yml", "us/compose.yml"]
+    assert discovered_paths(".") == ["eu/compose.yml", "us/compose.yml"]

@@ -1,7 +1,7 @@
-"""The cheap decision, by name and bytes, drops no file that its source would make something of.
+"""The file prefilter, which looks only at names and raw bytes, has no false negatives.
 
-The same trees are read twice: as always, and with every file given to every source. Both
-ways must come to the same clusters.
+Each directory is read twice: with the prefilter, and with every file given to every reader. Both
+runs must find the same clusters.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import Tree
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -64,8 +65,8 @@ REALISTIC = {
 
 
 @contextmanager
-def everything_claimed() -> Iterator[None]:
-    """Every file is read, and every source is given every file."""
+def prefilter_disabled() -> Iterator[None]:
+    """Disable the prefilter, so that every reader gets every file."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(exclusion, "skips_file", lambda name: False)
         for source in readers.load():
@@ -73,7 +74,7 @@ def everything_claimed() -> Iterator[None]:
         yield
 
 
-def told(cluster: Cluster) -> tuple[Any, ...]:
+def summary(cluster: Cluster) -> tuple[Any, ...]:
     nodes = [
         (
             node.name,
@@ -91,13 +92,13 @@ def told(cluster: Cluster) -> tuple[Any, ...]:
     )
 
 
-def both_ways(directory: Path) -> tuple[list[Any], list[Any]]:
-    """What is found below `directory` as always, and where nothing is dropped."""
+def read_with_and_without_prefilter(directory: Path) -> tuple[list[Any], list[Any]]:
+    """Return summaries of the clusters in `directory`, with and without the prefilter."""
     with chdir(directory):
-        cheap, _, _ = read_clusters(["."], Options())
-        with everything_claimed():
-            full, _, _ = read_clusters(["."], Options())
-    return [told(cluster) for cluster in cheap], [told(cluster) for cluster in full]
+        filtered, _, _ = read_clusters(["."], Options())
+        with prefilter_disabled():
+            unfiltered, _, _ = read_clusters(["."], Options())
+    return list(map(summary, filtered)), list(map(summary, unfiltered))
 
 
 def write(directory: Path, files: dict[str, str] | dict[str, bytes]) -> None:
@@ -110,10 +111,10 @@ def write(directory: Path, files: dict[str, str] | dict[str, bytes]) -> None:
 def test_a_realistic_tree_is_read_the_same_either_way(tmp_path: Path) -> None:
     write(tmp_path, REALISTIC)
 
-    cheap, full = both_ways(tmp_path)
+    filtered, unfiltered = read_with_and_without_prefilter(tmp_path)
 
-    assert cheap == full
-    assert {path for found in cheap for path in found[2]} >= {
+    assert filtered == unfiltered
+    assert {path for found in filtered for path in found[2]} >= {
         "docker-compose.yml",
         "conf/server.properties",
         "conf/broker-2.conf",
@@ -121,13 +122,12 @@ def test_a_realistic_tree_is_read_the_same_either_way(tmp_path: Path) -> None:
     }
 
 
-def test_disabled_prefilter_passes_every_file_to_the_readers(tmp_path: Path) -> None:
-    write(tmp_path, {"a.md": "", "b.yml": "", "c.properties": ""})
+def test_disabled_prefilter_passes_every_file_to_the_readers(tree: Tree) -> None:
+    tree({"a.md": "", "b.yml": "", "c.properties": ""})
     given_to: dict[str, set[str]] = {}
-    with everything_claimed(), pytest.MonkeyPatch.context() as patch:
+    with prefilter_disabled(), pytest.MonkeyPatch.context() as patch:
         for source in readers.load():
             patch.setattr(source, "read", _recording(source.NAME, source.read, given_to))
-        patch.chdir(tmp_path)
         read_clusters(["."], Options())
 
     assert given_to
@@ -167,7 +167,7 @@ VARIABLES = st.dictionaries(
 
 @st.composite
 def services(draw: st.DrawFn) -> list[str]:
-    """The lines of one service, in one of the styles that people write."""
+    """Generate the lines of one Compose service, in one of the common styles."""
     quote = draw(st.sampled_from(["", '"', "'"]))
     lines = [f"{quote}{draw(NAMES)}{quote}:"]
     start = draw(st.sampled_from(["image", "build", "extends", "nothing"]))
@@ -194,7 +194,7 @@ HEADERS = ["services:", '"services":', "services :", '"\\x73ervices":', "!!str s
 
 @st.composite
 def compose_files(draw: st.DrawFn) -> bytes:
-    """A Compose file: of the present or the first format, indented and encoded as people do."""
+    """Generate a Compose file in the current or version 1 format, in various encodings."""
     blocks = draw(st.lists(services(), min_size=1, max_size=3))
     indent = draw(st.sampled_from(["  ", "    "]))
     if draw(st.integers(0, 4)):
@@ -251,7 +251,7 @@ VALUES = st.sampled_from(["1", "/data", "host:2181", "PLAINTEXT://:9092", "{{ va
 
 @st.composite
 def property_files(draw: st.DrawFn) -> bytes:
-    """Java properties, written as people do."""
+    """Generate a Java properties file with various separators, line ends and encodings."""
     separator = draw(st.sampled_from(["=", " = ", ":", " "]))
     lines = [f"{draw(KEYS)}{separator}{draw(VALUES)}" for _ in range(draw(st.integers(1, 5)))]
     lines += draw(st.sampled_from([[], ["# broker.id=7"], ["{% if x %}", "{% endif %}"]]))
@@ -288,6 +288,6 @@ def test_prefilter_does_not_change_results(
     write(directory, composed | properties)
     write(directory, {"kafka.env": "KAFKA_NODE_ID=1\n", "kafka/Dockerfile": "FROM apache/kafka\n"})
 
-    cheap, full = both_ways(directory)
+    filtered, unfiltered = read_with_and_without_prefilter(directory)
 
-    assert cheap == full
+    assert filtered == unfiltered

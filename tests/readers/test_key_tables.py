@@ -1,14 +1,16 @@
-"""Every key of a release or a service is read, irrelevant or open."""
+"""Keys of a Helm release or Compose service that kafkalint does not evaluate become caveats.
+
+A key table lists each key as evaluated, irrelevant, or "open": not evaluated, although it could
+change whether a requirement is met.
+"""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 from checklists import statuses_of
-from directories import commit, write
+from directories import Tree, commit
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.core.package_data import data_dir
 from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax import yaml
@@ -150,15 +152,16 @@ def test_post_renderer_of_a_script_applies_to_its_values_file() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(("key", "exit_status"), [("post_start", 3), ("after_start", 0)])
 def test_only_a_listed_key_makes_a_pull_request_incomplete(
-    key: str, exit_status: int, capsys: pytest.CaptureFixture[str]
+    tree: Tree, cli: Cli, key: str, exit_status: int
 ) -> None:
-    write(Path(), {"compose.yml": COMPOSE})
+    tree({"compose.yml": COMPOSE})
     base = commit()
-    write(Path(), {"compose.yml": f"{COMPOSE}    {key}: [{{command: /tune hunter2}}]\n"})
+    files = {"compose.yml": f"{COMPOSE}    {key}: [{{command: /tune hunter2}}]\n"}
 
-    assert run(["check", "--since", base]) == exit_status
+    result = cli("check", "--since", base, files=files)
 
-    output = "".join(capsys.readouterr())
+    assert result.status == exit_status
+    output = result.stdout + result.stderr
     assert key in output
     assert "compose.yml:6" in output
     assert "hunter2" not in output
@@ -167,18 +170,16 @@ def test_only_a_listed_key_makes_a_pull_request_incomplete(
 
 @pytest.mark.parametrize(("value", "is_promised"), [("heapOpts", True), ("sidecars", False)])
 def test_open_key_withdraws_the_prediction_of_a_harmless_loss(
-    value: str, is_promised: bool, capsys: pytest.CaptureFixture[str]
+    cli: Cli, value: str, is_promised: bool
 ) -> None:
     durable = "overrideConfiguration: {default.replication.factor: 3, min.insync.replicas: 2}"
-    write(Path(), {"release.yaml": f"{FLUX}    {durable}\n    {value}: custom\n"})
-    run(["check"])
-    assert ("reads and writes continue" in capsys.readouterr().out) == is_promised
+    result = cli("check", files={"release.yaml": f"{FLUX}    {durable}\n    {value}: custom\n"})
+    assert ("reads and writes continue" in result.stdout) == is_promised
 
 
 @pytest.mark.slow
-def test_fix_may_move_the_line_of_an_open_key() -> None:
+def test_fix_may_move_the_line_of_an_open_key(cli: Cli) -> None:
     settings = "    overrideConfiguration:\n      default.replication.factor: 3\n"
     release = f"{FLUX}{settings}    sidecars: [{{name: proxy}}]\n"
-    write(Path(), {"release.yaml": release})
-    run(["fix", "--select", "min-isr", "--unsafe", "--write"])
+    cli("fix", "--select", "min-isr", "--unsafe", "--write", files={"release.yaml": release})
     assert statuses_of({})["min-isr"] == "unknown: sidecars"

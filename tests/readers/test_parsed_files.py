@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from directories import write
+from directories import Tree
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.readers.helm import local_charts
@@ -25,14 +25,13 @@ spec: {template: {spec: {containers: [{name: queue, image: "apache/\\x6bafka:4.1
 
 
 @pytest.fixture(autouse=True)
-def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (tmp_path / ".git").mkdir()
-    monkeypatch.chdir(tmp_path)
+def _in_repository(tree: Tree) -> None:
+    Path(".git").mkdir()
 
 
 @pytest.fixture
 def parsed(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Record the path, or else the text, of every input of a parser."""
+    """Return a list that collects the path, or else the text, of every input of a parser."""
     inputs: list[str] = []
 
     def recording(parse: Callable[..., Any]) -> Callable[..., Any]:
@@ -48,16 +47,16 @@ def parsed(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     return inputs
 
 
-def test_repository_without_kafka_is_not_parsed(tmp_path: Path, parsed: list[str]) -> None:
-    TREE["write_without_kafka"](tmp_path, 200)
+def test_repository_without_kafka_is_not_parsed(parsed: list[str]) -> None:
+    TREE["write_without_kafka"](Path.cwd(), 200)
 
     assert read_clusters(["."], Options())[:2] == ((), ())
     assert parsed == []
 
 
-def test_one_broker_adds_only_its_file_and_alerts(tmp_path: Path, parsed: list[str]) -> None:
-    TREE["write_without_kafka"](tmp_path, 100)
-    write(tmp_path, {"compose.yml": SERVICES})
+def test_one_broker_adds_only_its_file_and_alerts(tree: Tree, parsed: list[str]) -> None:
+    TREE["write_without_kafka"](Path.cwd(), 100)
+    tree({"compose.yml": SERVICES})
 
     assert len(read_clusters(["."], Options())[0]) == 1
     assert parsed == ["compose.yml", "services/s0/k8s/alerts.yaml"]
@@ -75,13 +74,13 @@ def test_one_broker_adds_only_its_file_and_alerts(tmp_path: Path, parsed: list[s
         (".", ".."),
     ],
 )
-def test_overlay_reaches_kafka_in_its_base(tmp_path: Path, base: str, reference: str) -> None:
+def test_overlay_reaches_kafka_in_its_base(tree: Tree, base: str, reference: str) -> None:
     files = {
         f"{base}/kustomization.yaml": "resources: [queue.txt]",
         f"{base}/queue.txt": STATEFUL_SET,
         "prod/kustomization.yaml": f"resources: [{reference}]",
     }
-    write(tmp_path, files)
+    tree(files)
 
     assert len(read_clusters(["prod"], Options())[0]) == 1
 
@@ -98,8 +97,8 @@ def test_overlay_reaches_kafka_in_its_base(tmp_path: Path, base: str, reference:
         'kafka:\n  image: wurstmeister/kafka\n  labels: ["first\nnote: second"]\n',
     ],
 )
-def test_top_level_scalar_hides_no_compose_service(tmp_path: Path, content: str) -> None:
-    write(tmp_path, {"compose.yml": content})
+def test_top_level_scalar_hides_no_compose_service(tree: Tree, content: str) -> None:
+    tree({"compose.yml": content})
 
     clusters, notices, _ = read_clusters(["."], Options())
     is_template = content.startswith(("{{", "{#"))
@@ -107,12 +106,12 @@ def test_top_level_scalar_hides_no_compose_service(tmp_path: Path, content: str)
 
 
 def test_file_that_terragrunt_units_include_is_parsed_once(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     unit = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
     files = {f"{name}/terragrunt.hcl": unit for name in ("a", "b", "c")}
     files["a/main.tf"] = 'resource "aws_msk_cluster" "this" {}\n'
-    write(tmp_path, {**files, "root.hcl": "locals {}\n"})
+    tree({**files, "root.hcl": "locals {}\n"})
     paths: list[str] = []
     parse = hcl.reader._parse
     monkeypatch.setattr(

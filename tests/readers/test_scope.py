@@ -1,13 +1,11 @@
-"""Applications are not audited, but their containers can rule a finding out."""
+"""Client applications are not audited, but their containers can disprove a broker finding."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
 services:
@@ -34,14 +32,8 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def problem_codes(text: str) -> set[str]:
-    write(Path.cwd(), {"deploy.yml": text})
-    return {finding.problem.code for finding in audit_paths(["."], Options("production")).findings}
+    return {finding.problem.code for finding in audit_files({"deploy.yml": text}).findings}
 
 
 @pytest.mark.parametrize(
@@ -60,14 +52,13 @@ def test_job_reads_only_the_variables_in_its_command() -> None:
     assert "localhost" not in problem_codes(job.format("--bootstrap-server bus:9092"))
 
 
-def test_application_files_are_not_a_cluster() -> None:
+def test_application_files_are_not_a_cluster(audit: Audit) -> None:
     files = {
         "compose.yml": "services:\n" + CLIENT.format("example/billing"),
         "application.properties": "spring.kafka.bootstrap-servers=a:9092\nspring.kafka.acks=2\n",
         "streams.properties": "application.id=a\nbootstrap.servers=a:1,b:1\nreplication.factor=1\n",
     }
-    write(Path.cwd(), files)
-    assert not audit_paths(["."], Options()).clusters
+    assert not audit(files).clusters
 
 
 @pytest.mark.parametrize(

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from directories import Tree
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths, read_clusters
+from kafkalint.audit import Options, read_clusters
 
 BROKER = """\
 broker.id=1
@@ -32,17 +31,15 @@ MODULE = " {\n  org.apache.kafka.common.security.scram.ScramLoginModule required
     ],
 )
 def test_broker_uses_only_the_jaas_file_that_its_unit_passes(
-    tree: Callable[[Mapping[str, str]], Path], line: str, section: str, codes: list[str]
+    audit: Audit, line: str, section: str, codes: list[str]
 ) -> None:
-    tree(
-        {
-            "server.properties": BROKER,
-            "kafka.service": UNIT.format(line),
-            "jaas.conf": section + MODULE,
-        }
-    )
+    files = {
+        "server.properties": BROKER,
+        "kafka.service": UNIT.format(line),
+        "jaas.conf": section + MODULE,
+    }
 
-    report = audit_paths(["."], Options(select=("sasl-mechanism-mismatch",)))
+    report = audit(files, select=("sasl-mechanism-mismatch",))
 
     assert [finding.code for finding in report.findings] == codes
 
@@ -58,9 +55,7 @@ def test_broker_uses_only_the_jaas_file_that_its_unit_passes(
         ("/etc/kafka/controller.properties", False),
     ],
 )
-def test_unit_applies_to_the_file_that_it_starts(
-    tree: Callable[[Mapping[str, str]], Path], argument: str, applies: bool
-) -> None:
+def test_unit_applies_to_the_file_that_it_starts(tree: Tree, argument: str, applies: bool) -> None:
     unit = (
         "[Service]\nEnvironment=KAFKA_HEAP_OPTS=-Xmx3g CONTROLLER=/etc/controller.properties\n"
         f"MemoryMax=4G\nExecStart=/opt/kafka/bin/kafka-server-start.sh {argument}\n"

@@ -1,14 +1,14 @@
-"""Files that run Kafka and are not read."""
+"""A file that deploys Kafka in an unsupported format gets a notice."""
 
 from __future__ import annotations
 
-from contextlib import chdir
 from pathlib import Path
 
 import pytest
 from directories import write
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 RUN = "docker run -d -e KAFKA_BROKER_ID=1 confluentinc/cp-kafka:7.6.1\n"
 UNITS = "systemd units without their property files"
@@ -60,47 +60,37 @@ RESOURCE = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: order
         ("Dockerfile", "FROM python:3.12\nRUN pip install apache/kafka\n", ""),
     ],
 )
-def test_a_broker_in_another_form_is_named(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, path: str, text: str, form: str
+def test_broker_in_an_unsupported_format_is_reported(
+    audit: Audit, path: str, text: str, form: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {path: text})
-    report = audit_paths(["."], Options())
+    report = audit({path: text})
     expected = [(path, f"runs Kafka, but {form} are not read")] if form else []
     assert [
         (notice.path, notice.message.partition(";")[0]) for notice in report.notices
     ] == expected
 
 
-def test_template_of_topics_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_template_of_topics_is_reported(audit: Audit) -> None:
     topic = "---\napiVersion: kafka.jikkou.io/v1beta2\nkind: KafkaTopic\n"
-    write(tmp_path, {"topics.jinja": "{% for name in values.names %}\n" + topic + "{% endfor %}"})
-    (notice,) = audit_paths(["."], Options()).notices
+    files = {"topics.jinja": "{% for name in values.names %}\n" + topic + "{% endfor %}"}
+    (notice,) = audit(files).notices
     assert (notice.kind, notice.line) == ("unreadable", 4)
     assert notice.message.startswith("declares topics, but Jikkou templates")
 
 
-def test_unit_beside_the_settings_of_its_broker_is_checked(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_unit_beside_the_settings_of_its_broker_is_checked(audit: Audit) -> None:
     unit = "[Service]\nExecStart=/opt/kafka/bin/kafka-server-start.sh server.properties\n"
     broker = "broker.id=1\nlog.dirs=/srv/kafka\nzookeeper.connect=zk:2181\n"
-    write(tmp_path, {"kafka.service": unit, "server.properties": broker})
-    assert not audit_paths(["."], Options()).notices
+    assert not audit({"kafka.service": unit, "server.properties": broker}).notices
 
 
-def test_packed_chart_is_named_unless_the_chart_around_it_is_judged(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_packed_chart_is_reported_unless_its_parent_chart_is_audited(audit: Audit) -> None:
     known = "{name: kafka, version: 26.8.5, repository: 'https://charts.bitnami.com/bitnami'}"
     for directory, chart in (("own", "name: own\n"), ("known", f"dependencies: [{known}]\n")):
         archives = dict.fromkeys(("kafka-1.0.0.tgz", "kafka-ui-1.0.0.tgz"), "")
-        write(tmp_path / directory, {"Chart.yaml": chart})
-        write(tmp_path / directory / "charts", archives)
-    (notice,) = audit_paths(["."], Options()).notices
+        write(Path(directory), {"Chart.yaml": chart})
+        write(Path(directory, "charts"), archives)
+    (notice,) = audit().notices
     assert notice.path == "own/charts/kafka-1.0.0.tgz"
     assert "helm template" in notice.message
 
@@ -164,21 +154,13 @@ BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafk
     ],
 )
 def test_only_a_deployment_makes_the_audit_incomplete(
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    path: str,
-    text: str,
-    line: int,
-    harmless: tuple[str, str],
+    audit: Audit, path: str, text: str, line: int, harmless: tuple[str, str]
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {path: text, "dev/compose.yml": LOCAL, "app/cdk.json": "{}"})
-    report = audit_paths(["."], Options())
+    report = audit({path: text, "dev/compose.yml": LOCAL, "app/cdk.json": "{}"})
     assert report.incomplete
     assert [notice[:3] for notice in report.notices] == [("unreadable", path, line)]
-    assert not audit_paths(["."], Options(exclude=(path,))).incomplete
-    write(tmp_path, {path: text.replace(*harmless)})
-    assert not audit_paths(["."], Options()).notices
+    assert not audit(exclude=(path,)).incomplete
+    assert not audit({path: text.replace(*harmless)}).notices
 
 
 @pytest.mark.parametrize(
@@ -189,10 +171,8 @@ def test_only_a_deployment_makes_the_audit_incomplete(
         "apiVersion: v1\nkind: Pod\nspec: {containers: [{image: redpandadata/redpanda}]}\n",
     ],
 )
-def test_redpanda_is_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, text: str) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {"bus.yaml": text})
-    report = audit_paths(["."], Options())
+def test_redpanda_is_listed(audit: Audit, text: str) -> None:
+    report = audit({"bus.yaml": text})
     (notice,) = report.notices
     assert (notice.kind, "Redpanda" in notice.message, report.clusters) == ("skipped", True, ())
 
@@ -206,31 +186,23 @@ def test_redpanda_is_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, tex
     ],
 )
 def test_resource_in_an_overlay_or_chart_is_listed(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, unit: dict[str, str], text: str
+    audit: Audit, unit: dict[str, str], text: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {**unit, "templates/bus.yaml": text + "metadata: {name: bus}\n"})
-    notices = audit_paths(["."], Options()).notices
+    notices = audit({**unit, "templates/bus.yaml": text + "metadata: {name: bus}\n"}).notices
     assert [notice[:2] for notice in notices] == [("unreadable", "templates/bus.yaml")]
 
 
-def test_synthesized_template_covers_only_its_own_project(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_synthesized_template_covers_only_its_own_project(audit: Audit) -> None:
     for project in ("orders", "billing"):
-        write(tmp_path / project, {"cdk.json": "{}", "app.py": CDK})
+        write(Path(project), {"cdk.json": "{}", "app.py": CDK})
     template = '{"Resources": {"Orders": {"Type": "AWS::MSK::Cluster", "Properties": {}}}}'
-    write(tmp_path, {"orders/cdk.out/Orders.template.json": template})
-    kinds = {notice.path: notice.kind for notice in audit_paths(["."], Options()).notices}
+    files = {"orders/cdk.out/Orders.template.json": template}
+    kinds = {notice.path: notice.kind for notice in audit(files).notices}
     assert kinds == {"orders/app.py": "skipped", "billing/app.py": "unreadable"}
 
 
-def unchecked(directory: Path, files: dict[str, str]) -> list[str]:
-    write(directory, files)
-    with chdir(directory):
-        notices = audit_paths(["."], Options()).notices
-    return [notice.path for notice in notices if notice.kind == "unreadable"]
+def unreadable_paths(files: dict[str, str]) -> list[str]:
+    return [notice.path for notice in audit_files(files).notices if notice.kind == "unreadable"]
 
 
 @pytest.mark.parametrize(
@@ -245,14 +217,14 @@ def unchecked(directory: Path, files: dict[str, str]) -> list[str]:
     ],
 )
 def test_openshift_template_is_listed_if_a_container_is_a_broker(
-    tmp_path: Path, container: str, is_broker: bool
+    container: str, is_broker: bool
 ) -> None:
     template = (
         f"{OPENSHIFT}- kind: DeploymentConfig\n"
         f"  spec: {{template: {{spec: {{containers: [{container}]}}}}}}\n"
         "parameters: [{name: IMAGE, value: kafka}]\n"
     )
-    assert unchecked(tmp_path, {"bus.yaml": template}) == (["bus.yaml"] if is_broker else [])
+    assert unreadable_paths({"bus.yaml": template}) == (["bus.yaml"] if is_broker else [])
 
 
 @pytest.mark.parametrize(
@@ -265,10 +237,8 @@ def test_openshift_template_is_listed_if_a_container_is_a_broker(
     ],
 )
 @pytest.mark.parametrize("key", ["kind", "strimzi.io/kind", "owner-kind"])
-def test_label_is_not_the_kind_of_a_resource(
-    tmp_path: Path, path: str, text: str, key: str
-) -> None:
-    paths = unchecked(tmp_path, {path: text.replace("KEY", key)})
+def test_label_is_not_the_kind_of_a_resource(path: str, text: str, key: str) -> None:
+    paths = unreadable_paths({path: text.replace("KEY", key)})
     assert paths == ([path] if key == "kind" else [])
 
 
@@ -298,11 +268,11 @@ EC2 = "Resources:\n  Bus:\n    Type: AWS::EC2::Instance\n    Properties:\n      
     ],
 )
 def test_machine_is_listed_if_its_provisioning_starts_a_broker(
-    tmp_path: Path, files: dict[str, str], command: str, is_broker: bool
+    files: dict[str, str], command: str, is_broker: bool
 ) -> None:
-    written = {path: text.replace("COMMAND", command) for path, text in files.items()}
+    with_command = {path: text.replace("COMMAND", command) for path, text in files.items()}
     script = next(iter(files))
-    assert unchecked(tmp_path, written) == ([script] if is_broker else [])
+    assert unreadable_paths(with_command) == ([script] if is_broker else [])
 
 
 START = "systemctl start kafka"
@@ -342,29 +312,25 @@ resources:
     ],
 )
 def test_notice_offers_outputs_for_the_machines_of_a_stack(
-    tmp_path: Path, files: dict[str, str], command: str
+    audit: Audit, files: dict[str, str], command: str
 ) -> None:
-    write(tmp_path, files)
-    with chdir(tmp_path):
-        notices = audit_paths(["."], Options()).notices
+    notices = audit(files).notices
     (notice,) = [notice for notice in notices if notice.kind == "unreadable"]
     advice = notice.find("advice.use-outputs")
     assert (advice.value("command") if advice else "") == command
 
 
-def test_outputs_make_the_audit_of_machines_complete(tmp_path: Path) -> None:
+def test_outputs_make_the_audit_of_machines_complete(audit: Audit) -> None:
     outputs = '{"kafka_replication_factor": {"sensitive": false, "value": 3}}'
-    write(tmp_path, {"main.tf": INSTANCE.format(f'"{START}"'), "outputs.json": outputs})
-    with chdir(tmp_path):
-        report = audit_paths(["."], Options())
+    report = audit({"main.tf": INSTANCE.format(f'"{START}"'), "outputs.json": outputs})
     assert [notice.kind for notice in report.notices] == ["skipped"]
 
 
-def test_script_that_no_machine_uses_is_not_a_deployment(tmp_path: Path) -> None:
+def test_script_that_no_machine_uses_is_not_a_deployment() -> None:
     files = {"boot.sh": "systemctl start kafka\n", "main.tf": INSTANCE.format('file("reboot.sh")')}
-    assert unchecked(tmp_path, files) == []
+    assert unreadable_paths(files) == []
 
 
-def test_broker_container_in_terraform_is_listed(tmp_path: Path) -> None:
+def test_broker_container_in_terraform_is_listed() -> None:
     container = 'resource "docker_container" "bus" {\n  env = ["KAFKA_PROCESS_ROLES=broker"]\n}\n'
-    assert unchecked(tmp_path, {"main.tf": container}) == ["main.tf"]
+    assert unreadable_paths({"main.tf": container}) == ["main.tf"]
