@@ -34,7 +34,7 @@ IMAGES = {
 
 
 class Deployment(NamedTuple):
-    """A bad example of a rule that has a change to make, in one of its formats."""
+    """A bad example of a rule with an automatic fix, in one file format."""
 
     rule: Rule
     example: Example
@@ -43,15 +43,15 @@ class Deployment(NamedTuple):
 
     @property
     def is_as_written(self) -> bool:
-        """Whether the rule has it in this format itself."""
+        """Whether this is the rule's original example, and not a conversion of it."""
         return self.name.endswith(AS_WRITTEN)
 
     def check(self, contents: Mapping[str, bytes], *select: str) -> Report:
-        """The report on its files in the working directory, with some of them changed."""
+        """Audit the example's files, with `contents` replacing some, and return the report."""
         return self.audit(contents, *select).report
 
     def audit(self, contents: Mapping[str, bytes], *select: str) -> Audit:
-        """The same report with its sources."""
+        """Audit the example's files, and return the report with the sources that fixes need."""
         options = Options(
             environment=self.example.environment,
             kafka_version=self.example.kafka_version or None,
@@ -65,10 +65,10 @@ class Deployment(NamedTuple):
 
 
 def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
-    """Everything that the fixes of some rules are tried on."""
+    """Yield each bad example with an automatic fix, in each of its file formats."""
     for rule in rules:
         for number, example in enumerate(rule.examples, 1):
-            codes = {place.code for place in examples.expected(rule, example)}
+            codes = {finding.code for finding in examples.expected(rule, example)}
             fixes = [fix for code in codes for fix in rule.problem(code).fixes.values()]
             if any(fix.entries for fix in fixes) and examples.SNAPSHOT not in example.files:
                 for name, files in variants(example, number):
@@ -76,7 +76,7 @@ def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
 
 
 def variants(example: Example, turn: int) -> Iterator[tuple[str, Files]]:
-    """Yield the example as it is, and one server.properties as the variables of each image.
+    """Yield the example unchanged and, for a server.properties, converted to Compose projects.
 
     Edits of a notation do not depend on the image, so `turn` rotates the notations over the images.
     """
@@ -113,7 +113,7 @@ def _notations(image: str, variables: Mapping[str, str]) -> Iterator[tuple[str, 
 
 
 def compose(image: str, environment: str) -> str:
-    """A project with one broker; its variables are `environment`."""
+    """Return a Compose file with one broker, whose variables are the YAML text `environment`."""
     return f"# brokers\nservices:\n  kafka:\n    image: {image}\n{environment}    hostname: kafka\n"
 
 
@@ -130,5 +130,5 @@ def _list(variables: Mapping[str, str]) -> str:
 
 
 def _escaped(value: str) -> str:
-    """The value without variables for Compose to fill in."""
+    """Escape dollar signs, so that Compose does not interpolate the value."""
     return value.replace("$", "$$")

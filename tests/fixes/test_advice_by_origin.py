@@ -1,16 +1,15 @@
-"""Advice names the input that sets a value, and ends in a state that meets the requirements."""
+"""Advice refers to the input that sets a value, such as a module argument or a Helm value."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.package_data import json_table, read_data
 from kafkalint.engine.findings import Finding
 from kafkalint.reporters._entries import entries
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 MODULE_CALL = """\
 module "events" {
@@ -68,14 +67,8 @@ spec:
 CHART = "apiVersion: v2\nname: events\nversion: 1.0.0\n"
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def findings(rule: str, files: dict[str, str], environment: str = "production") -> list[Finding]:
-    write(Path(), files)
-    return list(audit_paths(["."], Options(environment, select=(rule,))).findings)
+def findings_of(rule: str, files: dict[str, str], environment: str = "production") -> list[Finding]:
+    return list(audit_files(files, environment=environment, select=(rule,)).findings)
 
 
 @pytest.mark.parametrize(
@@ -89,7 +82,7 @@ def findings(rule: str, files: dict[str, str], environment: str = "production") 
     ],
 )
 def test_module_call_gets_inputs_instead_of_blocks(rule: str, expected: str) -> None:
-    finding = findings(rule, {"main.tf": MODULE_CALL})[0]
+    finding = findings_of(rule, {"main.tf": MODULE_CALL})[0]
 
     assert expected in finding.short_fix
     advice = " ".join([finding.fix, *map(str, finding.solution.manual)])
@@ -103,7 +96,7 @@ def test_module_with_an_external_configuration_is_not_advised_its_own() -> None:
         "  create_configuration = false\n  configuration_arn = aws_msk_configuration.own.arn\n}"
     )
 
-    finding = findings(
+    finding = findings_of(
         "min-isr-too-low", {"main.tf": configuration + MODULE_CALL.replace("}", inputs)}
     )[0]
 
@@ -118,7 +111,7 @@ def test_fix_for_one_broker_is_not_presented_as_the_fix_for_all() -> None:
 """
     compose = "services:\n" + broker.format(id=1) + broker.format(id=2)
 
-    [entry] = entries(findings("data-not-persistent", {"compose.yml": compose}))
+    [entry] = entries(findings_of("data-not-persistent", {"compose.yml": compose}))
 
     assert entry.short_fixes == [f"{entry.lead.short_fix} (others: --full)"]
 
@@ -131,7 +124,7 @@ def test_advised_module_inputs_exist() -> None:
 
 
 def test_interpolated_setting_names_its_variable() -> None:
-    finding = findings("replication-factor-below-three", {"main.tf": TWO_BROKERS})[0]
+    finding = findings_of("replication-factor-below-three", {"main.tf": TWO_BROKERS})[0]
 
     assert str(finding.assignment) == 'default = 3 in variable "replicas" (main.tf:1)'
 
@@ -140,7 +133,7 @@ def test_interpolated_setting_names_its_variable() -> None:
 def test_min_isr_of_one_is_advised_only_outside_production(
     environment: str, is_advised: bool
 ) -> None:
-    finding = findings("min-isr-blocks-writes", {"main.tf": TWO_BROKERS}, environment)[0]
+    finding = findings_of("min-isr-blocks-writes", {"main.tf": TWO_BROKERS}, environment)[0]
 
     advice = " ".join([finding.fix, finding.short_fix, *map(str, finding.solution.manual)])
     assert ("min.insync.replicas=1" in advice) is is_advised
@@ -148,20 +141,20 @@ def test_min_isr_of_one_is_advised_only_outside_production(
 
 @pytest.mark.parametrize("rule", ["log-dirs-in-tmp", "volume-misses-log-dir"])
 def test_outranked_override_of_log_dir_is_replaced(rule: str) -> None:
-    [finding] = findings(rule, {"compose.yml": OVERRIDES})
+    [finding] = findings_of(rule, {"compose.yml": OVERRIDES})
 
     assert str(finding.assignment) == "--override log.dirs=/var/lib/kafka/data/logs"
     assert "outranks log.dir" in finding.short_fix
-    assert not findings(rule, {"compose.yml": OVERRIDES.replace("log.dir=", "log.dirs=")})
+    assert not findings_of(rule, {"compose.yml": OVERRIDES.replace("log.dir=", "log.dirs=")})
 
 
 def test_number_that_helm_prints_with_an_exponent_is_quoted() -> None:
     chart = {"Chart.yaml": CHART, "templates/kafka.yaml": STATEFUL_SET}
 
-    [finding] = findings("invalid-value", {**chart, "values.yaml": "retention: 86400000\n"})
+    [finding] = findings_of("invalid-value", {**chart, "values.yaml": "retention: 86400000\n"})
 
     assert finding.short_fix.startswith('retention: "86400000", with the quotes')
-    assert not findings("invalid-value", {"values.yaml": 'retention: "86400000"\n'})
+    assert not findings_of("invalid-value", {"values.yaml": 'retention: "86400000"\n'})
 
 
 def test_provisioned_topics_get_their_own_fix_beside_the_broker_default() -> None:
@@ -169,7 +162,7 @@ def test_provisioned_topics_get_their_own_fix_beside_the_broker_default() -> Non
     values = "kafka:\n  provisioning:\n    enabled: true\n    topics: [{name: orders}]\n"
     files = {"Chart.yaml": CHART + dependency, "values.yaml": values}
 
-    [entry] = entries(findings("replication-factor-below-two", files))
+    [entry] = entries(findings_of("replication-factor-below-two", files))
 
     for_defaults, for_topics = entry.short_fixes
     assert for_defaults.startswith("default.replication.factor=3")
@@ -182,6 +175,6 @@ def test_sentence_names_the_variables_of_a_container() -> None:
         "    environment: {KAFKA_NUM_PARTITION: 6}\n"
     )
 
-    [finding] = findings("unknown-key", {"compose.yml": compose})
+    [finding] = findings_of("unknown-key", {"compose.yml": compose})
 
     assert finding.short_fix == "Replace KAFKA_NUM_PARTITION with KAFKA_NUM_PARTITIONS"

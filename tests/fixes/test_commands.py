@@ -1,4 +1,4 @@
-"""The commands that cure findings of a running cluster."""
+"""The Kafka CLI commands that kafkalint suggests for findings in a running cluster."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ from kafkalint.fixes.cluster_commands import MAX_SUBJECTS
 from kafkalint.readers.live import model, snapshot
 
 
-def solved(rule: str, **cluster: Any) -> list[Solution]:
-    """How the findings of a rule in a running cluster are cured."""
-    return [finding.solution for finding in audited(rule, **cluster).findings]
+def solutions_of(rule: str, **cluster: Any) -> list[Solution]:
+    """Audit a cluster snapshot with these fields, and return the solution of each finding."""
+    return [finding.solution for finding in audit_snapshot(rule, **cluster).findings]
 
 
-def audited(rule: str, **cluster: Any) -> Report:
-    """The report of one rule on a running cluster."""
-    plain = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
-    taken = snapshot.from_json(json.dumps(plain).encode(), "snapshot.json")
+def audit_snapshot(rule: str, **cluster: Any) -> Report:
+    """Audit a snapshot with the fields `cluster`, using the space-separated rules in `rule`."""
+    fields = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
+    parsed = snapshot.from_json(json.dumps(fields).encode(), "snapshot.json")
     options = audit.Options(select=tuple(rule.split()))
-    return audit.audit_clusters([model.cluster(taken)], (), options)
+    return audit.audit_clusters([model.cluster(parsed)], (), options)
 
 
 def broker(number: int, **settings: str) -> dict[str, Any]:
-    """A broker in whose file these settings stand."""
+    """Return a snapshot's broker with these static settings; "__" in a key stands for "."."""
     configs = {
         key.replace("__", "."): {
             "value": value,
@@ -57,7 +57,7 @@ UNCLEAN = {"unclean__leader__election__enable": "true"}
 def test_cluster_wide_dynamic_setting_needs_one_command() -> None:
     brokers = [broker(1, **UNCLEAN), broker(2, **UNCLEAN)]
 
-    (solution,) = solved("unclean-leader-election-enabled", brokers=brokers)
+    (solution,) = solutions_of("unclean-leader-election-enabled", brokers=brokers)
 
     assert solution.commands == (
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers --entity-default "
@@ -65,24 +65,24 @@ def test_cluster_wide_dynamic_setting_needs_one_command() -> None:
     )
 
 
-AUDIT = {"config_file": "my audit.properties", "security_protocol": "SASL_SSL", "principal": "a"}
+CLIENT = {"config_file": "my audit.properties", "security_protocol": "SASL_SSL", "principal": "a"}
 READ_ONLY = {"authorizer": True, "authorized_operations": ["DESCRIBE", "DESCRIBE_CONFIGS"]}
-EVERYTHING = ["ALTER", "ALTER_CONFIGS", "CLUSTER_ACTION", "DESCRIBE", "DESCRIBE_CONFIGS"]
+ALL_OPERATIONS = ["ALTER", "ALTER_CONFIGS", "CLUSTER_ACTION", "DESCRIBE", "DESCRIBE_CONFIGS"]
 
 
 def client_file(solution: Solution) -> str:
-    """The file that the first command passes as --command-config, or ""."""
+    """Return the --command-config argument of the solution's first command, or ""."""
     words = shlex.split(solution.commands[0])
     return words[words.index("--command-config") + 1] if "--command-config" in words else ""
 
 
 @pytest.mark.parametrize(
-    ("audit_", "expected"),
+    ("connection", "expected"),
     [
-        (AUDIT | READ_ONLY, "admin.properties"),
-        (AUDIT, "admin.properties"),
-        (AUDIT | {"authorizer": False}, "my audit.properties"),
-        (AUDIT | {"authorized_operations": ["ALTER_CONFIGS"]}, "my audit.properties"),
+        (CLIENT | READ_ONLY, "admin.properties"),
+        (CLIENT, "admin.properties"),
+        (CLIENT | {"authorizer": False}, "my audit.properties"),
+        (CLIENT | {"authorized_operations": ["ALTER_CONFIGS"]}, "my audit.properties"),
         ({"security_protocol": "SSL", "authorizer": False}, "client.properties"),
         ({"security_protocol": "PLAINTEXT"} | READ_ONLY, "admin.properties"),
         ({"security_protocol": "PLAINTEXT", "authorizer": False}, ""),
@@ -90,10 +90,10 @@ def client_file(solution: Solution) -> str:
     ids=["read-only", "unknown", "no authorizer", "allowed", "-X", "anonymous", "open"],
 )
 def test_command_has_the_audits_file_only_if_its_user_may_run_it(
-    audit_: dict[str, Any], expected: str
+    connection: dict[str, Any], expected: str
 ) -> None:
-    (solution,) = solved(
-        "unclean-leader-election-enabled", brokers=[broker(1, **UNCLEAN)], **audit_
+    (solution,) = solutions_of(
+        "unclean-leader-election-enabled", brokers=[broker(1, **UNCLEAN)], **connection
     )
 
     assert client_file(solution) == expected
@@ -104,8 +104,8 @@ def test_command_has_the_audits_file_only_if_its_user_may_run_it(
     [
         (("orders", "TOPIC", "ALTER_CONFIGS"), ["DESCRIBE"], "my audit.properties"),
         (("payments", "TOPIC", "ALTER_CONFIGS"), ["DESCRIBE"], "admin.properties"),
-        (("kafka-cluster", "CLUSTER", "ALL"), EVERYTHING, "admin.properties"),
-        (("kafka-cluster", "CLUSTER", "DESCRIBE"), EVERYTHING, "my audit.properties"),
+        (("kafka-cluster", "CLUSTER", "ALL"), ALL_OPERATIONS, "admin.properties"),
+        (("kafka-cluster", "CLUSTER", "DESCRIBE"), ALL_OPERATIONS, "my audit.properties"),
     ],
     ids=["this topic", "another topic", "only the cluster", "super user"],
 )
@@ -115,13 +115,13 @@ def test_topic_command_needs_a_permission_on_that_topic(
     name, resource_type, operation = grant
     override = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
 
-    (solution,) = solved(
+    (solution,) = solutions_of(
         "unclean-leader-election-enabled",
         brokers=[broker(1)],
         topics=[{"name": "orders", "configs": {"unclean.leader.election.enable": override}}],
         acls=[acl("User:a", name, resource_type=resource_type, operation=operation)],
         authorized_operations=operations,
-        **AUDIT,
+        **CLIENT,
     )
 
     assert client_file(solution) == expected
@@ -131,7 +131,7 @@ def test_command_that_only_describes_has_the_audits_file() -> None:
     voters = [{"id": 1, "last_fetch_ms": 60_000}, {"id": 2, "last_fetch_ms": 1}]
     quorum = {"leader": 1, "epoch": 1, "high_watermark": 9, "voters": voters}
 
-    (solution,) = solved("quorum-voter-behind", quorum=quorum, **AUDIT, **READ_ONLY)
+    (solution,) = solutions_of("quorum-voter-behind", quorum=quorum, **CLIENT, **READ_ONLY)
 
     assert client_file(solution) == "my audit.properties"
 
@@ -141,7 +141,7 @@ def test_client_authentication_is_not_changed_dynamically() -> None:
     listening["configs"]["listener.security.protocol.map"] = {"value": "SSL:SSL"}
     listening["configs"]["ssl.client.auth"] = {"value": "none"}
 
-    (solution,) = solved("tls-listener-without-client-auth", brokers=[listening])
+    (solution,) = solutions_of("tls-listener-without-client-auth", brokers=[listening])
 
     assert solution.lines() == ["manual: ssl.client.auth=required on broker 1, with a restart"]
 
@@ -149,7 +149,7 @@ def test_client_authentication_is_not_changed_dynamically() -> None:
 def test_setting_that_needs_a_restart_gets_a_manual_step() -> None:
     brokers = [broker(1, auto__create__topics__enable="true")]
 
-    (solution,) = solved("auto-create-topics-enabled", brokers=brokers)
+    (solution,) = solutions_of("auto-create-topics-enabled", brokers=brokers)
 
     assert solution.lines() == [
         "manual: auto.create.topics.enable=false on broker 1, with a restart"
@@ -158,11 +158,11 @@ def test_setting_that_needs_a_restart_gets_a_manual_step() -> None:
 
 @pytest.mark.parametrize(("key", "value"), [("unclean.leader.election.enable", "true")])
 def test_topic_override_gets_a_separate_command(key: str, value: str) -> None:
-    said = {"name": key, "value": value, "source": "DYNAMIC_TOPIC_CONFIG"}
-    config = {"value": value, "source": "DYNAMIC_TOPIC_CONFIG", "synonyms": [said]}
+    synonym = {"name": key, "value": value, "source": "DYNAMIC_TOPIC_CONFIG"}
+    config = {"value": value, "source": "DYNAMIC_TOPIC_CONFIG", "synonyms": [synonym]}
     topics = [{"name": "orders", "configs": {key: config}, "partitions": []}]
 
-    solutions = solved("unclean-leader-election-enabled", brokers=[broker(1)], topics=topics)
+    solutions = solutions_of("unclean-leader-election-enabled", brokers=[broker(1)], topics=topics)
 
     assert [command for solution in solutions for command in solution.commands] == [
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type topics --entity-name orders "
@@ -176,24 +176,26 @@ def test_many_commands_that_differ_in_a_name_are_shown_as_a_loop() -> None:
     assert Solution(commands=commands).lines() == [
         "$ for name in a b 'c d' e; do kafka-topics.sh --alter --topic \"$name\"; done"
     ]
-    assert Solution(commands=commands[:3]).lines() == [f"$ {each}" for each in commands[:3]]
+    assert Solution(commands=commands[:3]).lines() == [f"$ {command}" for command in commands[:3]]
 
 
 def acl(principal: str, resource: str, **changed: str) -> dict[str, str]:
-    """An ACL of the running cluster that allows to read a topic."""
-    plain = {"resource_type": "TOPIC", "pattern_type": "LITERAL", "operation": "READ"}
-    who = {"principal": principal, "host": "*", "permission": "ALLOW"}
-    return {**plain, "resource_name": resource, **who, **changed}
+    """Return a snapshot's ACL that allows reading a topic, with the `changed` fields replaced."""
+    fields = {"resource_type": "TOPIC", "pattern_type": "LITERAL", "operation": "READ"}
+    access = {"principal": principal, "host": "*", "permission": "ALLOW"}
+    return {**fields, "resource_name": resource, **access, **changed}
 
 
 @pytest.mark.parametrize("form", ["text", "html"])
-def test_loop_of_which_a_part_would_be_hidden_is_not_shown(form: str) -> None:
-    """Only together these names look like a password, and hiding a part may take a quote."""
+def test_partly_masked_shell_loop_is_hidden_entirely(form: str) -> None:
+    """Joined in a shell loop, these names look like a password; masking could drop a quote."""
     names = ["1.password", "2.billing", 'A";do reboot;done;#', "z"]
     acls = [acl("User:app", name, host="10.0.0.0/8", resource_type="GROUP") for name in names]
-    report = audited("acl-ineffective-host", authorizer=True, acls=acls)
+    report = audit_snapshot("acl-ineffective-host", authorizer=True, acls=acls)
     (finding, *_) = report.findings
-    commands = tuple(each for finding in report.findings for each in finding.solution.commands)
+    commands = tuple(
+        command for finding in report.findings for command in finding.solution.commands
+    )
     solution = Solution(commands=commands)
 
     stream = io.StringIO()
@@ -211,7 +213,7 @@ def test_acl_that_matches_no_client_is_removed_and_no_other() -> None:
         acl("User:app", "or ders", host="10.0.0.0/8", pattern_type="PREFIXED"),
     ]
 
-    (solution,) = solved("acl-ineffective-host", authorizer=True, acls=acls)
+    (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
     assert solution.commands == (
         "kafka-acls.sh --bootstrap-server b1:9092 --command-config admin.properties --remove "
@@ -224,7 +226,7 @@ def test_no_command_removes_the_literal_acl_of_a_cluster_for_a_prefixed_one() ->
     kind = {"resource_type": "CLUSTER", "pattern_type": "PREFIXED"}
     acls = [acl("User:app", "kafka-cluster", host="10.0.0.0/8", **kind)]
 
-    (solution,) = solved("acl-ineffective-host", authorizer=True, acls=acls)
+    (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
     assert solution.commands == ()
 
@@ -233,7 +235,7 @@ def test_acl_of_the_cluster_is_removed_without_a_resource_name() -> None:
     kind = {"resource_type": "CLUSTER", "operation": "ALTER_CONFIGS"}
     acls = [acl("User:app", "kafka-cluster", host="10.0.0.0/8", **kind)]
 
-    (solution,) = solved("acl-ineffective-host", authorizer=True, acls=acls)
+    (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
     assert solution.commands[0].endswith("--operation AlterConfigs --cluster")
 
@@ -241,7 +243,7 @@ def test_acl_of_the_cluster_is_removed_without_a_resource_name() -> None:
 def test_access_of_every_client_is_not_removed_at_once() -> None:
     acls = [acl("User:*", "orders")]
 
-    (solution,) = solved("acl-wildcard-principal", authorizer=True, acls=acls)
+    (solution,) = solutions_of("acl-wildcard-principal", authorizer=True, acls=acls)
 
     assert solution.commands == ()
 
@@ -250,7 +252,7 @@ def test_group_name_is_quoted_for_the_shell() -> None:
     offsets = [{"topic": "orders", "partition": 0, "committed": 0, "end": 500, "lag": 500}]
     group = {"id": "a; reboot", "state": "STABLE", "type": "consumer", "members": [{"id": "1"}]}
 
-    (solution,) = solved("consumer-group-behind", groups=[{**group, "offsets": offsets}])
+    (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
     assert solution.commands == (
         "kafka-consumer-groups.sh --bootstrap-server b1:9092 --describe --group 'a; reboot'",
@@ -266,7 +268,7 @@ def test_quoted_name_survives_every_shell(shell: str, name: str) -> None:
         pytest.skip(f"{shell} is not installed")
     offsets = [{"topic": "orders", "partition": 0, "committed": 0, "end": 500, "lag": 500}]
     group = {"id": name, "state": "STABLE", "type": "consumer", "members": [{"id": "1"}]}
-    (solution,) = solved("consumer-group-behind", groups=[{**group, "offsets": offsets}])
+    (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
     word = solution.commands[0].partition("--group ")[2]
 
@@ -274,7 +276,7 @@ def test_quoted_name_survives_every_shell(shell: str, name: str) -> None:
 
 
 def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
-    """Fish would read on there."""
+    """The fish shell treats a backslash before a single quote as an escape, even in quotes."""
     assert shell_words.quote("a b\\'c") == "'a b'\\\\''\"'\"'c'"
 
 
@@ -285,7 +287,7 @@ def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
 def test_command_is_shown_whole_on_a_narrow_terminal(address: str, name: str) -> None:
     setting = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
     topic = {"name": name, "partitions": [], "configs": {"unclean.leader.election.enable": setting}}
-    report = audited("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
+    report = audit_snapshot("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
 
     (command,) = report.findings[0].solution.commands
     stream = io.StringIO()
@@ -294,13 +296,15 @@ def test_command_is_shown_whole_on_a_narrow_terminal(address: str, name: str) ->
     assert f"$ {command}" in [line.strip() for line in text.splitlines()]
 
 
-def test_snapshot_with_a_refusal_of_no_broker_is_judged() -> None:
+def test_failed_request_with_a_malformed_broker_scope_causes_no_crash() -> None:
     refusal = {"call": "Connect", "scope": "broker one", "kind": "timeout", "error": "no answer"}
-    assert not audited("consumer-group-behind", brokers=[{"id": 1}], refusals=[refusal]).crashes
+    report = audit_snapshot("consumer-group-behind", brokers=[{"id": 1}], refusals=[refusal])
+
+    assert not report.crashes
 
 
-def overridden_settings(key: str, source: str) -> dict[str, Any]:
-    """A broker whose file says 2, and the cluster 1."""
+def broker_with_override(key: str, source: str) -> dict[str, Any]:
+    """Return a broker on which the dynamic value 1 of `key` overrides the static value 2."""
     synonyms = [
         {"name": key, "value": "1", "source": source},
         {"name": key, "value": "2", "source": "STATIC_BROKER_CONFIG"},
@@ -316,9 +320,9 @@ def overridden_settings(key: str, source: str) -> dict[str, Any]:
     ],
 )
 def test_dynamic_setting_is_deleted_where_it_was_set(source: str, entity: str) -> None:
-    brokers = [overridden_settings("min.insync.replicas", source)]
+    brokers = [broker_with_override("min.insync.replicas", source)]
 
-    (solution,) = solved("dynamic-config-shadows-static", brokers=brokers)
+    (solution,) = solutions_of("dynamic-config-shadows-static", brokers=brokers)
 
     assert solution.commands == (
         f"kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers {entity} "
@@ -327,10 +331,10 @@ def test_dynamic_setting_is_deleted_where_it_was_set(source: str, entity: str) -
 
 
 def test_min_isr_is_never_deleted_with_eligible_leader_replicas() -> None:
-    brokers = [overridden_settings("min.insync.replicas", "DYNAMIC_DEFAULT_BROKER_CONFIG")]
+    brokers = [broker_with_override("min.insync.replicas", "DYNAMIC_DEFAULT_BROKER_CONFIG")]
     features = {"eligible.leader.replicas.version": {"finalized": 1, "supported": [0, 1]}}
 
-    (solution,) = solved("dynamic-config-shadows-static", brokers=brokers, features=features)
+    (solution,) = solutions_of("dynamic-config-shadows-static", brokers=brokers, features=features)
 
     assert solution.commands == ()
 
@@ -341,11 +345,11 @@ def test_tools_get_the_client_settings_by_their_own_option() -> None:
 
     topics = [{"name": "orders", "partitions": [partition(number) for number in range(10)]}]
     brokers = [{"id": 1}, {"id": 2}, {"id": 3, "fenced": True}]
-    reached = {"brokers": brokers, "topics": topics, "config_file": "client.properties"}
-    reached["authorized_operations"] = ["ALTER"]
+    cluster = {"brokers": brokers, "topics": topics, "config_file": "client.properties"}
+    cluster["authorized_operations"] = ["ALTER"]
 
-    (elected,) = solved("leaders-not-preferred", **reached)
-    (removed,) = solved("broker-down", **reached)
+    (elected,) = solutions_of("leaders-not-preferred", **cluster)
+    (removed,) = solutions_of("broker-down", **cluster)
 
     assert elected.commands == (
         "kafka-leader-election.sh --bootstrap-server b1:9092 --admin.config client.properties "
@@ -361,7 +365,7 @@ def test_name_that_looks_like_a_secret_does_not_end_the_quotation(name: str) -> 
     offsets = [{"topic": "orders", "partition": 0, "committed": 0, "end": 500, "lag": 500}]
     group = {"id": name, "state": "STABLE", "type": "consumer", "members": [{"id": "1"}]}
 
-    (solution,) = solved("consumer-group-behind", groups=[{**group, "offsets": offsets}])
+    (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
     assert solution.commands == ()
 
@@ -379,7 +383,7 @@ def test_acl_that_the_command_would_take_for_another_is_not_removed(
 ) -> None:
     entry = {"principal": "User:app", "resource": "orders", "host": "10.0.0.0/8", **changed}
 
-    (solution,) = solved("acl-ineffective-host", authorizer=True, acls=[acl(**entry)])
+    (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=[acl(**entry)])
 
     assert solution.commands == ()
 
@@ -404,7 +408,7 @@ def test_setting_that_would_do_something_else_gets_no_command(
         for name, text in {**settings, "inter.broker.listener.name": "A"}.items()
     }
 
-    (solution,) = solved(rule, brokers=[{"id": 1, "configs": configs}])
+    (solution,) = solutions_of(rule, brokers=[{"id": 1, "configs": configs}])
 
     assert solution.commands == ()
     assert solution.manual
@@ -412,24 +416,24 @@ def test_setting_that_would_do_something_else_gets_no_command(
 
 def test_advice_has_no_command_of_which_a_part_is_hidden() -> None:
     name = """password="'$(reboot)"; #"""
-    plain = {"version": 1, "authorizer": True, "acls": [acl(principal="User:*", resource=name)]}
-    taken = snapshot.from_json(json.dumps(plain).encode(), "snapshot.json")
+    fields = {"version": 1, "authorizer": True, "acls": [acl(principal="User:*", resource=name)]}
+    parsed = snapshot.from_json(json.dumps(fields).encode(), "snapshot.json")
     options = audit.Options(select=("acl-wildcard-principal",))
 
-    (finding,) = audit.audit_clusters([model.cluster(taken)], (), options).findings
+    (finding,) = audit.audit_clusters([model.cluster(parsed)], (), options).findings
 
     assert "reboot" not in finding.fix
 
 
 def test_commands_for_very_many_topics_are_counted() -> None:
-    own = {"min.insync.replicas": {"value": "1", "source": "DYNAMIC_TOPIC_CONFIG"}}
+    overrides = {"min.insync.replicas": {"value": "1", "source": "DYNAMIC_TOPIC_CONFIG"}}
     partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
     topics = [
-        {"name": f"orders-{number}", "partitions": [partition], "configs": own}
+        {"name": f"orders-{number}", "partitions": [partition], "configs": overrides}
         for number in range(MAX_SUBJECTS + 7)
     ]
 
-    (solution,) = solved(
+    (solution,) = solutions_of(
         "min-isr-too-low", brokers=[broker(1), broker(2), broker(3)], topics=topics
     )
 
@@ -441,7 +445,7 @@ def test_commands_for_very_many_topics_are_counted() -> None:
 def test_command_in_a_stage_is_shown_whole_on_one_line_or_not_at_all(
     name: str, is_shown: bool
 ) -> None:
-    report = audited("acl-wildcard-principal", authorizer=True, acls=[acl("User:*", name)])
+    report = audit_snapshot("acl-wildcard-principal", authorizer=True, acls=[acl("User:*", name)])
     stream = io.StringIO()
 
     reporters.load("text").write(report, stream, reporters.Style(full=True))
@@ -453,7 +457,7 @@ def test_command_in_a_stage_is_shown_whole_on_one_line_or_not_at_all(
 def test_acls_that_share_a_finding_each_get_a_whole_command() -> None:
     acls = [acl("User:*", "orders", host=host) for host in ("10.0.0.1", "10.0.0.2")]
 
-    (finding,) = audited("acl-wildcard-principal", authorizer=True, acls=acls).findings
+    (finding,) = audit_snapshot("acl-wildcard-principal", authorizer=True, acls=acls).findings
 
     commands = [line for line in finding.fix.split("\n") if "kafka-acls.sh" in line]
     assert [line.split()[-1] for line in commands] == ["literal", "literal"]
@@ -469,9 +473,9 @@ def topic(name: str, replicas: list[int], isr: list[int], **settings: str) -> di
     return {"name": name, "partitions": [partition], "configs": configs}
 
 
-THREE = [broker(1), broker(2), broker(3)]
+THREE_BROKERS = [broker(1), broker(2), broker(3)]
 OFFSET = {"topic": "a", "partition": 0, "committed": 11, "start": 10, "end": 911, "lag": 900}
-BEHIND = [{"id": "billing", "offsets": [OFFSET]}]
+LAGGING_GROUPS = [{"id": "billing", "offsets": [OFFSET]}]
 
 
 @pytest.mark.parametrize(
@@ -485,7 +489,7 @@ BEHIND = [{"id": "billing", "offsets": [OFFSET]}]
 def test_setting_is_deleted_only_where_it_is_set(source: str, scopes: list[str]) -> None:
     configs = {"log.cleaner.dedupe.buffer.size": {"value": "2000000", "source": source}}
 
-    (solution,) = solved("hazardous-value", brokers=[{"id": 1, "configs": configs}])
+    (solution,) = solutions_of("hazardous-value", brokers=[{"id": 1, "configs": configs}])
 
     assert [command.split()[5] for command in solution.commands] == scopes
 
@@ -493,7 +497,9 @@ def test_setting_is_deleted_only_where_it_is_set(source: str, scopes: list[str])
 def test_missing_replicas_refer_to_the_plan() -> None:
     topics = [topic(name, [1], [1]) for name in "abc"]
 
-    (finding,) = audited("replication-factor-below-two", brokers=THREE, topics=topics).findings
+    (finding,) = audit_snapshot(
+        "replication-factor-below-two", brokers=THREE_BROKERS, topics=topics
+    ).findings
 
     assert "`kafkalint plan --out DIR`" in finding.fix
     assert finding.solution.lines() == [
@@ -505,7 +511,7 @@ def test_missing_replicas_refer_to_the_plan() -> None:
 def test_min_isr_is_raised_only_with_replicas_in_sync(isr: list[int], count: int) -> None:
     topics = [topic("a", [1, 2, 3], isr, min__insync__replicas="1")]
 
-    (solution,) = solved("min-isr-too-low", brokers=THREE, topics=topics)
+    (solution,) = solutions_of("min-isr-too-low", brokers=THREE_BROKERS, topics=topics)
 
     assert len(solution.commands) == count
 
@@ -524,17 +530,20 @@ def test_only_active_limits_are_lifted(age: str, size: str, policy: str, lifted:
         topic("a", [1], [1], retention__ms=age, retention__bytes=size, cleanup__policy=policy)
     ]
 
-    solutions = solved("consumer-group-losing-records", topics=topics, groups=BEHIND)
+    solutions = solutions_of("consumer-group-losing-records", topics=topics, groups=LAGGING_GROUPS)
 
     assert [shlex.split(solution.commands[0])[-1] for solution in solutions] == lifted
 
 
-@pytest.mark.parametrize(("groups", "value"), [([], "604800000"), (BEHIND, "-1")])
+@pytest.mark.parametrize(("groups", "value"), [([], "604800000"), (LAGGING_GROUPS, "-1")])
 def test_command_does_not_undo_a_more_urgent_one(groups: list[Any], value: str) -> None:
     topics = [topic("a", [1], [1], retention__ms="604800", cleanup__policy="delete")]
 
-    solutions = solved(
-        "health topics storage retention-too-short", brokers=THREE, topics=topics, groups=groups
+    solutions = solutions_of(
+        "health topics storage retention-too-short",
+        brokers=THREE_BROKERS,
+        topics=topics,
+        groups=groups,
     )
 
     words = {word for item in solutions for line in item.commands for word in shlex.split(line)}

@@ -1,14 +1,13 @@
-"""No advice gives apache/kafka a lone variable, which makes it discard all its settings."""
+"""Fixes for the apache/kafka image, which discards its defaults once any setting is given."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Audit, Cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
-from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 
 COMPOSE = "services:\n  events:\n    image: apache/kafka:{tag}\n"
@@ -22,19 +21,9 @@ spec:
 ROLES = "KAFKA_PROCESS_ROLES"
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def audited(text: str) -> Report:
-    Path("kafka.yaml").write_text(text)
-    return audit_paths(["."], Options("production"))
-
-
 @pytest.mark.parametrize("tag", ["latest", "3.7.0", "3.9.1", "4.1.0"])
-def test_every_release_is_one_combined_node(tag: str) -> None:
-    report = audited(COMPOSE.format(tag=tag))
+def test_every_release_is_one_combined_node(audit: Audit, tag: str) -> None:
+    report = audit({"kafka.yaml": COMPOSE.format(tag=tag)})
     (cluster,) = report.clusters
     assert cluster.nodes[0].settings["controller.quorum.voters"].data == "1@localhost:9093"
     checklist = report.checklist_of(cluster)
@@ -42,41 +31,46 @@ def test_every_release_is_one_combined_node(tag: str) -> None:
 
 
 @pytest.mark.parametrize("text", [COMPOSE.format(tag="latest"), POD], ids=["Compose", "pod"])
-def test_variables_are_advised_only_with_the_defaults(text: str) -> None:
-    findings = audited(text).findings
+def test_variables_are_advised_only_with_the_defaults(audit: Audit, text: str) -> None:
+    findings = audit({"kafka.yaml": text}).findings
     with_variables = [finding for finding in findings if "KAFKA_" in finding.fix]
     assert "log-dirs-in-tmp" in {finding.rule.id for finding in with_variables}
     assert all(ROLES in finding.fix for finding in with_variables)
     assert not any("KAFKA_" in finding.short_fix for finding in findings)
 
 
-def test_short_fix_warns_only_if_it_changes_a_setting() -> None:
-    findings = audited(COMPOSE.format(tag="4.1.0")).findings
+def test_short_fix_warns_only_if_it_changes_a_setting(audit: Audit) -> None:
+    findings = audit({"kafka.yaml": COMPOSE.format(tag="4.1.0")}).findings
     warning = {finding.rule.id for finding in findings if "image's defaults" in finding.short_fix}
     assert {"log-dirs-in-tmp", "advertised-listener-unusable"} <= warning
     assert "no-restart-or-healthcheck" not in warning
 
 
-def test_fix_writes_no_lone_variable() -> None:
+def test_fix_writes_no_lone_variable(tree: Tree, cli: Cli) -> None:
     text = COMPOSE.format(tag="4.1.0") + "    volumes: [/srv/kafka:/var/lib/kafka/data]\n"
-    Path("kafka.yaml").write_text(text)
-    run(["fix", "--write", "--unsafe", "--select", "volume-misses-log-dir"])
+    tree({"kafka.yaml": text})
+
+    cli("fix", "--write", "--unsafe", "--select", "volume-misses-log-dir")
     assert Path("kafka.yaml").read_text() == text
 
 
 @pytest.mark.slow
-def test_new_cluster_gets_the_defaults_with_its_first_variable() -> None:
-    Path("kafka.yaml").write_text(COMPOSE.format(tag="latest"))
+def test_new_cluster_gets_the_defaults_with_its_first_variable(
+    tree: Tree, audit: Audit, cli: Cli
+) -> None:
+    tree({"kafka.yaml": COMPOSE.format(tag="latest")})
+
     # The defaults select a plaintext inter-broker listener, which a later step secures.
-    run(["fix", "--new", "--write", "--select", "storage,tls"])
-    report = audited(Path("kafka.yaml").read_text())
+    cli("fix", "--new", "--write", "--select", "storage,tls")
+    report = audit()
     assert report.checklist_of(report.clusters[0])["storage"].status is Status.MET
     assert "image-defaults-discarded" not in {finding.rule.id for finding in report.findings}
 
 
-def test_runbook_begins_with_the_defaults(capsys: pytest.CaptureFixture[str]) -> None:
-    Path("kafka.yaml").write_text(COMPOSE.format(tag="4.1.0"))
-    run(["explain", "no-client-authentication", "."])
-    output = capsys.readouterr().out
+def test_runbook_begins_with_the_defaults(tree: Tree, cli: Cli) -> None:
+    tree({"kafka.yaml": COMPOSE.format(tag="4.1.0")})
+
+    output = cli("explain", "no-client-authentication", ".").stdout
+
     assert output.count(ROLES) == 1
     assert output.index(ROLES) < output.index("SECURE://")

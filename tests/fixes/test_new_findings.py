@@ -1,11 +1,11 @@
-"""A fix that brings the next problem is none: cases in which one setting also serves others."""
+"""A fix must not cause another finding, even where one setting affects several rules."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 
 import pytest
+from directories import Tree
 
 from kafkalint import audit
 from kafkalint.engine.rules.problem_type import Severity
@@ -67,7 +67,7 @@ resource "kafka_topic" "history" {
 """
 
 
-def _copies(default: int, offsets: int) -> str:
+def _with_rf(default: int, offsets: int) -> str:
     return (
         f"{THREE_BROKERS}default.replication.factor={default}\n"
         f"offsets.topic.replication.factor={offsets}\n"
@@ -78,62 +78,59 @@ def _copies(default: int, offsets: int) -> str:
 @pytest.mark.parametrize(
     ("rule", "path", "text"),
     [
-        ("min-isr-too-low", "server.properties", _copies(default=1, offsets=3)),
-        ("min-isr-too-low", "server.properties", _copies(default=3, offsets=2)),
-        ("replication-factor-below-two", "server.properties", _copies(default=1, offsets=1)),
-        ("replication-factor-below-three", "server.properties", _copies(default=2, offsets=2)),
-        ("internal-topic-durability", "server.properties", _copies(default=2, offsets=1)),
+        ("min-isr-too-low", "server.properties", _with_rf(default=1, offsets=3)),
+        ("min-isr-too-low", "server.properties", _with_rf(default=3, offsets=2)),
+        ("replication-factor-below-two", "server.properties", _with_rf(default=1, offsets=1)),
+        ("replication-factor-below-three", "server.properties", _with_rf(default=2, offsets=2)),
+        ("internal-topic-durability", "server.properties", _with_rf(default=2, offsets=1)),
         ("rf-exceeds-brokers", "compose.yml", ONE_BROKER),
         ("latest-without-zookeeper", "compose.yml", NEEDS_ZOOKEEPER),
         ("config-drift", "compose.yml", UNCLEAN_ON_TWO),
         ("state-topic-expires", "main.tf", SCHEMA_HISTORY),
     ],
 )
-def test_fix_brings_no_other_finding(
-    rule: str, path: str, text: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path(path).write_text(text)
+def test_fix_brings_no_other_finding(tree: Tree, rule: str, path: str, text: str) -> None:
+    tree({path: text})
 
     version = "3.6" if path == "server.properties" else None
 
-    def check(*select: str, contents: Mapping[str, bytes] = {}) -> audit.Audit:
+    def audit_contents(*select: str, contents: Mapping[str, bytes] = {}) -> audit.Audit:
         options = audit.Options(
             kafka_version=version, select=select, pedantic=True, contents=contents, writes=True
         )
         return audit.audit_with_sources(["."], options)
 
-    before = {(finding.rule.id, finding.subject) for finding in check().report.active}
+    before = {(finding.rule.id, finding.subject) for finding in audit_contents().report.active}
     assert rule in {found for found, _ in before}
 
-    fixed = rounds.fix(lambda contents: check(rule, contents=contents), EVERYTHING)
+    fixed = rounds.fix(lambda contents: audit_contents(rule, contents=contents), EVERYTHING)
 
-    left = check(contents=fixed.contents).report
-    after = [each for each in left.active if each.severity > Severity.LOW]
-    assert {(each.rule.id, each.subject) for each in after} <= before
+    left = audit_contents(contents=fixed.contents).report
+    after = [finding for finding in left.active if finding.severity > Severity.LOW]
+    assert {(finding.rule.id, finding.subject) for finding in after} <= before
 
 
 @pytest.mark.parametrize(("environment", "is_edited"), [("test", False), ("development", True)])
 def test_edit_does_not_replace_a_problem_by_another_of_its_rule(
-    environment: str, is_edited: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, environment: str, is_edited: bool
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     text = NEEDS_ZOOKEEPER.replace(":latest", ":7.9.1").replace(
         "kafka:9092", "kafka:9092,HOST://localhost:9094"
     )
-    Path("compose.yml").write_text(
+    text = (
         f"{text}      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT\n"
         '    ports: ["19094:9094"]\n'
     )
+    tree({"compose.yml": text})
 
-    def check(contents: Mapping[str, bytes]) -> audit.Audit:
+    def audit_addresses(contents: Mapping[str, bytes]) -> audit.Audit:
         select = ("advertised-listener-unusable",)
         options = audit.Options(
             environment=environment, select=select, contents=contents, writes=True
         )
         return audit.audit_with_sources(["."], options)
 
-    fixed = rounds.fix(check, EVERYTHING)
+    fixed = rounds.fix(audit_addresses, EVERYTHING)
 
     assert bool(fixed.contents) is is_edited
     left = audit.with_edits(fixed.left, fixed.sources)

@@ -1,4 +1,4 @@
-"""An edit counts only if its own finding is gone, however the value is written."""
+"""An edit is applied only if it resolves the finding that it was proposed for."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from textwrap import indent
 
 import pytest
 import yaml
+from directories import Tree
+from invocation import Cli, audit_files, run_cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
-Capture = pytest.CaptureFixture[str]
 
 BROKER = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlog.dirs=/srv/kafka\n"
 KEY = "unclean.leader.election.enable"
@@ -104,25 +104,19 @@ spec:
 SECURITY_GROUP = 'resource "aws_security_group" "brokers" {\n  name = "ledger"\n}\n\n'
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def fixed(name: str, text: str, *options: str) -> str:
-    Path(name).write_text(text)
-    run(["fix", "--write", "--env", "production", *options])
+def fix_file(name: str, text: str, *options: str) -> str:
+    """Write the file, run `fix --write`, and return the file's new text."""
+    run_cli("fix", "--write", "--env", "production", *options, files={name: text})
     return Path(name).read_text()
 
 
 def messages(*rules: str) -> list[str]:
-    report = audit_paths(["."], Options(environment="production", select=rules))
+    report = audit_files(select=rules)
     assert report.clusters
     return [finding.message for finding in report.active]
 
 
-def test_edit_that_leaves_its_finding_is_not_made(capsys: Capture) -> None:
-    Path("rules").mkdir()
+def test_edit_that_leaves_its_finding_is_not_made(cli: Cli) -> None:
     rule = {
         "id": "few-io-threads",
         "title": "Too few I/O threads",
@@ -135,11 +129,13 @@ def test_edit_that_leaves_its_finding_is_not_made(capsys: Capture) -> None:
         "examples": [{kind: "server.properties", "text": BROKER} for kind in ("good", "bad")],
         "fix": {"summary": "Add threads", "set": {"num.io.threads": 12}},
     }
-    Path("rules/few-io-threads.yaml").write_text(yaml.safe_dump(rule))
+    files = {"rules/few-io-threads.yaml": yaml.safe_dump(rule), "server.properties": BROKER}
     options = "--unsafe", "--rules", "rules", "--select", "few-io-threads"
 
-    assert fixed("server.properties", BROKER, *options) == BROKER
-    assert "The edit would not resolve this finding" in capsys.readouterr().err
+    result = cli("fix", "--write", "--env", "production", *options, files=files)
+
+    assert Path("server.properties").read_text() == BROKER
+    assert "The edit would not resolve this finding" in result.stderr
 
 
 @pytest.mark.slow
@@ -148,7 +144,7 @@ def test_edit_that_leaves_its_finding_is_not_made(capsys: Capture) -> None:
 def test_duplicated_key_is_fixed_without_a_conflict(name: str, first: str) -> None:
     original = DUPLICATES[name].replace("FIRST", first)
 
-    assert fixed(name, original, "--unsafe", "--select", UNCLEAN) != original
+    assert fix_file(name, original, "--unsafe", "--select", UNCLEAN) != original
     assert messages(UNCLEAN, "setting-outranked") == []
 
 
@@ -166,26 +162,28 @@ def test_duplicated_key_is_fixed_without_a_conflict(name: str, first: str) -> No
     ],
 )
 def test_topics_that_a_chart_provisions_get_replicas(provisioning: str, mode: str) -> None:
-    text = fixed("release.yaml", RELEASE + indent(provisioning, " " * 6), mode)
+    text = fix_file("release.yaml", RELEASE + indent(provisioning, " " * 6), mode)
 
     assert "replicationFactor: 3" in text
     assert messages(SINGLE_REPLICA) == []
 
 
 def test_topic_resource_without_config_gets_replicas() -> None:
-    fixed("kafka.yaml", f"{STRIMZI}---\n{TOPIC}", "--new", "--select", SINGLE_REPLICA)
+    fix_file("kafka.yaml", f"{STRIMZI}---\n{TOPIC}", "--new", "--select", SINGLE_REPLICA)
 
     assert messages(SINGLE_REPLICA) == []
 
 
 @pytest.mark.slow
-def test_topic_template_without_config_gets_replicas_from_its_values() -> None:
-    Path("templates").mkdir()
-    Path("Chart.yaml").write_text("apiVersion: v2\nname: ledger\nversion: 1.0.0\n")
-    Path("templates/kafka.yaml").write_text(STRIMZI)
-    Path("templates/topic.yaml").write_text(TOPIC.replace(": 1", ": {{ .Values.replicas }}"))
+def test_topic_template_without_config_gets_replicas_from_its_values(tree: Tree) -> None:
+    chart = {
+        "Chart.yaml": "apiVersion: v2\nname: ledger\nversion: 1.0.0\n",
+        "templates/kafka.yaml": STRIMZI,
+        "templates/topic.yaml": TOPIC.replace(": 1", ": {{ .Values.replicas }}"),
+    }
+    tree(chart)
 
-    assert fixed("values.yaml", "replicas: 1\n", "--new") == "replicas: 3\n"
+    assert fix_file("values.yaml", "replicas: 1\n", "--new") == "replicas: 3\n"
 
 
 def test_module_call_does_not_protect_the_resource_above_it() -> None:
@@ -201,7 +199,7 @@ module "ledger" {
   }
 }
 """
-    text = fixed("main.tf", SECURITY_GROUP + call, "--select", f"{UNPROTECTED},{UNCLEAN}")
+    text = fix_file("main.tf", SECURITY_GROUP + call, "--select", f"{UNPROTECTED},{UNCLEAN}")
 
     assert "prevent_destroy" not in text
     assert messages(UNCLEAN) == []
@@ -246,24 +244,26 @@ module "ledger" {
     ids=["terraform", "cloudformation", "pulumi"],
 )
 def test_protection_is_added_to_the_cluster(name: str, other: str, cluster: str) -> None:
-    text = fixed(name, other + cluster, "--select", UNPROTECTED)
+    text = fix_file(name, other + cluster, "--select", UNPROTECTED)
 
     assert text.startswith(other)
     assert text != other + cluster
     assert messages(UNPROTECTED) == []
 
 
-def test_binding_a_console_to_loopback_warns_about_its_remote_users(capsys: Capture) -> None:
+def test_binding_a_console_to_loopback_warns_about_its_remote_users(tree: Tree, cli: Cli) -> None:
     console = """\
   console:
     image: kafbat/kafka-ui:v1.3.0
     ports: ["8080:8080"]
     environment: {KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: "kafka:9092"}
 """
-    text = fixed("compose.yaml", COMPOSE + console, "--unsafe", "--select", "control-port-exposed")
+    tree({"compose.yaml": COMPOSE + console})
 
-    assert "127.0.0.1:8080:8080" in text
-    assert "Port 8080 of console is no longer reachable" in capsys.readouterr().err
+    result = cli("fix", "--write", "--env=production", "--unsafe", "--select=control-port-exposed")
+
+    assert "127.0.0.1:8080:8080" in Path("compose.yaml").read_text()
+    assert "Port 8080 of console is no longer reachable" in result.stderr
 
 
 @pytest.mark.parametrize("instances", ["[0]", "[*]", ".*"])
@@ -280,6 +280,6 @@ output "servers" {{
   value = aws_msk_cluster.ledger{instances}.bootstrap_brokers_tls
 }}
 """
-    text = fixed("main.tf", original, "--new", "--select", "authentication")
+    text = fix_file("main.tf", original, "--new", "--select", "authentication")
 
     assert f"ledger{instances}.bootstrap_brokers_sasl_iam\n" in text

@@ -1,37 +1,42 @@
-"""The review of edits: what is not offered, and what reports show about the others."""
+"""Harmful edits are withheld, and reports show the effects of the edits that are offered."""
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
+from directories import Tree
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.findings import Solution
 from kafkalint.fixes.editing import edits
 from kafkalint.fixes.editing.source_text import Replacement, SourceText
 
+pytestmark = pytest.mark.usefixtures("tree")
+
 BROKER = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlog.dirs=/srv/kafka\n"
 UNCLEAN = "unclean.leader.election.enable=true\n"
-FILE = Path("server.properties")
-Capture = pytest.CaptureFixture[str]
+UNBOUNDED_RETENTION = {"server.properties": f"{BROKER}log.retention.ms=-1\n"}
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+class FixResult(NamedTuple):
+    """The text of a file after `fix --write`, and the command's standard error."""
+
+    text: str
+    stderr: str
 
 
-def fixed(text: str, *options: str, path: Path = FILE) -> str:
-    path.write_text(text)
-    run(["fix", "--write", "--env", "production", *options])
-    return path.read_text()
+def fix_file(text: str, *options: str, name: str = "server.properties") -> FixResult:
+    result = run_cli("fix", "--write", "--env", "production", *options, files={name: text})
+    return FixResult(Path(name).read_text(), result.stderr)
 
 
 def test_ignoring_change_rules_does_not_allow_deletion() -> None:
-    text = fixed(f"{BROKER}{UNCLEAN}log.retention.ms=-1\n", "--unsafe", "--ignore", "changes")
+    original = f"{BROKER}{UNCLEAN}log.retention.ms=-1\n"
+
+    text = fix_file(original, "--unsafe", "--ignore", "changes").text
 
     assert "log.retention.ms=-1" in text
     assert UNCLEAN not in text
@@ -45,21 +50,21 @@ def test_ignoring_change_rules_does_not_allow_deletion() -> None:
         ("segment.bytes=536870912\n", "topic-key-in-broker-config"),
     ],
 )
-def test_retention_and_segment_edits_need_their_rule_selected(
-    setting: str, rule: str, capsys: Capture
-) -> None:
-    assert f"\n{setting}" in fixed(BROKER + setting, "--unsafe", "--pedantic")
-    assert rule in capsys.readouterr().err.partition("or fill disks")[2].partition("\n\n")[0]
-    assert f"\n{setting}" not in fixed(BROKER + setting, "--unsafe", "--select", rule)
+def test_retention_and_segment_edits_need_their_rule_selected(setting: str, rule: str) -> None:
+    result = fix_file(BROKER + setting, "--unsafe", "--pedantic")
+
+    assert f"\n{setting}" in result.text
+    assert rule in result.stderr.partition("or fill disks")[2].partition("\n\n")[0]
+    assert f"\n{setting}" not in fix_file(BROKER + setting, "--unsafe", "--select", rule).text
 
 
-def test_crash_of_the_analysis_prevents_the_edit(
-    monkeypatch: pytest.MonkeyPatch, capsys: Capture
-) -> None:
+def test_crash_of_the_analysis_prevents_the_edit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("kafkalint.engine.comparison.effects.analyze", lambda *_: 1 / 0)
 
-    assert fixed(BROKER + UNCLEAN, "--unsafe") == BROKER + UNCLEAN
-    assert "The analysis of the edit crashed" in capsys.readouterr().err
+    result = fix_file(BROKER + UNCLEAN, "--unsafe")
+
+    assert result.text == BROKER + UNCLEAN
+    assert "The analysis of the edit crashed" in result.stderr
 
 
 def test_edits_that_only_harm_together_are_not_combined(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -71,19 +76,19 @@ def test_edits_that_only_harm_together_are_not_combined(monkeypatch: pytest.Monk
     monkeypatch.setattr("kafkalint.fixes.review.Reviewer.review", review)
     original = f"{BROKER}{UNCLEAN}controlled.shutdown.enable=false\n"
 
-    assert len({*fixed(original, "--unsafe").split()} - {*original.split()}) == 1
+    assert len({*fix_file(original, "--unsafe").text.split()} - {*original.split()}) == 1
 
 
 @pytest.mark.parametrize("replicas", [1, 3])
 def test_replicas_need_evidence_of_brokers(replicas: int) -> None:
     text = f"{BROKER}default.replication.factor=1\noffsets.topic.replication.factor={replicas}\n"
 
-    result = fixed(text, "--unsafe", "--select", "replication-factor-below-two")
+    result = fix_file(text, "--unsafe", "--select", "replication-factor-below-two")
 
-    assert f"default.replication.factor={replicas}" in result
+    assert f"default.replication.factor={replicas}" in result.text
 
 
-def test_edit_that_causes_a_finding_of_a_deselected_rule_is_not_offered(capsys: Capture) -> None:
+def test_edit_that_causes_a_finding_of_a_deselected_rule_is_not_offered() -> None:
     text = """\
 services:
   zk: {image: zookeeper:3.9.3}
@@ -97,36 +102,36 @@ services:
 """
     options = ("--unsafe", "--env", "test", "--select", "rf-exceeds-brokers")
 
-    result = fixed(text, *options, path=Path("compose.yml"))
+    result = fix_file(text, *options, name="compose.yml")
 
-    assert "KAFKA_DEFAULT_REPLICATION_FACTOR: 3" in result
-    assert "The edit would cause" in capsys.readouterr().err
+    assert "KAFKA_DEFAULT_REPLICATION_FACTOR: 3" in result.text
+    assert "The edit would cause" in result.stderr
 
 
 @pytest.mark.parametrize("name", ["json", "sarif", "concise", "github", "gitlab", "junit"])
-def test_formats_without_edits_verify_none(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
+def test_formats_without_edits_verify_none(
+    tree: Tree, cli: Cli, name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    tree(UNBOUNDED_RETENTION)
     monkeypatch.setattr("kafkalint.fixes.solver.Solver.read", lambda *_: pytest.fail("verified"))
 
-    assert run(["check", "--env", "production", "--format", name]) == 1
+    assert cli("check", "--env", "production", "--format", name).status == 1
 
 
-def test_json_without_edits_lists_the_settings_to_change(capsys: Capture) -> None:
-    FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
+def test_json_without_edits_lists_the_settings_to_change(tree: Tree, cli: Cli) -> None:
+    tree(UNBOUNDED_RETENTION)
 
-    run(["check", "--env", "production", "--select", "retention-unbounded", "--format", "json"])
+    result = cli("check", "--env=production", "--select=retention-unbounded", "--format=json")
 
-    assert "log.retention.ms=604800000" in json.loads(capsys.readouterr().out)["findings"][0]["fix"]
+    assert "log.retention.ms=604800000" in result.json["findings"][0]["fix"]
 
 
-def test_json_and_sarif_carry_effects_and_warning(capsys: Capture) -> None:
-    FILE.write_text(f"{BROKER}log.retention.ms=-1\n")
+def test_json_and_sarif_carry_effects_and_warning(tree: Tree, cli: Cli) -> None:
+    tree(UNBOUNDED_RETENTION)
     command = ["check", "--env", "production", "--select", "retention-unbounded", "--format"]
 
-    run([*command, "json", "--edits"])
-    finding = json.loads(capsys.readouterr().out)["findings"][0]
-    run([*command, "sarif", "--edits"])
-    fix = json.loads(capsys.readouterr().out)["runs"][0]["results"][0]["fixes"][0]
+    finding = cli(*command, "json", "--edits").json["findings"][0]
+    fix = cli(*command, "sarif", "--edits").json["runs"][0]["results"][0]["fixes"][0]
 
     for review in (finding, fix["properties"]):
         assert review["safe"] is False
@@ -179,16 +184,15 @@ examples:
     ],
 )
 def test_new_medium_finding_only_blocks_the_edit_for_a_minor_problem(
-    resolved: str, caused: str, is_edited: bool
+    tree: Tree, resolved: str, caused: str, is_edited: bool
 ) -> None:
-    Path("rules").mkdir()
     for name, severity, rejected in (("four-threads", resolved, 4), ("five-threads", caused, 5)):
         rule = THREADS_RULE.format(id=name, severity=severity, rejected=rejected)
-        Path("rules", f"{name}.yaml").write_text(rule)
+        tree({f"rules/{name}.yaml": rule})
 
     options = ("--unsafe", "--rules", "rules", "--select", "four-threads")
 
-    assert ("threads=5" in fixed(f"{BROKER}num.network.threads=4\n", *options)) is is_edited
+    assert ("threads=5" in fix_file(f"{BROKER}num.network.threads=4\n", *options).text) is is_edited
 
 
 def test_possible_replacement_does_not_restrict_an_edit() -> None:
@@ -216,6 +220,6 @@ locals {
 }
 """
 
-    result = fixed(text, path=Path("main.tf"))
+    result = fix_file(text, name="main.tf")
 
-    assert "unclean.leader.election.enable=false" in result
+    assert "unclean.leader.election.enable=false" in result.text

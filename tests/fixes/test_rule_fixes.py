@@ -1,10 +1,9 @@
-"""The fix of every rule, applied to every bad example: the finding goes, and nothing new comes."""
+"""Each rule's fix resolves the finding in each of its bad examples, and causes no new one."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from directories import Tree
 
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
@@ -19,29 +18,27 @@ DEPLOYMENTS = [*deployments(RULES)]
 assert DEPLOYMENTS
 
 
-@pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda each: each.name)
+@pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda deployment: deployment.name)
 def test_fix_resolves_the_example_without_new_findings(
-    deployment: Deployment, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, deployment: Deployment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     rule, example, files, _ = deployment
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(catalogue, "built_in", lambda: RULES)  # reading them takes longest
-    for path, text in files.items():
-        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / path).write_bytes(text.encode())
-    concerned = deployment.check({}, rule.id).active  # A pedantic rule runs only if selected.
-    if not concerned:
+    monkeypatch.setattr(catalogue, "built_in", lambda: RULES)  # Loading the rules is slow.
+    tree(files)
+    rule_findings = deployment.check({}, rule.id).active  # A pedantic rule runs only if selected.
+    if not rule_findings:
         assert not deployment.is_as_written
         pytest.skip("the rule does not find it in this format")
     before = deployment.check({})
 
     fixed = rounds.fix(lambda contents: deployment.audit(contents, rule.id), EVERYTHING)
 
-    is_staged = all(finding.fix_template.is_staged(finding.subjects) for finding in concerned)
+    is_staged = all(finding.fix_template.is_staged(finding.subjects) for finding in rule_findings)
     is_as_written = files.keys() == example.files.keys()
+    # An example that needs a manual fix may become fixable when converted to another format.
     if is_staged or (example.by_hand and (is_as_written or not fixed.contents)):
         assert fixed.contents == {}
-        return  # another format may say more
+        return
     assert fixed.contents
     assert before.crashes == fixed.left.crashes == []
     assert [finding.message for finding in fixed.left.active] == []
@@ -55,5 +52,5 @@ def test_fix_resolves_the_example_without_new_findings(
 
 
 def comments(text: str) -> list[str]:
-    """What stands after the last "#" of each line, in order."""
+    """Return the text after the last "#" of each line that has one."""
     return [line.rpartition("#")[2] for line in text.splitlines() if "#" in line]

@@ -1,10 +1,8 @@
-"""A fix for one deployment unit does not change the others."""
+"""A Terraform file that several environments share is edited only if all need the edit."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
+from directories import Tree
 from solved_reports import audit_with_edits
 
 from kafkalint.audit import Options
@@ -36,7 +34,7 @@ def edited_files() -> set[str]:
 
 
 def test_shared_module_is_edited_only_if_all_units_have_the_problem(
-    tree: Callable[[Mapping[str, str]], Path],
+    tree: Tree,
 ) -> None:
     tree({"main.tf": ROOT_MODULE, "dev.tfvars": "brokers = 3\n", "prod.tfvars": "brokers = 6\n"})
     assert edited_files() == set()

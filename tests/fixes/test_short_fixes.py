@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.reporters import _language
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 ONE_REPLICA = "replication-factor-below-two"
 COMPOSE = "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.9.1\n    environment:\n"
@@ -40,15 +39,8 @@ resource "aws_msk_cluster" "orders" {
 """
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def short_fix(rule: str, files: dict[str, str]) -> str:
-    write(Path(), files)
-    report = _language.localized(audit_paths(["."], Options(select=(rule,))))
-    assert not report.crashes
+    report = _language.localized(audit_files(files, select=(rule,)))
     return report.findings[0].short_fix
 
 
@@ -134,7 +126,7 @@ def test_summary_is_used_without_a_short_text() -> None:
 
 
 def broker_files(count: int, *lines: str) -> dict[str, str]:
-    """The files of brokers on their own hosts, which cannot show that there are no more."""
+    """Return a server.properties for each of `count` brokers, all ending in `lines`."""
     shared = "\n".join(("zookeeper.connect=zk1:2181,zk2:2181,zk3:2181", *lines))
     return {
         f"kafka-{number}/server.properties": f"broker.id={number}\n{shared}\n"

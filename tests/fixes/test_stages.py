@@ -1,10 +1,9 @@
-"""Changes that need several stages are described for the deployment, and never written."""
+"""A change that takes several rolling restarts is described as steps, and is never an edit."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from directories import Tree
 from solved_reports import audit_with_edits
 
 from kafkalint import audit
@@ -36,10 +35,9 @@ org.apache.kafka.common.security.plain.PlainLoginModule required username="kafka
     [(PLAINTEXT, "User:kafka-node"), (SASL, "User:kafka")],
 )
 def test_authorizer_begins_with_the_principal_that_the_brokers_have(
-    settings: str, principal: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, settings: str, principal: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "server.properties").write_text(settings)
+    tree({"server.properties": settings})
     options = audit.Options(environment="production", select=("authorizer-missing",))
 
     (finding,) = audit_with_edits(["."], options).active

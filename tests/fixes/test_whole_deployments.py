@@ -1,4 +1,4 @@
-"""All fixes at once, written into deployments as people have them."""
+"""`fix --write` applies all fixes at once to complete, realistic deployments."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from pathlib import Path
 
 import compose_loader
 import pytest
+from invocation import Cli
 from solved_reports import audit_with_edits
 
 from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
@@ -18,7 +18,7 @@ from kafkalint.fixes.rounds import Consent
 
 from .deployments import EVERYTHING
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.usefixtures("tree")]
 
 CHECKOUT = Path(__file__).parents[2]
 DEPLOYMENTS = [
@@ -27,54 +27,42 @@ DEPLOYMENTS = [
 ]
 
 
-def check() -> Report:
-    """The report on the working directory."""
+def report_with_edits() -> Report:
     return audit_with_edits(["."], audit.Options(environment="production"))
 
 
 @pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda path: path.name)
-def test_nothing_fixable_is_left(
-    deployment: Path,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    shutil.copytree(deployment, tmp_path / "project")
-    monkeypatch.chdir(tmp_path / "project")
-    findings = check().active
+def test_nothing_fixable_is_left(cli: Cli, deployment: Path) -> None:
+    shutil.copytree(deployment, ".", dirs_exist_ok=True)
+    findings = report_with_edits().active
     before = {finding.rule.id for finding in findings}
     has_edits = any(finding.solution.edits for finding in findings)
 
-    run(["fix", "--write", "--unsafe", "--env", "production"])
+    result = cli("fix", "--write", "--unsafe", "--env", "production")
 
-    assert ("fixed " in capsys.readouterr().out) == has_edits
-    after = check()
+    assert ("fixed " in result.stdout) == has_edits
+    after = report_with_edits()
     assert after.crashes == []
-    fixable = [each for each in after.active if Consent(unsafe=True).allows(each, each.solution)]
-    assert [each.message for each in fixable if each.solution.edits] == []
-    new = [each for each in after.active if each.rule.id not in before]
-    assert [each.message for each in new if each.severity > Severity.LOW] == []
+    consent = Consent(unsafe=True)
+    fixable = [finding for finding in after.active if consent.allows(finding, finding.solution)]
+    assert [finding.message for finding in fixable if finding.solution.edits] == []
+    new = [finding for finding in after.active if finding.rule.id not in before]
+    assert [finding.message for finding in new if finding.severity > Severity.LOW] == []
     if (project := Path("compose.yml").absolute()).exists():
         assert compose_loader.refusals([[project]]) == [""]
 
 
-def test_fixing_one_broker_file_causes_no_drift(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    shutil.copytree(CHECKOUT / "tests" / "deployments" / "zookeeper", tmp_path / "project")
-    monkeypatch.chdir(tmp_path / "project")
+def test_fixing_one_broker_file_causes_no_drift(cli: Cli) -> None:
+    shutil.copytree(CHECKOUT / "tests" / "deployments" / "zookeeper", ".", dirs_exist_ok=True)
 
-    run(["fix", "--write", "--unsafe", "--env", "production", "broker-1.properties"])
+    cli("fix", "--write", "--unsafe", "--env", "production", "broker-1.properties")
 
     assert "auto.create.topics.enable" not in Path("broker-1.properties").read_text()
     for number in (1, 2, 3):
         assert "\nmin.insync.replicas = 2\n" in Path(f"broker-{number}.properties").read_text()
 
 
-def test_clusters_of_one_file_are_fixed_with_few_readings(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
+def test_clusters_of_one_file_are_fixed_with_few_readings(monkeypatch: pytest.MonkeyPatch) -> None:
     broker = """\
   kafka{0}:
     image: apache/kafka:4.3.0
@@ -84,10 +72,10 @@ def test_clusters_of_one_file_are_fixed_with_few_readings(
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka{0}:9093
 """
     Path("compose.yml").write_text("services:\n" + "".join(map(broker.format, range(8))))
-    readings = []
+    parse_calls = []
     read = audit.pipeline.read
     monkeypatch.setattr(
-        audit.pipeline, "read", lambda *arguments: readings.append(1) or read(*arguments)
+        audit.pipeline, "read", lambda *arguments: parse_calls.append(1) or read(*arguments)
     )
 
     fixed = rounds.fix(
@@ -100,4 +88,4 @@ def test_clusters_of_one_file_are_fixed_with_few_readings(
     assert len(fixed.first.clusters) == 8
     assert fixed.contents
     rules = {edit.finding.rule.id for edit in fixed.edited}
-    assert len(readings) < 12 + 3 * len(rules)  # reviews are per rule, not per cluster
+    assert len(parse_calls) < 12 + 3 * len(rules)  # reviews are per rule, not per cluster

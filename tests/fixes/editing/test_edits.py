@@ -1,18 +1,20 @@
-"""Where and how a change is written: in the place and the style of what is there."""
+"""Edits are written at the right location of a file, and follow the file's existing style."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Callable, Mapping
+from difflib import ndiff
 from pathlib import Path
 from unittest import mock
 
 import pytest
+from directories import Tree
+from invocation import Cli
 from solved_reports import audit_with_edits
 
 from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.findings import Solution
 from kafkalint.fixes import proof, rounds, solver
 
@@ -58,28 +60,26 @@ services:
 
 
 @pytest.fixture
-def fix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fix:
-    """Fixes files by a rule of the house, and gives the lines that were added to each.
+def fix(tree: Tree, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fix:
+    """Return a function that fixes files with a custom rule, and returns each file's changed lines.
 
-    Lines that went are there too, with a "-" before them. These tests are about syntax, so the
-    review, which objects to many of their arbitrary changes, is left out.
+    The function takes the files, the rule's `require` expression and the YAML of its fix. These
+    tests are about syntax, so the safety review, which rejects many of their edits, is disabled.
     """
     monkeypatch.setattr("kafkalint.fixes.solver.guesses", lambda *_: iter(()))
     monkeypatch.setattr("kafkalint.fixes.review.Reviewer.review", lambda *_: Solution())
 
-    def fix(
+    def fix_files(
         files: Mapping[str, str | bytes], require: str, change: str, kind: str = "broker"
     ) -> dict[str, str]:
         rules = tmp_path / "rules" / "house"
         rules.mkdir(parents=True, exist_ok=True)
         text = RULE.format(kind=kind, variable=kind.replace("-", "_"), require=require, fix=change)
         (rules / "house-rule.yaml").write_text(text)
-        checked = tmp_path / "checked"
         for path, content in files.items():
-            (checked / path).parent.mkdir(parents=True, exist_ok=True)
+            Path(path).parent.mkdir(parents=True, exist_ok=True)
             data = content if isinstance(content, bytes) else content.encode()
-            (checked / path).write_bytes(data)
-        monkeypatch.chdir(checked)
+            Path(path).write_bytes(data)
         options = {"select": ("house-rule",), "rules_dirs": (str(rules),), "writes": True}
         fixed = rounds.fix(
             lambda contents: audit.audit_with_sources(
@@ -87,14 +87,13 @@ def fix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fix:
             ),
             EVERYTHING,
         )
-        return {path: difference(files[path], fixed.contents[path]) for path in fixed.contents}
+        return {path: changed_lines(files[path], fixed.contents[path]) for path in fixed.contents}
 
-    return fix
+    return fix_files
 
 
-def difference(old: str | bytes, new: bytes) -> str:
-    from difflib import ndiff
-
+def changed_lines(old: str | bytes, new: bytes) -> str:
+    """Return the added lines, and the removed lines with a leading "-"."""
     before = old.decode("latin-1") if isinstance(old, bytes) else old.encode().decode("latin-1")
     lines = ndiff(before.splitlines(), new.decode("latin-1").splitlines())
     return "\n".join(line[:1].strip() + line[2:] for line in lines if line[0] in "+-").replace(
@@ -504,7 +503,7 @@ services:
 
 
 def test_data_does_not_move_without_its_volume(fix: Fix) -> None:
-    """An anchor that two brokers share cannot give each of them a volume of its own."""
+    """Brokers that share a `volumes` list through a YAML anchor cannot get separate volumes."""
     text = TWO_BROKERS.replace("image: confluentinc/cp-kafka:7.9.1", "<<: *service")
     shared = (
         "x-service: &service\n  image: confluentinc/cp-kafka:7.9.1\n  volumes: [./keys:/keys]\n"
@@ -593,11 +592,10 @@ spec: {kafka: {listeners: []}}
 
 
 def test_large_report_names_the_command_that_shows_the_edits(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(solver, "MAX_RELOAD_BYTES", -1)
-    (tmp_path / "compose.yml").write_text(TWO_BROKERS)
+    tree({"compose.yml": TWO_BROKERS})
     report = audit_with_edits(["."], audit.Options(select=("auto-create-topics-enabled",)))
     assert report.findings[0].solution.lines() == [
         "manual: `kafkalint fix compose.yml` shows the lines to change"
@@ -607,30 +605,28 @@ def test_large_report_names_the_command_that_shows_the_edits(
 @pytest.mark.slow
 @pytest.mark.parametrize("writes", [False, True])
 def test_only_fix_keeps_verifying_edits_beyond_the_budget(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, writes: bool
+    tree: Tree, monkeypatch: pytest.MonkeyPatch, writes: bool
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(solver, "MAX_WASTED_BYTES", 1)
     proves = mock.Mock(return_value=(False, frozenset()))
     monkeypatch.setattr("kafkalint.fixes.proof.verdict", proves)
-    (tmp_path / "compose.yml").write_text(TWO_BROKERS)
+    tree({"compose.yml": TWO_BROKERS})
     options = audit.Options(select=("auto-create-topics-enabled",), writes=writes)
     assert not audit_with_edits(["."], options).findings[0].solution.edits
     assert (proves.call_count > 1) is writes
 
 
 def test_one_edit_that_fails_among_many_is_found_without_halving(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(proof, "verdict", verdict := mock.Mock(wraps=proof.verdict))
     broker = "broker.id=1\nzookeeper.connect=zk:2181\nadvertised.listeners=PLAINTEXT://a:9092\n"
     broker += "advertised.host.name=a\n{{ key }}={{ value }}\n"
     appender = "log4j.appender.a{0}=org.apache.log4j.DailyRollingFileAppender\n"
     appender += "log4j.appender.a{0}.File=/var/log/kafka/{0}.log\n"
-    (tmp_path / "server.properties").write_text(broker)
+    tree({"server.properties": broker})
     root = "log4j.rootLogger=INFO" + "".join(f", a{number}" for number in range(8)) + "\n"
-    (tmp_path / "log4j.properties").write_text(root + "".join(map(appender.format, range(8))))
+    tree({"log4j.properties": root + "".join(map(appender.format, range(8)))})
     findings = audit_with_edits(["."], audit.Options(pedantic=True)).findings
     edited = {edit.path for finding in findings for edit in finding.solution.edits}
     assert "log4j.properties" in edited
@@ -638,10 +634,8 @@ def test_one_edit_that_fails_among_many_is_found_without_halving(
 
 
 @pytest.mark.slow
-def test_full_report_has_the_edits_of_all_brokers_as_one_set(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    """A second key `volumes` at the top would break the file."""
+def test_full_report_has_the_edits_of_all_brokers_as_one_set(tree: Tree, cli: Cli) -> None:
+    """Separate edits would each add a top-level `volumes` key, which is invalid in Compose."""
     broker = """\
   kafka{0}:
     image: apache/kafka:4.1.0
@@ -650,15 +644,13 @@ def test_full_report_has_the_edits_of_all_brokers_as_one_set(
       KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka1:9093,2@kafka2:9093
       KAFKA_LOG_DIRS: /var/lib/kafka/data
 """
-    (tmp_path / "compose.yml").write_text("services:\n" + broker.format(1) + broker.format(2))
-    monkeypatch.chdir(tmp_path)
+    tree({"compose.yml": "services:\n" + broker.format(1) + broker.format(2)})
+    result = cli("check", "--full", "--env", "production", "--select", "data-not-persistent")
 
-    run(["check", "--full", "--env", "production", "--select", "data-not-persistent"])
-
-    added = re.findall(r"(?m)^ +\+ (.+)", capsys.readouterr().out)
+    added = re.findall(r"(?m)^ +\+ (.+)", result.stdout)
     assert added[-3:] == ["volumes:", "  kafka1-data:", "  kafka2-data:"]
     assert added.count("volumes:") == 1
 
-    run(["check", "--format", "html", "--env", "production", "--select", "data-not-persistent"])
+    result = cli("check", "--format=html", "--env=production", "--select=data-not-persistent")
 
-    assert re.findall(r'"new">\+ (.+)</', capsys.readouterr().out) == added
+    assert re.findall(r'"new">\+ (.+)</', result.stdout) == added

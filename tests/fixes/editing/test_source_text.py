@@ -1,4 +1,4 @@
-"""Edits in whole lines say the same as the characters that are replaced."""
+"""Character replacements convert to equivalent line edits; conflicting ones are rejected."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ def test_line_edits_and_text_replacements_give_the_same_content(
         replacements.append(Replacement("x", start, start + len(old), new))
 
     after = source.replaced(replacements)
-    made = source.lines()
+    edited_lines = source.lines()
     for edit in reversed(edits(source, replacements)):
-        assert made[edit.line - 1 : edit.end_line] == list(edit.old)
-        made[edit.line - 1 : edit.end_line] = edit.new
+        assert edited_lines[edit.line - 1 : edit.end_line] == list(edit.old)
+        edited_lines[edit.line - 1 : edit.end_line] = edit.new
 
     assert after == line_break.join(lines + [""] * bool(end)).encode()
-    assert made == SourceText("x", after).lines()
+    assert edited_lines == SourceText("x", after).lines()
 
 
 def test_overlapping_replacements_are_refused() -> None:

@@ -1,13 +1,11 @@
 """The diff of a tfvars or env file shows an unchanged value only if it is no secret."""
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Mapping
 
 import pytest
+from invocation import run_cli
 
-from kafkalint.cli import run
-
-Diff = Callable[[Mapping[str, str]], str]
+pytestmark = pytest.mark.usefixtures("tree")
 
 MAIN = """\
 variable "brokers" {}
@@ -36,14 +34,10 @@ KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=true
 """
 
 
-@pytest.fixture
-def diff(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixture[str]) -> Diff:
-    def print_diff(files: Mapping[str, str]) -> str:
-        tree(files)
-        run(["fix", "--unsafe", "--select=msk,unclean-leader-election-enabled"])
-        return "".join(capsys.readouterr())
-
-    return print_diff
+def fix_output(files: Mapping[str, str]) -> str:
+    """Return the diff and the messages that `fix` prints for the files."""
+    result = run_cli("fix", "--unsafe", "--select=msk,unclean-leader-election-enabled", files=files)
+    return result.stdout + result.stderr
 
 
 @pytest.mark.slow
@@ -64,8 +58,8 @@ def diff(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixtur
     ],
 )
 @pytest.mark.parametrize("layout", ["brokers = 2\n{}\n", "{}\nbrokers = 2\n"])
-def test_tfvars_value_is_masked(diff: Diff, neighbour: str, layout: str) -> None:
-    output = diff({"main.tf": MAIN, "terraform.tfvars": layout.format(neighbour)})
+def test_tfvars_value_is_masked(neighbour: str, layout: str) -> None:
+    output = fix_output({"main.tf": MAIN, "terraform.tfvars": layout.format(neighbour)})
     assert "+brokers = 3" in output
     assert "4711" not in output
 
@@ -83,28 +77,30 @@ def test_tfvars_value_is_masked(diff: Diff, neighbour: str, layout: str) -> None
         '# at least 3 in "prod"',
     ],
 )
-def test_tfvars_setting_is_shown(diff: Diff, neighbour: str) -> None:
-    output = diff({"main.tf": MAIN, "terraform.tfvars": f"brokers = 2\n{neighbour}\n"})
+def test_tfvars_setting_is_shown(neighbour: str) -> None:
+    output = fix_output({"main.tf": MAIN, "terraform.tfvars": f"brokers = 2\n{neighbour}\n"})
     assert f"+brokers = 3\n {neighbour}\n" in output
 
 
-def test_unchanged_value_in_a_changed_line_is_masked(diff: Diff) -> None:
+def test_unchanged_value_in_a_changed_line_is_masked() -> None:
     main = MAIN.replace("var.brokers", "var.brokers.count")
-    output = diff({"main.tf": main, "prod.tfvars": 'brokers = { count = 2, hook = "walnut" }\n'})
+    output = fix_output(
+        {"main.tf": main, "prod.tfvars": 'brokers = { count = 2, hook = "walnut" }\n'}
+    )
     assert "!+brokers = { count = 3, hook = ‹hidden› }" in output
     assert "walnut" not in output
 
 
-def test_json_tfvars_value_is_masked(diff: Diff) -> None:
+def test_json_tfvars_value_is_masked() -> None:
     values = '{\n  "brokers": 2,\n  "hook": "walnut"\n}\n'
-    output = diff({"main.tf": MAIN, "terraform.tfvars.json": values})
+    output = fix_output({"main.tf": MAIN, "terraform.tfvars.json": values})
     assert '"hook": ‹hidden›' in output
 
 
-def test_declared_variable_file_of_any_name_is_masked(diff: Diff) -> None:
+def test_declared_variable_file_of_any_name_is_masked() -> None:
     declaration = "clusters: {bus: {path: ., var-files: [prod.vars]}}\n"
     values = 'brokers = 2\nhook = "walnut"\n'
-    output = diff({"main.tf": MAIN, "prod.vars": values, ".kafkalint.yaml": declaration})
+    output = fix_output({"main.tf": MAIN, "prod.vars": values, ".kafkalint.yaml": declaration})
     assert "+brokers = 3" in output
     assert "walnut" not in output
 
@@ -122,9 +118,9 @@ def test_declared_variable_file_of_any_name_is_masked(diff: Diff) -> None:
         "QmFzZTY0walnut=",
     ],
 )
-def test_env_value_is_masked(diff: Diff, name: str, neighbour: str) -> None:
+def test_env_value_is_masked(name: str, neighbour: str) -> None:
     variables = ENVIRONMENT.format(above=neighbour, below=neighbour)
-    output = diff({"compose.yml": COMPOSE.format(name), name: variables})
+    output = fix_output({"compose.yml": COMPOSE.format(name), name: variables})
     assert "+KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=false" in output
     assert "walnut" not in output
     assert "Use --write" in output
@@ -134,7 +130,7 @@ def test_env_value_is_masked(diff: Diff, name: str, neighbour: str) -> None:
     "neighbour",
     ["KAFKA_COMPRESSION_TYPE=zstd", "KAFKA_HEAP_OPTS=-Xmx1G -Xms1G", "WORKERS=4", "DEBUG=false"],
 )
-def test_env_setting_is_shown(diff: Diff, neighbour: str) -> None:
+def test_env_setting_is_shown(neighbour: str) -> None:
     variables = ENVIRONMENT.format(above="", below=neighbour)
-    output = diff({"compose.yml": COMPOSE.format("a.env"), "a.env": variables})
+    output = fix_output({"compose.yml": COMPOSE.format("a.env"), "a.env": variables})
     assert f"=false\n {neighbour}\n" in output

@@ -1,4 +1,4 @@
-"""The steps of a plan for the nodes of a KRaft quorum."""
+"""The steps that `kafkalint plan` writes for growing a KRaft controller quorum."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ from pathlib import Path
 
 import plans
 import pytest
+from directories import Tree
+from invocation import Cli, run_cli
 from kraft_snapshots import BOOTSTRAP_SERVERS, VOTERS, configs, kraft, node_settings
 from msgspec.structs import replace
 
-from kafkalint.cli import run
 from kafkalint.readers.live.snapshot import Controllers, Snapshot, to_json
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -22,7 +23,7 @@ DEDICATED = {VOTERS: "4@kafka-4:9093,5@kafka-5:9093,6@kafka-6:9093"}
 
 def steps(snapshot: Snapshot, *options: str) -> list[str]:
     Path("cluster.json").write_bytes(to_json(snapshot))
-    assert run(["plan", "--from-snapshot=cluster.json", "--out=out", *options]) == 0
+    assert run_cli("plan", "--from-snapshot=cluster.json", "--out=out", *options).status == 0
     return plans.steps(Path("out"))
 
 
@@ -98,18 +99,18 @@ def test_addresses_of_two_voters_precede_the_conversion() -> None:
     assert conversion.index("**Check first:**") < conversion.index("kraft.version=1")
 
 
-def test_complete_quorum_gets_its_addresses_before_any_other_restart() -> None:
+def test_complete_quorum_gets_its_addresses_before_any_other_restart(cli: Cli) -> None:
     address, *_ = steps(kraft([1, 2, 3], [1, 2, 3], LOCAL_CONTROLLER, is_dynamic=False))
 
     assert len(values(address, "advertised.listeners")) == 3
-    assert run(["can-stop", "--from-snapshot=cluster.json", "1"]) == 3
+    assert cli("can-stop", "--from-snapshot=cluster.json", "1").status == 3
 
 
-def test_no_voter_restarts_while_the_quorum_stores_loopback() -> None:
+def test_no_voter_restarts_while_the_quorum_stores_loopback(cli: Cli) -> None:
     (step,) = steps(kraft([1, 2, 3], [4, 5, 6], {}, host="localhost"))
 
     assert "stop none of them" in step
-    assert run(["can-stop", "--from-snapshot=cluster.json", "4"]) == 3
+    assert cli("can-stop", "--from-snapshot=cluster.json", "4").status == 3
 
 
 def test_only_voter_stays_reachable_at_its_stored_address() -> None:
@@ -124,8 +125,8 @@ def test_addresses_of_unread_controllers_must_be_checked() -> None:
     assert step.index("advertised.listeners") < step.index("**Run:**")
 
 
-def test_restart_warns_of_storage_that_the_plan_does_not_move() -> None:
-    Path("compose.yaml").write_text("services: {kafka: {image: 'confluentinc/cp-kafka:8.0.0'}}")
+def test_restart_warns_of_storage_that_the_plan_does_not_move(tree: Tree) -> None:
+    tree({"compose.yaml": "services: {kafka: {image: 'confluentinc/cp-kafka:8.0.0'}}"})
 
     step = steps(kraft([1], [1], FIRST, host="localhost"), "--against=.")[0]
 
@@ -141,12 +142,11 @@ def test_brokers_get_all_addresses_before_a_voter_restarts() -> None:
     ]
 
 
-def test_zones_of_controllers_in_the_files_are_not_covered() -> None:
-    Path("deploy").mkdir()
+def test_zones_of_controllers_in_the_files_are_not_covered(tree: Tree) -> None:
     for number, zone in enumerate("123112", 1):
         settings = node_settings(number, "broker" if number < 4 else "controller")
         lines = map("=".join, {**settings, **DEDICATED, "broker.rack": f"zone-{zone}"}.items())
-        Path(f"deploy/server-{number}.properties").write_text("\n".join(lines))
+        tree({f"deploy/server-{number}.properties": "\n".join(lines)})
 
     (security,) = steps(kraft([1, 2, 3], [4, 5, 6], DEDICATED), "--against=deploy")
 

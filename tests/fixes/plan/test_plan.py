@@ -16,23 +16,21 @@ from typing import Any
 
 import plans
 import pytest
+from directories import Tree
 from fake_cluster import making
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.fixes.plan.placement import place
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import from_json
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 OUT = Path("out")
 MIN_ISR = "min.insync.replicas"
 UNCLEAN = "unclean.leader.election.enable"
 GIB = 1024**3
 Json = dict[str, Any]
-
-
-@pytest.fixture(autouse=True)
-def _working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def topic(name: str, *replicas: list[int], min_isr: int = 0, **state: Any) -> Json:
@@ -58,7 +56,8 @@ def snapshot(racks: Sequence[str | None], *topics: Json, min_isr: int = 2, rf: i
 
 def plan(cluster: Json, *options: str, status: int = 0) -> str:
     Path("cluster.json").write_text(json.dumps(cluster))
-    assert run(["plan", "--from-snapshot=cluster.json", f"--out={OUT}", *options]) == status
+    result = run_cli("plan", "--from-snapshot=cluster.json", f"--out={OUT}", *options)
+    assert result.status == status
     return (OUT / "README.md").read_text("utf-8")
 
 
@@ -245,16 +244,17 @@ def security_command(readme: str) -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("option", ["--against=infra", "--cluster=orders"])
-def test_security_step_prints_the_procedure_from_the_directory_of_the_plan(option: str) -> None:
-    Path("infra").mkdir()
+def test_security_step_prints_the_procedure_from_the_directory_of_the_plan(
+    tree: Tree, cli: Cli, option: str
+) -> None:
     broker = "broker.id=1\nzookeeper.connect=zk:2181\nlisteners=PLAINTEXT://k1:9092\n"
-    Path("infra/server.properties").write_text(broker)
+    tree({"infra/server.properties": broker})
     with making() as make:
         address = make(size=3, versions={"DescribeQuorum": None}).bootstrap[0]
         declaration = {"path": "infra", "live": {"bootstrap": address}}
         Path(".kafkalint.yaml").write_text(json.dumps({"clusters": {"orders": declaration}}))
         source = ["--bootstrap", address] if "against" in option else []
-        run(["plan", *source, option, f"--out={OUT}"])
+        cli("plan", *source, option, f"--out={OUT}")
     command = security_command((OUT / "README.md").read_text("utf-8"))
     function = f'kafkalint() {{ {shlex.quote(sys.executable)} -m kafkalint "$@"; }}'
 
@@ -316,7 +316,7 @@ def test_settings_of_internal_topics_are_raised_although_the_topics_exist() -> N
     ]
 
 
-def uncovered(readme: str) -> list[str]:
+def uncovered_rules(readme: str) -> list[str]:
     section = readme.partition("## Not covered")[2].partition("\n## ")[0]
     return re.findall(r"kafkalint explain ([a-z-]+)", section)
 
@@ -326,21 +326,21 @@ def test_unclean_election_is_disabled_where_it_is_set() -> None:
     cluster["topics"][0]["configs"][UNCLEAN] = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
     shared = cluster["brokers"][0]["configs"]
     shared[UNCLEAN] = {"value": "true", "source": "STATIC_BROKER_CONFIG"}
-    assert not uncovered(plan(cluster))
+    assert not uncovered_rules(plan(cluster))
     assert actions() == ["own add false", "default add false"]
     assert actions("Roll back") == ["own add true", "default delete"]
 
     shared[UNCLEAN]["source"] = "DYNAMIC_BROKER_CONFIG"
-    assert uncovered(plan(cluster)) == ["unclean-leader-election-enabled"]
+    assert uncovered_rules(plan(cluster)) == ["unclean-leader-election-enabled"]
 
 
 def test_only_findings_without_a_step_are_not_covered() -> None:
     cluster = snapshot("abca", topic("t", [1]), topic("wide", [1, 2, 3, 4], min_isr=3))
-    assert not uncovered(plan(cluster))
+    assert not uncovered_rules(plan(cluster))
 
     for broker in cluster["brokers"]:
         broker["log_dirs"] = [{"path": "/data", "total": 100 * GIB, "usable": GIB}]
-    rules = uncovered(plan(cluster))
+    rules = uncovered_rules(plan(cluster))
     assert "replication-factor-below-two" in rules
     assert any("full" in rule for rule in rules)
 
@@ -412,7 +412,7 @@ def test_plan_ends_with_the_new_brokers_and_lists_what_follows() -> None:
     assert not plans.assignment(OUT)
     readme = plan(cluster)
     assert "replication-factor-below-two" in readme.partition("## Left to the next plan")[2]
-    assert "replication-factor-below-two" not in uncovered(readme)
+    assert "replication-factor-below-two" not in uncovered_rules(readme)
 
 
 def test_accepted_number_of_brokers_does_not_end_the_plan() -> None:
@@ -455,14 +455,12 @@ def test_small_ensemble_gets_the_settings_of_three_servers(address: str, is_cert
 
 
 @pytest.mark.parametrize("command", ["plan --out=out", "live --format=json --fail-on=never"])
-def test_grant_commands_have_lines_of_their_own(
-    command: str, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_grant_commands_have_lines_of_their_own(cli: Cli, command: str) -> None:
     denial = {"call": "DescribeAcls", "scope": "cluster", "kind": "permission", "error": ""}
     denial["needs"] = "Describe on the cluster"
     cluster = snapshot("abc") | {"principal": "audit", "refusals": [denial]}
     Path("cluster.json").write_text(json.dumps(cluster))
 
-    run([*command.split(), "--from-snapshot=cluster.json"])
+    result = cli(*command.split(), "--from-snapshot=cluster.json")
 
-    assert "allows it by\n  $ kafka-acls.sh" in capsys.readouterr().err
+    assert "allows it by\n  $ kafka-acls.sh" in result.stderr

@@ -1,15 +1,13 @@
-"""First attempts at a production cluster in property files and Compose, as files by path."""
+"""Typical first drafts of a cluster, in property files and Compose, as input for `fix --new`."""
 
 from __future__ import annotations
 
-from pathlib import Path
 
-
-def _each(text: str) -> str:
+def _for_three_nodes(text: str) -> str:
     return "".join(text.replace("§", number) for number in "123")
 
 
-def _files(path: str, text: str) -> dict[str, str]:
+def _files_of_three_nodes(path: str, text: str) -> dict[str, str]:
     return {path.replace("§", number): text.replace("§", number) for number in "123"}
 
 
@@ -42,7 +40,7 @@ allow.everyone.if.no.acl.found=true
 
 _BITNAMI = (
     "services:\n"
-    + _each("""\
+    + _for_three_nodes("""\
   kafka§:
     image: bitnamilegacy/kafka:4.0.0
     ports: ["§9094:9094"]
@@ -79,7 +77,7 @@ FROM_LAN:PLAINTEXT,PLAINTEXT:PLAINTEXT
 
 _CONFLUENT = (
     "services:\n"
-    + _each("""\
+    + _for_three_nodes("""\
   zk§:
     image: confluentinc/cp-zookeeper:7.9.2
     environment:
@@ -120,7 +118,7 @@ x-quorum: &quorum
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
   KAFKA_INTER_BROKER_LISTENER_NAME: PLAINTEXT
 services:
-""" + _each("""\
+""" + _for_three_nodes("""\
   voter§:
     <<: *node
     environment:
@@ -139,14 +137,9 @@ services:
 """)
 
 ATTEMPTS = {
-    "zookeeper": _files("tram§.properties", _ZOOKEEPER_BROKER),
-    "partly-secured": _files("node§.properties", _PARTLY_SECURED),
+    "zookeeper": _files_of_three_nodes("tram§.properties", _ZOOKEEPER_BROKER),
+    "partly-secured": _files_of_three_nodes("node§.properties", _PARTLY_SECURED),
     "bitnami": {"compose.yml": _BITNAMI},
     "confluent": {"compose.yml": _CONFLUENT, "kafka.env": _CONFLUENT_VARIABLES},
     "apache": {"compose.yml": _APACHE},
 }
-
-
-def write(name: str, directory: Path) -> None:
-    for path, text in ATTEMPTS[name].items():
-        (directory / path).write_bytes(text.encode())

@@ -1,4 +1,4 @@
-"""First attempts at an MSK cluster, in the usual ways of writing Terraform."""
+"""Typical first drafts of an MSK cluster in Terraform, as input for `fix --new`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ SCRAM = "\n  client_authentication {\n    sasl { scram = true }\n  }\n"
 
 
 def cluster(body: str = "", head: str = "", group: str = '"sg-1"') -> str:
-    """Return a cluster with three brokers, and further text at the end or start of its block."""
+    """Return an `aws_msk_cluster` with three brokers; `head` starts its block, `body` ends it."""
     return f"""\
 resource "aws_msk_cluster" "main" {{
 {head}  cluster_name  = "rides" # also in DNS
@@ -32,13 +32,13 @@ resource "aws_msk_cluster" "main" {{
 
 
 def configuration(properties: str) -> str:
-    """Return a configuration with an expression for its properties."""
+    """Return an `aws_msk_configuration` whose `server_properties` is this HCL expression."""
     header = 'resource "aws_msk_configuration" "main" {\n  name = "rides"\n'
     return f"{header}\n  server_properties = {properties}\n}}\n"
 
 
-def behind(inline: str = "", standalone: str = "") -> dict[str, str]:
-    """Return a cluster with the rules of its security group."""
+def with_security_group(inline: str = "", standalone: str = "") -> dict[str, str]:
+    """Return the Terraform files of a cluster and a security group with these ingress rules."""
     main = cluster(group="aws_security_group.kafka.id")
     return {"main.tf": main, "network.tf": GROUP % inline + standalone}
 
@@ -198,7 +198,7 @@ resource "aws_cloudwatch_metric_alarm" "replicas" {
   }
 """)
     },
-    "rule-per-source": behind(
+    "rule-per-source": with_security_group(
         standalone="""
 resource "aws_vpc_security_group_ingress_rule" "apps" {
   for_each = toset(["sg-2", "sg-3"])
@@ -211,7 +211,7 @@ resource "aws_vpc_security_group_ingress_rule" "apps" {
 }
 """
     ),
-    "rule-objects": behind("""
+    "rule-objects": with_security_group("""
   dynamic "ingress" {
     for_each = [{ first = 9094, last = 9094, from = "10.1.0.0/16" }]
     content {

@@ -1,4 +1,4 @@
-"""The steps of a target configuration are verified, and can create files."""
+"""`fix --new` verifies each configuration step before applying it; a step may create files."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import run_cli
 
-from kafkalint.cli import run
 from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.fixes.targets import apply
 from kafkalint.model import Cluster
@@ -28,16 +29,14 @@ log.dirs=/var/lib/kafka
 
 
 @pytest.fixture
-def fix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Fix:
-    """Return a function that runs `fix --select tls` with one step, for its output and errors."""
-    monkeypatch.chdir(tmp_path)
-    Path("server.properties").write_text(BROKER)
+def fix(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> Fix:
+    """Return a function that runs `fix --select tls` with a stub step; it returns both streams."""
+    tree({"server.properties": BROKER})
 
     def with_step(write: Write, *options: str) -> tuple[str, str]:
         monkeypatch.setattr(apply, "STEPS", (TargetStep(("tls",), lambda _: True, write),))
-        run(["fix", "--select", "tls", *options])
-        output = capsys.readouterr()
-        return output.out, " ".join(output.err.split())
+        result = run_cli("fix", "--select", "tls", *options)
+        return result.stdout, " ".join(result.stderr.split())
 
     return with_step
 

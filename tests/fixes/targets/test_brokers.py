@@ -1,4 +1,4 @@
-"""`fix --new` and the findings' snippets for property files and Compose."""
+"""`fix --new` and the snippets in findings secure brokers in property files and Compose."""
 
 from __future__ import annotations
 
@@ -10,12 +10,14 @@ import broker_attempts
 import compose_loader
 import pytest
 import yaml
+from directories import Tree
+from invocation import Audit, Cli, run_cli
 
-from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 SECURITY = ("tls", "authentication", "acls")
 EXPECTED = {
@@ -42,62 +44,57 @@ EXPECTED = {
     ),
     "apache": ("\n  KAFKA_SUPER_USERS: User:CN=kafka-node\n", "./tls/voter2:", "'SECURE://:9092'"),
 }
-"""Texts in the fixed files or in the list of what to supply."""
+"""Strings that must appear in the fixed files or in the printed steps, by deployment."""
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def check() -> Report:
-    return audit.audit_paths(["."], audit.Options(environment="production"))
+def fix_new(*options: str) -> str:
+    """Run `fix --new --write`, and return its standard error on one line."""
+    return " ".join(run_cli("fix", "--new", "--write", *options).stderr.split())
 
 
 def problems(report: Report) -> set[str]:
     return {finding.name for finding in report.active if finding.severity >= Severity.MEDIUM}
 
 
-def unmet(report: Report) -> set[str]:
+def unmet_requirements(report: Report) -> set[str]:
     checklist = report.checklist_of(*report.kafka_clusters)
     return {name for name, item in checklist.items() if item.status is not Status.MET}
 
 
-def contents() -> str:
+def all_file_contents() -> str:
     return "".join(path.read_bytes().decode() for path in sorted(Path().iterdir()))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", broker_attempts.ATTEMPTS)
-def test_first_attempt_meets_the_requirements(
-    name: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    broker_attempts.write(name, Path())
-    before = check()
+def test_first_attempt_meets_the_requirements(audit: Audit, cli: Cli, name: str) -> None:
+    before = audit(broker_attempts.ATTEMPTS[name])
 
-    run(["fix", "--new", "--write"])
+    printed = cli("fix", "--new", "--write").stderr
+    after = audit()
+    written = all_file_contents()
 
-    after, written, printed = check(), contents(), capsys.readouterr().err
-    assert unmet(after) == ({"zones"} if Path("compose.yml").exists() else set()), printed
+    expected_unmet = {"zones"} if Path("compose.yml").exists() else set()
+    assert unmet_requirements(after) == expected_unmet, printed
     assert problems(after) - problems(before) == set()
     assert [text for text in EXPECTED[name] if text not in written + printed] == []
     assert "‹hidden›" not in printed
-    run(["fix", "--new", "--write"])
-    assert contents() == written
+    fix_new()
+    assert all_file_contents() == written
 
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("name", ["bitnami", "confluent", "apache"])
-def test_compose_loads_the_result_once_it_has_the_password(name: str, tmp_path: Path) -> None:
-    broker_attempts.write(name, tmp_path)
-    run(["fix", "--new", "--write"])
-    project = [tmp_path / "compose.yml"]
+def test_compose_loads_the_result_once_it_has_the_password(tree: Tree, name: str) -> None:
+    tree(broker_attempts.ATTEMPTS[name])
+    fix_new()
+    project = [Path("compose.yml").absolute()]
     assert "TLS_STORE_PASSWORD" in compose_loader.refusals([project])[0]
     Path(".env").write_text("TLS_STORE_PASSWORD=x7\n")
     assert compose_loader.refusals([project]) == [""]
 
 
-def test_snippets_secure_a_container_without_a_new_finding() -> None:
+def test_snippets_secure_a_container_without_a_new_finding(audit: Audit) -> None:
     variables = {
         "KAFKA_NODE_ID": 1,
         "KAFKA_PROCESS_ROLES": "broker,controller",
@@ -107,41 +104,36 @@ def test_snippets_secure_a_container_without_a_new_finding() -> None:
         "KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://kafka:9092",
     }
     service = {"image": "apache/kafka:4.4.0", "environment": variables}
-    Path("compose.yml").write_text(yaml.dump({"services": {"kafka": service}}))
-    before = check()
+    before = audit({"compose.yml": yaml.dump({"services": {"kafka": service}})})
     for finding in before.active:
         if finding.rule.id in ("no-client-authentication", "authorizer-missing"):
             snippet = yaml.safe_load(dedent("".join(re.findall(r"(?m)^    .*\n", finding.fix))))
             variables |= snippet.pop("environment")
             service |= snippet
-    Path("compose.yml").write_text(yaml.dump({"services": {"kafka": service}}))
-
-    after = check()
-    assert unmet(after).isdisjoint(SECURITY)
+    after = audit({"compose.yml": yaml.dump({"services": {"kafka": service}})})
+    assert unmet_requirements(after).isdisjoint(SECURITY)
     assert problems(after) - problems(before) == set()
 
 
-def test_sasl_listener_keeps_its_users(capsys: pytest.CaptureFixture[str]) -> None:
+def test_sasl_listener_keeps_its_users(audit: Audit) -> None:
     Path("server.properties").write_text(
         "broker.id=1\nzookeeper.connect=zk:2181\nlisteners=SASL_PLAINTEXT://k1:9092\n"
         "security.inter.broker.protocol=SASL_PLAINTEXT\nsasl.kerberos.service.name=kafka\n"
     )
-    run(["fix", "--new", "--write", "--select", "tls"])
-    assert unmet(check()).isdisjoint(SECURITY)
-    assert "SCRAM" not in contents()
-    assert "Add the missing ones to super.users" in " ".join(capsys.readouterr().err.split())
+    printed = fix_new("--select", "tls")
+    assert unmet_requirements(audit()).isdisjoint(SECURITY)
+    assert "SCRAM" not in all_file_contents()
+    assert "Add the missing ones to super.users" in printed
 
 
-def test_brokers_are_not_secured_without_their_controllers(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_brokers_are_not_secured_without_their_controllers() -> None:
     Path("server.properties").write_text(
         "process.roles=broker\nnode.id=1\ncontroller.quorum.voters=9@c:9093\n"
         "controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://k1:9092\n"
     )
-    run(["fix", "--new", "--write", "--select", "tls"])
-    assert "SSL" not in contents()
-    assert "controllers have to change too" in " ".join(capsys.readouterr().err.split())
+    printed = fix_new("--select", "tls")
+    assert "SSL" not in all_file_contents()
+    assert "controllers have to change too" in printed
 
 
 def write_node(number: int, listener: str, more: str = "") -> None:
@@ -154,39 +146,35 @@ def write_node(number: int, listener: str, more: str = "") -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("listener", ["SASL_PLAINTEXT", "APPS"])
-def test_listener_without_a_protocol_gets_a_secure_one(listener: str) -> None:
+def test_listener_without_a_protocol_gets_a_secure_one(audit: Audit, listener: str) -> None:
     for number in (1, 2):
         write_node(number, listener)
-    run(["fix", "--new", "--write", "--select", "tls"])
-    after = check()
-    assert unmet(after).isdisjoint(SECURITY)
+    fix_new("--select", "tls")
+    after = audit()
+    assert unmet_requirements(after).isdisjoint(SECURITY)
     assert "listener-map-invalid/protocol-missing" not in problems(after)
 
 
 def test_missing_protocol_does_not_replace_that_of_other_nodes() -> None:
     write_node(1, "SASL_SSL", "listener.security.protocol.map=SASL_SSL:SASL_SSL,RAFT:SASL_SSL\n")
     write_node(2, "SASL_SSL")
-    run(["fix", "--new", "--write", "--select", "tls"])
-    assert "RAFT:SSL" not in contents()
+    fix_new("--select", "tls")
+    assert "RAFT:SSL" not in all_file_contents()
 
 
-def test_new_authority_is_not_mixed_with_existing_stores(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_new_authority_is_not_mixed_with_existing_stores() -> None:
     stores = "ssl.keystore.location=/etc/pki/node.jks\nssl.truststore.location=/etc/pki/ca.jks\n"
     for number in (1, 2):
         write_node(number, "SSL", stores)
-    run(["fix", "--new", "--write", "--select", "tls"])
-    assert "/etc/kafka/tls" not in contents()
-    assert "would not trust a new CA" in " ".join(capsys.readouterr().err.split())
+    printed = fix_new("--select", "tls")
+    assert "/etc/kafka/tls" not in all_file_contents()
+    assert "would not trust a new CA" in printed
 
 
-def test_placeholder_is_not_written_for_an_unknown_authorizer(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_placeholder_is_not_written_for_an_unknown_authorizer() -> None:
     Path("server.properties").write_text(
         "broker.id=1\nlisteners=PLAINTEXT://k1:9092\nlog.dirs=/srv/kafka\nnum.partitions=3\n"
     )
-    run(["fix", "--new", "--write"])
-    assert "<authorizer-class>" not in contents()
-    assert "enough to set authorizer.class.name" in " ".join(capsys.readouterr().err.split())
+    printed = fix_new()
+    assert "<authorizer-class>" not in all_file_contents()
+    assert "enough to set authorizer.class.name" in printed

@@ -1,4 +1,4 @@
-"""The script with which `fix --new` leaves the creation of certificates to the user."""
+"""The script create-certificates.sh, which `fix --new` writes for the user to run."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pathlib import Path
 
 import broker_attempts
 import pytest
-
-from kafkalint.cli import run
+from directories import Tree
+from invocation import Cli
 
 pytestmark = pytest.mark.slow
 
@@ -17,40 +17,34 @@ SCRIPT = "bus/create-certificates.sh"
 
 
 @pytest.fixture(autouse=True)
-def _in_project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path("bus").mkdir()
-    broker_attempts.write("bitnami", Path("bus"))
+def _compose_project(tree: Tree) -> None:
+    tree({"bus/compose.yml": broker_attempts.ATTEMPTS["bitnami"]["compose.yml"]})
 
 
 def output_of(*command: str) -> str:
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
-def test_commands_are_in_the_diff_and_not_in_the_steps(capsys: pytest.CaptureFixture[str]) -> None:
-    run(["fix", "--new"])
-
-    diff, steps = capsys.readouterr()
-    assert f"+++ b/{SCRIPT}" in diff
-    assert "+issue_certificate tls/kafdrop kafdrop" in diff
-    assert f"sh {SCRIPT}\n" in steps
-    assert "openssl" not in steps
-    assert f"The diff of {SCRIPT} does not apply" not in steps
+def test_commands_are_in_the_diff_and_not_in_the_steps(cli: Cli) -> None:
+    result = cli("fix", "--new")
+    assert f"+++ b/{SCRIPT}" in result.stdout
+    assert "+issue_certificate tls/kafdrop kafdrop" in result.stdout
+    assert f"sh {SCRIPT}\n" in result.stderr
+    assert "openssl" not in result.stderr
+    assert f"The diff of {SCRIPT} does not apply" not in result.stderr
 
 
-def test_existing_script_is_kept(capsys: pytest.CaptureFixture[str]) -> None:
-    Path(SCRIPT).write_text("echo mine\n")
-
-    run(["fix", "--new", "--write"])
+def test_existing_script_is_kept(cli: Cli) -> None:
+    result = cli("fix", "--new", "--write", files={SCRIPT: "echo mine\n"})
 
     assert Path(SCRIPT).read_text() == "echo mine\n"
-    assert "sh bus/create-certificates-2.sh\n" in capsys.readouterr().err
+    assert "sh bus/create-certificates-2.sh\n" in result.stderr
 
 
 @pytest.mark.conformance
 @pytest.mark.skipif(not shutil.which("keytool"), reason="there is no keytool")
-def test_later_run_issues_a_client_certificate_from_the_same_authority() -> None:
-    run(["fix", "--new", "--write"])
+def test_later_run_issues_a_client_certificate_from_the_same_authority(cli: Cli) -> None:
+    cli("fix", "--new", "--write")
     output_of("sh", SCRIPT)
     first_files = {path: path.read_bytes() for path in Path("bus").rglob("*") if path.is_file()}
 

@@ -1,16 +1,15 @@
-"""`fix --new` and `explain` take a Confluent Cloud cluster to the nine requirements."""
+"""`fix --new` and `explain` make a Confluent Cloud cluster meet all nine requirements."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.knowledge import signals
 from tests.support.prometheus_alerts import alert, firing
-
-Capture = pytest.CaptureFixture[str]
 
 MAIN = Path("main.tf")
 CLUSTER = """\
@@ -20,11 +19,6 @@ resource "confluent_kafka_cluster" "orders" {
   %s
 }
 """
-
-
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -37,12 +31,11 @@ def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None
     ],
 )
 def test_cluster_becomes_ready_with_the_availability_of_its_type(
-    block: str, old: str, new: str
+    cli: Cli, block: str, old: str, new: str
 ) -> None:
-    MAIN.write_text(CLUSTER % (old, block))
-    run(["fix", "--new", "--write"])
+    cli("fix", "--new", "--write", files={"main.tf": CLUSTER % (old, block)})
     assert MAIN.read_text() == CLUSTER % (new, block)
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
 @pytest.mark.parametrize(
@@ -53,46 +46,46 @@ def test_cluster_becomes_ready_with_the_availability_of_its_type(
         ("standard { max_ecku = 1 }", "Set max_ecku = 2"),
     ],
 )
-def test_larger_type_or_size_is_a_manual_step(block: str, step: str, capsys: Capture) -> None:
+def test_larger_type_or_size_is_a_manual_step(cli: Cli, block: str, step: str) -> None:
     text = CLUSTER % ("SINGLE_ZONE", block)
-    MAIN.write_text(text)
-    run(["fix", "--new", "--write"])
+
+    result = cli("fix", "--new", "--write", files={"main.tf": text})
     assert MAIN.read_text() == text
-    assert step in " ".join(capsys.readouterr().err.split())
+    assert step in " ".join(result.stderr.split())
 
 
-def test_running_cluster_is_ready_after_following_explain(capsys: Capture) -> None:
-    MAIN.write_text(CLUSTER % ("HIGH", "standard {}"))
-    run(["explain", "monitoring", "."])
-    page = capsys.readouterr().out
+def test_running_cluster_is_ready_after_following_explain(tree: Tree, cli: Cli) -> None:
+    tree({"main.tf": CLUSTER % ("HIGH", "standard {}")})
+
+    page = cli("explain", "monitoring", ".").stdout
     assert "confluent_kafka_server_consumer_lag_offsets" in page
     assert "kafkalint fix . --select monitoring" in page
 
-    run(["fix", ".", "--select", "monitoring", "--write"])
+    cli("fix", ".", "--select", "monitoring", "--write")
     job = "".join(line for line in page.splitlines(keepends=True) if line.startswith(" " * 7))
     assert "job_name" in job
     Path("prometheus.yml").write_text(f"rule_files: [kafka-alerts.yml]\nscrape_configs:\n{job}")
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
-def test_availability_shared_with_development_is_not_edited() -> None:
+def test_availability_shared_with_development_is_not_edited(cli: Cli) -> None:
     text = 'variable "env" {}\n' + CLUSTER % ("SINGLE_ZONE", "standard {}")
     MAIN.write_text(text)
     for environment in ("dev", "prod"):
         Path(f"{environment}.tfvars").write_text(f'env = "{environment}"\n')
-    run(["fix", "--new", "--write", "--env", "auto"])
+    cli("fix", "--new", "--write", "--env", "auto")
     assert MAIN.read_text() == text
 
 
 @pytest.mark.parametrize("block", ["basic {}", "standard { max_ecku = 1 }"])
-def test_shared_availability_is_a_manual_step(block: str, capsys: Capture) -> None:
+def test_shared_availability_is_a_manual_step(cli: Cli, block: str) -> None:
     text = 'variable "zones" { default = "SINGLE_ZONE" }\n'
     text += CLUSTER % ("${var.zones}", "standard {}")
     text += CLUSTER.replace("orders", "rides") % ("${var.zones}", block)
-    MAIN.write_text(text)
-    run(["fix", "--new", "--write", "--env", "auto"])
+
+    result = cli("fix", "--new", "--write", "--env", "auto", files={"main.tf": text})
     assert MAIN.read_text() == text
-    assert "for this cluster only" in " ".join(capsys.readouterr().err.split())
+    assert "for this cluster only" in " ".join(result.stderr.split())
 
 
 @pytest.mark.conformance

@@ -1,18 +1,17 @@
-"""The steps of `fix --new` lead from the files to a running cluster, in their printed order."""
+"""The manual steps that `fix --new` prints are complete, and in the order of a first start."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import msk_attempts
 import pytest
+from directories import Tree
 from transcripts import output_of
 
 pytestmark = pytest.mark.slow
 
-Tree = Callable[[Mapping[str, str]], Path]
 
 SCRIPT = Path("create-certificates.sh")
 COMPOSE = """\
@@ -59,7 +58,7 @@ def assert_in_order(steps: str, texts: list[str]) -> None:
 
 
 def add_brokers(*, own_directories: bool) -> None:
-    """Copy the edited service twice, as the first step asks."""
+    """Copy the Compose service bus1 to bus2 and bus3, as `fix --new` tells the user to do."""
     text = Path("compose.yml").read_text()
     first = text[text.index("  bus1:") : text.index("  kafka-exporter:")]
     services = first

@@ -9,12 +9,13 @@ from typing import Any
 import prometheus_alerts
 import pytest
 import yaml
+from directories import Tree, all_files
+from invocation import Audit, Cli, audit_files, run_cli
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.checks.monitoring.alerts import is_monitored
-from kafkalint.cli import run
-from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 NODE = """\
 process.roles=broker,controller
@@ -80,30 +81,20 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def check(files: Mapping[str, str]) -> Report:
-    for name, text in files.items():
-        Path(name).parent.mkdir(exist_ok=True)
-        Path(name).write_bytes(text.encode())
-    return audit_paths(["."], Options(environment="production"))
-
-
 def fix(*options: str) -> dict[str, bytes]:
-    assert run(["fix", "--select", "monitoring", "--write", *options]) in (0, 1)
+    """Run `fix --select monitoring --write`, and return the contents of all files."""
+    assert run_cli("fix", "--select", "monitoring", "--write", *options).status in (0, 1)
     return {str(path): path.read_bytes() for path in Path().rglob("*") if path.is_file()}
 
 
-def monitor(files: Mapping[str, str], *options: str) -> None:
-    """Fix the files, and check that this meets the requirement at once and without harm."""
-    before = {finding.name for finding in check(files).findings}
+def assert_fix_adds_monitoring(files: Mapping[str, str], *options: str) -> None:
+    """Assert that one `fix` run meets the monitoring requirement without new findings."""
+    before = {finding.name for finding in audit_files(files).findings}
     written = fix(*options)
-    after = check({})
+    after = audit_files()
     assert is_monitored(*after.kafka_clusters)
-    assert {x.name for x in after.active if x.severity >= Severity.MEDIUM} <= before
+    serious = {finding.name for finding in after.active if finding.severity >= Severity.MEDIUM}
+    assert serious <= before
     assert fix(*options) == written
 
 
@@ -112,12 +103,13 @@ def load(name: str) -> Any:
 
 
 def jobs(name: str = "prometheus.yml") -> dict[str, list[str]]:
-    return {x["job_name"]: x["static_configs"][0]["targets"] for x in load(name)["scrape_configs"]}
+    scrape_configs = load(name)["scrape_configs"]
+    return {job["job_name"]: job["static_configs"][0]["targets"] for job in scrape_configs}
 
 
 @pytest.mark.slow
 def test_new_vms_get_both_exporters() -> None:
-    monitor(VMS, "--new")
+    assert_fix_adds_monitoring(VMS, "--new")
     assert jobs() == {
         "kafka": ["mq1.lan:7071", "mq2.lan:7071", "mq3.lan:7071"],
         "kafka-exporter": ["localhost:9308"],
@@ -126,15 +118,15 @@ def test_new_vms_get_both_exporters() -> None:
 
 
 @pytest.mark.slow
-def test_exporter_unit_does_not_hide_the_default_heap_of_the_brokers() -> None:
+def test_exporter_unit_does_not_hide_the_default_heap_of_the_brokers(audit: Audit) -> None:
     unit = "[Service]\nExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/mq1.properties\n"
-    monitor({**VMS, "kafka.service": unit})
-    assert [option.data for option in check({}).clusters[0].nodes[0].jvm_options] == ["-Xmx1G"]
+    assert_fix_adds_monitoring({**VMS, "kafka.service": unit})
+    assert [option.data for option in audit().clusters[0].nodes[0].jvm_options] == ["-Xmx1G"]
 
 
 @pytest.mark.slow
 def test_running_brokers_are_not_changed() -> None:
-    monitor({"compose.yml": COMPOSE})
+    assert_fix_adds_monitoring({"compose.yml": COMPOSE})
     assert Path("compose.yml").read_text().startswith(COMPOSE)
     assert jobs() == {"kafka-exporter": ["kafka-exporter:9308"]}
 
@@ -145,11 +137,13 @@ def test_running_brokers_are_not_changed() -> None:
     [(SCRAM, "--sasl.mechanism=scram-sha256"), (MUTUAL_TLS, "--tls.key-file=")],
     ids=["scram", "mutual-tls"],
 )
-def test_exporter_and_its_snippet_follow_the_listener(compose: str, argument: str) -> None:
-    findings = check({"compose.yml": compose}).findings
+def test_exporter_and_its_snippet_follow_the_listener(
+    audit: Audit, compose: str, argument: str
+) -> None:
+    findings = audit({"compose.yml": compose}).findings
     (advice,) = (finding.fix for finding in findings if finding.rule.id == "no-metrics-pipeline")
     snippet = "\n".join(line for line in advice.splitlines() if line.startswith("    "))
-    monitor({}, "--new")
+    assert_fix_adds_monitoring({}, "--new")
     written = load("compose.yml")["services"]["kafka-exporter"]
     assert written == yaml.safe_load(snippet)["kafka-exporter"] | {"networks": ["data"]}
     assert argument in snippet
@@ -160,11 +154,11 @@ def test_exporter_and_its_snippet_follow_the_listener(compose: str, argument: st
 @pytest.mark.parametrize(
     "compose", [COMPOSE, SCRAM.replace("SASL_SSL", "SASL_PLAINTEXT")], ids=["plaintext", "sasl"]
 )
-def test_exporter_snippet_fits_the_secured_listener(compose: str) -> None:
-    findings = check({"compose.yml": compose}).findings
+def test_exporter_snippet_fits_the_secured_listener(audit: Audit, cli: Cli, compose: str) -> None:
+    findings = audit({"compose.yml": compose}).findings
     (advice,) = (finding.fix for finding in findings if finding.rule.id == "no-metrics-pipeline")
     snippet = "\n".join(line for line in advice.splitlines() if line.startswith("    "))
-    run(["fix", "--new", "--write", "--select", "tls,monitoring"])
+    cli("fix", "--new", "--write", "--select", "tls,monitoring")
     written = load("compose.yml")["services"]["kafka-exporter"]
     assert written == yaml.safe_load(snippet)["kafka-exporter"] | {"networks": ["data"]}
     assert "--tls.enabled" in snippet
@@ -174,7 +168,9 @@ def test_exporter_snippet_fits_the_secured_listener(compose: str) -> None:
 @pytest.mark.slow
 def test_existing_exporter_prometheus_and_rules_are_extended() -> None:
     compose = (COMPOSE + EXPORTER + PROMETHEUS).replace("\n", "\r\n")
-    monitor({"compose.yml": compose, "ops/main.yml": JOBS, "ops/mq.rules.yml": RULES}, "--new")
+    assert_fix_adds_monitoring(
+        {"compose.yml": compose, "ops/main.yml": JOBS, "ops/mq.rules.yml": RULES}, "--new"
+    )
     services = load("compose.yml")["services"]
     assert [*services] == ["mq", "lag", "metrics"]
     assert services["metrics"]["networks"] == ["default", "data"]
@@ -184,7 +180,7 @@ def test_existing_exporter_prometheus_and_rules_are_extended() -> None:
 
 @pytest.mark.slow
 def test_exporter_that_only_an_alert_names_is_added() -> None:
-    monitor({"compose.yml": COMPOSE, "rules.yml": RULES}, "--new")
+    assert_fix_adds_monitoring({"compose.yml": COMPOSE, "rules.yml": RULES}, "--new")
     volumes = load("compose.yml")["services"]["prometheus"]["volumes"]
     assert "./rules.yml:/etc/prometheus/rules.yml:ro" in volumes
     assert "kafka-exporter" in jobs()
@@ -198,28 +194,33 @@ def test_second_run_on_a_single_file_changes_nothing() -> None:
 
 
 @pytest.mark.slow
-def test_exporter_acls_are_granted_from_a_broker(capsys: pytest.CaptureFixture[str]) -> None:
-    Path("compose.yml").write_text(COMPOSE)
-    run(["fix", "--new"])
-    command = capsys.readouterr().err.partition("The exporter's ACLs")[2]
+def test_exporter_acls_are_granted_from_a_broker(cli: Cli) -> None:
+    result = cli("fix", "--new", files={"compose.yml": COMPOSE})
+    command = result.stderr.partition("The exporter's ACLs")[2]
     assert "docker compose exec" in command
     assert "--command-config /etc/kafka/tls/client.properties" in command
     assert "User:CN=kafka-exporter" in command
 
 
-def test_unsupported_mechanism_is_explained(capsys: pytest.CaptureFixture[str]) -> None:
+def test_unsupported_mechanism_is_explained(cli: Cli) -> None:
     Path("compose.yml").write_text(SCRAM.replace("SCRAM-SHA-256", "OAUTHBEARER"))
-    assert [*fix()] == ["compose.yml"]
-    assert "kafka_exporter needs a listener" in capsys.readouterr().err
+    result = cli("fix", "--select", "monitoring", "--write")
+
+    assert result.status in (0, 1)
+    assert all_files() == ["compose.yml"]
+    assert "kafka_exporter needs a listener" in result.stderr
 
 
-def test_kubernetes_gets_a_rule_resource(capsys: pytest.CaptureFixture[str]) -> None:
-    check({"mq.yaml": POD, "kustomization.yaml": "resources: [mq.yaml]\n"})
-    assert "kafka-alerts.yml" not in fix()  # Two of the three alerts would fail `monitoring`.
+def test_kubernetes_gets_a_rule_resource(tree: Tree, cli: Cli) -> None:
+    tree({"mq.yaml": POD, "kustomization.yaml": "resources: [mq.yaml]\n"})
+    result = cli("fix", "--select", "monitoring", "--write")
+
+    assert result.status in (0, 1)
+    assert "kafka-alerts.yml" not in all_files()  # Two of three alerts would not suffice.
     assert fix("--env=development") == fix("--env=development")
     assert load("kafka-alerts.yml")["kind"] == "PrometheusRule"
     assert load("kustomization.yaml")["resources"] == ["mq.yaml", "kafka-alerts.yml"]
-    assert "An exporter that publishes consumer lag" in capsys.readouterr().err
+    assert "An exporter that publishes consumer lag" in result.stderr
 
 
 _PARTITION, _GROUP = '{topic="a",partition="0"}', '{consumergroup="g",topic="a",partition="0"}'
@@ -238,13 +239,15 @@ SERIES = {
     f"kafka_consumergroup_lag{_GROUP}": ("5x60", "0+9x60"),
     f"kafka_consumergroup_current_offset{_GROUP}": ("0+9x60", "7x60"),
 }
-"""The values of each metric in a healthy cluster, and in an outage."""
+"""Each metric's samples in promtool's notation: in a healthy cluster, and in an outage."""
 
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("options", [(), ("--new",)], ids=["running", "new"])
-def test_written_alerts_fire_only_in_an_outage(options: tuple[str, ...], tmp_path: Path) -> None:
-    check(VMS)
+def test_written_alerts_fire_only_in_an_outage(
+    tree: Tree, options: tuple[str, ...], tmp_path: Path
+) -> None:
+    tree(VMS)
     fix(*options)
     assert prometheus_alerts.configuration_problems(Path("prometheus.yml")) == ""
     (rule_file,) = load("prometheus.yml")["rule_files"]

@@ -1,4 +1,4 @@
-"""`fix --new` takes an MSK cluster in Terraform to the nine requirements.
+"""`fix --new` makes an MSK cluster in Terraform meet all nine requirements.
 
 The test with the AWS provider needs `terraform` and a large download, so it runs only on request:
 
@@ -15,8 +15,9 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
@@ -26,6 +27,8 @@ from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ATTEMPTS, cluster
 from tests.support.directories import write
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 PREFIX = os.environ.get("AWS_PROVIDER_PREFIX")
 EXPECTED = {
@@ -40,12 +43,7 @@ EXPECTED = {
     "rule-objects": {"network.tf": ["first = 9094, last = 9098"]},
     "local-module": {"main.tf": ['"TLS"', "var.msk_alarm_topic_arn"]},
 }
-"""Texts that a fixed file contains exactly once."""
-
-
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+"""Strings that must appear exactly once in a fixed file, by deployment and path."""
 
 
 def fix(files: Mapping[str, str], directory: str = ".") -> Outcome:
@@ -56,13 +54,12 @@ def fix(files: Mapping[str, str], directory: str = ".") -> Outcome:
     return fixed
 
 
-def check(text: str) -> Report:
-    Path("main.tf").write_text(text)
-    return audit_paths(["main.tf"], Options(environment="production", pedantic=True))
+def audit_terraform(text: str) -> Report:
+    return audit_files({"main.tf": text}, paths=["main.tf"], pedantic=True)
 
 
-def problems(report: Report, least: Severity = Severity.MEDIUM) -> set[str]:
-    return {finding.name for finding in report.active if finding.severity >= least}
+def problems(report: Report, min_severity: Severity = Severity.MEDIUM) -> set[str]:
+    return {finding.name for finding in report.active if finding.severity >= min_severity}
 
 
 def advice(report: Report, rule: str) -> str:
@@ -124,18 +121,20 @@ def test_only_aligned_files_are_realigned() -> None:
 
 @pytest.mark.parametrize("old", ["2.8.1", "3.7.x.kraft"])
 def test_suggested_versions_exist_in_the_same_mode(old: str) -> None:
-    text = advice(check(cluster().replace("3.9.x", old)), "kafka-version-unsupported")
-    expected = problems(check(cluster()))
+    text = advice(audit_terraform(cluster().replace("3.9.x", old)), "kafka-version-unsupported")
+    expected = problems(audit_terraform(cluster()))
     for version in text.split("(")[1].split(")")[0].replace(" and ", ", ").split(", "):
         assert ("kraft" in version) == ("kraft" in old)
-        assert problems(check(cluster().replace("3.9.x", version))) <= expected
+        assert problems(audit_terraform(cluster().replace("3.9.x", version))) <= expected
 
 
 def with_autoscaling() -> tuple[str, str]:
-    """Return a cluster before and after following the advice on storage autoscaling."""
+    """Return a cluster's Terraform before and after applying the storage autoscaling advice."""
     storage = "    storage_info {\n      ebs_storage_info { volume_size = 5000 }\n    }\n"
     before = cluster().replace("    instance_type", f"{storage}    instance_type")
-    lines = advice(check(before), "msk-storage-autoscaling-missing").splitlines(keepends=True)
+    lines = advice(audit_terraform(before), "msk-storage-autoscaling-missing").splitlines(
+        keepends=True
+    )
     code = "".join(line for line in lines if line.startswith(" "))
     resources, lifecycle = code.split("# In the aws_msk_cluster resource:")
     return before, before.removesuffix("}\n") + lifecycle + "}\n" + resources
@@ -143,7 +142,7 @@ def with_autoscaling() -> tuple[str, str]:
 
 def test_autoscaling_advice_resolves_only_its_finding() -> None:
     before, after = with_autoscaling()
-    assert problems(check(after)) < problems(check(before))
+    assert problems(audit_terraform(after)) < problems(audit_terraform(before))
 
 
 @pytest.mark.skipif(not PREFIX, reason="AWS_PROVIDER_PREFIX is not set")
@@ -165,7 +164,9 @@ def test_results_are_formatted_and_valid_for_the_aws_provider() -> None:
 
 def module_call(name: str) -> str:
     text = "".join(path.read_text() for path in Path(name).glob("*.tf"))
-    inputs = "".join(f"{x} = var.any\n" for x in re.findall(r'variable "(\w+)"', text))
+    inputs = "".join(
+        f"{variable} = var.any\n" for variable in re.findall(r'variable "(\w+)"', text)
+    )
     return f'module "{name}" {{\nsource = "./{name}"\n{inputs}}}\n'
 
 

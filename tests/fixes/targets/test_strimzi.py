@@ -1,4 +1,4 @@
-"""`fix --new` takes first attempts with Strimzi to READY."""
+"""`fix --new` makes typical first drafts of a Strimzi cluster meet all nine requirements."""
 
 from __future__ import annotations
 
@@ -7,27 +7,19 @@ from typing import Any
 
 import pytest
 import yaml
-from directories import write
+from directories import all_files
+from invocation import Audit, Cli
 from strimzi_attempts import ATTEMPTS, BASE, MONITORING, NODES, fix, kafka, resource
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 
-
-@pytest.fixture(autouse=True)
-def in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+pytestmark = pytest.mark.usefixtures("tree")
 
 
 def specs(text: str) -> dict[str, Any]:
     return {item["metadata"]["name"]: item.get("spec") for item in yaml.safe_load_all(text)}
-
-
-def audit() -> Report:
-    return audit_paths(["."], Options(environment="production"))
 
 
 def problems(report: Report) -> set[str]:
@@ -36,18 +28,18 @@ def problems(report: Report) -> set[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ATTEMPTS)
-def test_first_attempt_meets_all_requirements(name: str) -> None:
-    write(Path(), ATTEMPTS[name])
-    before = audit()
+def test_first_attempt_meets_all_requirements(audit: Audit, name: str) -> None:
+    before = audit(ATTEMPTS[name])
 
-    fixed, after = fix({}), audit()
+    fixed = fix({})
+    after = audit()
 
     (cluster,) = after.kafka_clusters
     checklist = after.checklist_of(cluster)
     assert [key for key, item in checklist.items() if item.status is not Status.MET] == []
     assert problems(after) <= problems(before)
     # This rule validates the fields against a table that is generated from Strimzi's CRDs.
-    fields = audit_paths(["."], Options(select=("strimzi-field-misplaced",)))
+    fields = audit(select=("strimzi-field-misplaced",))
     assert not (*fields.findings, *fields.undecided)
     for path, text in ATTEMPTS[name].items():
         assert fixed[path].count("# for now") == text.count("# for now")
@@ -87,21 +79,23 @@ def test_running_ephemeral_nodes_are_not_restarted_for_metrics() -> None:
     assert fix(files, "--select=monitoring,storage") == files
 
 
-def test_template_is_left_with_a_reason(capsys: pytest.CaptureFixture[str]) -> None:
+def test_template_is_left_with_a_reason(cli: Cli) -> None:
     files = {
         "Chart.yaml": "apiVersion: v2\nname: fleet\nversion: 1.0.0\n",
         "values.yaml": "version: 4.1.0\n",
         "templates/kafka.yaml": kafka("  version: {{ .Values.version }}") + NODES,
     }
-    assert fix(files).keys() == files.keys()
-    assert "templates/kafka.yaml is" in " ".join(capsys.readouterr().err.split())
+    result = cli("fix", "--write", "--env", "production", "--new", files=files)
+
+    assert set(all_files()) == files.keys()
+    assert "templates/kafka.yaml is" in " ".join(result.stderr.split())
 
 
 @pytest.mark.parametrize(
     ("storage", "is_written"), [("ephemeral", False), ("persistent-claim, size: 10Gi", True)]
 )
 def test_running_cluster_gets_metrics_only_if_its_data_survives_a_restart(
-    storage: str, is_written: bool, capsys: pytest.CaptureFixture[str]
+    cli: Cli, storage: str, is_written: bool
 ) -> None:
     Path("kafka.yaml").write_text(f"""\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -114,10 +108,9 @@ spec:
     storage: {{type: {storage}}}
   zookeeper: {{replicas: 3, storage: {{type: {storage}}}}}
 """)
-    run(["fix", "--select", "monitoring"])
-    diff, errors = capsys.readouterr()
-    assert ("metricsConfig" in diff) is is_written
-    assert "restarts the nodes" in " ".join(errors.split())
+    result = cli("fix", "--select", "monitoring")
+    assert ("metricsConfig" in result.stdout) is is_written
+    assert "restarts the nodes" in " ".join(result.stderr.split())
 
 
 @pytest.mark.slow

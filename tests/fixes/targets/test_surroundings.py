@@ -1,19 +1,18 @@
-"""The security steps fit the way in which a deployment is started, and list its other clients."""
+"""`fix --new` adapts its security steps to how a cluster is started, and lists its clients."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import broker_attempts
 import msk_attempts
 import pytest
+from invocation import Audit, Cli, audit_files, run_cli
 
-from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.requirements import Status
 
-Run = Callable[..., str]
+pytestmark = pytest.mark.usefixtures("tree")
 
 FIX = ("fix", "--new", "--write")
 RUNBOOK = ("explain", "no-client-authentication", ".")
@@ -78,21 +77,10 @@ resource "aws_lambda_function" "tickets" {
 """
 
 
-@pytest.fixture
-def kafkalint(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Run:
-    """Return a function that writes files, runs a command and returns its unwrapped output."""
-    monkeypatch.chdir(tmp_path)
-
-    def run_on(files: Mapping[str, str], *arguments: str) -> str:
-        for path, text in files.items():
-            Path(path).parent.mkdir(parents=True, exist_ok=True)
-            Path(path).write_text(text)
-        run([*arguments])
-        return " ".join("".join(capsys.readouterr()).split())
-
-    return run_on
+def unwrapped_output(files: Mapping[str, str], *arguments: str) -> str:
+    """Run kafkalint on the files, and return its stdout and stderr on one line."""
+    result = run_cli(*arguments, files=files)
+    return " ".join((result.stdout + result.stderr).split())
 
 
 def project(broker: str = BROKER) -> str:
@@ -100,7 +88,7 @@ def project(broker: str = BROKER) -> str:
 
 
 def is_secured() -> bool:
-    report = audit.audit_paths(["."], audit.Options(environment="production"))
+    report = audit_files()
     checklist = report.checklist_of(*report.kafka_clusters)
     return all(checklist[name].status is Status.MET for name in ("tls", "authentication", "acls"))
 
@@ -128,8 +116,8 @@ def is_secured() -> bool:
         ({"main.tf": msk_attempts.cluster() + MSK_CLIENT}, "aws_lambda_function.tickets"),
     ],
 )
-def test_other_clients_are_listed(kafkalint: Run, files: dict[str, str], referrers: str) -> None:
-    printed = kafkalint(files, *FIX)
+def test_other_clients_are_listed(files: dict[str, str], referrers: str) -> None:
+    printed = unwrapped_output(files, *FIX)
 
     assert printed.count("Credentials for all other clients") == 1
     assert f"referred to by: {referrers}." in printed
@@ -150,11 +138,9 @@ def test_other_clients_are_listed(kafkalint: Run, files: dict[str, str], referre
         ({"bus.yml": project(), ".env": "COMPOSE_FILE=bus.yml\n"}, ""),
     ],
 )
-def test_compose_commands_select_the_files(
-    kafkalint: Run, files: dict[str, str], options: str
-) -> None:
+def test_compose_commands_select_the_files(files: dict[str, str], options: str) -> None:
     for arguments in (("check", "--full"), RUNBOOK, FIX):
-        _, *commands = kafkalint(files, *arguments).split("docker compose ")
+        _, *commands = unwrapped_output(files, *arguments).split("docker compose ")
 
         assert commands
         for command in commands:
@@ -162,8 +148,8 @@ def test_compose_commands_select_the_files(
 
 
 @pytest.mark.slow
-def test_commands_start_in_the_working_directory(kafkalint: Run) -> None:
-    printed = kafkalint({"bus/compose.yml": project()}, *FIX)
+def test_commands_start_in_the_working_directory() -> None:
+    printed = unwrapped_output({"bus/compose.yml": project()}, *FIX)
 
     assert " sh bus/create-certificates.sh " in printed
     assert " cd " not in printed
@@ -181,8 +167,8 @@ def test_commands_start_in_the_working_directory(kafkalint: Run) -> None:
         ("LISTENER_NAME: PLAINTEXT", "LISTENER_NAME: ''"),
     ],
 )
-def test_listeners_are_repaired_and_secured(kafkalint: Run, old: str, new: str) -> None:
-    printed = kafkalint({"compose.yml": project(BROKER.replace(old, new))}, *FIX)
+def test_listeners_are_repaired_and_secured(old: str, new: str) -> None:
+    printed = unwrapped_output({"compose.yml": project(BROKER.replace(old, new))}, *FIX)
 
     written = Path("compose.yml").read_text().replace("'", "")
     assert is_secured(), printed
@@ -192,24 +178,22 @@ def test_listeners_are_repaired_and_secured(kafkalint: Run, old: str, new: str) 
 
 
 @pytest.mark.slow
-def test_listeners_that_a_script_computes_are_left_to_it(kafkalint: Run) -> None:
+def test_listeners_that_a_script_computes_are_left_to_it() -> None:
     files = {"compose.yml": project(BROKER.replace(ADVERTISED_LINE, "") + START_SCRIPT)}
 
-    assert "In the start command or script" in kafkalint(files, *RUNBOOK)
+    assert "In the start command or script" in unwrapped_output(files, *RUNBOOK)
     for arguments in (("check", "--full"), RUNBOOK, FIX):
-        assert "$(...)" not in kafkalint(files, *arguments)
+        assert "$(...)" not in unwrapped_output(files, *arguments)
     assert is_secured()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("source", "is_declined"), [("./conf", True), (".", False)])
-def test_mounted_property_files_are_not_secured(
-    kafkalint: Run, source: str, is_declined: bool
-) -> None:
+def test_mounted_property_files_are_not_secured(source: str, is_declined: bool) -> None:
     files = {f"conf/{name}": text for name, text in broker_attempts.ATTEMPTS["zookeeper"].items()}
     files["compose.yml"] = f"services:\n  bus: {{image: acme/bus, volumes: ['{source}:/kafka']}}\n"
 
-    printed = kafkalint(files, *FIX)
+    printed = unwrapped_output(files, *FIX)
 
     assert ("bus in compose.yml mounts the property files" in printed) == is_declined
     assert ("systemctl" in printed) != is_declined
@@ -225,8 +209,8 @@ def test_mounted_property_files_are_not_secured(
         ("roles/bus/files/compose.yml", "port.lan"),
     ],
 )
-def test_template_does_not_depend_on_new_files(kafkalint: Run, path: str, host: str) -> None:
-    printed = kafkalint({path: project().replace("port.lan", host)}, *FIX)
+def test_template_does_not_depend_on_new_files(path: str, host: str) -> None:
+    printed = unwrapped_output({path: project().replace("port.lan", host)}, *FIX)
 
     assert "- ./" not in Path(path).read_text()
     assert f"{path} is a template" in printed
@@ -234,15 +218,15 @@ def test_template_does_not_depend_on_new_files(kafkalint: Run, path: str, host: 
 
 
 @pytest.mark.slow
-def test_extended_service_gets_nothing_that_the_extending_project_lacks(kafkalint: Run) -> None:
+def test_extended_service_gets_nothing_that_the_extending_project_lacks(audit: Audit) -> None:
     extending = "  ferry§:\n    extends: {file: ../compose.yml, service: ferry§}\n"
     files = {"compose.yml": project(), "night/compose.yml": project(extending)}
 
-    printed = kafkalint(files, "fix", "--new", "--write", "--select", "storage,tls")
+    printed = unwrapped_output(files, "fix", "--new", "--write", "--select", "storage,tls")
 
     assert "TLS_STORE_PASSWORD" not in Path("compose.yml").read_text()
     assert "night/compose.yml extends its service" in printed
-    report = audit.audit_paths(["."], audit.Options())
+    report = audit()
     containers = [node.container for cluster in report.clusters for node in cluster.nodes]
     mounts = [mount for container in containers if container for mount in container.mounts]
     assert mounts
@@ -250,20 +234,20 @@ def test_extended_service_gets_nothing_that_the_extending_project_lacks(kafkalin
 
 
 @pytest.mark.slow
-def test_base_of_an_extending_service_is_not_half_secured(kafkalint: Run) -> None:
+def test_base_of_an_extending_service_is_not_half_secured(cli: Cli) -> None:
     extending = "  ferry§:\n    extends: {file: ../common/compose.yml, service: ferry§}\n"
     files = {"common/compose.yml": project(), "prod/compose.yml": project(extending)}
 
-    kafkalint(files, "fix", "--new", "--write", "--select", "tls")
+    cli("fix", "--new", "--write", "--select", "tls", files=files)
 
     assert "QUORUM:SSL" in Path("prod/compose.yml").read_text()
     assert "QUORUM:SSL" not in Path("common/compose.yml").read_text()
 
 
 @pytest.mark.slow
-def test_go_template_in_a_command_makes_no_template(kafkalint: Run) -> None:
+def test_go_template_in_a_command_makes_no_template(cli: Cli) -> None:
     proxy = "  proxy: {image: traefik, command: '--rule={{ normalize .Name }}'} # {{ json }}\n"
 
-    kafkalint({"compose.yml": project() + proxy}, *FIX)
+    cli(*FIX, files={"compose.yml": project() + proxy})
 
     assert is_secured()

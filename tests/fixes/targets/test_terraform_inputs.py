@@ -17,6 +17,8 @@ from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster
 from tests.support.directories import write
 
+pytestmark = pytest.mark.usefixtures("tree")
+
 SWITCH = 'var.open ? "TLS_PLAINTEXT" : "TLS"'
 VARIABLE = 'variable "open" { default = true }\n'
 ACCESS = """\
@@ -29,11 +31,6 @@ ACCESS = """\
   }
 """
 MODULE = VARIABLE + cluster(ACCESS % SWITCH)
-
-
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def call(argument: str, directory: str = "kafka") -> str:

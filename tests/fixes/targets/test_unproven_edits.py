@@ -1,21 +1,16 @@
-"""`fix --new` withholds the edits that it cannot prove, and lists steps instead."""
+"""`fix --new` prints manual steps instead of edits whose safety depends on unknown values."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 import yaml
-from directories import write
+from invocation import audit_files, run_cli
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine.rules.problem_type import Severity
 
 pytestmark = pytest.mark.usefixtures("tree")
-Run = Callable[..., str]
-
 MSK = """
 variable "subnets" {}
 variable "replicas" {}
@@ -89,23 +84,17 @@ BITNAMI = {
 }
 
 
-@pytest.fixture
-def kafkalint(capsys: pytest.CaptureFixture[str]) -> Run:
-    """Return a function that runs a command on files, and returns its output on one line."""
-
-    def run_on(files: dict[str, str], command: str) -> str:
-        write(Path(), files)
-        assert run(command.split()) in (0, 1)
-        return " ".join("".join(capsys.readouterr()).split())
-
-    return run_on
+def unwrapped_output(files: dict[str, str], command: str) -> str:
+    """Run a kafkalint command on the files, and return its stdout and stderr on one line."""
+    result = run_cli(*command.split(), files=files)
+    assert result.status in (0, 1)
+    return " ".join((result.stdout + result.stderr).split())
 
 
 def serious_problems_with_small_values(name: str, text: str) -> set[str]:
     for reference, value in SMALL_VALUES.items():
         text = text.replace(reference, value)
-    Path(name).write_text(text)
-    findings = audit_paths(["."], Options("production")).findings
+    findings = audit_files({name: text}).findings
     return {finding.name for finding in findings if finding.severity >= Severity.HIGH}
 
 
@@ -121,31 +110,33 @@ DEPLOYMENTS = {
 
 
 @pytest.mark.parametrize("name", DEPLOYMENTS)
-def test_edits_suit_small_values_of_unknown_inputs(kafkalint: Run, name: str) -> None:
+def test_edits_suit_small_values_of_unknown_inputs(name: str) -> None:
     before = serious_problems_with_small_values(name, DEPLOYMENTS[name])
 
-    kafkalint({name: DEPLOYMENTS[name]}, "fix --new --write --select replication,min-isr")
+    unwrapped_output({name: DEPLOYMENTS[name]}, "fix --new --write --select replication,min-isr")
 
     assert serious_problems_with_small_values(name, Path(name).read_text()) <= before
 
 
-def test_known_replication_factor_is_raised_beside_an_unknown_one(kafkalint: Run) -> None:
-    kafkalint({"kafka.yaml": DEPLOYMENTS["replicas.yaml"]}, "fix --new --write --select min-isr")
+def test_known_replication_factor_is_raised_beside_an_unknown_one() -> None:
+    unwrapped_output(
+        {"kafka.yaml": DEPLOYMENTS["replicas.yaml"]}, "fix --new --write --select min-isr"
+    )
 
     assert "offsets.topic.replication.factor: 3" in Path("kafka.yaml").read_text()
 
 
-def test_replication_for_unknown_zones_is_a_step(kafkalint: Run) -> None:
-    output = kafkalint({"main.tf": MSK}, "fix --new --select replication")
+def test_replication_for_unknown_zones_is_a_step() -> None:
+    output = unwrapped_output({"main.tf": MSK}, "fix --new --select replication")
 
     assert "if it has brokers in three zones" in output
 
 
 @pytest.mark.parametrize("argument", ["count", "for_each"])
-def test_unknown_instances_get_no_alarms(kafkalint: Run, argument: str) -> None:
+def test_unknown_instances_get_no_alarms(argument: str) -> None:
     files = {"main.tf": THREE_ZONES.replace("# more", f"{argument} = var.replicas")}
 
-    output = kafkalint(files, "fix --new --select monitoring")
+    output = unwrapped_output(files, "fix --new --select monitoring")
 
     assert "the instances of aws_msk_cluster.orders are unknown" in output
     assert "aws_cloudwatch_metric_alarm" not in output
@@ -153,7 +144,7 @@ def test_unknown_instances_get_no_alarms(kafkalint: Run, argument: str) -> None:
 
 @pytest.mark.parametrize(("encryption", "is_edited"), [("TLS", True), ("PLAINTEXT", False)])
 def test_optional_encryption_blocks_authentication_only_if_it_may_be_off(
-    kafkalint: Run, encryption: str, is_edited: bool
+    encryption: str, is_edited: bool
 ) -> None:
     block = f"""dynamic "encryption_info" {{
       for_each = var.subnets
@@ -163,12 +154,12 @@ def test_optional_encryption_blocks_authentication_only_if_it_may_be_off(
     }}"""
     files = {"main.tf": THREE_ZONES.replace("# more", block)}
 
-    kafkalint(files, "fix --new --write --select authentication")
+    unwrapped_output(files, "fix --new --write --select authentication")
 
     assert ("iam = true" in Path("main.tf").read_text()) is is_edited
 
 
-def test_plaintext_port_is_closed_by_its_own_argument(kafkalint: Run) -> None:
+def test_plaintext_port_is_closed_by_its_own_argument() -> None:
     blocks = """client_authentication {
       unauthenticated = false
       sasl { iam = true }
@@ -180,15 +171,15 @@ def test_plaintext_port_is_closed_by_its_own_argument(kafkalint: Run) -> None:
     }"""
     files = {"main.tf": THREE_ZONES.replace("# more", blocks)}
 
-    assert 'then client_broker = "TLS"' in kafkalint(files, "check --select authentication")
+    assert 'then client_broker = "TLS"' in unwrapped_output(files, "check --select authentication")
 
 
 @pytest.mark.slow
-def test_compose_file_for_each_host(kafkalint: Run) -> None:
+def test_compose_file_for_each_host() -> None:
     service = BROKER.replace("kafka@:9092", "10.0.@.10:9092").replace("kafka@", "kafka")
     files = {f"dev/{n}/compose.yaml": "services:" + service.replace("@", n) for n in "123"}
 
-    output = kafkalint(files, "fix --new --write --env development")
+    output = unwrapped_output(files, "fix --new --write --env development")
 
     edited = yaml.safe_load(Path("dev/2/compose.yaml").read_text())
     assert list(edited["volumes"]) == ["kafka-data"]
@@ -199,20 +190,22 @@ def test_compose_file_for_each_host(kafkalint: Run) -> None:
     assert output.endswith("kafkalint check --env production")
 
 
-def test_step_that_leaves_a_new_serious_finding_is_withheld(kafkalint: Run) -> None:
+def test_step_that_leaves_a_new_serious_finding_is_withheld() -> None:
     files = {**BITNAMI, "values.yaml": "metrics: {jmx: {enabled: true}}"}
 
-    output = kafkalint(files, "fix --new --write --select monitoring")
+    output = unwrapped_output(files, "fix --new --write --select monitoring")
 
     assert "the edit would cause alert-missing-consumer-lag" in output
     assert "An exporter that publishes consumer lag" in output
     assert not Path("kafka-alerts.yml").exists()
 
 
-def test_each_role_of_a_chart_gets_its_own_value_for_storage(kafkalint: Run) -> None:
+def test_each_role_of_a_chart_gets_its_own_value_for_storage() -> None:
     values = "persistence: {enabled: false}\nzookeeper: {persistence: {enabled: false}}"
 
-    output = kafkalint({**BITNAMI, "values.yaml": values}, "check --select data-not-persistent")
+    output = unwrapped_output(
+        {**BITNAMI, "values.yaml": values}, "check --select data-not-persistent"
+    )
 
     assert " persistence.enabled: true" in output
     assert " zookeeper.persistence.enabled: true" in output
