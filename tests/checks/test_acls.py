@@ -1,4 +1,4 @@
-"""What ACLs allow, whatever described them: a running cluster, or code that may be open."""
+"""Checks of ACLs: hosts, overly broad grants, and the topics and groups that they cover."""
 
 from __future__ import annotations
 
@@ -13,18 +13,15 @@ from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Acl, Cluster, Gaps, Topic
 from kafkalint.model.facts import authorization
 
+vocabulary.load()
+
 HERE = Origin("acls.tf")
-OPEN = unknown(verbatim("var.team is not known"), HERE)
-
-
-@pytest.fixture(autouse=True, scope="module")
-def _loaded() -> None:
-    vocabulary.load()
+UNKNOWN = unknown(verbatim("var.team is not known"), HERE)
 
 
 def acl(**changes: Any) -> Acl:
-    """User:app may read the topic orders, but for `changes`; None is not known."""
-    words = {
+    """Return an ACL that lets User:app read the topic orders; None in `changes` means unknown."""
+    fields = {
         "principal": "User:app",
         "permission": "allow",
         "operation": "read",
@@ -35,13 +32,13 @@ def acl(**changes: Any) -> Acl:
         **changes,
     }
     parts: dict[str, Value[str]] = {
-        key: OPEN if text is None else known(text, HERE) for key, text in words.items()
+        key: UNKNOWN if text is None else known(text, HERE) for key, text in fields.items()
     }
     return Acl("an entry", HERE, **parts)
 
 
 def cluster(
-    *entries: Acl, unknown_nodes_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
+    *entries: Acl, unknown_acls_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
 ) -> Cluster:
     topic = Topic("orders", HERE, replicas=known(3), unnamed=unnamed)
     return Cluster(
@@ -49,7 +46,7 @@ def cluster(
         HERE,
         id="x",
         acls=entries,
-        gaps=Gaps(unknown_acls_reason=unknown_nodes_reason),
+        gaps=Gaps(unknown_acls_reason=unknown_acls_reason),
         declared_topics=(topic,),
     )
 
@@ -100,24 +97,26 @@ def test_detects_overbroad_acls(changes: dict[str, Any], codes: list[str]) -> No
 
 
 class TestTopics:
-    def named(
-        self, *entries: Acl, unknown_nodes_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
+    def has_acl(
+        self, *entries: Acl, unknown_acls_reason: Reason = NO_REASON, unnamed: Reason = NO_REASON
     ) -> bool | None:
         [topic] = cluster(
-            *entries, unknown_nodes_reason=unknown_nodes_reason, unnamed=unnamed
+            *entries, unknown_acls_reason=unknown_acls_reason, unnamed=unnamed
         ).declared_topics
         found: bool | None = is_named_by_acl(topic).or_else(None)
         return found
 
     def test_topic_with_unknown_name_may_match_any_allow_acl(self) -> None:
-        assert self.named(acl(), unnamed=verbatim("var.name is not known")) is None
-        assert self.named(acl(resource_name="*"), unnamed=verbatim("var.name is not known")) is True
+        assert self.has_acl(acl(), unnamed=verbatim("var.name is not known")) is None
         assert (
-            self.named(acl(permission="deny"), unnamed=verbatim("var.name is not known")) is False
+            self.has_acl(acl(resource_name="*"), unnamed=verbatim("var.name is not known")) is True
+        )
+        assert (
+            self.has_acl(acl(permission="deny"), unnamed=verbatim("var.name is not known")) is False
         )
 
     @pytest.mark.parametrize(
-        ("changes", "is_so"),
+        ("changes", "expected"),
         [
             ({}, True),
             ({"resource_name": "*"}, True),
@@ -128,23 +127,23 @@ class TestTopics:
             ({"resource_name": None}, None),
         ],
     )
-    def test_by_name_by_prefix_or_all(self, changes: dict[str, Any], is_so: bool | None) -> None:
-        assert self.named(acl(**changes)) is is_so
+    def test_by_name_by_prefix_or_all(self, changes: dict[str, Any], expected: bool | None) -> None:
+        assert self.has_acl(acl(**changes)) is expected
 
     def test_incomplete_acl_list_is_unknown(self) -> None:
-        assert self.named(unknown_nodes_reason=verbatim("ACLs may be managed elsewhere")) is None
+        assert self.has_acl(unknown_acls_reason=verbatim("ACLs may be managed elsewhere")) is None
         assert (
-            self.named(acl(), unknown_nodes_reason=verbatim("ACLs may be managed elsewhere"))
+            self.has_acl(acl(), unknown_acls_reason=verbatim("ACLs may be managed elsewhere"))
             is True
         )
 
 
 class TestPrincipals:
     def may_read_groups(
-        self, *entries: Acl, unknown_nodes_reason: Reason = NO_REASON
+        self, *entries: Acl, unknown_acls_reason: Reason = NO_REASON
     ) -> bool | None:
-        found = cluster(*entries, unknown_nodes_reason=unknown_nodes_reason)
-        [principal] = [each for each in principals(found) if each.name == "User:app"]
+        found = cluster(*entries, unknown_acls_reason=unknown_acls_reason)
+        [principal] = [principal for principal in principals(found) if principal.name == "User:app"]
         result: bool | None = reads_groups(principal).or_else(None)
         return result
 
@@ -168,5 +167,5 @@ class TestPrincipals:
 
     def test_undisclosed_acls_may_grant_access(self) -> None:
         assert (
-            self.may_read_groups(acl(), unknown_nodes_reason=verbatim("there may be more")) is None
+            self.may_read_groups(acl(), unknown_acls_reason=verbatim("there may be more")) is None
         )

@@ -1,4 +1,4 @@
-"""Whether what brokers advertise leads to them."""
+"""Whether clients and other brokers can reach a broker at its advertised listeners."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def problem(node: Node) -> str:
 
 
 @pytest.mark.parametrize(
-    ("settings", "said"),
+    ("settings", "expected"),
     [
         ({"listeners": "PLAINTEXT://:9092"}, ""),
         ({"listeners": "PLAINTEXT://kafka1:9092"}, ""),
@@ -84,13 +84,13 @@ def problem(node: Node) -> str:
         ),
     ],
 )
-def test_one_file(settings: dict[str, str], said: str) -> None:
+def test_one_file(settings: dict[str, str], expected: str) -> None:
     node = kafka(zookeeper__connect="zk:2181")
     for key, text in {"listeners": "PLAINTEXT://:9092", **settings}.items():
         node.settings[key] = written(text)
     cluster(node)
-    assert said in problem(node)
-    assert (problem(node) == "") is (said == "")
+    assert expected in problem(node)
+    assert (problem(node) == "") is (expected == "")
 
 
 def test_host_has_a_separate_key_before_3_0() -> None:
@@ -197,7 +197,7 @@ def client(address: str, network: str = "") -> RelatedService:
 
 
 @pytest.mark.parametrize(
-    ("address", "network", "lost"),
+    ("address", "network", "is_reported"),
     [
         ("kafka:9092", "", True),
         ("PLAINTEXT://kafka:9092,other:1", "", True),
@@ -208,11 +208,11 @@ def client(address: str, network: str = "") -> RelatedService:
     ],
 )
 def test_advertised_localhost_is_reported_for_clients_in_other_containers(
-    address: str, network: str, lost: bool
+    address: str, network: str, is_reported: bool
 ) -> None:
     node = in_container("kafka", "A://:9092", "A://localhost:9092")
     compose(node, related_services=(client(address, network),))
-    assert ("localhost-for-containers" in problem(node)) is lost
+    assert ("localhost-for-containers" in problem(node)) is is_reported
 
 
 @pytest.mark.parametrize(
@@ -238,7 +238,7 @@ def test_advertised_port_differs_from_published_port(
 
 
 def two_listeners(
-    name: str, number: int, inner: str, published: bool = False, called: str = "INTERNAL"
+    name: str, number: int, inter_broker: str, published: bool = False, called: str = "INTERNAL"
 ) -> Node:
     ports = ((number + 1, number + 1),) if published else ()
     return in_container(
@@ -246,7 +246,7 @@ def two_listeners(
         f"{called}://:{number + 1},A://:{number}",
         f"{called}://{name}:{number + 1},A://localhost:{number}",
         ports,
-        inter_broker=inner,
+        inter_broker=inter_broker,
     )
 
 
@@ -256,13 +256,13 @@ def test_clients_are_left_with_localhost_where_the_other_listener_is_the_brokers
     assert problem(one) == "local-only A"
 
 
-@pytest.mark.parametrize(("called", "is_theirs"), [("BROKER", True), ("DOCKER", False)])
-def test_the_brokers_own_listener_by_its_name(called: str, is_theirs: bool) -> None:
+@pytest.mark.parametrize(("called", "is_inter_broker"), [("BROKER", True), ("DOCKER", False)])
+def test_the_brokers_own_listener_by_its_name(called: str, is_inter_broker: bool) -> None:
     one, two = (
         two_listeners(f"kafka{number}", number, called, called=called) for number in (100, 200)
     )
     compose(one, two)
-    assert bool(problem(one)) is is_theirs
+    assert bool(problem(one)) is is_inter_broker
 
 
 @pytest.mark.parametrize("own", ["BROKERS", "INTERNAL"])
@@ -290,8 +290,8 @@ def test_a_listener_that_a_neighbour_uses_is_not_the_brokers_alone() -> None:
 
 
 def default_of_a_variable(path: str = "compose.yml") -> Value[str]:
-    places = (Origin("compose.yml"), Origin(path))
-    return Value("A://127.0.0.1:9092", places, Provenance.SUPPLIED)
+    origins = (Origin("compose.yml"), Origin(path))
+    return Value("A://127.0.0.1:9092", origins, Provenance.SUPPLIED)
 
 
 def test_address_from_a_variable_default_is_not_reported() -> None:

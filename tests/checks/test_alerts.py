@@ -1,4 +1,4 @@
-"""What alerts watch, by the names of their metrics, and what nobody watches."""
+"""Detection of the condition that an alert monitors, and of recommended but missing alerts."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def alarm(metric: str, **terms: Value[object]) -> Alert:
     return Alert("alarm", HERE, system="cloudwatch", metric=known(metric, HERE), **terms)
 
 
-def watched(expression: str) -> set[str]:
-    """The signals of an alerting rule, which is an alert for each metric."""
+def monitored_signals(expression: str) -> set[str]:
+    """Return the signals, such as consumer lag, that a PromQL alert expression monitors."""
     text = f"- {{alert: a, expr: '{expression}'}}"
     reading = read_files([SourceFile("rules.yml", Text("rules.yml", text))], Files({}, {}))
     return {signal for alert in reading.alerts for signal in signals(alert).data}
@@ -52,7 +52,7 @@ def watched(expression: str) -> set[str]:
     ],
 )
 def test_signals_are_detected_by_metric_name(expression: str, signal: str) -> None:
-    (only,) = watched(expression)
+    (only,) = monitored_signals(expression)
     assert only.startswith(signal)
 
 
@@ -67,7 +67,7 @@ def test_signals_are_detected_by_metric_name(expression: str, signal: str) -> No
     ],
 )
 def test_unrelated_metrics_are_not_signals(expression: str) -> None:
-    assert watched(expression) == set()
+    assert monitored_signals(expression) == set()
 
 
 def test_under_min_isr_is_not_under_replicated() -> None:
@@ -75,12 +75,17 @@ def test_under_min_isr_is_not_under_replicated() -> None:
 
 
 def test_an_alarm_that_another_one_acts_for_needs_no_action() -> None:
-    alone, part = alarm("CpuUser"), Alert("a", HERE, system="cloudwatch", part_of="all")
-    assert Cluster("c", HERE, monitoring=Monitoring(alerts=(alone, part))).monitoring.alerts == (
-        alone,
-        part,
+    standalone, composite_member = (
+        alarm("CpuUser"),
+        Alert("a", HERE, system="cloudwatch", part_of="all"),
     )
-    assert [notifies(each).data for each in (alone, part)] == [False, True]
+    assert Cluster(
+        "c", HERE, monitoring=Monitoring(alerts=(standalone, composite_member))
+    ).monitoring.alerts == (
+        standalone,
+        composite_member,
+    )
+    assert [notifies(alert).data for alert in (standalone, composite_member)] == [False, True]
 
 
 def test_recommended_metrics_are_signals() -> None:
@@ -92,24 +97,15 @@ def test_recommended_metrics_are_signals() -> None:
 def test_every_alert_that_is_proposed_watches_its_signal() -> None:
     for signal in kafka_signals.load().values():
         for exporter in signal.expressions:
-            assert signal.name in watched(signal.expression(exporter)), exporter
+            assert signal.name in monitored_signals(signal.expression(exporter)), exporter
 
 
 def test_proposed_alerts_use_platform_terms() -> None:
-    told = alarm("KafkaDataLogsDiskUsed"), alarm("ProduceThrottleTime")
-    msk = Cluster(
-        "c",
-        HERE,
-        monitoring=Monitoring(alerts=told, unknown_alerts_reason=NO_REASON),
-        platform="msk",
-        managed=Managed("msk"),
-    )
-    express = Cluster(
-        "c",
-        HERE,
-        monitoring=Monitoring(alerts=told, unknown_alerts_reason=NO_REASON),
-        platform="msk-express",
-        managed=Managed("msk-express"),
+    alarms = alarm("KafkaDataLogsDiskUsed"), alarm("ProduceThrottleTime")
+    monitoring = Monitoring(alerts=alarms, unknown_alerts_reason=NO_REASON)
+    msk, express = (
+        Cluster("c", HERE, monitoring=monitoring, platform=platform, managed=Managed(platform))
+        for platform in ("msk", "msk-express")
     )
     assert missing_alarms(msk).data == (
         "SUM(ActiveControllerCount) != 1",

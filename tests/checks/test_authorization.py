@@ -1,4 +1,4 @@
-"""Who is let in, who may do what, and whether brokers may work for each other."""
+"""Checks of client authentication, authorizers, super users and inter-broker access."""
 
 from __future__ import annotations
 
@@ -38,12 +38,12 @@ def broker(**settings: str) -> Node:
     return node
 
 
-def guarded(**settings: str) -> Node:
+def acl_broker(**settings: str) -> Node:
     return broker(authorizer__class__name=ACL, **settings)
 
 
 @pytest.mark.parametrize(
-    ("listener", "settings", "asks"),
+    ("listener", "settings", "is_required"),
     [
         ("PLAINTEXT", {}, False),
         ("SASL_PLAINTEXT", {}, True),
@@ -54,12 +54,12 @@ def guarded(**settings: str) -> Node:
     ],
 )
 def test_detects_listeners_that_require_credentials(
-    listener: str, settings: dict[str, str], asks: bool
+    listener: str, settings: dict[str, str], is_required: bool
 ) -> None:
     node = broker(listeners=f"{listener}://:1", **settings)
-    assert requires_authentication(listeners(node)[0]).data is asks
-    assert accepts_anonymous_clients(node).data is not asks
-    assert authenticates_clients(node.cluster).data is asks
+    assert requires_authentication(listeners(node)[0]).data is is_required
+    assert accepts_anonymous_clients(node).data is not is_required
+    assert authenticates_clients(node.cluster).data is is_required
 
 
 @pytest.mark.parametrize(
@@ -84,22 +84,22 @@ def test_detects_where_required_client_certificates_apply(
 
 
 def test_one_node_with_authorizer_enables_authorization() -> None:
-    assert is_authorizing(cluster(broker(), guarded())).data is True
+    assert is_authorizing(cluster(broker(), acl_broker())).data is True
     assert is_authorizing(cluster(broker(), zookeeper())).data is False
     assert is_authorizing(cluster(broker(authorizer__class__name="${A}"))).is_unknown
     assert is_authorizing(cluster(kafka(incomplete_reason=verbatim("an overlay")))).is_unknown
 
 
 @pytest.mark.parametrize(
-    ("text", "open_"), [("true", True), ("TRUE ", True), ("false", False), ("1", False)]
+    ("text", "is_open"), [("true", True), ("TRUE ", True), ("false", False), ("1", False)]
 )
-def test_default_access_to_resources_without_acls(text: str, open_: bool) -> None:
-    assert allows_everyone(guarded(allow__everyone__if__no__acl__found=text)).data is open_
-    assert allows_everyone(guarded()).data is False
+def test_default_access_to_resources_without_acls(text: str, is_open: bool) -> None:
+    assert allows_everyone(acl_broker(allow__everyone__if__no__acl__found=text)).data is is_open
+    assert allows_everyone(acl_broker()).data is False
 
 
 def test_super_users_are_split_as_kafka_splits_them() -> None:
-    node = guarded(super__users="User:CN=a,O=b; User:c;;")
+    node = acl_broker(super__users="User:CN=a,O=b; User:c;;")
     assert super_users(node).data == ("User:CN=a,O=b", "User:c")
 
 
@@ -117,7 +117,7 @@ def test_super_users_are_split_as_kafka_splits_them() -> None:
     ],
 )
 def test_reports_invalid_super_users(users: str, problem: str) -> None:
-    assert super_user_list(guarded(super__users=users)).codes == problem.split()
+    assert super_user_list(acl_broker(super__users=users)).codes == problem.split()
 
 
 @pytest.mark.parametrize(
@@ -157,12 +157,12 @@ def test_an_authorizer_has_to_fit_the_mode(
     assert authorizer_placement(node).codes == problem.split()
 
 
-def test_a_node_without_an_authorizer_is_the_open_door_of_its_cluster() -> None:
-    door, guard, keeper = broker(), guarded(), zookeeper()
-    cluster(door, guard, keeper)
-    assert authorizer_placement(door).codes == ["missing-on-node"]
-    assert authorizer_placement(guard) == CheckResult()
-    assert authorizer_placement(keeper) == CheckResult()
+def test_only_the_broker_without_an_authorizer_is_reported() -> None:
+    open_broker, secured_broker, zookeeper_server = broker(), acl_broker(), zookeeper()
+    cluster(open_broker, secured_broker, zookeeper_server)
+    assert authorizer_placement(open_broker).codes == ["missing-on-node"]
+    assert authorizer_placement(secured_broker) == CheckResult()
+    assert authorizer_placement(zookeeper_server) == CheckResult()
 
 
 SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
@@ -201,11 +201,11 @@ def test_inter_broker_principal_may_be_defined_elsewhere(settings: dict[str, str
 
 
 def test_a_broker_may_replicate_as_a_super_user() -> None:
-    assert broker_access(guarded(**SASL, super__users="User:admin;User:broker")) == CheckResult()
-    assert broker_access(guarded(**SASL, super__users="User:admin")).codes == ["needs-acl"]
-    asking = {**MTLS, "ssl.client.auth": "required"}
-    assert broker_access(guarded(**asking, super__users="User:CN=a")).unknown
-    assert broker_access(guarded(**asking)).unknown
+    assert broker_access(acl_broker(**SASL, super__users="User:admin;User:broker")) == CheckResult()
+    assert broker_access(acl_broker(**SASL, super__users="User:admin")).codes == ["needs-acl"]
+    mutual_tls = {**MTLS, "ssl.client.auth": "required"}
+    assert broker_access(acl_broker(**mutual_tls, super__users="User:CN=a")).unknown
+    assert broker_access(acl_broker(**mutual_tls)).unknown
 
 
 def test_missing_broker_acl_cannot_be_added_in_kraft() -> None:

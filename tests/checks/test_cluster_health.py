@@ -1,4 +1,4 @@
-"""How a running cluster is: its partitions, its quorum, its groups, the work of its brokers."""
+"""Health checks of a running cluster: partitions, quorum voters, consumer lag and balance."""
 
 from __future__ import annotations
 
@@ -16,16 +16,13 @@ from kafkalint.model.facts.availability import failure_outcomes
 from kafkalint.model.facts.health import partition_state, running_cluster
 from kafkalint.model.facts.storage.amounts import format_bytes
 
+vocabulary.load()
+
 HERE = Origin("", None, "x")
 
 
-@pytest.fixture(autouse=True, scope="module")
-def _loaded() -> None:
-    vocabulary.load()
-
-
 def cluster(*placement: Partition, min_isr: int = 2, down: tuple[int, ...] = ()) -> Cluster:
-    """Brokers 1 to 4 in racks a, b, c, a, and the topic orders."""
+    """Return a cluster with brokers 1 to 4 in racks a, b, c and a, and the topic "orders"."""
     nodes = tuple(
         Node(
             f"broker {number}",
@@ -55,40 +52,46 @@ def orders(*placement: Partition, min_isr: int = 2, down: tuple[int, ...] = ()) 
     return topic
 
 
-WELL = Partition(0, 1, (1, 2, 3), (1, 2, 3))
-LAGS = Partition(1, 1, (1, 2, 3), (1, 2))
-REFUSES = Partition(2, 1, (1, 2, 3), (1,))
+HEALTHY = Partition(0, 1, (1, 2, 3), (1, 2, 3))
+LAGGING = Partition(1, 1, (1, 2, 3), (1, 2))
+BELOW_MIN_ISR = Partition(2, 1, (1, 2, 3), (1,))
 OFFLINE = Partition(3, -1, (1, 2, 3), (3,))
 
 
-def problems(
+def topics_by_problem(
     *placement: Partition, min_isr: Value[str] | None = None, down: tuple[int, ...] = ()
 ) -> dict[str, Value[tuple[str, ...]]]:
-    """The topics with each problem."""
+    """Return the names of the affected topics for each partition problem, such as offline."""
     found = cluster(*placement, down=down)
     if min_isr is not None:
         found.declared_topics[0].settings["min.insync.replicas"] = min_isr
     return {
-        each.name: partition_state.topics_affected(each)
-        for each in partition_state.partition_problems(found)
+        problem.name: partition_state.topics_affected(problem)
+        for problem in partition_state.partition_problems(found)
     }
 
 
-def affecting(*placement: Partition, down: tuple[int, ...] = ()) -> list[str]:
-    """The problems that the topic has, the worst first."""
-    return [name for name, topics in problems(*placement, down=down).items() if topics.data]
+def problem_names(*placement: Partition, down: tuple[int, ...] = ()) -> list[str]:
+    """Return the names of the problems that these partitions have, most severe first."""
+    return [
+        name for name, topics in topics_by_problem(*placement, down=down).items() if topics.data
+    ]
 
 
 class TestPartitions:
     def test_partition_problems_are_distinguished(self) -> None:
-        topic = orders(WELL, LAGS, REFUSES, OFFLINE)
+        topic = orders(HEALTHY, LAGGING, BELOW_MIN_ISR, OFFLINE)
 
         assert partition_state.offline_partitions(topic).data == (3,)
         assert partition_state.refusing_partitions(topic).data == (2,)
-        assert affecting(WELL, LAGS, REFUSES, OFFLINE) == ["offline", "refusing", "lagging"]
+        assert problem_names(HEALTHY, LAGGING, BELOW_MIN_ISR, OFFLINE) == [
+            "offline",
+            "refusing",
+            "lagging",
+        ]
 
     def test_problems_are_summed_up_with_their_topics(self) -> None:
-        offline, _, lagging = partition_state.partition_problems(cluster(WELL, LAGS, OFFLINE))
+        offline, _, lagging = partition_state.partition_problems(cluster(HEALTHY, LAGGING, OFFLINE))
 
         for state, code in ((offline, "offline"), (lagging, "under-replicated")):
             (problem,) = partition_health(state).problems
@@ -96,39 +99,39 @@ class TestPartitions:
             assert problem.values == {"count": 1, "topics": ("orders (1/3)",)}
         assert health.missing_brokers(lagging) == ("broker 3",)
 
-    def test_a_broker_that_is_down_excuses_its_replicas(self) -> None:
-        assert affecting(LAGS, down=(3,)) == []
-        assert affecting(REFUSES, down=(2, 3)) == ["refusing"]
+    def test_replicas_on_a_stopped_broker_are_not_reported_as_lagging(self) -> None:
+        assert problem_names(LAGGING, down=(3,)) == []
+        assert problem_names(BELOW_MIN_ISR, down=(2, 3)) == ["refusing"]
 
     def test_offline_disk_explains_missing_replicas(self) -> None:
-        assert affecting(LAGS._replace(offline=(3,))) == []
+        assert problem_names(LAGGING._replace(offline=(3,))) == []
 
     def test_replicas_being_added_are_not_expected_in_sync(self) -> None:
-        assert affecting(LAGS._replace(reassigning=True, adding=(3,))) == []
+        assert problem_names(LAGGING._replace(reassigning=True, adding=(3,))) == []
 
     def test_lagging_replicas_are_reported_regardless_of_min_isr(self) -> None:
         hidden: Value[str] = unknown(verbatim("may not be read"), HERE)
 
-        assert problems(LAGS, OFFLINE, min_isr=hidden)["lagging"].data == ("orders",)
-        assert problems(REFUSES, min_isr=hidden, down=(2, 3))["refusing"].is_unknown
-        assert problems(WELL, min_isr=hidden)["refusing"].data == ()
+        assert topics_by_problem(LAGGING, OFFLINE, min_isr=hidden)["lagging"].data == ("orders",)
+        assert topics_by_problem(BELOW_MIN_ISR, min_isr=hidden, down=(2, 3))["refusing"].is_unknown
+        assert topics_by_problem(HEALTHY, min_isr=hidden)["refusing"].data == ()
 
     def test_transient_partition_problem_is_ignored(self) -> None:
-        assert affecting(OFFLINE._replace(settled=False)) == []
+        assert problem_names(OFFLINE._replace(settled=False)) == []
 
     def test_a_replica_that_no_controller_removes_stops_writes(self) -> None:
-        """Two of three are left, which is enough, but the leader waits for the third."""
-        assert affecting(LAGS._replace(is_stuck=True), down=(3,)) == ["refusing"]
+        """Two replicas meet min ISR, but the leader waits for a dead one that stays in the ISR."""
+        assert problem_names(LAGGING._replace(is_stuck=True), down=(3,)) == ["refusing"]
 
     def test_more_than_there_are_replicas_cannot_be_required(self) -> None:
-        alone = Partition(0, 1, (1,), (1,))
+        single_replica = Partition(0, 1, (1,), (1,))
 
-        assert partition_state.refusing_partitions(orders(alone)).data == ()
+        assert partition_state.refusing_partitions(orders(single_replica)).data == ()
 
 
 class TestRacks:
     def test_replicas_share_a_rack_despite_an_unused_rack(self) -> None:
-        topic = orders(WELL, Partition(1, 1, (1, 4, 2), (1, 4, 2)))
+        topic = orders(HEALTHY, Partition(1, 1, (1, 4, 2), (1, 4, 2)))
 
         assert partition_state.partitions_sharing_racks(topic).data == (1,)
         assert shared_racks(topic).problems[0].values == {
@@ -145,7 +148,7 @@ class TestRacks:
         assert partition_state.partitions_sharing_racks(orders(part)).data == ()
 
     def test_rack_loss_depends_on_replica_placement(self) -> None:
-        spread, crowded = orders(WELL), orders(Partition(0, 1, (1, 4, 2), (1, 4, 2)))
+        spread, crowded = orders(HEALTHY), orders(Partition(0, 1, (1, 4, 2), (1, 4, 2)))
 
         assert failure_outcomes.writes_survive_zone_loss(spread).data is True
         assert failure_outcomes.writes_survive_zone_loss(crowded).data is False
@@ -206,7 +209,7 @@ class TestVoters:
 
 class TestGroups:
     @pytest.mark.parametrize(
-        ("lag", "written", "is_so"),
+        ("lag", "written", "expected"),
         [
             (0, 0, False),
             (99, 99, False),
@@ -220,7 +223,7 @@ class TestGroups:
         ],
     )
     def test_lag_threshold_depends_on_the_topic(
-        self, lag: int, written: int | None, is_so: bool
+        self, lag: int, written: int | None, expected: bool
     ) -> None:
         group = ConsumerGroup(
             "g",
@@ -228,7 +231,7 @@ class TestGroups:
             lag={"orders": known(lag, HERE)},
             written={} if written is None else {"orders": known(written, HERE)},
         )
-        assert health.is_far_behind(group).data is is_so
+        assert health.is_far_behind(group).data is expected
 
     def test_group_with_growing_lag_is_behind(self) -> None:
         group = ConsumerGroup("g", HERE, lag={"orders": known(5, HERE)}, growing=known(True, HERE))
@@ -250,11 +253,11 @@ class TestGroups:
         assert health.is_far_behind(ConsumerGroup("g", HERE)).data is False
 
 
-class TestWork:
+class TestBrokerBalance:
     def test_counts_lost_preferred_leaderships(self) -> None:
         strayed = Partition(0, 2, (1, 2, 3), (1, 2, 3))
         missing = Partition(1, 2, (1, 2, 3), (2, 3))
-        found = cluster(strayed, missing, WELL)
+        found = cluster(strayed, missing, HEALTHY)
 
         assert running_cluster.preferred_leaders(found.nodes[0]).data == 3
         assert running_cluster.leaders_elsewhere(found.nodes[0]).data == 1
@@ -280,7 +283,7 @@ class TestWork:
 
 
 @pytest.mark.parametrize(
-    ("name", "is_so"),
+    ("name", "expected"),
     [
         ("TLS_AES_256_GCM_SHA384", False),
         ("ECDHE-RSA-AES128-GCM-SHA256", False),
@@ -293,5 +296,5 @@ class TestWork:
         ("TLS_DH_anon_WITH_AES_128_CBC_SHA", True),
     ],
 )
-def test_a_weak_cipher_is_known_by_either_name(name: str, is_so: bool) -> None:
-    assert probes.is_weak_cipher(name) is is_so
+def test_a_weak_cipher_is_known_by_either_name(name: str, expected: bool) -> None:
+    assert probes.is_weak_cipher(name) is expected

@@ -6,11 +6,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Cli
 from monitored_strimzi import MONITOR, RULES, monitoring
-
-from kafkalint.cli import run
-
-Tree = Callable[..., Path]
 
 ALERTS = "groups:" + RULES.partition("groups:")[2]
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
@@ -131,7 +129,9 @@ def test_alert_on_the_lag_exporter_needs_no_controller(tree: Tree) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lag_target", ["", "kafka-exporter:9308"])
-def test_fix_writes_no_alert_without_data_for_an_ansible_role(tree: Tree, lag_target: str) -> None:
+def test_fix_writes_no_alert_without_data_for_an_ansible_role(
+    cli: Cli, tree: Tree, lag_target: str
+) -> None:
     template = "".join(f"{key}={value}\n" for key, value in ANSIBLE_SETTINGS.items())
     task = "- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}\n"
     tree(
@@ -145,7 +145,7 @@ def test_fix_writes_no_alert_without_data_for_an_ansible_role(tree: Tree, lag_ta
         }
     )
 
-    run(["fix", "--select", "monitoring", "--write"])
+    cli("fix", "--select", "monitoring", "--write")
 
     rules = Path("alerts.yml").read_text()
     assert ("kafka_topic_partition_leader" in rules) == bool(lag_target)
@@ -187,7 +187,6 @@ def test_monitors_must_select_a_controller_pool(
     ],
     ids=["compose", "compose without agents", "machines", "strimzi"],
 )
-def test_fix_leaves_a_working_alert(tree: Tree, files: dict[str, str]) -> None:
-    tree(files)
-    run(["fix", "--select", "monitoring", "--write"])
+def test_fix_leaves_a_working_alert(cli: Cli, files: dict[str, str]) -> None:
+    cli("fix", "--select", "monitoring", "--write", files=files)
     assert monitoring() == "met"

@@ -1,4 +1,4 @@
-"""TLS: whether a listener has it, what it accepts, what it lacks."""
+"""TLS checks of listeners: protocols, ciphers, client certificates, stores and host names."""
 
 from __future__ import annotations
 
@@ -16,12 +16,17 @@ from kafkalint.model.facts.listeners.resolution import listeners
 load()
 
 
-def tls(name: str = "SSL", **settings: str) -> Listener:
-    """The only listener of a broker in ZooKeeper mode."""
-    return only(kafka(zookeeper__connect="zk:2181", listeners=f"{name}://:9093", **settings))
+def listener_with(name: str = "SSL", **settings: str) -> Listener:
+    """Return the only listener of a ZooKeeper-mode broker with these settings."""
+    node = kafka(zookeeper__connect="zk:2181", listeners=f"{name}://:9093", **settings)
+    return only_listener(node)
 
 
-def only(node: Node) -> Listener:
+def check_stores(**settings: str) -> CheckResult:
+    return tls_stores(listener_with(**settings))
+
+
+def only_listener(node: Node) -> Listener:
     cluster(node)
     (found,) = listeners(node)
     return found
@@ -32,11 +37,11 @@ def only(node: Node) -> Listener:
     [("PLAINTEXT", False), ("SSL", True), ("SASL_PLAINTEXT", False), ("SASL_SSL", True)],
 )
 def test_two_of_four_protocols_have_tls(protocol: str, encrypted: bool) -> None:
-    assert uses_tls(tls(protocol)).data is encrypted
+    assert uses_tls(listener_with(protocol)).data is encrypted
 
 
 def test_invalid_protocol_is_unknown() -> None:
-    value = uses_tls(tls("A", listener__security__protocol__map="A:TLS"))
+    value = uses_tls(listener_with("A", listener__security__protocol__map="A:TLS"))
     assert str(value.reason) == "TLS is not a security protocol"
 
 
@@ -53,7 +58,7 @@ def test_invalid_protocol_is_unknown() -> None:
     ],
 )
 def test_versions_and_ciphers(settings: dict[str, str], weak: tuple[str, ...]) -> None:
-    assert weak_tls(tls(**settings)).data == weak
+    assert weak_tls(listener_with(**settings)).data == weak
 
 
 @pytest.mark.parametrize(
@@ -67,24 +72,27 @@ def test_versions_and_ciphers(settings: dict[str, str], weak: tuple[str, ...]) -
     ],
 )
 def test_ciphers_that_are_broken(suite: str) -> None:
-    assert weak_tls(tls(ssl__cipher__suites=f"TLS_AES_256_GCM_SHA384,{suite}")).data == (suite,)
+    listener = listener_with(ssl__cipher__suites=f"TLS_AES_256_GCM_SHA384,{suite}")
+    assert weak_tls(listener).data == (suite,)
 
 
 @pytest.mark.parametrize(("version", "weak"), [("2.4", True), ("2.5", False), ("4.1", False)])
 def test_default_tls_settings_follow_kafka(version: str, weak: bool) -> None:
     node = kafka(version=version, zookeeper__connect="zk:2181", listeners="SSL://:9093")
-    assert bool(weak_tls(only(node)).data) is weak
+    assert bool(weak_tls(only_listener(node)).data) is weak
 
 
 def test_a_listeners_own_list_wins() -> None:
     own = {"listener.name.ssl.ssl.enabled.protocols": "TLSv1.3", "ssl.enabled.protocols": "TLSv1"}
-    assert weak_tls(tls(**own)).data == ()
+    assert weak_tls(listener_with(**own)).data == ()
 
 
 def test_weak_version_is_reported_with_unknown_ciphers() -> None:
-    found = weak_tls(tls(ssl__enabled__protocols="TLSv1", ssl__cipher__suites="${SUITES}"))
+    found = weak_tls(
+        listener_with(ssl__enabled__protocols="TLSv1", ssl__cipher__suites="${SUITES}")
+    )
     assert found.data == ("TLSv1",)
-    assert weak_tls(tls(ssl__cipher__suites="${SUITES}")).is_unknown
+    assert weak_tls(listener_with(ssl__cipher__suites="${SUITES}")).is_unknown
 
 
 @pytest.mark.parametrize(
@@ -102,36 +110,36 @@ def test_weak_version_is_reported_with_unknown_ciphers() -> None:
 def test_detects_required_client_certificates(
     name: str, settings: dict[str, str], wanted: str
 ) -> None:
-    assert client_auth(tls(name, **settings)).data == wanted
+    assert client_auth(listener_with(name, **settings)).data == wanted
 
 
 def test_a_server_needs_a_keystore() -> None:
-    assert tls_stores(tls()).codes == ["keystore-missing"]
+    assert check_stores().codes == ["keystore-missing"]
     store = {"ssl.keystore.location": "/k.p12"}
-    assert tls_stores(tls(**store, ssl__keystore__password="secret")) == CheckResult()
+    assert check_stores(**store, ssl__keystore__password="secret") == CheckResult()
     missing = ["keystore-password-missing"]
-    assert tls_stores(tls(**store, ssl__key__password="secret")).codes == missing
-    assert tls_stores(tls(**store)) == CheckResult()  # its installation gives it all passwords
+    assert check_stores(**store, ssl__key__password="secret").codes == missing
+    assert check_stores(**store) == CheckResult()  # Passwords may be added at installation.
     other = ["store-type-wrong"]
-    assert tls_stores(tls(**store, ssl__keystore__type="PEM")).codes == other
+    assert check_stores(**store, ssl__keystore__type="PEM").codes == other
     pem = {"ssl.keystore.location": "/k.pem", "ssl.keystore.type": "PEM"}
-    assert tls_stores(tls(**pem)) == CheckResult()
-    assert tls_stores(tls(ssl__keystore__location="${STORE}")).unknown
-    assert tls_stores(tls(ssl__keystore__key="${file:/k:key}")) == CheckResult()
-    assert tls_stores(tls(ssl__engine__factory__class="com.example.Own")) == CheckResult()
+    assert check_stores(**pem) == CheckResult()
+    assert check_stores(ssl__keystore__location="${STORE}").unknown
+    assert check_stores(ssl__keystore__key="${file:/k:key}") == CheckResult()
+    assert check_stores(ssl__engine__factory__class="com.example.Own") == CheckResult()
 
 
 def test_required_certificates_need_a_truststore() -> None:
-    asking = {
+    mutual_tls = {
         "ssl.keystore.location": "/k.p12",
         "ssl.keystore.password": "secret",
         "ssl.client.auth": "required",
     }
-    assert tls_stores(tls(**asking, ssl__truststore__location="/t.p12")) == CheckResult()
-    assert str(tls_stores(tls(**asking)).unknown.reason) == "Java's options may name a truststore"
+    assert check_stores(**mutual_tls, ssl__truststore__location="/t.p12") == CheckResult()
+    assert str(check_stores(**mutual_tls).unknown.reason) == "Java's options may name a truststore"
 
 
-def contained(*mounts: Mount, built: bool = False, command: str = "", **variables: str) -> Node:
+def in_container(*mounts: Mount, built: bool = False, command: str = "", **variables: str) -> Node:
     plain = kafka(
         zookeeper__connect="zk:2181",
         listeners="SSL://:9093",
@@ -140,7 +148,7 @@ def contained(*mounts: Mount, built: bool = False, command: str = "", **variable
     )
     image = Image(known("wurstmeister/kafka", HERE), "wurstmeister/kafka", absent(HERE))
     image = Image(image.reference, image.repository, image.tag, family="wurstmeister-kafka")
-    held = Container(
+    container = Container(
         "kafka",
         image,
         is_built=built,
@@ -148,30 +156,30 @@ def contained(*mounts: Mount, built: bool = False, command: str = "", **variable
         variables=tuple(Variable(name, Value(text)) for name, text in variables.items()),
         command=known(command, HERE) if command else absent(HERE),
     )
-    return Node(plain.name, plain.anchor, settings=plain.settings, container=held)
+    return Node(plain.name, plain.anchor, settings=plain.settings, container=container)
 
 
 LOCATION = {"KAFKA_SSL_KEYSTORE_LOCATION": "/pki/k.p12"}
 
 
 def test_a_published_image_has_no_keystore_of_yours() -> None:
-    gap = tls_stores(only(contained(**LOCATION)))
+    gap = tls_stores(only_listener(in_container(**LOCATION)))
     assert gap.codes == ["keystore-not-mounted"]
 
 
 @pytest.mark.parametrize(
     "node",
     [
-        contained(mount("bind", "./pki", "/pki"), **LOCATION),
-        contained(mount("volume", "certs", "/pki/"), **LOCATION),
-        contained(mount("secret", "k", "/pki/k.p12"), **LOCATION),
-        contained(built=True, **LOCATION),
-        contained(command="sh -c ./make-certificates", **LOCATION),
-        contained(RACK_COMMAND="curl https://pki/k -o /pki/k.p12", **LOCATION),
+        in_container(mount("bind", "./pki", "/pki"), **LOCATION),
+        in_container(mount("volume", "certs", "/pki/"), **LOCATION),
+        in_container(mount("secret", "k", "/pki/k.p12"), **LOCATION),
+        in_container(built=True, **LOCATION),
+        in_container(command="sh -c ./make-certificates", **LOCATION),
+        in_container(RACK_COMMAND="curl https://pki/k -o /pki/k.p12", **LOCATION),
     ],
 )
 def test_a_keystore_may_come_with_a_mount_a_build_or_a_command(node: Node) -> None:
-    assert tls_stores(only(node)) == CheckResult()
+    assert tls_stores(only_listener(node)) == CheckResult()
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""What images make of variables, and what they do not make of them."""
+"""How Kafka images map environment variables to settings, and which variables they ignore."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ WURSTMEISTER = "wurstmeister/kafka"
 
 
 def kafka(repository: str, version: str = "3.7", **variables: str) -> Node:
-    """A node as an image makes it of its variables."""
+    """Return a node with the settings that the image derives from these environment variables."""
     family = images.recognise(repository)
     assert family is not None
     environment = {name: written(text, line) for line, (name, text) in enumerate(variables.items())}
@@ -53,13 +53,13 @@ def kafka(repository: str, version: str = "3.7", **variables: str) -> Node:
     return node
 
 
-def only(repository: str, name: str, text: str = "2", **others: str) -> EnvironmentVariable:
+def variable_in(repository: str, name: str, text: str = "2", **others: str) -> EnvironmentVariable:
     node = kafka(repository, **{**others, name: text})
-    return next(each for each in environment_variables(node) if each.name == name)
+    return next(variable for variable in environment_variables(node) if variable.name == name)
 
 
 @pytest.mark.parametrize(
-    ("repository", "name", "right"),
+    ("repository", "name", "correct"),
     [
         (BITNAMI, "KAFKA_MIN_INSYNC_REPLICAS", "KAFKA_CFG_MIN_INSYNC_REPLICAS"),
         (BITNAMI, "KAFKA_SUPER_USERS", "KAFKA_CFG_SUPER_USERS"),
@@ -70,13 +70,13 @@ def only(repository: str, name: str, text: str = "2", **others: str) -> Environm
     ],
 )
 def test_ineffective_variable_suggests_its_replacement(
-    repository: str, name: str, right: str
+    repository: str, name: str, correct: str
 ) -> None:
-    variable = only(repository, name)
+    variable = variable_in(repository, name)
     assert looks_like_setting(variable)
     assert variable_mapping(variable).problems
     assert variable_mapping(variable).problems[0].origins == variable.value.origins
-    assert correct_name(variable) == right
+    assert correct_name(variable) == correct
 
 
 @pytest.mark.parametrize(
@@ -94,13 +94,13 @@ def test_ineffective_variable_suggests_its_replacement(
         ("example/kafka", "KAFKA_CFG_NUM_PARTITIONS"),
     ],
 )
-def test_variables_that_are_all_right_or_not_ours_to_judge(repository: str, name: str) -> None:
-    variable = only(repository, name)
+def test_valid_and_unrelated_variables_are_not_reported(repository: str, name: str) -> None:
+    variable = variable_in(repository, name)
     assert not looks_like_setting(variable) or variable_mapping(variable) == CheckResult()
 
 
 @pytest.mark.parametrize(
-    ("listener", "name", "right"),
+    ("listener", "name", "correct"),
     [
         (
             "SASL_SSL",
@@ -124,8 +124,8 @@ def test_variables_that_are_all_right_or_not_ours_to_judge(repository: str, name
         ),
     ],
 )
-def test_underscores_and_dashes_are_escaped(listener: str, name: str, right: str) -> None:
-    variable = only(
+def test_underscores_and_dashes_are_escaped(listener: str, name: str, correct: str) -> None:
+    variable = variable_in(
         CP,
         name,
         "x",
@@ -133,26 +133,26 @@ def test_underscores_and_dashes_are_escaped(listener: str, name: str, right: str
         KAFKA_ZOOKEEPER_CONNECT="zk:2181",
     )
     assert variable_mapping(variable).codes == ["wrong-key"]
-    assert correct_name(variable) == right
+    assert correct_name(variable) == correct
 
 
 def test_a_listener_may_be_called_like_the_first_part_of_a_key() -> None:
     listeners = "SASL://kafka:9092,SASL_SSL://kafka:9093"
     name = "KAFKA_LISTENER_NAME_SASL_SSL_CLIENT_AUTH"
-    variable = only(CP, name, "required", KAFKA_ADVERTISED_LISTENERS=listeners)
+    variable = variable_in(CP, name, "required", KAFKA_ADVERTISED_LISTENERS=listeners)
     assert variable_mapping(variable) == CheckResult()
 
 
 def test_no_variable_of_bitnamis_can_hold_a_dash() -> None:
     name = "KAFKA_CFG_LISTENER_NAME_CLIENTS_SCRAM_SHA_512_SASL_JAAS_CONFIG"
-    variable = only(BITNAMI, name, "x", KAFKA_CFG_LISTENERS="CLIENTS://:9092")
+    variable = variable_in(BITNAMI, name, "x", KAFKA_CFG_LISTENERS="CLIENTS://:9092")
     assert variable_mapping(variable).problems
     assert correct_name(variable) == ""
 
 
 @pytest.mark.parametrize(("text", "harmless"), [("1", True), ("2", False), ("${N}", False)])
 def test_discarded_value_may_equal_the_effective_value(text: str, harmless: bool) -> None:
-    assert is_harmless(only(BITNAMI, "KAFKA_MIN_INSYNC_REPLICAS", text)) is harmless
+    assert is_harmless(variable_in(BITNAMI, "KAFKA_MIN_INSYNC_REPLICAS", text)) is harmless
 
 
 def test_unknown_version_accepts_keys_of_any_supported_version() -> None:
@@ -161,13 +161,13 @@ def test_unknown_version_accepts_keys_of_any_supported_version() -> None:
     assert variable_mapping(variable).problems
 
 
-def beside_a_file(file: dict[str, str], **variables: str) -> list[CheckResult]:
-    """Variables beside a mounted server.properties with these lines."""
+def check_with_mounted_file(file: dict[str, str], **variables: str) -> list[CheckResult]:
+    """Check each variable of a Bitnami broker that mounts `file` as its server.properties."""
     node = kafka(BITNAMI, **variables)
     assert node.container is not None
-    place = mount("bind", "./server.properties", "/bitnami/kafka/config/server.properties")
+    file_mount = mount("bind", "./server.properties", "/bitnami/kafka/config/server.properties")
     container = Container(
-        "kafka", node.container.image, variables=node.container.variables, mounts=(place,)
+        "kafka", node.container.image, variables=node.container.variables, mounts=(file_mount,)
     )
     other = Node(
         "kafka",
@@ -179,12 +179,14 @@ def beside_a_file(file: dict[str, str], **variables: str) -> list[CheckResult]:
     )
     cluster(other)
     return [
-        variable_mapping(each) for each in environment_variables(other) if looks_like_setting(each)
+        variable_mapping(variable)
+        for variable in environment_variables(other)
+        if looks_like_setting(variable)
     ]
 
 
 def test_mounted_file_overrides_conflicting_variables() -> None:
-    found = beside_a_file(
+    found = check_with_mounted_file(
         {"num.partitions": "3"},
         KAFKA_CFG_NUM_PARTITIONS="3",
         KAFKA_CFG_MIN_INSYNC_REPLICAS="2",
@@ -195,7 +197,7 @@ def test_mounted_file_overrides_conflicting_variables() -> None:
 
 
 def test_incomparable_values_are_unknown() -> None:
-    (found,) = beside_a_file({"num.partitions": "3"}, KAFKA_CFG_NUM_PARTITIONS="3")
+    (found,) = check_with_mounted_file({"num.partitions": "3"}, KAFKA_CFG_NUM_PARTITIONS="3")
     assert found == CheckResult()
     node = kafka(BITNAMI, KAFKA_CFG_NUM_PARTITIONS="3")
     (variable,) = environment_variables(node)

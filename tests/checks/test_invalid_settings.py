@@ -1,4 +1,4 @@
-"""Settings that Kafka does not simply take, and what is said of each."""
+"""Checks of broker settings with invalid values, or with unknown, removed or deprecated keys."""
 
 from __future__ import annotations
 
@@ -30,18 +30,18 @@ from kafkalint.model.facts.nodes import possible_versions
 
 def node(version: str = "4.1", incomplete_reason: Reason = NO_REASON, **settings: str) -> Node:
     roles = {} if "zookeeper__connect" in settings else {"process__roles": "broker"}
-    made = kafka("kafka", version, incomplete_reason, **roles, **settings)
-    cluster(made)
-    return made
+    broker = kafka("kafka", version, incomplete_reason, **roles, **settings)
+    cluster(broker)
+    return broker
 
 
 def setting(
     version: str = "4.1", incomplete_reason: Reason = NO_REASON, **settings: str
 ) -> Setting:
-    """The first of `settings`, on a node that has them all."""
-    made = node(version, incomplete_reason, **settings)
+    """Build a node with all of `settings`, and return the `Setting` for the first one."""
+    broker = node(version, incomplete_reason, **settings)
     key = next(iter(settings)).replace("__", ".")
-    return Setting(key, made.settings[key].origins[0], node=made, value=made.settings[key])
+    return Setting(key, broker.settings[key].origins[0], node=broker, value=broker.settings[key])
 
 
 class TestSettingSelection:
@@ -50,7 +50,7 @@ class TestSettingSelection:
         assert invalid_settings(node(**plain)) == ()
 
     def test_invalid_unknown_and_obsolete_settings_are_selected(self) -> None:
-        odd = {
+        invalid = {
             "num__partitions": "three",
             "min__insync__replica": "2",
             "log__message__format__version": "2.8",
@@ -59,7 +59,7 @@ class TestSettingSelection:
             "confluent__license": "x",
             "log__retention__ms": "0",
         }
-        found = [one.key for one in invalid_settings(node(**odd))]
+        found = [one.key for one in invalid_settings(node(**invalid))]
         assert found == [
             "num.partitions",
             "min.insync.replica",
@@ -70,18 +70,18 @@ class TestSettingSelection:
         ]
 
     def test_image_generated_settings_are_skipped(self) -> None:
-        made = node(num__partitions="three")
-        value = made.settings["num.partitions"]
-        made.settings["num.partitions"] = Value("three", value.origins, Provenance.IMAGE)
-        assert invalid_settings(made) == ()
+        broker = node(num__partitions="three")
+        value = broker.settings["num.partitions"]
+        broker.settings["num.partitions"] = Value("three", value.origins, Provenance.IMAGE)
+        assert invalid_settings(broker) == ()
 
     def test_undisclosed_platform_settings_are_not_explicit(self) -> None:
-        made = node()
-        made.settings["num.partitions"] = unknown(verbatim("nobody documents it"), made.anchor)
+        broker = node()
+        broker.settings["num.partitions"] = unknown(verbatim("nobody documents it"), broker.anchor)
         reason = phrase("default.by-zones", platform="MSK", key="min.insync.replicas")
         zones = Origin("main.tf", Span(7, 1, 7, 9))
-        made.settings["min.insync.replicas"] = unknown(reason, zones)
-        assert invalid_settings(made) == ()
+        broker.settings["min.insync.replicas"] = unknown(reason, zones)
+        assert invalid_settings(broker) == ()
 
 
 class TestVersions:
@@ -98,11 +98,11 @@ class TestVersions:
 
 class TestKeysThatTheVersionDoesNotHave:
     def test_removed_key_is_reported_with_its_replacement(self) -> None:
-        gone = setting(log__message__timestamp__difference__max__ms="1")
-        assert missing_in_version(gone).codes == ["replaced"]
-        assert missing_in_version(gone).problems[0].values["version"] == "4.0"
-        assert successor(gone).startswith("log.message.timestamp.before.max.ms and")
-        assert not is_harmless_leftover(gone)
+        removed = setting(log__message__timestamp__difference__max__ms="1")
+        assert missing_in_version(removed).codes == ["replaced"]
+        assert missing_in_version(removed).problems[0].values["version"] == "4.0"
+        assert successor(removed).startswith("log.message.timestamp.before.max.ms and")
+        assert not is_harmless_leftover(removed)
 
     def test_removed_key_with_replacement_set(self) -> None:
         old = setting(
@@ -150,8 +150,8 @@ class TestDeprecatedKeys:
         assert deprecated_key(setting("4.1", log__message__format__version="3.0")) == CheckResult()
 
     def test_deprecated_key_with_unknown_version(self) -> None:
-        said = deprecated_key(setting("", advertised__host__name="k1"))
-        assert (said.problems[0].values["since"], said.problems[0].values["removed"]) == (
+        result = deprecated_key(setting("", advertised__host__name="k1"))
+        assert (result.problems[0].values["since"], result.problems[0].values["removed"]) == (
             "0.10",
             "3.0",
         )
@@ -160,10 +160,10 @@ class TestDeprecatedKeys:
 
 class TestUnknownKeys:
     def test_misspelt_key_suggests_the_intended_key(self) -> None:
-        slip = setting(min__insync__replica="2")
-        assert is_unknown_key(slip)
-        assert may_be_read_elsewhere(slip).data is False
-        assert unknown_key(slip).problems[0].values == {"intended": ["min.insync.replicas"]}
+        misspelt = setting(min__insync__replica="2")
+        assert is_unknown_key(misspelt)
+        assert may_be_read_elsewhere(misspelt).data is False
+        assert unknown_key(misspelt).problems[0].values == {"intended": ["min.insync.replicas"]}
 
     def test_misspelt_removed_key_suggests_its_replacement(self) -> None:
         assert nearest_key(setting("4.1", advertised__hostname="k1")) == "advertised.listeners"
@@ -181,8 +181,8 @@ class TestUnknownKeys:
         assert not is_unknown_key(setting(**{key: "x"}))
 
     def test_a_plug_in_may_read_it(self) -> None:
-        house = setting(house__rules="x", authorizer__class__name="com.example.Authorizer")
-        assert str(may_be_read_elsewhere(house).reason) == (
+        custom = setting(house__rules="x", authorizer__class__name="com.example.Authorizer")
+        assert str(may_be_read_elsewhere(custom).reason) == (
             "the plug-in com.example.Authorizer (authorizer.class.name) may read this setting"
         )
         own = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
@@ -199,14 +199,14 @@ class TestUnknownKeys:
 
 class TestValues:
     def test_reports_values_that_kafka_rejects(self) -> None:
-        odd = setting(min__insync__replicas="2 # of three")
-        assert invalid_value(odd).codes == ["trailing-comment"]
-        assert invalid_value(odd).problems[0].values["intended"] == "2"
+        invalid = setting(min__insync__replicas="2 # of three")
+        assert invalid_value(invalid).codes == ["trailing-comment"]
+        assert invalid_value(invalid).problems[0].values["intended"] == "2"
 
     def test_secrets_are_not_shown(self) -> None:
-        odd = setting(offsets__topic__segment__bytes="mN4wq")
-        hidden = Value("mN4wq", odd.value.origins, sensitive=True)
-        secret = Setting(odd.key, odd.anchor, node=odd.node, value=hidden)
+        invalid = setting(offsets__topic__segment__bytes="mN4wq")
+        hidden = Value("mN4wq", invalid.value.origins, sensitive=True)
+        secret = Setting(invalid.key, invalid.anchor, node=invalid.node, value=hidden)
         assert "mN4wq" not in show([*invalid_value(secret).problems[0].values.values()])
         assert invalid_value(secret).problems[0].values["intended"] == ""
 
@@ -241,8 +241,8 @@ class TestValues:
 
 class TestValuesTogether:
     def test_conflict_with_a_default_is_reported(self) -> None:
-        odd = setting(replica__fetch__wait__max__ms="40000")
-        assert invalid_value(odd).problems[0].values["expected"] == (
+        invalid = setting(replica__fetch__wait__max__ms="40000")
+        assert invalid_value(invalid).problems[0].values["expected"] == (
             "replica.socket.timeout.ms=30000",
         )
 

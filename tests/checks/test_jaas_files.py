@@ -6,8 +6,7 @@ from pathlib import Path
 
 import pytest
 from directories import commit, write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
 
 COMPOSE = """
 services:
@@ -47,11 +46,10 @@ JAAS = 'KafkaServer { a.PlainLoginModule required username="broker" password="%s
 pytestmark = pytest.mark.usefixtures("tree")
 
 
-def findings_of(files: dict[str, str]) -> list[str]:
+def reported_rules(files: dict[str, str]) -> list[str]:
     write(Path(), files)
     commit()
-    rules = ("secret-in-plaintext", "default-credentials")
-    report = audit_paths(["."], Options(environment="production", select=rules))
+    report = audit_files(select=("secret-in-plaintext", "default-credentials"))
     return [finding.rule.id for finding in report.findings]
 
 
@@ -69,7 +67,7 @@ def test_ignored_file_is_reported_only_if_guessable(
     password: str, ignored: str, expected: list[str]
 ) -> None:
     files = {"compose.yml": COMPOSE, "jaas.conf": JAAS % password, ".gitignore": ignored}
-    assert findings_of(files) == expected
+    assert reported_rules(files) == expected
 
 
 @pytest.mark.parametrize(
@@ -82,4 +80,4 @@ def test_only_a_literal_in_a_template_is_reported(password: str, expected: list[
         "kafka/values.yaml": "password: Yz3d8fKq\n",
         "kafka/templates/kafka.yaml": f"{TEMPLATE}    {JAAS % password}\n",
     }
-    assert findings_of(files) == expected
+    assert reported_rules(files) == expected

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 Files = Mapping[str, str]
-Outcome = Callable[[Files], str]
-
 JMX = "-Dcom.sun.management.jmxremote"
 NO_PASSWORD = f"{JMX}.authenticate=false"
 BROKER = "broker.id=1\nlog.dirs=/srv/kafka\nzookeeper.connect=zk1:2181\n"
@@ -24,17 +22,13 @@ def unit(*lines: str, command: str = START) -> str:
     return "\n".join(["[Service]", *lines, f"ExecStart={command}\n"])
 
 
-@pytest.fixture
-def outcome(tree: Callable[[Files], Path]) -> Outcome:
-    def audit(files: Files) -> str:
-        tree(files)
-        report = audit_paths(["."], Options(environment="production", select=("jmx-remote-open",)))
-        assert report.clusters
-        if report.findings:
-            return report.findings[0].severity.name.lower()
-        return "unknown" if report.undecided else "closed"
-
-    return audit
+def jmx_outcome(files: Files) -> str:
+    """Return the severity of the `jmx-remote-open` finding, or else "unknown" or "closed"."""
+    report = audit_files(files, select=("jmx-remote-open",))
+    assert report.clusters
+    if report.findings:
+        return report.findings[0].severity.name.lower()
+    return "unknown" if report.undecided else "closed"
 
 
 def on_machine(variables: Files) -> Files:
@@ -70,12 +64,12 @@ def in_container(variables: Files) -> Files:
     ],
 )
 def test_options_decide_whether_the_port_is_open(
-    outcome: Outcome, platform: Callable[[Files], Files], variables: Files, expected: str
+    platform: Callable[[Files], Files], variables: Files, expected: str
 ) -> None:
-    assert outcome(platform({"JMX_PORT": "9010", **variables})) == expected
+    assert jmx_outcome(platform({"JMX_PORT": "9010", **variables})) == expected
 
 
-LOADS = "EnvironmentFile=-/etc/kafka/broker.vars"
+ENVIRONMENT_FILE = "EnvironmentFile=-/etc/kafka/broker.vars"
 
 
 @pytest.mark.parametrize(
@@ -86,9 +80,9 @@ LOADS = "EnvironmentFile=-/etc/kafka/broker.vars"
         ({"kafka.service": unit(PORT, "Environment=")}, "closed"),
         ({"kafka.service": unit(command=f"/bin/sh -c 'JMX_PORT=9010 {START}'")}, "high"),
         ({"mq.service": unit(), "mq.service.d/jmx.conf": f"[Service]\n{PORT}\n"}, "high"),
-        ({"kafka.service": unit(LOADS), "broker.vars": 'JMX_PORT="9010"\n'}, "high"),
-        ({"kafka.service": unit(LOADS, PORT), "broker.vars": "JMX_PORT=\n"}, "closed"),
-        ({"kafka.service": unit(LOADS, PORT)}, "unknown"),
+        ({"kafka.service": unit(ENVIRONMENT_FILE), "broker.vars": 'JMX_PORT="9010"\n'}, "high"),
+        ({"kafka.service": unit(ENVIRONMENT_FILE, PORT), "broker.vars": "JMX_PORT=\n"}, "closed"),
+        ({"kafka.service": unit(ENVIRONMENT_FILE, PORT)}, "unknown"),
         ({"kafka.service": unit(), "kafka.env": "JMX_PORT=9010\n"}, "closed"),
         ({"kafka-env.sh": "PORT=9010\nexport JMX_PORT=$PORT # for the agent\n"}, "high"),
         ({"confluent-server.service.d/jmx.conf": f"[Service]\n{PORT}\n"}, "high"),
@@ -97,19 +91,15 @@ LOADS = "EnvironmentFile=-/etc/kafka/broker.vars"
         ({"a.service": unit(), "b.service": unit(PORT, command="kafka-server-start b")}, "closed"),
     ],
 )
-def test_only_the_environment_of_the_brokers_service_counts(
-    outcome: Outcome, files: Files, expected: str
-) -> None:
-    assert outcome({"server.properties": BROKER, **files}) == expected
+def test_only_the_environment_of_the_brokers_service_counts(files: Files, expected: str) -> None:
+    assert jmx_outcome({"server.properties": BROKER, **files}) == expected
 
 
 @pytest.mark.parametrize(
     ("enabled", "expected"),
     [("true", "high"), ("false", "closed"), ("'{{ ansible_local.jmx }}'", "unknown")],
 )
-def test_ansible_renders_the_environment_for_each_host(
-    outcome: Outcome, enabled: str, expected: str
-) -> None:
+def test_ansible_renders_the_environment_for_each_host(enabled: str, expected: str) -> None:
     files = {
         "hosts.ini": "[kafka]\nmq1\n",
         "host_vars/mq1.yml": f"jmx_enabled: {enabled}\n",
@@ -121,21 +111,21 @@ def test_ansible_renders_the_environment_for_each_host(
             "- template: {src: environment.j2, dest: /etc/kafka/broker.vars}\n"
         ),
         "roles/kafka/templates/server.properties.j2": BROKER,
-        "roles/kafka/templates/unit.j2": unit(LOADS),
+        "roles/kafka/templates/unit.j2": unit(ENVIRONMENT_FILE),
         "roles/kafka/templates/environment.j2": (
             "{% if jmx_enabled %}\nJMX_PORT={{ jmx_port }}\n{% endif %}\n"
             f'KAFKA_JMX_OPTS="{NO_PASSWORD} -Djava.rmi.server.hostname={{{{ ansible_fqdn }}}}"\n'
         ),
     }
 
-    assert outcome(files) == expected
+    assert jmx_outcome(files) == expected
 
 
-def test_cp_ansible_passes_its_environment_overrides(outcome: Outcome) -> None:
+def test_cp_ansible_passes_its_environment_overrides() -> None:
     inventory = (
         "kafka_controller:\n  hosts:\n    mq0:\n"
         "kafka_broker:\n  hosts:\n    mq1:\n"
         "  vars:\n    kafka_broker_service_environment_overrides: {JMX_PORT: 9010}\n"
     )
 
-    assert outcome({"hosts.yml": inventory}) == "high"
+    assert jmx_outcome({"hosts.yml": inventory}) == "high"

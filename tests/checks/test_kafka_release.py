@@ -1,20 +1,20 @@
-"""A cluster gets one finding about its Kafka release."""
+"""A cluster gets one finding about its Kafka release, for the most serious known problem."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 import yaml
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Finding
 from kafkalint.fixes.changes import changes
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 RULES = ("kafka-version-unsupported", "kafka-version-vulnerable")
 
 
-def finding(directory: Path, images: list[str], bind: str, is_tiered: bool = False) -> Finding:
+def release_finding(images: list[str], bind: str, is_tiered: bool = False) -> Finding:
     services = {
         f"kafka-{number}": {
             "image": image,
@@ -30,9 +30,9 @@ def finding(directory: Path, images: list[str], bind: str, is_tiered: bool = Fal
         }
         for number, image in enumerate(images, 1)
     }
-    (directory / "compose.yml").write_text(yaml.safe_dump({"services": services}))
-    (only,) = audit_paths([str(directory)], Options(select=RULES)).findings
-    return only
+    files = {"compose.yml": yaml.safe_dump({"services": services})}
+    (finding,) = audit_files(files, select=RULES).findings
+    return finding
 
 
 @pytest.mark.slow
@@ -51,12 +51,12 @@ def finding(directory: Path, images: list[str], bind: str, is_tiered: bool = Fal
     ],
 )
 def test_most_serious_problem_is_reported_with_the_nearest_fix(
-    tmp_path: Path, release: str, bind: str, is_tiered: bool, code: str, severity: str, target: str
+    release: str, bind: str, is_tiered: bool, code: str, severity: str, target: str
 ) -> None:
-    found = finding(tmp_path, [f"apache/kafka:{release}"] * 3, bind, is_tiered)
-    assert (found.code, found.severity.word) == (code, severity)
-    assert found.fix.startswith(f"Upgrade to Kafka {target}. ")
-    assert len(found.locations) == 3
+    finding = release_finding([f"apache/kafka:{release}"] * 3, bind, is_tiered)
+    assert (finding.code, finding.severity.word) == (code, severity)
+    assert finding.fix.startswith(f"Upgrade to Kafka {target}. ")
+    assert len(finding.locations) == 3
 
 
 @pytest.mark.parametrize(
@@ -67,23 +67,23 @@ def test_most_serious_problem_is_reported_with_the_nearest_fix(
         ("confluentinc/cp-kafka:7.2.0", []),
     ],
 )
-def test_edit_upgrades_all_nodes(tmp_path: Path, image: str, upgraded: list[str]) -> None:
-    found = finding(tmp_path, [image] * 3, "127.0.0.1")
-    assert [change.new for change in changes(found)] == upgraded * 3
+def test_edit_upgrades_all_nodes(image: str, upgraded: list[str]) -> None:
+    finding = release_finding([image] * 3, "127.0.0.1")
+    assert [change.new for change in changes(finding)] == upgraded * 3
 
 
-def test_exposed_vulnerability_is_not_reported_as_mere_end_of_support(tmp_path: Path) -> None:
-    found = finding(tmp_path, ["apache/kafka:3.9.1"] * 3, "0.0.0.0")
-    assert found.rule.id == "kafka-version-vulnerable"
+def test_exposed_vulnerability_is_not_reported_as_mere_end_of_support() -> None:
+    finding = release_finding(["apache/kafka:3.9.1"] * 3, "0.0.0.0")
+    assert finding.rule.id == "kafka-version-vulnerable"
 
 
-def test_mixed_releases_get_no_edit_that_could_downgrade_a_node(tmp_path: Path) -> None:
+def test_mixed_releases_get_no_edit_that_could_downgrade_a_node() -> None:
     images = [f"apache/kafka:{tag}" for tag in ("4.4.0", "4.0.0", "3.9.1")]
-    found = finding(tmp_path, images, "127.0.0.1")
-    assert found.message.startswith("Kafka 3.9.1 ")
-    assert changes(found) == ()
+    finding = release_finding(images, "127.0.0.1")
+    assert finding.message.startswith("Kafka 3.9.1 ")
+    assert changes(finding) == ()
 
 
-def test_power_loss_bug_does_not_hide_a_vulnerability_of_another_node(tmp_path: Path) -> None:
+def test_power_loss_bug_does_not_hide_a_vulnerability_of_another_node() -> None:
     images = [f"apache/kafka:{tag}" for tag in ("4.2.2", "4.2.2", "4.3.1")]
-    assert finding(tmp_path, images, "127.0.0.1").code == "vulnerable"
+    assert release_finding(images, "127.0.0.1").code == "vulnerable"

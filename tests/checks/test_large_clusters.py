@@ -1,4 +1,4 @@
-"""Facts that compare nodes with each other stay affordable where there are many."""
+"""Checks that compare nodes or listeners take linear, not quadratic, time on large clusters."""
 
 from __future__ import annotations
 
@@ -27,26 +27,26 @@ def test_ids_are_compared_with_equal_ones_alone(monkeypatch):
 
 
 def test_authorizers_are_looked_for_once(monkeypatch):
-    asked = []
+    calls = []
     authorizer = authorization.authorizer
 
     def recorded(node):
-        asked.append(node)
+        calls.append(node)
         return authorizer(node)
 
     monkeypatch.setattr(authorization, "authorizer", recorded)
     nodes = [kafka(node__id=str(number), process__roles="broker") for number in range(200)]
     cluster(*nodes)
     assert not any(authorization.authorizer_placement(node).problems for node in nodes)
-    assert len(asked) <= 3 * len(nodes)
+    assert len(calls) <= 3 * len(nodes)
 
 
 def test_listeners_are_not_compared_with_all_others(monkeypatch):
-    asked = []
+    calls = []
     is_controller_listener = resolution._is_controller_listener
 
     def recorded(node, name):
-        asked.append(name)
+        calls.append(name)
         return is_controller_listener(node, name)
 
     monkeypatch.setattr(resolution, "_is_controller_listener", recorded)
@@ -57,4 +57,4 @@ def test_listeners_are_not_compared_with_all_others(monkeypatch):
     )
     cluster(node)
     assert len(resolution.listeners(node)) == len(names)
-    assert len(asked) <= 3 * len(names)
+    assert len(calls) <= 3 * len(names)

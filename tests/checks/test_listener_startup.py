@@ -1,4 +1,4 @@
-"""What Kafka refuses about listeners when it starts."""
+"""Listener configurations with which Kafka fails to start."""
 
 from __future__ import annotations
 
@@ -130,22 +130,22 @@ def test_controller_names_are_checked_since_3_1() -> None:
 
 
 @pytest.mark.parametrize(
-    ("version", "refused"), [("3.2", True), ("3.8", True), ("3.9", False), ("4.1", False)]
+    ("version", "is_rejected"), [("3.2", True), ("3.8", True), ("3.9", False), ("4.1", False)]
 )
-def test_controllers_are_advertised_since_3_9(version: str, refused: bool) -> None:
+def test_controllers_are_advertised_since_3_9(version: str, is_rejected: bool) -> None:
     node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093", version=version)
     text = "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
     found = listener_config(with_setting(node, "advertised.listeners", text))
-    assert ("controller-listener-advertised" in found.codes) is refused
+    assert ("controller-listener-advertised" in found.codes) is is_rejected
 
 
 @pytest.mark.parametrize(
-    ("version", "refused"), [("3.1", True), ("3.3", True), ("3.8", True), ("3.9", False)]
+    ("version", "is_rejected"), [("3.1", True), ("3.3", True), ("3.8", True), ("3.9", False)]
 )
-def test_a_controller_alone_advertises_nothing_up_to_3_8(version: str, refused: bool) -> None:
+def test_a_controller_alone_advertises_nothing_up_to_3_8(version: str, is_rejected: bool) -> None:
     node = kraft("controller", "CONTROLLER://:9093", version=version)
     found = listener_config(with_setting(node, "advertised.listeners", "CONTROLLER://c:9093"))
-    assert ("controller-advertises" in found.codes) is refused
+    assert ("controller-advertises" in found.codes) is is_rejected
 
 
 def test_zookeeper_mode_refuses_controller_names_unless_it_migrates() -> None:
@@ -180,7 +180,7 @@ def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Nod
 
 
 @pytest.mark.parametrize(
-    ("family", "tag", "host", "refused"),
+    ("family", "tag", "host", "is_rejected"),
     [
         ("apache-kafka", "3.9.0", "0.0.0.0", True),
         ("cp-kafka", "7.9.0", "0.0.0.0", True),
@@ -190,9 +190,9 @@ def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Nod
         ("apache-kafka", "3.9.0", "", False),
     ],
 )
-def test_3_9_0_refuses_a_wildcard(family: str, tag: str, host: str, refused: bool) -> None:
+def test_3_9_0_refuses_a_wildcard(family: str, tag: str, host: str, is_rejected: bool) -> None:
     node = in_image(family, tag, f"PLAINTEXT://:9092,CONTROLLER://{host}:9093")
-    assert ("controller-binds-wildcard" in outcome(listener_config(node))) is refused
+    assert ("controller-binds-wildcard" in outcome(listener_config(node))) is is_rejected
 
 
 def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:

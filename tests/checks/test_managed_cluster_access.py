@@ -1,4 +1,4 @@
-"""Who gets to a managed cluster."""
+"""Access checks for MSK: IAM policies, cluster policies, security groups and SCRAM secrets."""
 
 from __future__ import annotations
 
@@ -40,18 +40,20 @@ class TestPolicies:
         )
 
     def test_every_topic_of_a_cluster_is_wide(self) -> None:
-        made = grant("kafka-cluster:ReadData", resources=(f"{TOPIC}*",))
-        assert wildcards(made).codes == ["broad-in-cluster"]
+        statement = grant("kafka-cluster:ReadData", resources=(f"{TOPIC}*",))
+        assert wildcards(statement).codes == ["broad-in-cluster"]
 
     def test_every_topic_of_every_cluster_is_wider(self) -> None:
-        made = grant("kafka-cluster:ReadData", resources=("arn:aws:kafka:eu-central-1:1:topic/*",))
-        assert wildcards(made).codes == ["broad-access"]
+        statement = grant(
+            "kafka-cluster:ReadData", resources=("arn:aws:kafka:eu-central-1:1:topic/*",)
+        )
+        assert wildcards(statement).codes == ["broad-access"]
 
     def test_unknown_resources_are_undecided(self) -> None:
-        made = Grant(
+        statement = Grant(
             "s", HERE, actions=known(("kafka-cluster:*",)), resources=unknown(verbatim("var.x"))
         )
-        assert wildcards(made).unknown
+        assert wildcards(statement).unknown
 
 
 class TestClusterPolicies:

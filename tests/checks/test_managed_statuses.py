@@ -1,14 +1,10 @@
-"""Settings of managed clusters that look as if they met a requirement or granted access."""
+"""MSK and Confluent Cloud settings that only appear to meet a requirement or to grant access."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 from checklists import checklists_of, statuses_of
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 IAM = "sasl { iam = true }"
 CERTIFICATES = 'tls { certificate_authority_arns = ["arn:aws:acm-pca:eu-west-1:1:ca/a"] }'
@@ -59,7 +55,7 @@ def test_anonymous_access_makes_certificates_optional(anonymous: str, status: st
     ],
 )
 def test_suffix_on_cluster_arn_matches_no_topic(
-    action: str, resource: str, matches_topics: bool
+    audit: Audit, action: str, resource: str, matches_topics: bool
 ) -> None:
     policy = f"""
 resource "aws_iam_policy" "writer" {{
@@ -69,16 +65,16 @@ resource "aws_iam_policy" "writer" {{
   ] }})
 }}
 """
-    write(Path(), {**msk(IAM), "policy.tf": policy})
-    options = Options(select=("msk-iam-permission-missing", "msk-iam-policy-wildcard"))
-    codes = [finding.code for finding in audit_paths(["."], options).findings]
+    files = {**msk(IAM), "policy.tf": policy}
+    rules = ("msk-iam-permission-missing", "msk-iam-policy-wildcard")
+    codes = [finding.code for finding in audit(files, select=rules).findings]
     if matches_topics:
         assert "resource-type-missing" not in codes
     else:
         assert codes == ["resource-type-missing"]
 
 
-def test_suffix_on_cluster_arn_is_found_in_cloudformation() -> None:
+def test_suffix_on_cluster_arn_is_found_in_cloudformation(audit: Audit) -> None:
     template = """
 Resources:
   Orders:
@@ -93,8 +89,7 @@ Resources:
             Action: [kafka-cluster:Connect, kafka-cluster:WriteData]
             Resource: [!Ref Orders, !Sub "${Orders}/topic/*"]
 """
-    write(Path(), {"template.yaml": template})
-    report = audit_paths(["."], Options(select=("msk-iam-permission-missing",)))
+    report = audit({"template.yaml": template}, select=("msk-iam-permission-missing",))
     assert [finding.item for finding in report.findings] == ["topic"]
 
 

@@ -1,13 +1,12 @@
-"""`env-var-not-mapped`, image by image: a wrong name is found, and the right one is told."""
+"""For each image, `env-var-not-mapped` reports ignored variables and suggests the right name."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from pathlib import Path
 
 import pytest
+from invocation import audit_files
 
-from kafkalint import audit
 from kafkalint.core.values import Value
 from kafkalint.engine.findings import Finding
 from kafkalint.knowledge import images
@@ -26,23 +25,21 @@ IMAGES = {
     "lensesio/fast-data-dev:3.6.1": "3.6",
 }
 RULE = "env-var-not-mapped"
-pytestmark = pytest.mark.parametrize("image", IMAGES)
+pytestmark = [pytest.mark.parametrize("image", IMAGES), pytest.mark.usefixtures("tree")]
 
 
-def findings(directory: Path, image: str, variables: Iterable[str]) -> dict[str, Finding]:
-    """What the rule says of a container with these variables, by the variable."""
+def findings_by_variable(image: str, variables: Iterable[str]) -> dict[str, Finding]:
+    """Audit a container with these variables, and return the findings by variable name."""
     lines = [f"services:\n  kafka:\n    image: {image}\n    environment:"]
-    written = sorted(set(variables))
-    lines += [f"      {name}: told" for name in written]
-    (directory / "compose.yml").write_text("\n".join(lines), encoding="utf-8")
-    options = audit.Options(select=(RULE,))
-    report = audit.audit_paths([str(directory / "compose.yml")], options)
-    assert report.clusters, "a broker was seen"
-    return {written[finding.locations[0].line - 5]: finding for finding in report.findings}
+    names = sorted(set(variables))
+    lines += [f"      {name}: value" for name in names]
+    report = audit_files({"compose.yml": "\n".join(lines)}, paths=["compose.yml"], select=(RULE,))
+    assert report.clusters
+    return {names[finding.locations[0].line - 5]: finding for finding in report.findings}
 
 
 def keys(image: str) -> list[str]:
-    """The settings that the image's Kafka has."""
+    """Return the keys of all broker settings in the image's Kafka version."""
     version = IMAGES[image]
     return [key for key in settings.keys("broker") if settings.definition(key, version)]
 
@@ -53,26 +50,26 @@ def correct_name(image: str, key: str) -> str:
     return naming.variable_of(family, key, Value(IMAGES[image]))
 
 
-def test_correct_variable_names_produce_no_findings(image: str, tmp_path: Path) -> None:
+def test_correct_variable_names_produce_no_findings(image: str) -> None:
     names = {correct_name(image, key) for key in keys(image)} - {""}
     assert len(names) > 200
-    assert findings(tmp_path, image, names) == {}
+    assert findings_by_variable(image, names) == {}
 
 
 @pytest.mark.slow
-def test_the_names_of_another_image_are_found(image: str, tmp_path: Path) -> None:
-    """KAFKA_CFG_ means something to bitnami's image alone, KAFKA_ without it to all others."""
-    of_bitnami = "bitnami" in image
-    prefix = "KAFKA_" if of_bitnami else "KAFKA_CFG_"
+def test_the_names_of_another_image_are_found(image: str) -> None:
+    """Bitnami's image maps variables with the prefix KAFKA_CFG_; the other images use KAFKA_."""
+    is_bitnami = "bitnami" in image
+    prefix = "KAFKA_" if is_bitnami else "KAFKA_CFG_"
     wrong: dict[str, str] = {}
     family = images.recognise(image.partition(":")[0])
     assert family is not None
     for key in keys(image):
         name = prefix + key.replace(".", "_").upper()
-        made = images.property_of(family, name, Value(IMAGES[image]))
-        if made != key and name not in family.own and correct_name(image, key):
+        mapped_key = images.property_of(family, name, Value(IMAGES[image]))
+        if mapped_key != key and name not in family.own and correct_name(image, key):
             wrong[name] = key
-    found = findings(tmp_path, image, wrong)
+    found = findings_by_variable(image, wrong)
     camel = {name for name, key in wrong.items() if key != key.lower()}
     assert found.keys() >= wrong.keys() - camel
     for name, finding in found.items():
@@ -80,9 +77,9 @@ def test_the_names_of_another_image_are_found(image: str, tmp_path: Path) -> Non
         assert f"{right}" in finding.fix, name
 
 
-def test_image_specific_variables_are_not_reported(image: str, tmp_path: Path) -> None:
+def test_image_specific_variables_are_not_reported(image: str) -> None:
     family = images.recognise(image.partition(":")[0])
     assert family is not None
     version = Value(IMAGES[image])
     older = {name for name in family.keys if images.property_of(family, name, version)}
-    assert findings(tmp_path, image, {*family.own, *family.excluded, *older, "PATH"}) == {}
+    assert findings_by_variable(image, {*family.own, *family.excluded, *older, "PATH"}) == {}

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from directories import Tree
+from invocation import Cli
 from monitored_strimzi import KAFKA, MONITOR, RULES, statuses
-
-from kafkalint.cli import run
 
 PROMETHEUS = """\
 apiVersion: monitoring.coreos.com/v1
@@ -23,11 +20,6 @@ MONITORED = {"kafka.yaml": KAFKA, "rules.yaml": RULES, "monitor.yaml": MONITOR}
 IMAGE = "apache/kafka:4.1.1"
 
 
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 @pytest.mark.parametrize(
     ("patterns", "status"),
     [
@@ -39,16 +31,16 @@ def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         ("'(?!kafka_log).*'", "unknown"),
     ],
 )
-def test_allow_list_must_match_whole_metric_names(patterns: str, status: str) -> None:
+def test_allow_list_must_match_whole_metric_names(tree: Tree, patterns: str, status: str) -> None:
     kafka = KAFKA.replace("Reporter", f"Reporter, values: {{allowList: [{patterns}]}}")
-    write(Path(), {**MONITORED, "kafka.yaml": kafka})
+    tree({**MONITORED, "kafka.yaml": kafka})
     assert statuses("monitoring") == [status]
 
 
-def test_shared_alert_works_only_for_the_cluster_that_exports_its_metric() -> None:
+def test_shared_alert_works_only_for_the_cluster_that_exports_its_metric(tree: Tree) -> None:
     filtered = KAFKA.replace("Reporter", "Reporter, values: {allowList: [kafka_log.*]}")
     other = filtered.replace("orders", "stock")
-    write(Path(), {"orders.yaml": KAFKA, "stock.yaml": other, "rules.yaml": RULES})
+    tree({"orders.yaml": KAFKA, "stock.yaml": other, "rules.yaml": RULES})
     assert statuses("monitoring") == ["met", "not-met"]
 
 
@@ -67,8 +59,10 @@ def test_shared_alert_works_only_for_the_cluster_that_exports_its_metric() -> No
         (OTHER_MONITORS + ", additionalScrapeConfigs: {name: jobs, key: jobs.yaml}", "unknown"),
     ],
 )
-def test_prometheus_must_select_the_monitor_and_the_rule(spec: str, status: str) -> None:
-    write(Path(), {**MONITORED, "platform/prometheus.yaml": PROMETHEUS % spec})
+def test_prometheus_must_select_the_monitor_and_the_rule(
+    tree: Tree, spec: str, status: str
+) -> None:
+    tree({**MONITORED, "platform/prometheus.yaml": PROMETHEUS % spec})
     assert statuses("monitoring") == [status]
 
 
@@ -81,21 +75,24 @@ def test_prometheus_must_select_the_monitor_and_the_rule(spec: str, status: str)
         (".kafkalint.yaml", "clusters: {orders: {path: kafka.yaml}}", "not-met"),
     ],
 )
-def test_excluded_monitor_depends_on_the_other_files(path: str, text: str, status: str) -> None:
-    write(Path(), {**MONITORED, "prometheus.yaml": PROMETHEUS % OTHER_MONITORS, path: text})
+def test_excluded_monitor_depends_on_the_other_files(
+    tree: Tree, path: str, text: str, status: str
+) -> None:
+    tree({**MONITORED, "prometheus.yaml": PROMETHEUS % OTHER_MONITORS, path: text})
     assert statuses("monitoring") == [status]
 
 
-def test_selector_in_the_values_of_kube_prometheus_stack_counts() -> None:
+def test_selector_in_the_values_of_kube_prometheus_stack_counts(tree: Tree) -> None:
     values = f"prometheus:\n  prometheusSpec:\n    {OTHER_MONITORS}\n"
-    write(Path(), {**MONITORED, "metrics/values.yaml": values})
+    tree({**MONITORED, "metrics/values.yaml": values})
     assert statuses("monitoring") == ["not-met"]
 
 
-def test_fix_labels_new_resources_for_the_prometheus_in_the_files() -> None:
+def test_fix_labels_new_resources_for_the_prometheus_in_the_files(tree: Tree, cli: Cli) -> None:
     spec = OTHER_MONITORS + ", ruleSelector: {matchLabels: {role: paging}}"
-    write(Path(), {"kafka.yaml": KAFKA, "prometheus.yaml": PROMETHEUS % spec})
-    run(["fix", "--select", "monitoring", "--write"])
+    tree({"kafka.yaml": KAFKA, "prometheus.yaml": PROMETHEUS % spec})
+
+    cli("fix", "--select", "monitoring", "--write")
     assert statuses("monitoring") == ["met"]
 
 
@@ -113,7 +110,9 @@ def test_fix_labels_new_resources_for_the_prometheus_in_the_files() -> None:
         (f"image: {IMAGE}, command: /site/wrap.sh /etc/kafka/docker/run", "unknown"),
     ],
 )
-def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: str) -> None:
+def test_metrics_are_missing_only_if_every_input_was_read(
+    tree: Tree, service: str, status: str
+) -> None:
     environment = "{KAFKA_PROCESS_ROLES: broker, KAFKA_LISTENERS: 'PLAINTEXT://:9092'}"
     patch = "RUN sed -i 's|-server|-javaagent:/jmx.jar|' /opt/kafka/bin/kafka-run-class.sh"
     files = {
@@ -121,9 +120,9 @@ def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: 
         "plain/Dockerfile": f"FROM {IMAGE}\n",
         "patched/Dockerfile": f"FROM {IMAGE}\n{patch}\n",
     }
-    write(Path(), files)
+    tree(files)
     assert statuses("monitoring") == [status]
-    write(Path(), {"rules.yaml": RULES})
+    tree({"rules.yaml": RULES})
     assert statuses("monitoring") == [status]
 
 
@@ -142,9 +141,9 @@ def test_metrics_are_missing_only_if_every_input_was_read(service: str, status: 
         ("static_configs: [{targets: ['localhost:9090']}]", "unknown"),
     ],
 )
-def test_scrape_job_counts_only_if_it_looks_for_the_pods(job: str, status: str) -> None:
+def test_scrape_job_counts_only_if_it_looks_for_the_pods(tree: Tree, job: str, status: str) -> None:
     jobs = f"scrape_configs:\n  - job_name: platform\n    {job}\n"
-    write(Path(), {"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
+    tree({"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
     assert statuses("monitoring") == [status]
 
 
@@ -158,13 +157,15 @@ def test_scrape_job_counts_only_if_it_looks_for_the_pods(job: str, status: str) 
         ("", "unknown"),
     ],
 )
-def test_rule_file_of_a_chart_needs_a_template(kafka_path: str, template: str, status: str) -> None:
+def test_rule_file_of_a_chart_needs_a_template(
+    tree: Tree, kafka_path: str, template: str, status: str
+) -> None:
     chart = {
         "bus/Chart.yaml": "{apiVersion: v2, name: bus, version: 1.0.0}",
         "bus/alerts/rules.yaml": RULES,
         "bus/templates/rules.yaml": template,
     }
-    write(Path(), {**chart, kafka_path: KAFKA})
+    tree({**chart, kafka_path: KAFKA})
     assert statuses("monitoring") == [status]
 
 
@@ -178,7 +179,9 @@ def test_rule_file_of_a_chart_needs_a_template(kafka_path: str, template: str, s
         ("node_load1 > ${LIMIT}", "not-met"),
     ],
 )
-def test_alert_on_an_unknown_metric_may_be_the_missing_one(expression: str, status: str) -> None:
+def test_alert_on_an_unknown_metric_may_be_the_missing_one(
+    tree: Tree, expression: str, status: str
+) -> None:
     offline = "kafka_controller_kafkacontroller_offlinepartitionscount > 0"
-    write(Path(), {**MONITORED, "rules.yaml": RULES.replace(offline, f"'{expression}'")})
+    tree({**MONITORED, "rules.yaml": RULES.replace(offline, f"'{expression}'")})
     assert statuses("monitoring") == [status]

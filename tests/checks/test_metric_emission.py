@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
+from invocation import Cli
 from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring, statuses
-
-from kafkalint.cli import run
 
 WITHOUT_EXPORTER = KAFKA.replace("  kafkaExporter: {}\n", "")
 REPORTER = "metricsConfig: {type: strimziMetricsReporter}"
@@ -39,20 +37,16 @@ services:
 DELETION = "{$patch: delete, apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule}"
 
 
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def test_lag_alert_needs_a_lag_exporter() -> None:
-    write(Path(), {"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
+def test_lag_alert_needs_a_lag_exporter(tree: Tree) -> None:
+    tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
     assert monitoring().endswith("reports kafka_consumergroup_lag")
 
 
 @pytest.mark.slow
-def test_fix_adds_the_exporter_that_an_alert_needs() -> None:
-    write(Path(), {"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
-    run(["fix", "--select", "monitoring", "--write"])
+def test_fix_adds_the_exporter_that_an_alert_needs(tree: Tree, cli: Cli) -> None:
+    tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
+
+    cli("fix", "--select", "monitoring", "--write")
     assert monitoring() == "met"
 
 
@@ -66,33 +60,35 @@ def test_fix_adds_the_exporter_that_an_alert_needs() -> None:
         (1, "$(BROKERS)", "unknown: kafka_exporter at lag/app.yaml:9"),
     ],
 )
-def test_exporter_in_its_own_deployment(replicas: int, address: str, expected: str) -> None:
+def test_exporter_in_its_own_deployment(
+    tree: Tree, replicas: int, address: str, expected: str
+) -> None:
     exporter = DEPLOYMENT % (replicas, address)
-    write(Path(), {"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/app.yaml": exporter})
+    tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/app.yaml": exporter})
     assert monitoring().startswith(expected)
 
 
 @pytest.mark.parametrize(
     ("directory", "expected"), [("lag", "unknown: no-alerts"), ("dev", "not-met")]
 )
-def test_exporter_in_its_own_compose_project(directory: str, expected: str) -> None:
-    write(Path(), {"kafka/compose.yaml": COMPOSE, f"{directory}/compose.yaml": EXPORTER_PROJECT})
+def test_exporter_in_its_own_compose_project(tree: Tree, directory: str, expected: str) -> None:
+    tree({"kafka/compose.yaml": COMPOSE, f"{directory}/compose.yaml": EXPORTER_PROJECT})
     assert monitoring() == expected
 
 
-def test_exporter_in_the_project_of_other_brokers_does_not_count() -> None:
+def test_exporter_in_the_project_of_other_brokers_does_not_count(tree: Tree) -> None:
     monitored = COMPOSE + EXPORTER_PROJECT.removeprefix("services:\n")
-    write(Path(), {"a/compose.yaml": COMPOSE, "b/compose.yaml": monitored})
+    tree({"a/compose.yaml": COMPOSE, "b/compose.yaml": monitored})
     assert statuses("monitoring") == ["not-met", "unknown"]
 
 
 @pytest.mark.parametrize(
     ("key", "expected"), [("checks", "unknown: no-alerts"), ("logs", "not-met")]
 )
-def test_datadog_annotation_collects_metrics(key: str, expected: str) -> None:
+def test_datadog_annotation_collects_metrics(tree: Tree, key: str, expected: str) -> None:
     annotations = {f"ad.datadoghq.com/kafka.{key}": '{"kafka": {}}'}
     template = json.dumps({"pod": {"metadata": {"annotations": annotations}}})
-    write(Path(), {"kafka.yaml": WITHOUT_EXPORTER.replace(REPORTER, f"template: {template}")})
+    tree({"kafka.yaml": WITHOUT_EXPORTER.replace(REPORTER, f"template: {template}")})
     assert monitoring() == expected
 
 
@@ -103,17 +99,17 @@ def test_datadog_annotation_collects_metrics(key: str, expected: str) -> None:
         "matchExpressions: [{key: strimzi.io/kind, operator: In, values: [KafkaBridge]}]",
     ],
 )
-def test_monitor_of_other_pods_does_not_hide_a_wrong_namespace(selector: str) -> None:
+def test_monitor_of_other_pods_does_not_hide_a_wrong_namespace(tree: Tree, selector: str) -> None:
     files = {
         "kafka.yaml": KAFKA,
         "rules.yaml": RULES,
         "brokers.yaml": MONITOR + "  namespaceSelector: {matchNames: [myproject]}\n",
         "others.yaml": MONITOR.replace("matchLabels: {strimzi.io/cluster: orders}", selector),
     }
-    write(Path(), files)
+    tree(files)
     assert monitoring() == "not-met"
 
-    write(Path(), {"platform/metrics/prometheus/monitors/data/kafka.yaml": MONITOR})
+    tree({"platform/metrics/prometheus/monitors/data/kafka.yaml": MONITOR})
     assert monitoring() == "met"
 
 
@@ -131,7 +127,7 @@ def test_monitor_of_other_pods_does_not_hide_a_wrong_namespace(selector: str) ->
     ],
 )
 def test_rules_and_monitors_count_as_kustomize_builds_them(
-    kustomization: str, expected: str
+    tree: Tree, kustomization: str, expected: str
 ) -> None:
     files = {
         "kustomization.yaml": kustomization,
@@ -140,15 +136,16 @@ def test_rules_and_monitors_count_as_kustomize_builds_them(
         "rules/kustomization.yaml": "resources: [kafka.yaml]",
         "rules/kafka.yaml": RULES,
     }
-    write(Path(), files)
+    tree(files)
     assert monitoring() == expected
 
 
 @pytest.mark.slow
-def test_fix_does_not_rely_on_what_a_kustomization_omits() -> None:
+def test_fix_does_not_rely_on_what_a_kustomization_omits(tree: Tree, cli: Cli) -> None:
     files = {"kafka.yaml": KAFKA, "pods.yaml": MONITOR, "rules.yaml": RULES}
-    write(Path(), {**files, "kustomization.yaml": "resources: [kafka.yaml]\n"})
-    run(["fix", "--select", "monitoring", "--write"])
+    tree({**files, "kustomization.yaml": "resources: [kafka.yaml]\n"})
+
+    cli("fix", "--select", "monitoring", "--write")
     assert monitoring() == "met"
 
 
@@ -165,10 +162,12 @@ def test_fix_does_not_rely_on_what_a_kustomization_omits() -> None:
         ("drop", "kafka_consumergroup_lag", "unknown: the relabeling at monitor.yaml:6"),
     ],
 )
-def test_metric_must_survive_the_relabeling(action: str, pattern: str, expected: str) -> None:
+def test_metric_must_survive_the_relabeling(
+    tree: Tree, action: str, pattern: str, expected: str
+) -> None:
     step = f"{{action: {action}, sourceLabels: [__name__], regex: '{pattern}'}}"
     monitor = MONITOR.replace("tcp-prometheus", f"tcp-prometheus, metricRelabelings: [{step}]")
-    write(Path(), {"kafka.yaml": KAFKA, "rules.yaml": RULES, "monitor.yaml": monitor})
+    tree({"kafka.yaml": KAFKA, "rules.yaml": RULES, "monitor.yaml": monitor})
     assert monitoring().startswith(expected)
 
 
@@ -184,9 +183,9 @@ def test_metric_must_survive_the_relabeling(action: str, pattern: str, expected:
         ),
     ],
 )
-def test_exporter_in_the_values_of_its_chart(values: str, expected: str) -> None:
+def test_exporter_in_the_values_of_its_chart(tree: Tree, values: str, expected: str) -> None:
     values = values.replace("BROKERS", "'orders-kafka-bootstrap:9093'")
-    write(Path(), {"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/values.yaml": values})
+    tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/values.yaml": values})
     assert monitoring().startswith(expected)
 
 
@@ -197,6 +196,6 @@ def test_exporter_in_the_values_of_its_chart(values: str, expected: str) -> None
         ("lag.tf", 'resource "helm_release" "lag" { chart = "prometheus-kafka-exporter" }'),
     ],
 )
-def test_collector_of_another_tool_may_expose_metrics(path: str, content: str) -> None:
-    write(Path(), {"compose.yaml": COMPOSE, path: content})
+def test_collector_of_another_tool_may_expose_metrics(tree: Tree, path: str, content: str) -> None:
+    tree({"compose.yaml": COMPOSE, path: content})
     assert monitoring() == "unknown: no-alerts"

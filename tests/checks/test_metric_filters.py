@@ -1,16 +1,13 @@
-"""Monitoring is unknown if an exporter, a selector or a job may leave out an alert's metric."""
+"""Monitoring is unknown if an exporter, selector or scrape job may drop an alert's metric."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from directories import Tree
+from invocation import Cli
 from monitored_strimzi import KAFKA, RULES, monitoring
 from ready_clusters import example
 from ready_strimzi import open_with, resource
-
-from kafkalint.cli import run
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -89,9 +86,9 @@ def test_label_on_the_kafka_and_its_pool_reaches_all_pods() -> None:
 
 
 @pytest.mark.slow
-def test_fix_adds_a_monitor_that_selects_the_pods() -> None:
+def test_fix_adds_a_monitor_that_selects_the_pods(cli: Cli) -> None:
     open_with(resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}}))
-    run(["fix", "--select", "monitoring", "--write"])
+    cli("fix", "--select", "monitoring", "--write")
     assert monitoring() == "met"
 
 
@@ -104,16 +101,16 @@ def test_fix_adds_a_monitor_that_selects_the_pods() -> None:
         "[{action: keep, source_labels: [__meta_kubernetes_pod_label_app], regex: kafka-ui}]",
     ],
 )
-def test_job_for_a_console_scrapes_no_pod_of_strimzi(job: str) -> None:
+def test_job_for_a_console_scrapes_no_pod_of_strimzi(tree: Tree, job: str) -> None:
     jobs = f"scrape_configs: [{{job_name: kafka, {job}}}]"
-    write(Path(), {"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
+    tree({"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
     assert monitoring().startswith("unknown: nothing shows that the scrape job")
 
 
-def test_job_for_a_console_scrapes_no_machine() -> None:
+def test_job_for_a_console_scrapes_no_machine(tree: Tree) -> None:
     targets = "[{targets: ['akhq.example.com:8080', 'localhost:9308']}]"
     jobs = f"scrape_configs: [{{job_name: kafka, static_configs: {targets}}}]"
-    write(Path(), {**example("vms"), "prometheus.yml": jobs})
+    tree({**example("vms"), "prometheus.yml": jobs})
     assert monitoring().startswith("unknown: the scrape jobs at prometheus.yml:1")
 
 
@@ -124,7 +121,7 @@ def test_job_for_a_console_scrapes_no_machine() -> None:
         ("jmx: {image: bitnami/jmx-exporter}", "met"),
     ],
 )
-def test_jmx_port_needs_an_exporter(service: str, expected: str) -> None:
+def test_jmx_port_needs_an_exporter(tree: Tree, service: str, expected: str) -> None:
     compose = f"""\
 services:
   kafka:
@@ -136,7 +133,7 @@ services:
   lag: {{image: danielqsj/kafka-exporter, command: "--kafka.server=kafka:9092"}}
   {service}
 """
-    write(Path(), {"compose.yaml": compose, "alerts.yml": example("vms")["alerts.yml"]})
+    tree({"compose.yaml": compose, "alerts.yml": example("vms")["alerts.yml"]})
     assert monitoring().startswith(expected)
 
 
@@ -147,8 +144,8 @@ def test_rules_for_connect_do_not_stand_in_for_those_of_the_brokers() -> None:
     assert monitoring().startswith("unknown: `rules`")
 
 
-def test_user_data_must_not_filter_out_the_controller() -> None:
+def test_user_data_must_not_filter_out_the_controller(tree: Tree) -> None:
     files = example("ec2")
     script = files["user-data.sh.tftpl"].replace("kafka.controller:*", "java.lang:*")
-    write(Path(), {**files, "user-data.sh.tftpl": script})
+    tree({**files, "user-data.sh.tftpl": script})
     assert monitoring().startswith("unknown: `includeObjectNames` at user-data.sh.tftpl:")

@@ -1,16 +1,12 @@
-"""Fixed MSK storage is a default finding only if the known alarms leave out the disks."""
+"""Missing MSK storage autoscaling is reported only if alarms exist and none covers disk usage."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-
-from kafkalint.audit import Options, audit_paths, find_configuration
-from kafkalint.cli import run
-
-Tree = Callable[..., Path]
+from directories import Tree
+from invocation import Cli, audit_files
 
 CLUSTER = """\
 resource "aws_msk_cluster" "orders" {
@@ -38,7 +34,7 @@ UNRESOLVED = alarm("Other").replace('= "Other"', "= var.metric")
 
 
 def is_reported() -> bool:
-    report = audit_paths(["."], Options(configuration=find_configuration(["."])))
+    report = audit_files()
     return any(item.rule.id == "msk-storage-autoscaling-missing" for item in report.findings)
 
 
@@ -60,8 +56,10 @@ def test_default_finding(tree: Tree, files: dict[str, str], expected: bool) -> N
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("family", "has_disks"), [("kafka", True), ("express", False)])
-def test_proposed_alarms_watch_the_disks(tree: Tree, family: str, has_disks: bool) -> None:
+def test_proposed_alarms_watch_the_disks(
+    cli: Cli, tree: Tree, family: str, has_disks: bool
+) -> None:
     tree({"main.tf": CLUSTER.replace("kafka.m7g", f"{family}.m7g")})
-    run(["fix", "--select", "monitoring", "--write"])
+    cli("fix", "--select", "monitoring", "--write")
     assert ("KafkaDataLogsDiskUsed" in Path("msk_orders_alarms.tf").read_text()) == has_disks
     assert not is_reported()

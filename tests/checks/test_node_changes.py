@@ -1,15 +1,10 @@
-"""Effects of changes to the definitions and the storage of nodes."""
+"""`check --since` reports whether a change to nodes or storage restarts them or deletes data."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-from directories import commit, git, write
-
-from kafkalint.cli import run
+from directories import Tree, commit, git
+from invocation import Cli
 
 pytestmark = pytest.mark.slow
 
@@ -211,21 +206,16 @@ CHANGES = [
 
 @pytest.mark.parametrize(("name", "old", "new", "expected"), CHANGES, ids=lambda text: text[:20])
 def test_change_has_exactly_its_effects(
-    tree: Callable[[Mapping[str, str]], Path],
-    capsys: pytest.CaptureFixture[str],
-    name: str,
-    old: str,
-    new: str,
-    expected: str,
+    cli: Cli, tree: Tree, name: str, old: str, new: str, expected: str
 ) -> None:
     assert old in FILES[name]
-    directory = tree({name: FILES[name]})
+    tree({name: FILES[name]})
     commit()
-    write(directory, {name: FILES[name].replace(old, new)})
+    tree({name: FILES[name].replace(old, new)})
     git("add", "-A")
-    run(["check", "--since", "HEAD", "--env", "production", "--format", "json", "--select", RULES])
-    output = capsys.readouterr().out
-    changes = json.loads(output)["changes"]
+    result = cli("check", "--since=HEAD", "--env=production", "--format=json", "--select", RULES)
+
+    changes = result.json["changes"]
     effects = {change["effect"] + "?" * change.get("possible", False) for change in changes}
-    assert "a bug in kafkalint" not in output
+    assert "a bug in kafkalint" not in result.stdout
     assert effects == set(expected.split())

@@ -1,4 +1,4 @@
-"""What Docker Compose, Swarm and Kubernetes do where a container's description says nothing."""
+"""Defaults of Compose, Swarm and Kubernetes for stop timeouts, restarts and network exposure."""
 
 from __future__ import annotations
 

@@ -1,12 +1,11 @@
-"""Broker settings whose text is known only in part, as Terraform templates leave them."""
+"""Checks of broker settings whose value contains an unresolved Terraform variable."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 SSL_BROKER = {
     "listeners": "SSL://:9093",
@@ -17,23 +16,23 @@ SSL_BROKER = {
 }
 
 
-def severities(directory: Path, settings: dict[str, str]) -> dict[str, object]:
-    """Return the severity of each problem of a module call with these broker settings."""
+def severities(settings: dict[str, str]) -> dict[str, object]:
+    """Audit a Terraform module call with these broker settings; return severities by code."""
     entries = "".join(f'    "{key}" = "{text}"\n' for key, text in settings.items())
-    (directory / "main.tf").write_text(
+    module_call = (
         'variable "part" {}\n'
         'module "kafka" {\n'
         '  source = "git::https://example.com/kafka.git"\n'
         f"  server_properties = {{\n{entries}  }}\n"
         "}\n"
     )
-    report = audit_paths([str(directory)], Options())
+    report = audit_files({"main.tf": module_call})
     return {finding.problem.code: finding.severity for finding in report.findings}
 
 
-def test_partly_known_setting_does_not_hide_findings_of_others(tmp_path):
+def test_partly_known_setting_does_not_hide_findings_of_others():
     settings = {"log.retention.ms": "${var.part}000", "unclean.leader.election.enable": "true"}
-    assert severities(tmp_path, settings)
+    assert severities(settings)
 
 
 @pytest.mark.parametrize(
@@ -43,13 +42,13 @@ def test_partly_known_setting_does_not_hide_findings_of_others(tmp_path):
         ({"ssl.keystore.password": "prefix-${var.part}"}, "pem-with-password"),
     ],
 )
-def test_known_part_of_store_setting_is_checked(tmp_path, settings, code):
-    assert code in severities(tmp_path, SSL_BROKER | settings)
+def test_known_part_of_store_setting_is_checked(settings, code):
+    assert code in severities(SSL_BROKER | settings)
 
 
-def test_known_part_of_protocol_list_enables_share_groups(tmp_path):
+def test_known_part_of_protocol_list_enables_share_groups():
     settings = {"share.coordinator.state.topic.replication.factor": "1"}
     key = "group.coordinator.rebalance.protocols"
-    enabled = severities(tmp_path, settings | {key: "classic,share"})
-    assert severities(tmp_path, settings | {key: "classic"}) != enabled
-    assert severities(tmp_path, settings | {key: "classic,share,${var.part}"}) == enabled
+    enabled = severities(settings | {key: "classic,share"})
+    assert severities(settings | {key: "classic"}) != enabled
+    assert severities(settings | {key: "classic,share,${var.part}"}) == enabled

@@ -1,16 +1,17 @@
-"""Results that differ between the patch releases of one Kafka version."""
+"""Checks whose result depends on Kafka's patch release, such as 4.2.1 against 4.2.2."""
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.knowledge import versions
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 LIMIT = {"KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES": "8388608"}
 PACKAGE = "org.apache.kafka.common.security.oauthbearer"
@@ -27,12 +28,7 @@ VALIDATOR = {"KAFKA_SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS": f"{PACKAGE}.BrokerJwt
 Report = dict[str, Any]
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def deploy(image: str, variables: dict[str, str]) -> None:
+def write_compose(image: str, variables: dict[str, str]) -> None:
     environment = {
         "KAFKA_NODE_ID": "10",
         "KAFKA_PROCESS_ROLES": "broker",
@@ -47,9 +43,8 @@ def deploy(image: str, variables: dict[str, str]) -> None:
     Path("compose.yml").write_text(yaml.safe_dump({"services": {"kafka": service}}))
 
 
-def check(rule: str, *options: str) -> Report:
-    run(["check", "--select", rule, "--format", "json=report.out", *options])
-    report: Report = json.loads(Path("report.out").read_text())
+def json_report(rule: str, *options: str) -> Report:
+    report: Report = run_cli("check", "--select", rule, "--format=json", *options).json
     assert report["clusters"]
     return report
 
@@ -82,22 +77,22 @@ def authentication(report: Report) -> Report:
     ],
 )
 def test_backported_setting_exists_from_its_patch_release(image: str, expected: str) -> None:
-    deploy(image, LIMIT)
-    assert verdict(check("key-not-in-version")) == expected
+    write_compose(image, LIMIT)
+    assert verdict(json_report("key-not-in-version")) == expected
 
 
 def test_upgrade_for_a_newer_setting_skips_releases_that_lose_data() -> None:
-    deploy("apache/kafka:4.2.1", LIMIT)
-    (finding,) = check("key-not-in-version")["findings"]
+    write_compose("apache/kafka:4.2.1", LIMIT)
+    (finding,) = json_report("key-not-in-version")["findings"]
     assert "upgrade to Kafka 4.3.2" in finding["fix"]
 
 
-def test_backported_setting_needs_the_nearest_release_and_is_never_removed() -> None:
-    deploy("apache/kafka:4.3.1", LIMIT)
+def test_backported_setting_needs_the_nearest_release_and_is_never_removed(cli: Cli) -> None:
+    write_compose("apache/kafka:4.3.1", LIMIT)
     before = Path("compose.yml").read_text()
 
-    (finding,) = check("key-not-in-version")["findings"]
-    run(["fix", "--select", "key-not-in-version", "--unsafe", "--write"])
+    (finding,) = json_report("key-not-in-version")["findings"]
+    cli("fix", "--select", "key-not-in-version", "--unsafe", "--write")
 
     assert "needs Kafka 4.3.2 or later, not 4.3.1" in finding["message"]
     assert Path("compose.yml").read_text() == before
@@ -122,7 +117,7 @@ def test_topic_setting_exists_from_its_patch_release(release: str, expected: str
     ]
     Path("kafka.yaml").write_text("---\n".join(map(yaml.safe_dump, resources)))
 
-    assert verdict(check("topic-definition-invalid", "--kafka-version", release)) == expected
+    assert verdict(json_report("topic-definition-invalid", "--kafka-version", release)) == expected
 
 
 @pytest.mark.parametrize(
@@ -137,33 +132,31 @@ def test_topic_setting_exists_from_its_patch_release(release: str, expected: str
 def test_option_overrides_the_patch_level_of_the_image(
     tag: str, option: str, expected: str
 ) -> None:
-    deploy(f"apache/kafka:{tag}", LIMIT)
-    assert verdict(check("key-not-in-version", "--kafka-version", option)) == expected
+    write_compose(f"apache/kafka:{tag}", LIMIT)
+    assert verdict(json_report("key-not-in-version", "--kafka-version", option)) == expected
 
 
 @pytest.mark.parametrize(("release", "expected"), [("4.2.1", "vulnerable"), ("4.2.2", "pass")])
 def test_configured_patch_level_decides_vulnerabilities(release: str, expected: str) -> None:
-    deploy("apache/kafka:latest", {})
+    write_compose("apache/kafka:latest", {})
     Path(".kafkalint.yaml").write_text(f"kafka-version: {release}\n")
-    assert verdict(check("kafka-version-vulnerable")) == expected
+    assert verdict(json_report("kafka-version-vulnerable")) == expected
 
 
 @pytest.mark.parametrize("language", ["en", "ko"])
-def test_full_report_describes_every_vulnerability_in_its_language(
-    language: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    deploy("apache/kafka:4.2.1", {})
+def test_full_report_describes_every_vulnerability_in_its_language(cli: Cli, language: str) -> None:
+    write_compose("apache/kafka:4.2.1", {})
 
-    run(["check", "--select", "kafka-version-vulnerable", "--full", "--lang", language])
+    result = cli("check", "--select", "kafka-version-vulnerable", "--full", "--lang", language)
 
-    text = " ".join(capsys.readouterr().out.split())
+    text = " ".join(result.stdout.split())
     for defect in versions.known_vulnerabilities():
         assert (defect.description.render(language) in text) == defect.affects("4.2.1")
 
 
 def test_message_describes_one_vulnerability_and_counts_all() -> None:
-    deploy("apache/kafka:4.2.1", {})
-    (finding,) = check("kafka-version-vulnerable")["findings"]
+    write_compose("apache/kafka:4.2.1", {})
+    (finding,) = json_report("kafka-version-vulnerable")["findings"]
     assert finding["message"] == (
         "Kafka 4.2.1 has 5 known vulnerabilities, and can run out of memory on a crafted request "
         "header (CVE-2026-111115)."
@@ -193,16 +186,16 @@ def test_settings_were_generated_from_every_release_that_fixes_a_defect() -> Non
 def test_authentication_is_met_only_if_the_validator_verifies_signatures(
     image: str, variables: dict[str, str], expected: str, status: str
 ) -> None:
-    deploy(image, OAUTH | variables)
-    report = check("oauthbearer-unsecured")
+    write_compose(image, OAUTH | variables)
+    report = json_report("oauthbearer-unsecured")
     assert (verdict(report), authentication(report)["status"]) == (expected, status)
 
 
 def test_hint_for_an_unknown_release_decides_authentication() -> None:
-    deploy("apache/kafka:latest", OAUTH | KEYS)
+    write_compose("apache/kafka:latest", OAUTH | KEYS)
 
-    undecided = authentication(check("oauthbearer-unsecured"))
-    decided = authentication(check("oauthbearer-unsecured", "--kafka-version", "4.3.2"))
+    undecided = authentication(json_report("oauthbearer-unsecured"))
+    decided = authentication(json_report("oauthbearer-unsecured", "--kafka-version", "4.3.2"))
 
     assert "--kafka-version" in undecided["hint"]
     assert decided["status"] == "met"

@@ -1,15 +1,10 @@
-"""Probes, disks, placement and memory are checked against what they apply to."""
+"""Checks of Kafka pods' liveness probes, volume sizes, spreading and memory limits."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
-
-from kafkalint.audit import Options, audit_paths
-
-Tree = Callable[[Mapping[str, str]], Path]
+from directories import Tree
+from invocation import audit_files
 
 STATEFUL_SET = """\
 apiVersion: apps/v1
@@ -57,7 +52,7 @@ dependencies: [{name: kafka, version: 25.3.5, repository: "https://charts.bitnam
 
 
 def codes(rule: str, *, pedantic: bool = False) -> set[str]:
-    report = audit_paths(["."], Options(pedantic=pedantic))
+    report = audit_files(pedantic=pedantic)
     assert report.clusters
     return {finding.problem.code for finding in report.findings if finding.rule.id == rule}
 

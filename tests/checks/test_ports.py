@@ -1,4 +1,4 @@
-"""What answers at published ports, and who reaches it."""
+"""Which service listens on a container's published port, and from where it is reachable."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def broker(*ports: Port, **options: object) -> Node:
     return node(settings={**LISTENERS}, ports=ports, **options)  # type: ignore[arg-type]
 
 
-def only(owner: Node | RelatedService) -> PublishedPort:
+def only_port(owner: Node | RelatedService) -> PublishedPort:
     cluster = (
         deployed(owner)
         if isinstance(owner, Node)
@@ -52,7 +52,7 @@ def only(owner: Node | RelatedService) -> PublishedPort:
 
 
 @pytest.mark.parametrize(
-    ("host_ip", "leaves"),
+    ("host_ip", "is_reachable"),
     [
         ("", True),
         ("0.0.0.0", True),
@@ -64,61 +64,61 @@ def only(owner: Node | RelatedService) -> PublishedPort:
         ("localhost", False),
     ],
 )
-def test_addresses_of_the_machine(host_ip: str, leaves: bool) -> None:
-    found = only(broker(port(9092, host_ip=host_ip)))
-    assert is_reachable_from_network(found).data is leaves
+def test_addresses_of_the_machine(host_ip: str, is_reachable: bool) -> None:
+    found = only_port(broker(port(9092, host_ip=host_ip)))
+    assert is_reachable_from_network(found).data is is_reachable
 
 
 def test_names_of_a_port() -> None:
-    found = only(broker(port(9092, 19092)))
+    found = only_port(broker(port(9092, 19092)))
     assert found.described == "port 19092 of kafka"
     assert found.name == "19092"
     picked = Port(known(9092, HERE), absent(HERE), known("", HERE), HERE)
-    found = only(broker(picked))
+    found = only_port(broker(picked))
     assert found.name == "9092"
 
 
 @pytest.mark.parametrize(
-    ("number", "is_one"), [(9092, True), (9095, True), (9093, False), (9999, False)]
+    ("number", "expected"), [(9092, True), (9095, True), (9093, False), (9999, False)]
 )
-def test_ports_of_brokers(number: int, is_one: bool) -> None:
-    assert is_broker_port(only(broker(port(number)))).data is is_one
+def test_ports_of_brokers(number: int, expected: bool) -> None:
+    assert is_broker_port(only_port(broker(port(number)))).data is expected
 
 
 def test_unknown_port_may_belong_to_a_broker() -> None:
-    assert is_broker_port(only(broker(port("$PORT")))).is_unknown
+    assert is_broker_port(only_port(broker(port("$PORT")))).is_unknown
     no_listeners = node(
         settings={"process.roles": "broker"},
         ports=(port(9092),),
         incomplete_reason=verbatim("an overlay"),
     )
-    assert is_broker_port(only(no_listeners)).is_unknown
+    assert is_broker_port(only_port(no_listeners)).is_unknown
 
 
 def test_controllers_and_zookeeper_servers_have_no_ports_of_brokers() -> None:
     controller = node(settings={**LISTENERS, "process.roles": "controller"}, ports=(port(9093),))
-    assert is_broker_port(only(controller)).data is False
+    assert is_broker_port(only_port(controller)).data is False
     server = node("zookeeper", {"clientPort": "2181"}, software="zookeeper", ports=(port(2181),))
-    assert is_broker_port(only(server)).data is False
+    assert is_broker_port(only_port(server)).data is False
 
 
-@pytest.mark.parametrize(("number", "guarded"), [(9092, False), (9095, True), (9999, False)])
-def test_a_listener_with_tls_and_a_login_is_guarded(number: int, guarded: bool) -> None:
-    assert is_secured(only(broker(port(number)))).data is guarded
+@pytest.mark.parametrize(("number", "expected"), [(9092, False), (9095, True), (9999, False)])
+def test_a_listener_with_tls_and_a_login_is_guarded(number: int, expected: bool) -> None:
+    assert is_secured(only_port(broker(port(number)))).data is expected
 
 
 def test_listeners_on_the_host_network_are_open_without_published_ports() -> None:
     shared = broker(port(8080), network_mode=known("host", HERE))
-    assert [each.name for each in all_ports(deployed(shared))] == ["9092", "9095", "9093"]
+    assert [published.name for published in all_ports(deployed(shared))] == ["9092", "9095", "9093"]
 
 
-def test_udp_is_not_ours() -> None:
+def test_udp_ports_are_ignored() -> None:
     datagrams = Port(known(9092, HERE), known(9092, HERE), known("", HERE), HERE, protocol="udp")
     assert list(all_ports(deployed(broker(datagrams)))) == []
 
 
 @pytest.mark.parametrize(
-    ("settings", "number", "said"),
+    ("settings", "number", "interface"),
     [
         ({"clientPort": "2181"}, 2181, "zookeeper-client"),
         ({"clientPort": "32181"}, 2181, ""),
@@ -133,18 +133,18 @@ def test_udp_is_not_ours() -> None:
         ({"clientPort": "2181"}, 7070, ""),
     ],
 )
-def test_ports_of_zookeeper(settings: dict[str, str], number: int, said: str) -> None:
+def test_ports_of_zookeeper(settings: dict[str, str], number: int, interface: str) -> None:
     server = node("zookeeper", settings, "zk", "zookeeper", ports=(port(number),))
-    assert admin_interface(only(server)).data == said
+    assert admin_interface(only_port(server)).data == interface
 
 
 def test_controllers_are_controlled_through_their_listener() -> None:
-    assert admin_interface(only(broker(port(9093)))).data == "controller"
-    assert admin_interface(only(broker(port(9092)))).data == ""
+    assert admin_interface(only_port(broker(port(9093)))).data == "controller"
+    assert admin_interface(only_port(broker(port(9092)))).data == ""
 
 
 @pytest.mark.parametrize(
-    ("repository", "role", "number", "said"),
+    ("repository", "role", "number", "interface"),
     [
         ("confluentinc/cp-kafka-connect", "connect", 8083, "connect"),
         ("confluentinc/cp-kafka-connect", "connect", 9404, ""),
@@ -158,22 +158,25 @@ def test_controllers_are_controlled_through_their_listener() -> None:
         ("danielqsj/kafka-exporter", "exporter", 9308, ""),
     ],
 )
-def test_ports_of_related_services(repository: str, role: str, number: int, said: str) -> None:
-    assert admin_interface(only(related_service(repository, role, port(number)))).data == said
+def test_ports_of_related_services(repository: str, role: str, number: int, interface: str) -> None:
+    assert (
+        admin_interface(only_port(related_service(repository, role, port(number)))).data
+        == interface
+    )
 
 
 def test_api_port_follows_its_settings() -> None:
     connect = related_service("confluentinc/cp-kafka-connect", "connect", port(9083))
     connect.settings["listeners"] = written("http://0.0.0.0:9083,https://0.0.0.0:9443")
-    assert admin_interface(only(connect)).data == "connect"
+    assert admin_interface(only_port(connect)).data == "connect"
     connect.settings["listeners"] = written("http://0.0.0.0:${PORT}")
-    assert admin_interface(only(connect)).is_unknown
+    assert admin_interface(only_port(connect)).is_unknown
     connect.settings["listeners"] = written("http://0.0.0.0:8083")
-    assert admin_interface(only(connect)).data == ""
+    assert admin_interface(only_port(connect)).data == ""
 
 
 @pytest.mark.parametrize(
-    ("name", "text", "asks"),
+    ("name", "text", "authenticates"),
     [
         ("AUTH_TYPE", "LOGIN_FORM", True),
         ("AUTH_TYPE", "DISABLED", False),
@@ -184,17 +187,17 @@ def test_api_port_follows_its_settings() -> None:
         ("AKHQ_CONFIGURATION", "akhq:\n  connections: {}\n", False),
     ],
 )
-def test_detects_consoles_with_authentication(name: str, text: str, asks: bool) -> None:
+def test_detects_consoles_with_authentication(name: str, text: str, authenticates: bool) -> None:
     console = related_service(
         "provectuslabs/kafka-ui", "ui", port(8080), variables=variables(**{name: text})
     )
-    assert (admin_interface(only(console)).data == "") is asks
+    assert (admin_interface(only_port(console)).data == "") is authenticates
 
 
 def test_mounted_config_may_enable_authentication() -> None:
-    place = mount("bind", "./application.yml", "/app/application.yml")
-    console = related_service("tchiotludo/akhq", "ui", port(8080), mounts=(place,))
-    assert admin_interface(only(console)).is_unknown
+    config_mount = mount("bind", "./application.yml", "/app/application.yml")
+    console = related_service("tchiotludo/akhq", "ui", port(8080), mounts=(config_mount,))
+    assert admin_interface(only_port(console)).is_unknown
 
 
 @pytest.mark.parametrize(
@@ -213,7 +216,7 @@ def test_container_listening_ports(
     number: int, environment: dict[str, str], options: tuple[str, ...], opened: bool
 ) -> None:
     owner = broker(port(number), environment=environment, jvm_options=options)
-    assert is_open(only(owner)).data is opened
+    assert is_open(only_port(owner)).data is opened
 
 
 @pytest.mark.parametrize(
@@ -226,13 +229,13 @@ def test_container_listening_ports(
     ],
 )
 def test_something_else_may_listen(options: dict[str, object]) -> None:
-    assert is_open(only(broker(port(9999), **options))).is_unknown
+    assert is_open(only_port(broker(port(9999), **options))).is_unknown
 
 
 def test_images_that_open_additional_ports() -> None:
-    assert is_open(only(broker(port(8090), repository="confluentinc/cp-server"))).is_unknown
-    assert is_open(only(broker(port(8091), repository="confluentinc/cp-server"))).data is False
-    assert not is_of_known_image(only(broker(port(8091), repository="example/kafka")))
+    assert is_open(only_port(broker(port(8090), repository="confluentinc/cp-server"))).is_unknown
+    assert is_open(only_port(broker(port(8091), repository="confluentinc/cp-server"))).data is False
+    assert not is_of_known_image(only_port(broker(port(8091), repository="example/kafka")))
 
 
 @pytest.mark.parametrize(
@@ -247,11 +250,12 @@ def test_images_that_open_additional_ports() -> None:
 )
 def test_zookeeper_listening_ports(settings: dict[str, str], number: int, opened: bool) -> None:
     server = node("zookeeper", settings, "zk", "zookeeper", ports=(port(number),))
-    assert is_open(only(server)).data is opened
+    assert is_open(only_port(server)).data is opened
 
 
 @pytest.mark.parametrize(
-    ("target", "published", "told"), [(9092, 19092, True), (19092, 1, True), (9092, 9092, False)]
+    ("target", "published", "expected"),
+    [(9092, 19092, True), (19092, 1, True), (9092, 9092, False)],
 )
-def test_clients_receive_the_advertised_port(target: int, published: int, told: bool) -> None:
-    assert is_advertised(only(broker(port(target, published)))) is told
+def test_clients_receive_the_advertised_port(target: int, published: int, expected: bool) -> None:
+    assert is_advertised(only_port(broker(port(target, published)))) is expected

@@ -1,15 +1,12 @@
-"""Edits of a ready cluster that keep it from starting, and similar ones that do not."""
+"""Changes to a production-ready cluster are reported only if they keep it from starting."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 import yaml
-from directories import write
+from invocation import Audit, audit_files
 from ready_clusters import example
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.rules.problem_type import Severity
 
 SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
@@ -27,15 +24,16 @@ pytestmark = pytest.mark.usefixtures("tree")
 
 
 def codes_of(files: dict[str, str], *select: str) -> set[str]:
-    write(Path(), files)
-    report = audit_paths(["."], Options(environment="production", select=select))
-    assert not report.crashes
+    report = audit_files(files, select=select)
     shown = [finding for finding in report.findings if finding.severity >= Severity.MEDIUM]
     return {finding.code or finding.rule.id for finding in shown}
 
 
 def vms(*settings: str, node: str = "kafka-") -> dict[str, str]:
-    """Return the example's property files with these lines; a key without a value is removed."""
+    """Return the property files of examples/vms, with `settings` applied to matching nodes.
+
+    A setting is "key=value", or a bare key to remove. A node matches if its path contains `node`.
+    """
     keys = {setting.partition("=")[0] for setting in settings}
     added = [setting for setting in settings if "=" in setting]
     files = {path: text for path, text in example("vms").items() if "server.properties" in path}
@@ -93,9 +91,10 @@ def test_rules_that_keep_the_subjects_of_nodes_do_not_help(setting: str) -> None
         ('"User:admin;User:CN=kafka;User:CN=ops"', Severity.MEDIUM),
     ],
 )
-def test_malformed_subject_is_critical_if_it_names_a_node(users: str, severity: Severity) -> None:
-    write(Path(), vms(f"super.users={users}"))
-    report = audit_paths(["."], Options(select=("inter-broker-principal-unauthorized",)))
+def test_malformed_subject_is_critical_if_it_names_a_node(
+    audit: Audit, users: str, severity: Severity
+) -> None:
+    report = audit(vms(f"super.users={users}"), select=("inter-broker-principal-unauthorized",))
     assert max(finding.severity for finding in report.findings) is severity
 
 
@@ -211,7 +210,7 @@ def test_variant_that_may_work_has_no_finding(settings: list[str]) -> None:
 def voters(
     probe: str, waiting: int = 2, release: str = "7.9.0", **dependency: object
 ) -> dict[str, str]:
-    """Return three voters in Compose, the last ones of which wait for the first."""
+    """Return a Compose file with three voters; the last `waiting` wait for k1 to be healthy."""
     services = {}
     for number in (1, 2, 3):
         service: dict[str, object] = {

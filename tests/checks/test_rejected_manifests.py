@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Mapping
-from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree
+from invocation import audit_files
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -27,7 +26,7 @@ spec:
     listeners: [{name: tls, port: 9093, type: internal, tls: true}]
     config: {num.io.threads: 8}
 """
-TWICE = KAFKA.replace("num.io.threads: 8", "num.io.threads: 8, num.io.threads: 12")
+DUPLICATE_KEY = KAFKA.replace("num.io.threads: 8", "num.io.threads: 8, num.io.threads: 12")
 WORKLOAD = """\
 apiVersion: apps/v1
 kind: StatefulSet
@@ -82,16 +81,14 @@ TOOLS = {
 BY_FLUX = {"Flux", "Flux above the directory", "Flux with Kustomize", "Flux with options"}
 
 
-def audit(files: Mapping[str, str], *rules: str) -> Report:
-    write(Path(), files)
-    report = audit_paths(["."], Options(select=rules, environment="production"))
+def audit_manifests(files: Mapping[str, str], *rules: str) -> Report:
+    report = audit_files(files, select=rules)
     assert report.clusters
-    assert not report.crashes
     return report
 
 
 def problems(files: Mapping[str, str]) -> list[str]:
-    findings = audit(files, "manifest-rejected").findings
+    findings = audit_manifests(files, "manifest-rejected").findings
     return [finding.name.partition("/")[2] for finding in findings]
 
 
@@ -108,7 +105,7 @@ def merge_patch(spec: str) -> dict[str, str]:
 def test_only_kustomize_rejects_a_duplicate_key(tool: str) -> None:
     is_rejected = tool in BY_FLUX or "Kustomize" in tool
 
-    assert problems({MANIFEST: TWICE, **TOOLS[tool]}) == ["key-duplicate"] * is_rejected
+    assert problems({MANIFEST: DUPLICATE_KEY, **TOOLS[tool]}) == ["key-duplicate"] * is_rejected
 
 
 DUPLICATES = {
@@ -119,8 +116,14 @@ DUPLICATES = {
         {MANIFEST: KAFKA.replace("{num", "{<<: {num.io.threads: 4}, num")},
         False,
     ),
-    "in a patched mapping": ({MANIFEST: TWICE, **merge_patch("{kafka: {config: {a: 1}}}")}, True),
-    "in a deleted mapping": ({MANIFEST: TWICE, **merge_patch("{kafka: {config: null}}")}, False),
+    "in a patched mapping": (
+        {MANIFEST: DUPLICATE_KEY, **merge_patch("{kafka: {config: {a: 1}}}")},
+        True,
+    ),
+    "in a deleted mapping": (
+        {MANIFEST: DUPLICATE_KEY, **merge_patch("{kafka: {config: null}}")},
+        False,
+    ),
     "added by a patch": (merge_patch("{kafka: {jvmOptions: {-Xmx: 1g, -Xmx: 2g}}}"), True),
     "merged by a patch": (merge_patch("{kafka: {config: {a: 1, a: 2}}}"), False),
     "in a JSON patch": (
@@ -139,10 +142,10 @@ def test_duplicate_key_is_reported_if_it_reaches_the_result(name: str) -> None:
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("name", DUPLICATES)
-def test_kustomize_rejects_the_same_duplicates(name: str) -> None:
+def test_kustomize_rejects_the_same_duplicates(tree: Tree, name: str) -> None:
     require("kustomize")
     files, is_rejected = DUPLICATES[name]
-    write(Path(), {MANIFEST: KAFKA, **LISTED, **files})
+    tree({MANIFEST: KAFKA, **LISTED, **files})
 
     build = subprocess.run(
         ["kustomize", "build", "apps/orders"], capture_output=True, text=True, check=False
@@ -206,7 +209,7 @@ def test_workload_of_an_application_is_not_checked() -> None:
 
 
 def severity_of_field(files: Mapping[str, str]) -> str:
-    (finding,) = audit(files, "strimzi-field-misplaced", "strimzi-api-removed").findings
+    (finding,) = audit_manifests(files, "strimzi-field-misplaced", "strimzi-api-removed").findings
     return finding.severity.name.lower()
 
 

@@ -1,4 +1,4 @@
-"""What programs beside the brokers lack in their own containers: files and logins."""
+"""Checks of Kafka clients in containers, such as consoles: truststores and credentials."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def container(image: str, variables: dict[str, str], *mounts: str) -> Container:
 
 
 @pytest.mark.parametrize(
-    ("path", "mount", "fault"),
+    ("path", "mount", "code"),
     [
         ("/certs/trust.jks", "/tmp/certs:/certs", ""),
         ("/certs/trust.jks", "/tmp/trust:/certs/trust.jks", ""),
@@ -39,9 +39,9 @@ def container(image: str, variables: dict[str, str], *mounts: str) -> Container:
         ("${STORE}", "/tmp/certs:/certs", ""),
     ],
 )
-def test_a_truststore_has_to_be_there(path: str, mount: str, fault: str) -> None:
+def test_a_truststore_has_to_be_there(path: str, mount: str, code: str) -> None:
     found = client_settings(container("provectuslabs/kafka-ui:v0.7.2", {STORE: path}, mount))
-    assert [(problem.code, problem.item) for problem in found] == ([(fault, path)] if fault else [])
+    assert [(problem.code, problem.item) for problem in found] == ([(code, path)] if code else [])
 
 
 def test_custom_image_may_contain_the_truststore() -> None:

@@ -1,15 +1,12 @@
-"""A running broker reports absolute directories, even if its file has relative ones."""
+"""A relative `log.dirs` in a file is compared with the absolute path that a broker reports."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
-
 import pytest
+from directories import Tree
 
 from kafkalint import audit
-from kafkalint.readers.live import model
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import model, snapshot
 
 
 @pytest.mark.parametrize(
@@ -25,7 +22,7 @@ from kafkalint.readers.live import snapshot as seen
     ],
 )
 def test_data_is_lost_only_if_the_directory_changes(
-    tree: Callable[[Mapping[str, str]], Path],
+    tree: Tree,
     running: str,
     reported: str,
     written: str,
@@ -33,9 +30,9 @@ def test_data_is_lost_only_if_the_directory_changes(
 ) -> None:
     tree({"server.properties": f"broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs={written}\n"})
     settings = {"broker.id": "1", "zookeeper.connect": "zk:2181", "log.dirs": running}
-    configs = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
-    broker = seen.Broker(1, "mq1", 9092, configs=configs, log_dirs=(seen.LogDir(reported),))
-    cluster = model.cluster(seen.Snapshot(complete=True, brokers=(broker,)))
+    configs = {key: snapshot.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
+    broker = snapshot.Broker(1, "mq1", 9092, configs=configs, log_dirs=(snapshot.LogDir(reported),))
+    cluster = model.cluster(snapshot.Snapshot(complete=True, brokers=(broker,)))
 
     report = audit.audit_against(cluster, (), ["."], audit.Options(select=("data-left-behind",)))
 

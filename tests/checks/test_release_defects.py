@@ -1,4 +1,4 @@
-"""Which releases of Kafka have a published vulnerability."""
+"""Which Kafka releases are affected by each published vulnerability and known bug."""
 
 import re
 
@@ -7,22 +7,22 @@ import pytest
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 
 
-def _affecting(version: str) -> dict[str, bool | None]:
-    return {each.id: each.affects(version) for each in known_vulnerabilities()}
+def _affected_by_cve(version: str) -> dict[str, bool | None]:
+    return {defect.id: defect.affects(version) for defect in known_vulnerabilities()}
 
 
 @pytest.mark.parametrize("version", ["4.3.1", "4.2.1", "4.1.2", "4.0", "3.9", "2.4.0"])
 def test_release_with_a_vulnerability_is_affected(version: str) -> None:
-    assert _affecting(version)["CVE-2026-111115"] is True
+    assert _affected_by_cve(version)["CVE-2026-111115"] is True
 
 
 @pytest.mark.parametrize("version", ["4.3.2", "4.2.2", "4.4.0", "4.4", "2.3.1"])
 def test_fixed_release_is_not_affected(version: str) -> None:
-    assert _affecting(version)["CVE-2026-111115"] is False
+    assert _affected_by_cve(version)["CVE-2026-111115"] is False
 
 
 def test_version_without_patch_level_is_undecided_if_a_patch_fixed_it() -> None:
-    assert _affecting("4.3")["CVE-2026-111115"] is None
+    assert _affected_by_cve("4.3")["CVE-2026-111115"] is None
 
 
 @pytest.mark.parametrize(
@@ -37,9 +37,9 @@ def test_version_without_patch_level_is_undecided_if_a_patch_fixed_it() -> None:
 def test_fault_is_in_the_releases_before_its_fix(
     ticket: str, affected: list[str], fixed: list[str]
 ) -> None:
-    (fault,) = (each for each in known_bugs() if each.id == ticket)
-    assert [fault.affects(version) for version in affected] == [True] * len(affected)
-    assert [fault.affects(version) for version in fixed] == [False] * len(fixed)
+    (bug,) = (defect for defect in known_bugs() if defect.id == ticket)
+    assert [bug.affects(version) for version in affected] == [True] * len(affected)
+    assert [bug.affects(version) for version in fixed] == [False] * len(fixed)
 
 
 def test_every_defect_has_a_short_description_in_both_languages() -> None:

@@ -1,4 +1,4 @@
-"""What replaces settings that have no effect."""
+"""The key and value that a fix writes in place of a misspelt or removed broker setting."""
 
 from __future__ import annotations
 
@@ -28,36 +28,36 @@ from .test_invalid_settings import setting
 def test_value_moves_to_the_key_that_kafka_reads(
     old: str, text: str, keys: str, value: str
 ) -> None:
-    one = setting("4.1", **{old: text})
-    assert replacing_keys(one).data == keys
-    assert replacing_value(one).data == value
-    assert removable_key(one).data == one.key
+    ignored = setting("4.1", **{old: text})
+    assert replacing_keys(ignored).data == keys
+    assert replacing_value(ignored).data == value
+    assert removable_key(ignored).data == ignored.key
 
 
 def test_host_and_port_become_one_address() -> None:
-    one = setting("4.1", advertised__host__name="k1", advertised__port="9095")
-    assert replacing_value(one).data == "PLAINTEXT://k1:9095"
+    ignored = setting("4.1", advertised__host__name="k1", advertised__port="9095")
+    assert replacing_value(ignored).data == "PLAINTEXT://k1:9095"
 
 
 def test_setting_that_may_lock_clients_out_needs_a_manual_fix() -> None:
-    one = setting("4.1", ssl__enabled__mechanisms="PLAIN,SSL")
-    assert not replacing_keys(one).is_known
-    assert removable_key(one).is_absent
+    ignored = setting("4.1", ssl__enabled__mechanisms="PLAIN,SSL")
+    assert not replacing_keys(ignored).is_known
+    assert removable_key(ignored).is_absent
 
 
 def test_value_that_does_not_fit_stays_for_people() -> None:
-    one = setting("4.1", min__insync__replica="several")
-    assert not replacing_keys(one).is_known
-    assert removable_key(one).is_absent
+    ignored = setting("4.1", min__insync__replica="several")
+    assert not replacing_keys(ignored).is_known
+    assert removable_key(ignored).is_absent
 
 
 def test_setting_is_removed_when_replacement_is_set() -> None:
-    one = setting("4.1", min__insync__replica="2", min__insync__replicas="2")
-    assert not replacing_keys(one).is_known
-    assert removable_key(one).data == "min.insync.replica"
+    ignored = setting("4.1", min__insync__replica="2", min__insync__replicas="2")
+    assert not replacing_keys(ignored).is_known
+    assert removable_key(ignored).data == "min.insync.replica"
 
 
 def test_legacy_host_with_named_listeners_needs_a_manual_fix() -> None:
-    one = setting("4.1", advertised__host__name="k1", listeners="INSIDE://:9092")
-    assert not replacing_keys(one).is_known
-    assert removable_key(one).is_absent
+    ignored = setting("4.1", advertised__host__name="k1", listeners="INSIDE://:9092")
+    assert not replacing_keys(ignored).is_known
+    assert removable_key(ignored).is_absent

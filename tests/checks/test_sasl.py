@@ -1,11 +1,11 @@
-"""SASL: mechanisms, logins, tokens."""
+"""SASL checks: enabled mechanisms, JAAS configuration and OAUTHBEARER token verification."""
 
 from __future__ import annotations
 
 import pytest
+from invocation import Audit
 from model_builders import HERE, cluster, kafka
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.checks.authentication import sasl_config, token_verification
 from kafkalint.core.values import Value, absent, known
 from kafkalint.engine.rules.vocabulary import load
@@ -33,8 +33,8 @@ def broker(mechanisms: str = "PLAIN", version: str = "", **settings: str) -> Nod
     )
 
 
-def contained(node: Node, *options: str, jaas: str = "") -> Node:
-    """The node in a container of a known image, which brings no JAAS file of its own."""
+def in_container(node: Node, *options: str, jaas: str = "") -> Node:
+    """Return a copy of the node in a cp-kafka container, with JVM options and a JAAS file."""
     image = Image(known("cp", HERE), "confluentinc/cp-kafka", absent(HERE), family="cp-kafka")
     return Node(
         node.name,
@@ -47,7 +47,7 @@ def contained(node: Node, *options: str, jaas: str = "") -> Node:
     )
 
 
-def only(node: Node) -> Listener:
+def only_listener(node: Node) -> Listener:
     cluster(node)
     (found,) = listeners(node)
     return found
@@ -64,12 +64,12 @@ def only(node: Node) -> Listener:
 )
 def test_plain_users_can_be_defined_in_jaas_config(jaas: str, listed: bool) -> None:
     node = broker(**{f"{PREFIX}.plain.sasl.jaas.config": jaas})
-    assert lists_users_in_jaas(only(node)).data is listed
+    assert lists_users_in_jaas(only_listener(node)).data is listed
 
 
 def test_users_are_unknown_where_the_jaas_configuration_is_filled_in() -> None:
     node = broker(**{f"{PREFIX}.plain.sasl.jaas.config": "{{ jaas }}"})
-    assert lists_users_in_jaas(only(node)).is_unknown
+    assert lists_users_in_jaas(only_listener(node)).is_unknown
 
 
 def test_custom_callback_handler_bypasses_jaas_config() -> None:
@@ -79,31 +79,31 @@ def test_custom_callback_handler_bypasses_jaas_config() -> None:
             f"{PREFIX}.plain.sasl.server.callback.handler.class": "com.example.Ldap",
         }
     )
-    assert lists_users_in_jaas(only(node)).data is False
+    assert lists_users_in_jaas(only_listener(node)).data is False
 
 
 @pytest.mark.parametrize("section", ["KafkaServer", "sasl_ssl.KafkaServer"])
 def test_a_jaas_file_configures_all_mechanisms(section: str) -> None:
-    listener = only(contained(broker(), jaas=f'{section} {{ {PLAIN} user_a="b"; }};'))
+    listener = only_listener(in_container(broker(), jaas=f'{section} {{ {PLAIN} user_a="b"; }};'))
     assert lists_users_in_jaas(listener).data is True
 
 
 def test_a_jaas_file_with_options_after_the_semicolon_cannot_be_read() -> None:
     file = f'KafkaServer {{ {PLAIN} username="a" password="b"; user_a="b"; }};'
     node = broker(sasl__mechanism__inter__broker__protocol="PLAIN")
-    problem = sasl_config(only(contained(node, jaas=file)))
+    problem = sasl_config(only_listener(in_container(node, jaas=file)))
     assert problem.codes == ["jaas-invalid"]
 
 
 def test_derived_values_contain_no_secret() -> None:
     node = broker(**{f"{PREFIX}.plain.sasl.jaas.config": f'{PLAIN} user_a="b";'})
-    value = lists_users_in_jaas(only(node))
+    value = lists_users_in_jaas(only_listener(node))
     assert not value.sensitive
     assert value.data is True
 
 
 @pytest.mark.parametrize(
-    ("mechanisms", "between", "problem"),
+    ("mechanisms", "inter_broker", "problem"),
     [
         ("PLAIN", "PLAIN", ""),
         ("PLAIN,SCRAM-SHA-256", "SCRAM-SHA-256", ""),
@@ -112,14 +112,14 @@ def test_derived_values_contain_no_secret() -> None:
         ("PLAIN", "SCRAM-SHA-256", "mechanism-not-enabled"),
     ],
 )
-def test_mechanisms_have_to_fit_together(mechanisms: str, between: str, problem: str) -> None:
-    node = broker(mechanisms, sasl__mechanism__inter__broker__protocol=between)
+def test_mechanisms_have_to_fit_together(mechanisms: str, inter_broker: str, problem: str) -> None:
+    node = broker(mechanisms, sasl__mechanism__inter__broker__protocol=inter_broker)
     section = f'KafkaServer {{ {PLAIN} user_a="b"; }};'
-    assert sasl_config(only(contained(node, jaas=section))).codes == problem.split()
+    assert sasl_config(only_listener(in_container(node, jaas=section))).codes == problem.split()
 
 
 def test_inter_broker_mechanism_defaults_to_gssapi() -> None:
-    (problem,) = sasl_config(only(broker())).problems
+    (problem,) = sasl_config(only_listener(broker())).problems
     assert (problem.code, problem.values["mechanism"].data) == ("mechanism-not-enabled", "GSSAPI")
 
 
@@ -131,40 +131,40 @@ def test_controllers_log_in_by_a_mechanism_of_their_own() -> None:
         listener__security__protocol__map="C:SASL_SSL",
         sasl__enabled__mechanisms="PLAIN",
     )
-    assert [problem.item for problem in sasl_config(only(node)).problems] == [
+    assert [problem.item for problem in sasl_config(only_listener(node)).problems] == [
         "sasl.mechanism.controller.protocol"
     ]
 
 
 def test_every_mechanism_needs_a_login() -> None:
     node = broker(sasl__mechanism__inter__broker__protocol="PLAIN", sasl__jaas__config=f"{PLAIN};")
-    (problem,) = sasl_config(only(contained(node))).problems
+    (problem,) = sasl_config(only_listener(in_container(node))).problems
     assert problem.code == "jaas-missing"
     assert problem.values["key"] == "listener.name.sasl_ssl.plain.sasl.jaas.config"
 
 
 def test_jaas_file_outside_containers_may_be_configured_elsewhere() -> None:
-    problem = sasl_config(only(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
+    problem = sasl_config(only_listener(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
     assert str(problem.unknown.reason) == "Java's options are not known and may name a JAAS file"
 
 
 @pytest.mark.parametrize(
-    ("settings", "trusting"),
+    ("settings", "accepts_unsigned"),
     [
         ({}, True),
-        ({"sasl.server.callback.handler.class": VALIDATOR}, True),  # nobody reads it without prefix
+        ({"sasl.server.callback.handler.class": VALIDATOR}, True),  # ignored without a prefix
         ({HANDLER: VALIDATOR, "sasl.oauthbearer.jwks.endpoint.url": "https://idp/jwks"}, False),
         ({HANDLER: "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler"}, False),
         ({HANDLER: "org.apache.kafka.x.OAuthBearerUnsecuredValidatorCallbackHandler"}, True),
     ],
 )
-def test_tokens_are_verified_by_a_handler(settings: dict[str, str], trusting: bool) -> None:
-    codes = token_verification(only(broker("OAUTHBEARER", **settings))).codes
-    assert codes == (["unsigned-tokens"] if trusting else [])
+def test_tokens_are_verified_by_a_handler(settings: dict[str, str], accepts_unsigned: bool) -> None:
+    codes = token_verification(only_listener(broker("OAUTHBEARER", **settings))).codes
+    assert codes == (["unsigned-tokens"] if accepts_unsigned else [])
 
 
 @pytest.mark.parametrize(
-    ("version", "options", "refused"),
+    ("version", "options", "is_rejected"),
     [
         ("4.0", (), True),
         ("3.8", (), False),
@@ -172,12 +172,14 @@ def test_tokens_are_verified_by_a_handler(settings: dict[str, str], trusting: bo
     ],
 )
 def test_kafka_4_rejects_urls_outside_allowlist(
-    version: str, options: tuple[str, ...], refused: bool
+    version: str, options: tuple[str, ...], is_rejected: bool
 ) -> None:
     settings = {HANDLER: VALIDATOR, "sasl.oauthbearer.jwks.endpoint.url": "https://idp/jwks"}
-    node = contained(broker("OAUTHBEARER", version, **settings), *options)
-    assert token_verification(only(node)).codes == (["jwks-url-not-allowed"] if refused else [])
-    assert token_verification(only(broker("OAUTHBEARER", "4.0", **settings))).unknown
+    node = in_container(broker("OAUTHBEARER", version, **settings), *options)
+    assert token_verification(only_listener(node)).codes == (
+        ["jwks-url-not-allowed"] if is_rejected else []
+    )
+    assert token_verification(only_listener(broker("OAUTHBEARER", "4.0", **settings))).unknown
 
 
 SCRAM_BROKER = """\
@@ -219,10 +221,8 @@ CONTROLLER = """\
     ids=["described", "elsewhere", "placeholder", "own-script"],
 )
 def test_scram_users_are_missing_only_if_the_controllers_have_none(
-    tree, files: str, is_missing: bool
+    audit: Audit, files: str, is_missing: bool
 ) -> None:
-    tree({"compose.yml": files})
-
-    findings = audit_paths(["."], Options()).findings
+    findings = audit({"compose.yml": files}).findings
 
     assert any(finding.code == "scram-user-missing" for finding in findings) is is_missing

@@ -1,4 +1,4 @@
-"""Secrets that can be read, and those that everybody knows."""
+"""Detection of plaintext secrets and well-known passwords in settings, variables and commands."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ def at(line: int) -> Origin:
     return Origin("compose.yml", Span(line, 1, line, 9))
 
 
-def names(found: Cluster) -> list[str]:
+def secret_names(found: Cluster) -> list[str]:
     return [secret.name for secret in readable_secrets(found)]
 
 
-def variables(node: Node | None = None, **texts: str) -> Node:
-    """A node whose container has these variables, one a line."""
+def node_with_variables(node: Node | None = None, **texts: str) -> Node:
+    """Return a node whose container has these environment variables, each on its own line."""
     base = node or kafka()
     given = tuple(
         Variable(name, Value(text, (at(line),))) for line, (name, text) in enumerate(texts.items())
@@ -65,7 +65,7 @@ def variables(node: Node | None = None, **texts: str) -> Node:
     ],
 )
 def test_detects_plaintext_secrets(key: str, text: str, readable: bool) -> None:
-    assert names(cluster(kafka(**{key: text}))) == ([key] if readable else [])
+    assert secret_names(cluster(kafka(**{key: text}))) == ([key] if readable else [])
 
 
 @pytest.mark.parametrize(
@@ -81,20 +81,22 @@ def test_detects_plaintext_secrets(key: str, text: str, readable: bool) -> None:
     ],
 )
 def test_detects_secret_variables(name: str, text: str, readable: bool) -> None:
-    assert names(cluster(variables(**{name: text}))) == ([name] if readable else [])
+    assert secret_names(cluster(node_with_variables(**{name: text}))) == (
+        [name] if readable else []
+    )
 
 
 def test_mapped_secret_variable_is_counted_once() -> None:
     value = Value("Yz3d8", (at(0),))
     node = Node("kafka", HERE, settings={"ssl.key.password": value})
-    assert names(cluster(variables(node, KAFKA_SSL_KEY_PASSWORD="Yz3d8"))) == [
+    assert secret_names(cluster(node_with_variables(node, KAFKA_SSL_KEY_PASSWORD="Yz3d8"))) == [
         "KAFKA_SSL_KEY_PASSWORD"
     ]
 
 
 def test_interpolated_secret_is_not_in_the_file() -> None:
     filled = Value("Yz3d8", (at(1),), Provenance.SUPPLIED)
-    assert names(cluster(Node("kafka", HERE, settings={"ssl.key.password": filled}))) == []
+    assert secret_names(cluster(Node("kafka", HERE, settings={"ssl.key.password": filled}))) == []
 
 
 def test_default_image_password_is_reported_once() -> None:
@@ -141,9 +143,9 @@ def test_zookeepers_and_companions_have_secrets_too() -> None:
             "connect", None, variables=(Variable("CONNECT_SASL_JAAS_CONFIG", Value("x", (at(7),))),)
         ),
     )
-    keeper = variables(zookeeper(), ZOO_SERVER_PASSWORDS="Yz3d8")
-    found = Cluster("c", HERE, nodes=(keeper,), related_services=(related_service,))
-    assert names(found) == ["ZOO_SERVER_PASSWORDS", "CONNECT_SASL_JAAS_CONFIG"]
+    zookeeper_server = node_with_variables(zookeeper(), ZOO_SERVER_PASSWORDS="Yz3d8")
+    found = Cluster("c", HERE, nodes=(zookeeper_server,), related_services=(related_service,))
+    assert secret_names(found) == ["ZOO_SERVER_PASSWORDS", "CONNECT_SASL_JAAS_CONFIG"]
 
 
 def secret(name: str = "ssl.key.password", *parts: tuple[str, str]) -> Secret:
@@ -151,7 +153,7 @@ def secret(name: str = "ssl.key.password", *parts: tuple[str, str]) -> Secret:
 
 
 @pytest.mark.parametrize(
-    ("user", "password", "known_to_all"),
+    ("user", "password", "expected"),
     [
         ("", "changeit", True),
         ("", "Confluent", True),
@@ -162,8 +164,8 @@ def secret(name: str = "ssl.key.password", *parts: tuple[str, str]) -> Secret:
         ("", "Yz3d8", False),
     ],
 )
-def test_detects_well_known_passwords(user: str, password: str, known_to_all: bool) -> None:
-    assert is_well_known(secret("x.password", (user, password))).data is known_to_all
+def test_detects_well_known_passwords(user: str, password: str, expected: bool) -> None:
+    assert is_well_known(secret("x.password", (user, password))).data is expected
 
 
 def test_settings_that_are_a_topics_and_no_brokers() -> None:

@@ -1,4 +1,7 @@
-"""Checks of property files agree with the recorded results of maintenance/startup_boundaries.py."""
+"""Startup errors are reported for exactly the Kafka releases that failed in recorded runs.
+
+maintenance/startup_boundaries.py starts the real releases and records the results.
+"""
 
 from __future__ import annotations
 
@@ -6,8 +9,8 @@ from pathlib import Path
 
 import pytest
 import yaml
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.rules.problem_type import Severity
 
 ROOT = Path(__file__).parents[2]
@@ -19,7 +22,7 @@ ADDRESSES = {
     "jwks": 8080,
     "zookeeper": "zk:2181",
 }
-SIDES = [
+CASES = [
     pytest.param(boundary, release, id=f"{boundary['name']} on {release}")
     for boundary in TABLE["boundaries"]
     if not boundary.get("in_container")
@@ -27,16 +30,15 @@ SIDES = [
 ]
 
 
-@pytest.mark.parametrize(("boundary", "release"), SIDES)
-def test_failure_is_reported_exactly_where_kafka_fails(boundary, release, tmp_path, monkeypatch):
+@pytest.mark.parametrize(("boundary", "release"), CASES)
+def test_failure_is_reported_exactly_where_kafka_fails(audit: Audit, boundary, release):
     base = TABLE["bases"][boundary.get("base", "combined")]
     settings = {"log.dirs": "/data", **base["settings"], **boundary.get("settings", {})}
     lines = [f"{key}={value}\n" for key, value in settings.items() if value is not None]
-    monkeypatch.chdir(tmp_path)
-    Path("server.properties").write_text("".join(lines).format(**ADDRESSES))
+    files = {"server.properties": "".join(lines).format(**ADDRESSES)}
     rule, _, code = boundary["finding"].partition("/")
 
-    report = audit_paths(["."], Options(select=(rule,), kafka_version=release))
+    report = audit(files, select=(rule,), kafka_version=release)
 
     is_reported = any(
         finding.severity in (Severity.HIGH, Severity.CRITICAL) and code in ("", finding.code)

@@ -76,7 +76,7 @@ def test_a_volume_for_each_task() -> None:
 
 
 @pytest.mark.parametrize(
-    ("constraints", "loose"),
+    ("constraints", "is_unpinned"),
     [
         ((), True),
         (("node.role == manager",), True),
@@ -87,10 +87,10 @@ def test_a_volume_for_each_task() -> None:
         (("engine.labels.disk == ssd",), False),
     ],
 )
-def test_a_task_and_its_volume(constraints: tuple[str, ...], loose: bool) -> None:
+def test_a_task_and_its_volume(constraints: tuple[str, ...], is_unpinned: bool) -> None:
     placed = broker(DATA, constraints=tuple(known(text, HERE) for text in constraints))
     deployed(placed, platform="swarm")
-    assert (unpinned_volume(placed).codes == ["not-pinned"]) is loose
+    assert (unpinned_volume(placed).codes == ["not-pinned"]) is is_unpinned
 
 
 def test_shared_label_does_not_pin_a_service() -> None:
@@ -113,28 +113,28 @@ def test_a_constraint_that_is_filled_in_elsewhere() -> None:
 
 
 @pytest.mark.parametrize(
-    "held",
+    "volume",
     [
         Mount("volume", known("data", HERE), DATA.target, HERE, driver="rexray/ebs"),
         Mount("volume", known("data", HERE), DATA.target, HERE, shared_storage=True),
     ],
 )
-def test_volumes_that_every_machine_reaches(held: Mount) -> None:
-    placed = broker(held)
+def test_volumes_that_every_machine_reaches(volume: Mount) -> None:
+    placed = broker(volume)
     deployed(placed, platform="swarm")
     assert unpinned_volume(placed) == CheckResult()
 
 
 @pytest.mark.parametrize(
-    "held",
+    "volume",
     [
         Mount("volume", known("data", HERE), DATA.target, HERE, external=True),
         mount("bind", "/mnt/nfs/kafka", "/var/lib/kafka/data"),
         mount("bind", "/shared/kafka", "/var/lib/kafka/data"),
     ],
 )
-def test_volumes_that_may_be_anywhere(held: Mount) -> None:
-    placed = broker(held)
+def test_volumes_that_may_be_anywhere(volume: Mount) -> None:
+    placed = broker(volume)
     deployed(placed, platform="swarm")
     assert unpinned_volume(placed).unknown
 

@@ -1,4 +1,4 @@
-"""What Kafka refuses of a topic's own settings."""
+"""Topic-level settings that Kafka rejects, by Kafka version."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.checks.topics import invalid_definition
 from kafkalint.model.facts.topics import topics
 
 
-def said(version: str = "4.1", **settings: str) -> CheckResult:
+def check_topic(version: str = "4.1", **settings: str) -> CheckResult:
     node = kafka("broker", version, process__roles="broker,controller", node__id="1")
     return invalid_definition(topics(cluster(node, topics=(topic("orders", 3, **settings),)))[0])
 
@@ -35,7 +35,7 @@ def said(version: str = "4.1", **settings: str) -> CheckResult:
     ],
 )
 def test_invalid_topic_setting_is_rejected(settings: dict[str, str], code: str) -> None:
-    assert said(**settings).codes == [code]
+    assert check_topic(**settings).codes == [code]
 
 
 @pytest.mark.parametrize(
@@ -49,23 +49,23 @@ def test_invalid_topic_setting_is_rejected(settings: dict[str, str], code: str) 
     ],
 )
 def test_valid_topic_setting_is_accepted(settings: dict[str, str]) -> None:
-    assert said(**settings) == CheckResult()
+    assert check_topic(**settings) == CheckResult()
 
 
 def test_older_versions_take_other_settings() -> None:
-    assert said("3.6", message__format__version="2.8") == CheckResult()
-    assert said("4.0", segment__bytes="1000") == CheckResult()
-    assert "out-of-range" in said("4.1", segment__bytes="1000").codes
+    assert check_topic("3.6", message__format__version="2.8") == CheckResult()
+    assert check_topic("4.0", segment__bytes="1000") == CheckResult()
+    assert "out-of-range" in check_topic("4.1", segment__bytes="1000").codes
 
 
 def test_version_dependent_setting_with_unknown_version() -> None:
-    assert said("", segment__bytes="1000").unknown
-    assert said("", segment__bytes="10").codes
+    assert check_topic("", segment__bytes="1000").unknown
+    assert check_topic("", segment__bytes="10").codes
 
 
 def test_a_placeholder_may_be_anything() -> None:
-    assert said(retention__ms="${RETENTION}").unknown
+    assert check_topic(retention__ms="${RETENTION}").unknown
     assert (
-        said(compression__type="zstd", follower__replication__throttled__replicas="")
+        check_topic(compression__type="zstd", follower__replication__throttled__replicas="")
         == CheckResult()
     )

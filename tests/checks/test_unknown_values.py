@@ -1,13 +1,11 @@
-"""An unknown value causes neither a finding nor a met requirement, and a known one still does."""
+"""An unresolved value must not cause a finding or meet a requirement, where a literal would."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 STRIMZI = """\
 apiVersion: kafka.strimzi.io/v1
@@ -163,25 +161,18 @@ DEPLOYMENTS = {
 UNKNOWN = '"${GIVEN}"'
 
 
-@pytest.fixture
-def claims(tmp_path: Path) -> Callable[[str, dict[str, str]], set[str]]:
-    """Return a function that gives the rules, problem codes and statuses of an edited file."""
-
-    def audit(deployment: str, edits: dict[str, str]) -> set[str]:
-        name, text = DEPLOYMENTS[deployment]
-        for old, new in edits.items():
-            assert old in text
-            text = text.replace(old, new)
-        (tmp_path / name).write_text(text)
-        report = audit_paths([str(tmp_path)], Options(pedantic=True))
-        assert not report.crashes
-        (cluster,) = report.clusters
-        found = {f"{key} {row.status}" for key, row in report.checklist_of(cluster).items()}
-        for finding in report.findings:
-            found |= {finding.rule.id, finding.problem.code}
-        return found
-
-    return audit
+def claims_about(deployment: str, edits: dict[str, str]) -> set[str]:
+    """Audit an edited deployment; return its rule ids, problem codes and requirement statuses."""
+    name, text = DEPLOYMENTS[deployment]
+    for old, new in edits.items():
+        assert old in text
+        text = text.replace(old, new)
+    report = audit_files({name: text}, pedantic=True)
+    (cluster,) = report.clusters
+    claims = {f"{key} {row.status}" for key, row in report.checklist_of(cluster).items()}
+    for finding in report.findings:
+        claims |= {finding.rule.id, finding.problem.code}
+    return claims
 
 
 @pytest.mark.parametrize(
@@ -210,9 +201,9 @@ def claims(tmp_path: Path) -> Callable[[str, dict[str, str]], set[str]]:
         ("swarm", "replicated", "%s", "replicated", "not-pinned"),
     ],
 )
-def test_only_known_value_proves_claim(claims, deployment, old, new, value, claim):
-    assert claim in claims(deployment, {old: new % value})
-    assert claim not in claims(deployment, {old: new % UNKNOWN})
+def test_only_known_value_proves_claim(deployment, old, new, value, claim):
+    assert claim in claims_about(deployment, {old: new % value})
+    assert claim not in claims_about(deployment, {old: new % UNKNOWN})
 
 
 @pytest.mark.parametrize(
@@ -225,55 +216,55 @@ def test_only_known_value_proves_claim(claims, deployment, old, new, value, clai
         ("%s: 1", "colour", "key-unknown"),
     ],
 )
-def test_only_known_topic_setting_is_reported(claims, config, value, claim):
-    assert claim in claims("strimzi", {"config: {}": f"config: {{{config % value}}}"})
-    assert claim not in claims("strimzi", {"config: {}": f"config: {{{config % UNKNOWN}}}"})
+def test_only_known_topic_setting_is_reported(config, value, claim):
+    assert claim in claims_about("strimzi", {"config: {}": f"config: {{{config % value}}}"})
+    assert claim not in claims_about("strimzi", {"config: {}": f"config: {{{config % UNKNOWN}}}"})
 
 
 @pytest.mark.parametrize(
     ("name", "status"), [("voters", "quorum"), ("data", "quorum"), ("audit", "replication")]
 )
-def test_resource_with_unknown_cluster_label_may_be_a_member(claims, name, status):
+def test_resource_with_unknown_cluster_label_may_be_a_member(name, status):
     label = f"{name}, labels: {{strimzi.io/cluster: "
-    found = claims("strimzi", {f"{label}logs": f"{label}{UNKNOWN}"})
+    found = claims_about("strimzi", {f"{label}logs": f"{label}{UNKNOWN}"})
     assert f"{status} unknown" in found
     assert "strimzi-resource-refused" not in found
 
 
-def test_pool_with_unknown_role_may_add_brokers(claims):
+def test_pool_with_unknown_role_may_add_brokers():
     edits = {"[broker], replicas: 3": "[broker], replicas: 1"}
     edits["  entityOperator"] = "  cruiseControl: {}\n  entityOperator"
-    assert "cruise-control-single-broker" in claims("strimzi", edits)
+    assert "cruise-control-single-broker" in claims_about("strimzi", edits)
     edits["[controller]"] = f"[controller, {UNKNOWN}]"
-    assert "cruise-control-single-broker" not in claims("strimzi", edits)
+    assert "cruise-control-single-broker" not in claims_about("strimzi", edits)
 
 
-def test_unknown_selector_operator_proves_no_spread(claims):
+def test_unknown_selector_operator_proves_no_spread():
     old = "matchLabels: {strimzi.io/name: logs-kafka}"
     new = "matchExpressions: [{key: strimzi.io/name, operator: %s, values: [logs-kafka]}]"
-    assert "zones met" in claims("strimzi", {old: new % "In"})
-    assert "zones unknown" in claims("strimzi", {old: new % UNKNOWN})
+    assert "zones met" in claims_about("strimzi", {old: new % "In"})
+    assert "zones unknown" in claims_about("strimzi", {old: new % UNKNOWN})
 
 
 @pytest.mark.parametrize(("count", "status"), [(1, "unknown"), (2, "unknown"), (3, "met")])
-def test_replicas_prove_nothing_on_too_few_brokers(claims, count, status):
-    found = claims("strimzi", {"[broker], replicas: 3": f"[broker], replicas: {count}"})
+def test_replicas_prove_nothing_on_too_few_brokers(count, status):
+    found = claims_about("strimzi", {"[broker], replicas: 3": f"[broker], replicas: {count}"})
     assert {f"replication {status}", f"min-isr {status}"} <= found
 
 
-def test_declared_offsets_topic_replaces_one_that_kafka_cannot_create(claims):
+def test_declared_offsets_topic_replaces_one_that_kafka_cannot_create():
     edits = {"replicaCount: 3": "replicaCount: 2"}
-    assert "used-topic" in claims("chart", edits)
+    assert "used-topic" in claims_about("chart", edits)
     edits["audit"] = "__consumer_offsets"
-    assert "used-topic" not in claims("chart", edits)
+    assert "used-topic" not in claims_about("chart", edits)
     edits["replicationFactor: 2"] = "replicationFactor: 3"
-    assert "used-topic" in claims("chart", edits)
+    assert "used-topic" in claims_about("chart", edits)
 
 
-def test_kafka_may_create_the_offsets_topic_before_its_declaration(claims):
+def test_kafka_may_create_the_offsets_topic_before_its_declaration():
     edits = {"audit": "__consumer_offsets"}
     edits["factor: 2"] = "factor: 2, offsets.topic.replication.factor: 1"
-    assert "replication not-met" in claims("chart", edits)
+    assert "replication not-met" in claims_about("chart", edits)
 
 
 @pytest.mark.parametrize(
@@ -285,9 +276,9 @@ def test_kafka_may_create_the_offsets_topic_before_its_declaration(claims):
         ("strimzi", {"config: {}": "config: {tier.x: 1}"}, "4.1", "key-unknown"),
     ],
 )
-def test_newer_kafka_may_accept_other_settings(claims, deployment, edits, version, claim):
-    assert claim in claims(deployment, edits)
-    assert claim not in claims(deployment, edits | {version: "9.0"})
+def test_newer_kafka_may_accept_other_settings(deployment, edits, version, claim):
+    assert claim in claims_about(deployment, edits)
+    assert claim not in claims_about(deployment, edits | {version: "9.0"})
 
 
 @pytest.mark.parametrize(
@@ -306,59 +297,61 @@ def test_newer_kafka_may_accept_other_settings(claims, deployment, edits, versio
         ("var.given", "not-met"),
     ],
 )
-def test_subnets_with_one_source_share_a_zone(claims, zone, status):
+def test_subnets_with_one_source_share_a_zone(zone, status):
     edits = {"data.aws_availability_zones.up.names[count.index]": zone}
-    assert f"zones {status}" in claims("msk", edits)
+    assert f"zones {status}" in claims_about("msk", edits)
 
 
-def test_cloudformation_subnets_with_one_index_share_a_zone(claims):
-    assert "zones met" in claims("stack", {})
-    assert "zones met" in claims("stack", {'!GetAZs ""': "!Ref Zones"})
-    assert "zones not-met" in claims("stack", {"[2,": "[0,"})
+def test_cloudformation_subnets_with_one_index_share_a_zone():
+    assert "zones met" in claims_about("stack", {})
+    assert "zones met" in claims_about("stack", {'!GetAZs ""': "!Ref Zones"})
+    assert "zones not-met" in claims_about("stack", {"[2,": "[0,"})
 
 
-def test_msk_replicates_by_default_in_any_number_of_zones(claims):
+def test_msk_replicates_by_default_in_any_number_of_zones():
     edits = {"aws_subnet.brokers[*].id": "var.given"}
-    assert {"replication met", "min-isr unknown"} <= claims("msk", edits)
+    assert {"replication met", "min-isr unknown"} <= claims_about("msk", edits)
     edits["num.partitions=3"] = "default.replication.factor=${var.given}"
-    assert "replication unknown" in claims("msk", edits)
+    assert "replication unknown" in claims_about("msk", edits)
 
 
-def test_unknown_instance_type_may_be_express(claims):
+def test_unknown_instance_type_may_be_express():
     edits = {'"kafka.m7g.large"': "var.given"}
-    assert "msk-implicit-default-config" not in claims("msk", edits)
+    assert "msk-implicit-default-config" not in claims_about("msk", edits)
     edits["  kafka_version"] = '  storage_mode = "LOCAL"\n  kafka_version'
-    assert "msk-implicit-default-config" in claims("msk", edits)
+    assert "msk-implicit-default-config" in claims_about("msk", edits)
 
 
-def test_koperator_with_unknown_mode_is_not_said_to_use_zookeeper(claims):
+def test_koperator_with_unknown_mode_is_not_said_to_use_zookeeper():
     mode = "clusterImage: ghcr.io/adobe/koperator/kafka:2.13-4.0.0\n  kRaft: "
     for value, is_reported in (("false", True), (UNKNOWN, False)):
-        found = claims("koperator", {"kRaft: true": mode + value})
+        found = claims_about("koperator", {"kRaft: true": mode + value})
         assert any("zookeeper" in claim for claim in found) is is_reported
 
 
-def test_placeholder_in_fixed_setting_of_express_is_not_reported(claims):
+def test_placeholder_in_fixed_setting_of_express_is_not_reported():
     edits = {"kafka.m7g": "express.m7g", "num.partitions=3": "min.insync.replicas=1"}
-    assert "setting-fixed" in claims("msk", edits)
-    assert "setting-fixed" not in claims("msk", edits | {"replicas=1": "replicas=<count>"})
+    assert "setting-fixed" in claims_about("msk", edits)
+    assert "setting-fixed" not in claims_about("msk", edits | {"replicas=1": "replicas=<count>"})
 
 
-def test_unknown_zone_of_affinity_is_not_counted(claims):
+def test_unknown_zone_of_affinity_is_not_counted():
     term = f"{{key: topology.kubernetes.io/zone, operator: In, values: [a, b, {UNKNOWN}]}}"
     required = f"{{nodeSelectorTerms: [{{matchExpressions: [{term}]}}]}}"
     affinity = f"{{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {required}}}}}"
-    assert "zones unknown" in claims("strimzi", {"pod:": f"pod:\n        affinity: {affinity}"})
+    assert "zones unknown" in claims_about(
+        "strimzi", {"pod:": f"pod:\n        affinity: {affinity}"}
+    )
 
 
 @pytest.mark.parametrize("field", ["subPath: setup.sh", "mountPath: /scripts/setup.sh"])
-def test_script_behind_unknown_mount_may_set_the_node_id(claims, field):
+def test_script_behind_unknown_mount_may_set_the_node_id(field):
     edits = {
         "confluentinc/cp-kafka:7.9.0": "bitnami/kafka:3.4.0-debian-11-r28",
         "/etc/confluent/docker/run": "/entrypoint.sh /run.sh",
         'KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"': 'KAFKA_ENABLE_KRAFT, value: "true"',
         "  serviceName": "  replicas: 3\n  serviceName",
     }
-    assert "id-shared" in claims("pod", edits)
+    assert "id-shared" in claims_about("pod", edits)
     key, _, _ = field.partition(":")
-    assert "id-shared" not in claims("pod", edits | {field: f"{key}: {UNKNOWN}"})
+    assert "id-shared" not in claims_about("pod", edits | {field: f"{key}: {UNKNOWN}"})

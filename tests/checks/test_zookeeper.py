@@ -1,4 +1,4 @@
-"""What ZooKeeper leaves open."""
+"""Checks that ZooKeeper authenticates its clients and that brokers set ACLs on the metadata."""
 
 from __future__ import annotations
 
