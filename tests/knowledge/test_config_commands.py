@@ -1,4 +1,4 @@
-"""Arguments for kafka-configs.sh, which splits them at commas and equals signs."""
+"""Quoting values for kafka-configs.sh, which splits its arguments at commas and equals signs."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What was probably meant by a value that Kafka refuses."""
+"""Suggesting the intended value for a setting value that Kafka rejects."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What Kafka says of its settings, version by version."""
+"""The stored definitions of Kafka's settings, such as types and defaults, in each version."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def kafka(version: str) -> Value[str]:
 
 
 def default_at(key: str, version: str, scope: str = "broker") -> Any:
-    """The default's data, or "absent" where there is none."""
+    """Return a setting's default in a Kafka version, or the text "absent" if it has none."""
     value = settings.default(key, kafka(version), scope)
     return "absent" if value.is_absent else value.data
 
@@ -319,8 +319,8 @@ def test_every_default_of_every_version_is_of_its_type(scope: str) -> None:
         settings.default(key, absent(), scope)
 
 
-def test_a_setting_has_one_shape_in_every_version() -> None:
-    """`listeners` became a list in 4.2 only; rules see one for every version."""
+def test_a_setting_has_the_same_type_in_every_version() -> None:
+    """Kafka made `listeners` a list only in 4.2, but rules get a list in every version."""
     old = settings.definition("listeners", "3.9")
     assert old is not None and old.type == "string"
     assert settings.type_of("listeners") == "list"

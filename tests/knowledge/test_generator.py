@@ -1,4 +1,4 @@
-"""How what Kafka says of itself becomes the stored data."""
+"""The maintenance script that merges the setting definitions of Kafka releases into one table."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ def generator() -> ModuleType:
     return module
 
 
-def said(**changes: Any) -> dict[str, Any]:
-    """One definition as Definitions.java prints it."""
+def definition(**changes: Any) -> dict[str, Any]:
+    """Return a setting's definition in the format that Definitions.java prints."""
     plain = {
         "type": "int",
         "default": "1",
@@ -37,7 +37,7 @@ def said(**changes: Any) -> dict[str, Any]:
     return plain | changes
 
 
-def answer(**keys: dict[str, Any]) -> dict[str, Any]:
+def release_dump(**keys: dict[str, Any]) -> dict[str, Any]:
     return {"scopes": {"broker": keys}, "synonyms": {}}
 
 
@@ -48,9 +48,9 @@ def history(generator: ModuleType, *answers: tuple[str, dict[str, Any]]) -> Any:
 def test_only_changes_are_stored(generator: ModuleType) -> None:
     found = history(
         generator,
-        ("3.8", answer(threads=said())),
-        ("3.9", answer(threads=said(documentation="How many threads."))),
-        ("4.0", answer(threads=said(default="4"))),
+        ("3.8", release_dump(threads=definition())),
+        ("3.9", release_dump(threads=definition(documentation="How many threads."))),
+        ("4.0", release_dump(threads=definition(default="4"))),
     )
     assert found == {
         "3.8": {"type": "int", "default": "1", "importance": "high"},
@@ -62,30 +62,30 @@ def test_removed_entry_is_null_and_may_reappear(generator: ModuleType) -> None:
     plain = {"type": "int", "default": "1", "importance": "high"}
     found = history(
         generator,
-        ("4.2", answer(threads=said())),
-        ("4.3", answer()),
-        ("4.4", answer(threads=said())),
+        ("4.2", release_dump(threads=definition())),
+        ("4.3", release_dump()),
+        ("4.4", release_dump(threads=definition())),
     )
     assert found == {"4.2": plain, "4.3": None, "4.4": plain}
 
 
 def test_a_version_whose_jars_are_not_to_be_had_changes_nothing(generator: ModuleType) -> None:
     missing = {"scopes": {}, "synonyms": {}}
-    found = history(generator, ("4.2", answer(threads=said())), ("4.3", missing))
+    found = history(generator, ("4.2", release_dump(threads=definition())), ("4.3", missing))
     assert list(found) == ["4.2"]
 
 
 def test_a_required_setting_has_no_default_and_a_null_one_keeps_it(generator: ModuleType) -> None:
-    required = said()
+    required = definition()
     del required["default"]
     assert "default" not in generator.entry(required)
-    assert generator.entry(said(default=None))["default"] is None
+    assert generator.entry(definition(default=None))["default"] is None
 
 
 def test_settings_beyond_every_config_def_are_added_and_never_go_away(
     generator: ModuleType,
 ) -> None:
-    found = generator.fold({"3.9": answer(), "4.0": answer()}, "broker")
+    found = generator.fold({"3.9": release_dump(), "4.0": release_dump()}, "broker")
     assert found["super.users"] == {
         "0.10": {"type": "string", "default": None, "importance": "medium", "update": "read-only"}
     }

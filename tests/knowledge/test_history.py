@@ -1,4 +1,4 @@
-"""What became of settings that Kafka gave up."""
+"""The table of removed Kafka settings and their replacements."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""JAAS configurations, as Kafka's settings and Java's files have them."""
+"""Parsing JAAS configurations from `sasl.jaas.config` values and from JAAS files."""
 
 from __future__ import annotations
 

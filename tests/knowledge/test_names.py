@@ -1,4 +1,4 @@
-"""Keys that no broker knows: whose they are, or what was meant."""
+"""Classifying unknown broker keys as another component's settings or as misspellings."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Text as the type of a setting."""
+"""Parsing a setting's text into its Kafka type."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ def test_a_placeholder_is_unknown_and_is_named() -> None:
 
 
 def test_a_placeholder_in_a_secret_is_not_named() -> None:
-    """It may be no placeholder but a part of the secret."""
+    """Text that looks like a placeholder may be part of the password, so messages omit it."""
     value = read("ssl.key.password", "hunter@two@three")
     assert value.is_unknown
     assert "two" not in str(value.reason)

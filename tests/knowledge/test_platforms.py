@@ -1,4 +1,4 @@
-"""What managed platforms set, and where that is from."""
+"""The default settings of managed Kafka platforms, and the documented source of each."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.platforms import platform
 
 NAMES = platforms.names()
-OWN = {
+EXEMPT_KEYS = {
     "custom.advertised.listeners",
     "allow.everyone.if.no.acl.found",
     "super.users",
@@ -41,7 +41,7 @@ def test_every_key_is_kafkas(name: str) -> None:
         *found.ranges,
     }
     known_keys = kafka_settings.exists_in_any_version
-    assert {key for key in named if not known_keys(key)} <= OWN
+    assert {key for key in named if not known_keys(key)} <= EXEMPT_KEYS
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -1,4 +1,7 @@
-"""Mapping rules that are not evaluated. The conformance tests compare the others with Kafka."""
+"""Principal mapping rules that kafkalint cannot evaluate.
+
+The conformance tests compare the supported rules with Kafka.
+"""
 
 from __future__ import annotations
 

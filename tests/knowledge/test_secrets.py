@@ -1,4 +1,4 @@
-"""Which settings hold secrets."""
+"""Recognizing the Kafka settings whose values are secrets."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What Kafka has against values; tests/kafka asks Kafka itself the same, thousands of times."""
+"""Detecting setting values that Kafka rejects. tests/kafka compares this with real Kafka."""
 
 from __future__ import annotations
 

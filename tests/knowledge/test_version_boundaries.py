@@ -1,4 +1,4 @@
-"""The table of version boundaries and the page that is generated from it."""
+"""The table of Kafka upgrade constraints, and docs/reference/upgrades.md, which it generates."""
 
 from __future__ import annotations
 

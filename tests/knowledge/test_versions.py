@@ -1,4 +1,4 @@
-"""Versions of Kafka."""
+"""Parsing and comparing Kafka version numbers."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ def test_versions_compare_as_numbers() -> None:
 
 
 def test_a_version_that_is_not_known_is_neither_new_nor_old() -> None:
-    asked = versions.at_least(unknown(verbatim("${TAG} is not known"), TAG), "3.9")
-    assert (asked.is_unknown, str(asked.reason), asked.origins) == (
+    result = versions.at_least(unknown(verbatim("${TAG} is not known"), TAG), "3.9")
+    assert (result.is_unknown, str(result.reason), result.origins) == (
         True,
         "${TAG} is not known",
         (TAG,),
@@ -49,8 +49,8 @@ def test_a_version_that_is_not_known_is_neither_new_nor_old() -> None:
 
 
 def test_invalid_version_is_unknown() -> None:
-    asked = versions.at_least(Value("edge", (TAG,)), "3.9")
-    assert (asked.is_unknown, str(asked.reason)) == (True, "edge is not a version of Kafka")
+    result = versions.at_least(Value("edge", (TAG,)), "3.9")
+    assert (result.is_unknown, str(result.reason)) == (True, "edge is not a version of Kafka")
 
 
 def test_releases_are_in_order() -> None:

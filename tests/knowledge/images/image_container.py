@@ -1,8 +1,7 @@
-"""A container of some image, with its variables written one a line in a Compose file."""
+"""Compute the configuration that a Kafka or ZooKeeper image generates from its variables."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from kafkalint.core.phrases import verbatim
@@ -14,20 +13,19 @@ from kafkalint.syntax.text import Text
 
 SERVICE = Origin("compose.yml", Span(1, 1, 1, 6))
 
-Run = Callable[..., ImageConfiguration]
-
 
 def line(number: int) -> Origin:
-    """The place of the variable on that line; the service itself is on line 1."""
+    """Return the location of a variable on this line of compose.yml; line 1 is the service."""
     return Origin("compose.yml", Span(number, 7, number, 40))
 
 
 def run_container(
     image: str, mounted: dict[str, str] | None = None, hostname: str | None = None, **variables: Any
 ) -> ImageConfiguration:
-    """What the process of that image finally reads.
+    """Simulate the image's start script, and return the configuration that it generates.
 
-    Variables stand on lines 2, 3…; a Value stands for itself. `mounted` maps paths to texts.
+    The variables get the locations of lines 2, 3 and so on, except that a `Value` is used
+    unchanged. `mounted` maps paths in the container to file contents.
     """
     repository, _, tag = image.partition(":")
     family = images.recognise(repository)
@@ -50,3 +48,11 @@ def run_container(
         hostname=Value(hostname, (SERVICE,)) if hostname else absent(SERVICE),
         tag=tag,
     )
+
+
+def startup_errors(applied: ImageConfiguration) -> list[str]:
+    return [str(refusal) for refusal in applied.refusals]
+
+
+def texts(applied: ImageConfiguration) -> dict[str, str]:
+    return {key: value.data for key, value in applied.settings.items()}

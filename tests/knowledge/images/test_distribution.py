@@ -1,9 +1,9 @@
-"""The sample files of a Kafka release, as a script finds them after unpacking it."""
+"""The sample configuration files that each Apache Kafka release ships in `config/`."""
 
 from __future__ import annotations
 
 import pytest
-from image_container import Run
+from image_container import run_container
 
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images import distribution
@@ -12,7 +12,7 @@ WITH_ZOOKEEPER = {"server", "zookeeper"}
 WITH_BOTH = WITH_ZOOKEEPER | {"kraft/server", "kraft/broker", "kraft/controller"}
 
 
-def lines(release: str, name: str) -> tuple[str, ...]:
+def sample_lines(release: str, name: str) -> tuple[str, ...]:
     return distribution.sample_files(release)[f"config/{name}.properties"]
 
 
@@ -43,7 +43,7 @@ def test_newest_known_version_has_files() -> None:
 
 
 def test_lines_keep_their_spelling_and_order() -> None:
-    assert lines("3.9.1", "zookeeper") == (
+    assert sample_lines("3.9.1", "zookeeper") == (
         "dataDir=/tmp/zookeeper",
         "clientPort=2181",
         "maxClientCnxns=0",
@@ -66,16 +66,16 @@ def test_lines_keep_their_spelling_and_order() -> None:
     ],
 )
 def test_line_depends_on_release(name: str, line: str, present_in: str, absent_from: str) -> None:
-    assert line in lines(present_in, name)
-    assert line not in lines(absent_from, name)
+    assert line in sample_lines(present_in, name)
+    assert line not in sample_lines(absent_from, name)
 
 
-def test_image_gets_no_commented_out_lines(run: Run) -> None:
-    written = run("debezium/kafka:2.7", ZOOKEEPER_CONNECT="zk:2181").settings
+def test_image_gets_no_commented_out_lines() -> None:
+    written = run_container("debezium/kafka:2.7", ZOOKEEPER_CONNECT="zk:2181").settings
     assert "num.io.threads" in written
     assert [key for key in written if key.startswith("#")] == []
 
 
-def test_default_that_some_releases_comment_out_is_known_without_a_version(run: Run) -> None:
-    written = run("debezium/kafka:${TAG}", ZOOKEEPER_CONNECT="zk:2181").settings
+def test_default_that_some_releases_comment_out_is_known_without_a_version() -> None:
+    written = run_container("debezium/kafka:${TAG}", ZOOKEEPER_CONNECT="zk:2181").settings
     assert written["log.segment.bytes"].is_known

@@ -1,9 +1,9 @@
-"""What every image comes to when the user sets nothing more than it needs to start."""
+"""The effective settings of each Kafka image when only its required variables are set."""
 
 from __future__ import annotations
 
 import pytest
-from image_container import Run, run_container
+from image_container import run_container
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.values import Value, absent
@@ -30,8 +30,8 @@ CONTAINERS = {
 }
 
 
-def effective(container: str, key: str) -> object:
-    """The written or image's value, else Kafka's default for that image's Kafka."""
+def effective_value(container: str, key: str) -> object:
+    """Return the value that the container sets, or else the default of its Kafka version."""
     image, variables = CONTAINERS[container]
     applied = run_container(image, hostname="kafka1", **variables)
     assert str(applied.incomplete_reason) == ""
@@ -50,8 +50,8 @@ INTERNAL = ("offsets.topic.replication.factor", "transaction.state.log.replicati
 @pytest.mark.parametrize("container", ["cp-kafka", "cp-server", "apache, anything"])
 def test_images_without_a_file_of_their_own_have_kafkas_safe_defaults(container: str) -> None:
     for key in INTERNAL:
-        assert effective(container, key) == 3
-    assert effective(container, "transaction.state.log.min.isr") == 2
+        assert effective_value(container, key) == 3
+    assert effective_value(container, "transaction.state.log.min.isr") == 2
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_images_without_a_file_of_their_own_have_kafkas_safe_defaults(container:
 )
 def test_images_with_the_releases_file_keep_one_copy_of_internal_topics(container: str) -> None:
     for key in (*INTERNAL, "transaction.state.log.min.isr"):
-        assert effective(container, key) == "1"
+        assert effective_value(container, key) == "1"
 
 
 @pytest.mark.parametrize(
@@ -87,12 +87,12 @@ def test_images_with_the_releases_file_keep_one_copy_of_internal_topics(containe
     ],
 )
 def test_default_data_directory(container: str, directory: str) -> None:
-    assert effective(container, "log.dirs") == directory
+    assert effective_value(container, "log.dirs") == directory
 
 
 def test_apache_data_defaults_to_tmp_with_any_variable_set() -> None:
-    assert effective("apache, anything", "log.dirs") is None
-    assert "/tmp/kafka-logs" in str(effective("apache, anything", "log.dir"))
+    assert effective_value("apache, anything", "log.dirs") is None
+    assert "/tmp/kafka-logs" in str(effective_value("apache, anything", "log.dir"))
 
 
 @pytest.mark.parametrize("container", CONTAINERS)
@@ -108,20 +108,20 @@ def test_apache_data_defaults_to_tmp_with_any_variable_set() -> None:
     ],
 )
 def test_defaults_unchanged_by_any_image(container: str, key: str, text: str) -> None:
-    assert str(effective(container, key)) == text
+    assert str(effective_value(container, key)) == text
 
 
 @pytest.mark.parametrize("container", CONTAINERS)
-def test_every_image_starts_with_minimal_settings(container: str, run: Run) -> None:
+def test_every_image_starts_with_minimal_settings(container: str) -> None:
     image, variables = CONTAINERS[container]
-    reasons = [str(refusal) for refusal in run(image, **variables).refusals]
+    reasons = [str(refusal) for refusal in run_container(image, **variables).refusals]
     assert reasons == []
 
 
 @pytest.mark.parametrize("container", CONTAINERS)
-def test_images_write_only_valid_kafka_keys(container: str, run: Run) -> None:
+def test_images_write_only_valid_kafka_keys(container: str) -> None:
     image, variables = CONTAINERS[container]
-    written = run(image, **variables).settings
+    written = run_container(image, **variables).settings
     unheard = [key for key in written if not kafka.exists_in_any_version(key)]
     assert [key for key in unheard if not key.startswith("confluent.")] in ([], ["port"])
 
@@ -170,22 +170,22 @@ def test_shipped_server_properties_values(version: str, key: str, text: str | No
     assert distribution.value_at(entry, version) == text
 
 
-def test_whoever_names_zookeeper_has_a_release_that_knows_it(run: Run) -> None:
-    named = run("debezium/kafka:${TAG}", ZOOKEEPER_CONNECT="zk:2181").settings
+def test_whoever_names_zookeeper_has_a_release_that_knows_it() -> None:
+    named = run_container("debezium/kafka:${TAG}", ZOOKEEPER_CONNECT="zk:2181").settings
     assert "process.roles" not in named
     assert "listener.security.protocol.map" not in named
-    silent = run("debezium/kafka:${TAG}").settings
+    silent = run_container("debezium/kafka:${TAG}").settings
     assert silent["listener.security.protocol.map"].is_unknown
 
 
-def test_applying_an_image_twice_gives_the_same(run: Run) -> None:
-    first, second = (run("bitnami/kafka:3.7", KAFKA_CFG_NODE_ID="1") for _ in range(2))
+def test_applying_an_image_twice_gives_the_same() -> None:
+    first, second = (run_container("bitnami/kafka:3.7", KAFKA_CFG_NODE_ID="1") for _ in range(2))
     assert {key: repr(value) for key, value in first.settings.items()} == {
         key: repr(value) for key, value in second.settings.items()
     }
 
 
-def test_no_variable_makes_any_image_fail(run: Run) -> None:
+def test_no_variable_makes_any_image_fail() -> None:
     odd = ["", "\\u12", "a\nb=c", "://", "::::", "${A", "{{", "1@", ",,,", "SASL_", "=" * 9]
     names = "LISTENERS ADVERTISED_LISTENERS LISTENER_SECURITY_PROTOCOL_MAP PROCESS_ROLES".split()
     names += ["CREATE_TOPICS", "INTER_BROKER_LISTENER_NAME", "LOG_DIRS", "SSL_CLIENT_AUTH"]
@@ -195,5 +195,5 @@ def test_no_variable_makes_any_image_fail(run: Run) -> None:
                 f"{prefix}{name}": text for name in names for prefix in ("KAFKA_", "KAFKA_CFG_")
             }
             variables |= {"CREATE_TOPICS": text, "ZOOKEEPER_CONNECT": text, "NODE_ID": text}
-            run(image, **variables)
-            run(image, **{name: absent() for name in variables})
+            run_container(image, **variables)
+            run_container(image, **{name: absent() for name in variables})

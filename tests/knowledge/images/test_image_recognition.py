@@ -1,4 +1,4 @@
-"""Which image is a broker, which a ZooKeeper server, and which only looks like one."""
+"""Recognizing an image as a Kafka broker, a ZooKeeper server, or a tool with a similar name."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which Kafka a tag stands for."""
+"""Deriving the Kafka version from an image tag."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""From a variable to the key and back, for every setting, image and version of Kafka.
+"""Round trips between variable names and setting keys, for every image and Kafka version.
 
-The algorithms are told here once more, each as its image's own start script has it.
+Each image's conversion is reimplemented here from its start script, as an independent reference.
 """
 
 from __future__ import annotations
@@ -35,43 +35,42 @@ def family(name: str) -> Family:
 
 
 @cache
-def keys(version: str) -> tuple[str, ...]:
-    """The settings of brokers in that Kafka."""
+def broker_keys(version: str) -> tuple[str, ...]:
     return tuple(key for key in settings.keys("broker") if settings.definition(key, version))
 
 
 def versions_of(image: Family) -> Iterator[str]:
-    """The versions of Kafka that an image was built with."""
+    """Yield the Kafka versions that the image was published with."""
     oldest, newest = image.oldest or versions.OLDEST, image.newest or versions.NEWEST
     low, high = versions.parts(oldest), versions.parts(newest)
     assert low is not None and high is not None
     yield from (v for v in versions.released() if low <= (versions.parts(v) or low) <= high)
 
 
-# The algorithms, as the scripts of the images tell them
+# Reference implementations, from the images' start scripts
 
 
-def dub(name: str) -> str:
-    """env_to_props: lone underscores, then threes, then twos."""
+def confluent_key(name: str) -> str:
+    """Convert a variable name to a key as `env_to_props` of Confluent's `dub` tool does."""
     dots = ".".join(re.split("(?<=[^_])_(?=[^_])", name.lower()))
     return "_".join("-".join(dots.split("___")).split("__"))
 
 
-def wrapper(name: str) -> str:
-    """getServerConfigsFromEnv: dots for all, then threes and twos of them back."""
+def apache_key(name: str) -> str:
+    """Convert a variable name to a key as `getServerConfigsFromEnv` of apache/kafka does."""
     return name.lower().replace("_", ".").replace("...", "-").replace("..", "_")
 
 
-def translated(name: str) -> str:
-    """tr '[:upper:]' '[:lower:]' | tr _ ."""
+def dotted_key(name: str) -> str:
+    """Convert a variable name to a key as `tr '[:upper:]' '[:lower:]' | tr _ .` does."""
     return name.translate({ord("_"): "."}).lower()
 
 
-def bitnamis(name: str) -> str:
-    """The same, with sed for two names of protocols and one key that has a capital letter."""
+def bitnami_key(name: str) -> str:
+    """Convert a variable name to a key as Bitnami does: `tr`, then `sed` for three exceptions."""
     if name == "ZOOKEEPER_CLIENTCNXNSOCKET":
         return "zookeeper.clientCnxnSocket"
-    dotted = re.sub(r"sasl\.ssl", "sasl_ssl", translated(name))
+    dotted = re.sub(r"sasl\.ssl", "sasl_ssl", dotted_key(name))
     return re.sub(r"sasl\.plaintext", "sasl_plaintext", dotted)
 
 
@@ -79,10 +78,10 @@ def bitnamis(name: str) -> str:
 @pytest.mark.parametrize(
     ("published", "ours"),
     [
-        (dub, variable_names.confluent),
-        (wrapper, variable_names.apache),
-        (translated, variable_names.dotted),
-        (bitnamis, variable_names.bitnami),
+        (confluent_key, variable_names.confluent),
+        (apache_key, variable_names.apache),
+        (dotted_key, variable_names.dotted),
+        (bitnami_key, variable_names.bitnami),
     ],
     ids=lambda function: function.__name__,
 )
@@ -103,29 +102,29 @@ def test_two_conventions_agree_on_up_to_three_underscores(name: str) -> None:
 
 # Round trips
 
-NAMELESS = {
+KEYS_WITHOUT_VARIABLE = {
     "debezium-kafka": {"log.dirs", "host.name", "port", "advertised.host.name", "advertised.port"},
     "fast-data-dev": {"port"},
 }
-"""Keys that no variable of an image sets: it keeps their names for itself."""
+"""Keys that no variable can set, because the image uses that variable name for another purpose."""
 
-TWICE_KAFKA = {"kafka.metrics.reporters", "kafka.metrics.polling.interval.secs"}
-"""Whose variables have the prefix twice; apache/kafka took it off twice before Kafka 4.0."""
+KAFKA_PREFIXED_KEYS = {"kafka.metrics.reporters", "kafka.metrics.polling.interval.secs"}
+"""Keys whose variables start with KAFKA_KAFKA_. Before 4.0, apache/kafka removed both prefixes."""
 
-CAMEL = "zookeeper.clientCnxnSocket"
-KNOW_CAMEL = {"cp-kafka", "cp-server", "confluent-local", "bitnami-kafka"}
+CAMEL_CASE_KEY = "zookeeper.clientCnxnSocket"
+CAMEL_CASE_IMAGES = {"cp-kafka", "cp-server", "confluent-local", "bitnami-kafka"}
 
 
 @pytest.mark.parametrize("name", BROKERS)
 def test_every_setting_has_a_variable_in_every_version(name: str) -> None:
     image = family(name)
     for version in versions_of(image):
-        nameless = {key for key in keys(version) if not variable(image, key, version)}
-        if name not in KNOW_CAMEL:
-            nameless -= {CAMEL}
+        nameless = {key for key in broker_keys(version) if not variable(image, key, version)}
+        if name not in CAMEL_CASE_IMAGES:
+            nameless -= {CAMEL_CASE_KEY}
         if name.startswith("apache-") and not versions.at_least(Value(version), "4.0").data:
-            nameless -= TWICE_KAFKA
-        assert nameless <= NAMELESS.get(name, set()), version
+            nameless -= KAFKA_PREFIXED_KEYS
+        assert nameless <= KEYS_WITHOUT_VARIABLE.get(name, set()), version
 
 
 @pytest.mark.parametrize("name", BROKERS)
@@ -133,77 +132,79 @@ def test_a_variable_sets_its_key_and_no_other(name: str) -> None:
     image = family(name)
     for version in versions_of(image):
         seen: dict[str, str] = {}
-        for key in keys(version):
-            written = variable(image, key, version)
-            if written:
-                assert images.property_of(image, written, Value(version)) == key
-                assert seen.setdefault(written, key) == key
+        for key in broker_keys(version):
+            variable_name = variable(image, key, version)
+            if variable_name:
+                assert images.property_of(image, variable_name, Value(version)) == key
+                assert seen.setdefault(variable_name, key) == key
 
 
 def variable(image: Family, key: str, version: str) -> str:
     return naming.variable_of(image, key, Value(version))
 
 
-TURNED = {("debezium-kafka", "controller.quorum.voters")}
-"""The image makes something else of the value: since Kafka 4.2, the bootstrap server."""
+REWRITTEN_SETTINGS = {("debezium-kafka", "controller.quorum.voters")}
+"""Settings that an image rewrites: from Kafka 4.2, Debezium turns voters into bootstrap servers."""
 
 
 @pytest.mark.parametrize("name", BROKERS)
 def test_container_variables_map_to_kafka_settings(name: str) -> None:
-    """Not just the name is right: the image really writes the line."""
+    """Each variable's value must reach the generated configuration under the expected key."""
     image = family(name)
     version = next(reversed(list(versions_of(image))))
-    for key in keys(version):
-        written = variable(image, key, version)
-        if written and (name, key) not in TURNED:
-            found = applied(image, version, {written: "told"}).get(key)
+    for key in broker_keys(version):
+        variable_name = variable(image, key, version)
+        if variable_name and (name, key) not in REWRITTEN_SETTINGS:
+            found = generated_settings(image, version, {variable_name: "configured"}).get(key)
             assert found is not None, key
-            assert (found.data, found.provenance) == ("told", Provenance.EXPLICIT), key
+            assert (found.data, found.provenance) == ("configured", Provenance.EXPLICIT), key
 
 
-def applied(image: Family, version: str, told: dict[str, str]) -> dict[str, Value[str]]:
-    written = {name: Value(text, (SERVICE,)) for name, text in told.items()}
-    return images.apply(image, written, version=Value(version), anchor=SERVICE).settings
+def generated_settings(
+    image: Family, version: str, variables: dict[str, str]
+) -> dict[str, Value[str]]:
+    environment = {name: Value(text, (SERVICE,)) for name, text in variables.items()}
+    return images.apply(image, environment, version=Value(version), anchor=SERVICE).settings
 
 
 listeners = st.from_regex(r"\A[a-z][a-z0-9]{0,5}([_-][a-z0-9]{1,4}){0,2}\Z")
 mechanisms = st.sampled_from(["plain", "gssapi", "scram-sha-256", "scram-sha-512", "oauthbearer"])
-own = st.sampled_from(["sasl.jaas.config", "sasl.server.callback.handler.class"])
+mechanism_settings = st.sampled_from(["sasl.jaas.config", "sasl.server.callback.handler.class"])
 
 
 @st.composite
-def prefixed(draw: st.DrawFn) -> str:
-    """A key of one listener, or of one mechanism of it."""
+def listener_keys(draw: st.DrawFn) -> str:
+    """Generate a `listener.name.*` key for a listener or for one of its SASL mechanisms."""
     name = f"listener.name.{draw(listeners)}"
     if draw(st.booleans()):
-        return f"{name}.{draw(mechanisms)}.{draw(own)}"
+        return f"{name}.{draw(mechanisms)}.{draw(mechanism_settings)}"
     return f"{name}.{draw(st.sampled_from(['ssl.client.auth', 'ssl.keystore.location']))}"
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", BROKERS)
-@given(key=prefixed())
+@given(key=listener_keys())
 def test_prefixed_keys_round_trip(name: str, key: str) -> None:
-    """Images without escapes cannot write an underscore or a dash, the others can."""
+    """Only images with escape sequences can express an underscore or a dash in a key."""
     image = family(name)
     version = image.newest or versions.NEWEST
-    written = variable(image, key, version)
-    assert not written or images.property_of(image, written, Value(version)) == key
+    variable_name = variable(image, key, version)
+    assert not variable_name or images.property_of(image, variable_name, Value(version)) == key
     if name in ESCAPING:
-        assert written
+        assert variable_name
     elif name == "bitnami-kafka":
         plain = key.replace("sasl_ssl", "").replace("sasl_plaintext", "")
         odd = re.search(r"sasl\.(ssl|plaintext)", key)
-        assert bool(written) == (not re.search("[_-]", plain) and not odd)
+        assert bool(variable_name) == (not re.search("[_-]", plain) and not odd)
     else:
-        assert bool(written) == (not re.search("[_-]", key))
+        assert bool(variable_name) == (not re.search("[_-]", key))
 
 
 @pytest.mark.slow
 @given(name=names)
 @pytest.mark.parametrize("image", BROKERS)
 def test_every_variable_is_a_key_or_is_left_out(image: str, name: str) -> None:
-    """Nothing else than a text or nothing comes of any name, and it comes out again the same."""
+    """Any variable name maps to no key, or to a key that survives a round trip."""
     for prefix in ("KAFKA_", "KAFKA_CFG_", ""):
         key = images.property_of(family(image), prefix + name, Value("3.9"))
         again = naming.variable_of(family(image), key, Value("3.9")) if key else ""

@@ -1,57 +1,54 @@
-"""Broker images beside those of Apache, Confluent and Bitnami, and brokers nobody knows."""
+"""The broker configuration of wurstmeister, Debezium, fast-data-dev, Strimzi and unknown images."""
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
-from image_container import SERVICE, Run, line
+from image_container import SERVICE, line, run_container, startup_errors, texts
 
 from kafkalint.core.values import Provenance
 
-
-def refusals(applied: Any) -> list[str]:
-    return [str(refusal) for refusal in applied.refusals]
+DEBEZIUM = "debezium/kafka:2.4"
 
 
 class TestWurstmeister:
     image = "wurstmeister/kafka:2.13-2.8.1"
 
-    def test_defaults_come_from_the_kafka_sample_file(self, run: Run) -> None:
-        applied = run(
+    def test_defaults_come_from_the_kafka_sample_file(self) -> None:
+        applied = run_container(
             self.image, KAFKA_ZOOKEEPER_CONNECT="zk:2181", KAFKA_LISTENERS="PLAINTEXT://:9092"
         )
-        settings = {key: value.data for key, value in applied.settings.items()}
+        settings = texts(applied)
         assert settings["offsets.topic.replication.factor"] == "1"
         assert settings["zookeeper.connect"] == "zk:2181"
         assert settings["broker.id"] == "-1"
         assert settings["port"] == "9092"
         assert not applied.refusals
 
-    def test_the_data_directory_bears_the_host_name(self, run: Run) -> None:
-        unpinned = run(self.image).settings["log.dirs"]
+    def test_the_data_directory_bears_the_host_name(self) -> None:
+        unpinned = run_container(self.image).settings["log.dirs"]
         assert unpinned.data == "/kafka/kafka-logs-${HOSTNAME}"
-        pinned = run(self.image, hostname="kafka1").settings["log.dirs"]
+        pinned = run_container(self.image, hostname="kafka1").settings["log.dirs"]
         assert (pinned.data, pinned.provenance) == (
             "/kafka/kafka-logs-kafka1",
             Provenance.IMAGE,
         )
-        assert run(self.image, KAFKA_LOG_DIRS="/data").settings["log.dirs"].data == "/data"
+        explicit = run_container(self.image, KAFKA_LOG_DIRS="/data")
+        assert explicit.settings["log.dirs"].data == "/data"
 
-    def test_early_tags_put_listeners_together(self, run: Run) -> None:
+    def test_early_tags_put_listeners_together(self) -> None:
         names = {"KAFKA_ADVERTISED_PROTOCOL_NAME": "OUTSIDE", "KAFKA_PROTOCOL_NAME": "INSIDE"}
-        assert run("wurstmeister/kafka:1.0.0", **names).settings["listeners"].is_unknown
-        assert "listeners" not in run(self.image, **names).settings
+        assert run_container("wurstmeister/kafka:1.0.0", **names).settings["listeners"].is_unknown
+        assert "listeners" not in run_container(self.image, **names).settings
 
     @pytest.mark.parametrize(
         ("command", "key"), [("BROKER_ID_COMMAND", "broker.id"), ("RACK_COMMAND", "broker.rack")]
     )
-    def test_setting_from_a_command_is_unknown(self, run: Run, command: str, key: str) -> None:
-        value = run(self.image, **{command: "curl http://169.254.169.254/"}).settings[key]
+    def test_setting_from_a_command_is_unknown(self, command: str, key: str) -> None:
+        value = run_container(self.image, **{command: "curl http://169.254.169.254/"}).settings[key]
         assert (value.is_unknown, value.origins) == (True, (line(2),))
 
-    def test_command_output_is_a_placeholder(self, run: Run) -> None:
-        applied = run(
+    def test_command_output_is_a_placeholder(self) -> None:
+        applied = run_container(
             self.image,
             HOSTNAME_COMMAND="hostname -f",
             KAFKA_ADVERTISED_LISTENERS="OUT://_{HOSTNAME_COMMAND}:9094,IN://:9092",
@@ -75,17 +72,19 @@ class TestWurstmeister:
         ],
     )
     def test_reasons_for_which_it_does_not_start(
-        self, run: Run, variables: dict[str, str], reasons: list[str]
+        self, variables: dict[str, str], reasons: list[str]
     ) -> None:
-        assert refusals(run(self.image, **variables)) == reasons
+        assert startup_errors(run_container(self.image, **variables)) == reasons
 
-    def test_kraft_is_unsupported(self, run: Run) -> None:
-        applied = run(self.image, KAFKA_PROCESS_ROLES="broker,controller")
+    def test_kraft_is_unsupported(self) -> None:
+        applied = run_container(self.image, KAFKA_PROCESS_ROLES="broker,controller")
         assert applied.settings["process.roles"].data == "broker,controller"
-        assert refusals(applied)[0] == "variable-missing KAFKA_ZOOKEEPER_CONNECT"
+        assert startup_errors(applied)[0] == "variable-missing KAFKA_ZOOKEEPER_CONNECT"
 
-    def test_topics(self, run: Run) -> None:
-        applied = run(self.image, KAFKA_CREATE_TOPICS="orders:6:3, audit:1:1:compact,bare,x:y:1,")
+    def test_topics(self) -> None:
+        applied = run_container(
+            self.image, KAFKA_CREATE_TOPICS="orders:6:3, audit:1:1:compact,bare,x:y:1,"
+        )
         described = [
             (topic.name, topic.partitions.data, topic.replicas.or_else(None))
             for topic in applied.topics
@@ -93,7 +92,7 @@ class TestWurstmeister:
         assert described == [
             ("orders", 6, 3),
             ("audit", 1, 1),
-            ("bare", 0, None),  # which the script refuses, like
+            ("bare", 0, None),  # The image's script rejects this entry and the next.
             ("x", 0, 1),
         ]
         orders, audit, *_ = applied.topics
@@ -101,16 +100,16 @@ class TestWurstmeister:
         assert audit.settings["cleanup.policy"].data == "compact"
         assert "create.topics" not in applied.settings
 
-    def test_topics_on_lines_of_their_own(self, run: Run) -> None:
-        applied = run(
+    def test_topics_on_lines_of_their_own(self) -> None:
+        applied = run_container(
             self.image,
             KAFKA_CREATE_TOPICS="a:1:1\nb:2:1\n",
             KAFKA_CREATE_TOPICS_SEPARATOR="$$'\\n'",
         )
         assert [topic.name for topic in applied.topics] == ["a", "b"]
 
-    def test_a_mounted_file_takes_the_place_of_kafkas_own(self, run: Run) -> None:
-        applied = run(
+    def test_a_mounted_file_takes_the_place_of_kafkas_own(self) -> None:
+        applied = run_container(
             self.image,
             mounted={"/opt/kafka/config/server.properties": "num.partitions=9\n"},
             KAFKA_BROKER_ID="4",
@@ -121,14 +120,14 @@ class TestWurstmeister:
 
 
 class TestDebezium:
-    def test_zookeeper_mode_uses_image_specific_variables(self, run: Run) -> None:
-        applied = run(
-            "debezium/kafka:2.4",
+    def test_zookeeper_mode_uses_image_specific_variables(self) -> None:
+        applied = run_container(
+            DEBEZIUM,
             ZOOKEEPER_CONNECT="zk:2181",
             KAFKA_ZOOKEEPER_CONNECT="elsewhere:2181",
             BROKER_ID="3",
         )
-        settings = {key: value.data for key, value in applied.settings.items()}
+        settings = texts(applied)
         assert settings["zookeeper.connect"] == "zk:2181"
         assert settings["broker.id"] == "3"
         assert settings["log.dirs"] == "/kafka/data/3"
@@ -139,18 +138,18 @@ class TestDebezium:
         assert keys["KAFKA_ZOOKEEPER_CONNECT"] == ""
         assert keys["ZOOKEEPER_CONNECT"] == "zookeeper.connect"
 
-    def test_without_an_address_it_looks_for_zookeeper_anywhere(self, run: Run) -> None:
-        value = run("debezium/kafka:2.4").settings["zookeeper.connect"]
+    def test_without_an_address_it_looks_for_zookeeper_anywhere(self) -> None:
+        value = run_container(DEBEZIUM).settings["zookeeper.connect"]
         assert (value.data, value.provenance) == ("0.0.0.0:2181", Provenance.IMAGE)
 
-    def test_a_cluster_id_makes_it_kraft(self, run: Run) -> None:
-        applied = run(
-            "debezium/kafka:2.4",
+    def test_a_cluster_id_makes_it_kraft(self) -> None:
+        applied = run_container(
+            DEBEZIUM,
             CLUSTER_ID="oh-sxaDRTcyAr6pFRbXyzA",
             NODE_ID="1",
             KAFKA_CONTROLLER_QUORUM_VOTERS="1@kafka:9093",
         )
-        settings = {key: value.data for key, value in applied.settings.items()}
+        settings = texts(applied)
         assert settings["process.roles"] == "broker,controller"
         assert settings["node.id"] == "1"
         assert settings["controller.quorum.voters"] == "1@kafka:9093"
@@ -161,24 +160,24 @@ class TestDebezium:
     @pytest.mark.parametrize(
         ("role", "roles"), [("broker", "broker"), ("controller", "controller")]
     )
-    def test_single_role_uses_its_own_config_file(self, run: Run, role: str, roles: str) -> None:
-        applied = run("debezium/kafka:2.4", CLUSTER_ID="x", NODE_ROLE=role)
+    def test_single_role_uses_its_own_config_file(self, role: str, roles: str) -> None:
+        applied = run_container(DEBEZIUM, CLUSTER_ID="x", NODE_ROLE=role)
         assert applied.settings["process.roles"].data == roles
 
-    def test_from_kafka_4_on_it_is_kraft_alone(self, run: Run) -> None:
-        applied = run("debezium/kafka:3.2")
+    def test_from_kafka_4_on_it_is_kraft_alone(self) -> None:
+        applied = run_container("debezium/kafka:3.2")
         assert applied.settings["process.roles"].data == "broker,controller"
         assert applied.metadata["cluster.id"].data == "ldlg5yhkQeWtnUrZrC6edg"
 
-    def test_voters_become_a_bootstrap_server(self, run: Run) -> None:
-        settings = run(
+    def test_voters_become_a_bootstrap_server(self) -> None:
+        settings = run_container(
             "debezium/kafka:3.5", KAFKA_CONTROLLER_QUORUM_VOTERS="1@a:9093,2@b:9093"
         ).settings
         assert "controller.quorum.voters" not in settings
         assert settings["controller.quorum.bootstrap.servers"].data == "a:9093"
 
-    def test_voters_beside_bootstrap_servers_stay(self, run: Run) -> None:
-        settings = run(
+    def test_voters_beside_bootstrap_servers_stay(self) -> None:
+        settings = run_container(
             "debezium/kafka:3.5",
             KAFKA_CONTROLLER_QUORUM_VOTERS="1@a:9093,2@b:9093",
             KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS="a:9093,b:9093",
@@ -186,19 +185,19 @@ class TestDebezium:
         assert settings["controller.quorum.voters"].data == "1@a:9093,2@b:9093"
         assert settings["controller.quorum.bootstrap.servers"].data == "a:9093,b:9093"
 
-    def test_explicit_addresses_are_used(self, run: Run) -> None:
-        settings = run(
-            "debezium/kafka:2.4", ADVERTISED_HOST_NAME="kafka", KAFKA_LISTENERS="PLAINTEXT://:9092"
+    def test_explicit_addresses_are_used(self) -> None:
+        settings = run_container(
+            DEBEZIUM, ADVERTISED_HOST_NAME="kafka", KAFKA_LISTENERS="PLAINTEXT://:9092"
         ).settings
         assert settings["listeners"].data == "PLAINTEXT://:9092"
         assert settings["advertised.listeners"].data == "PLAINTEXT://kafka:9092"
 
-    def test_topics(self, run: Run) -> None:
-        applied = run("debezium/kafka:2.4", CREATE_TOPICS="orders:6:3:compact")
+    def test_topics(self) -> None:
+        applied = run_container(DEBEZIUM, CREATE_TOPICS="orders:6:3:compact")
         assert [topic.name for topic in applied.topics] == ["orders"]
 
-    def test_java(self, run: Run) -> None:
-        applied = run("debezium/kafka:2.4", JMXPORT="1976", JMXHOST="0.0.0.0", HEAP_OPTS="-Xmx2g")
+    def test_java(self) -> None:
+        applied = run_container(DEBEZIUM, JMXPORT="1976", JMXHOST="0.0.0.0", HEAP_OPTS="-Xmx2g")
         assert "-Dcom.sun.management.jmxremote.port=1976" in applied.jvm_options[-1].data
         assert "jmxremote.authenticate=false" in applied.jvm_options[-1].data
         assert applied.jvm_options[0].data == "-Xmx2g"
@@ -210,10 +209,8 @@ class TestDebezium:
 
 
 class TestFastDataDev:
-    def test_applies_image_defaults(self, run: Run) -> None:
-        settings = {
-            key: value.data for key, value in run("lensesio/fast-data-dev:3.6.1").settings.items()
-        }
+    def test_applies_image_defaults(self) -> None:
+        settings = texts(run_container("lensesio/fast-data-dev:3.6.1"))
         assert settings == {
             "broker.id": "0",
             "num.network.threads": "2",
@@ -230,15 +227,15 @@ class TestFastDataDev:
             "listeners": "PLAINTEXT://:9092",
         }
 
-    def test_a_host_to_advertise(self, run: Run) -> None:
-        settings = run(
+    def test_a_host_to_advertise(self) -> None:
+        settings = run_container(
             "lensesio/fast-data-dev:3.6.1", ADV_HOST="192.168.1.5", BROKER_PORT="19092"
         ).settings
         assert settings["advertised.listeners"].data == "PLAINTEXT://192.168.1.5:19092"
         assert settings["listeners"].data == "PLAINTEXT://:19092"
 
-    def test_an_empty_variable_takes_nothing_away(self, run: Run) -> None:
-        settings = run(
+    def test_an_empty_variable_takes_nothing_away(self) -> None:
+        settings = run_container(
             "lensesio/fast-data-dev:3.6.1",
             KAFKA_LOG_DIRS="",
             KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM="#EMPTY#",
@@ -246,34 +243,34 @@ class TestFastDataDev:
         assert settings["log.dirs"].data == "/data/kafka/logdir"
         assert settings["ssl.endpoint.identification.algorithm"].data == ""
 
-    def test_jmx_is_enabled_by_default(self, run: Run) -> None:
-        applied = run("lensesio/fast-data-dev:3.6.1")
+    def test_jmx_is_enabled_by_default(self) -> None:
+        applied = run_container("lensesio/fast-data-dev:3.6.1")
         assert "-Dcom.sun.management.jmxremote.port=9581" in applied.jvm_options[-1].data
         assert applied.variables == ()
 
-    def test_boxes_before_1_0_read_no_variables(self, run: Run) -> None:
-        applied = run("landoop/fast-data-dev:cp3.3.0", KAFKA_NUM_PARTITIONS="6")
+    def test_boxes_before_1_0_read_no_variables(self) -> None:
+        applied = run_container("landoop/fast-data-dev:cp3.3.0", KAFKA_NUM_PARTITIONS="6")
         assert applied.settings["num.partitions"].data == "1"
         assert applied.incomplete_reason
 
 
 class TestStrimzi:
-    def test_without_the_operator_it_is_a_plain_release(self, run: Run) -> None:
-        applied = run("strimzi/kafka:0.45.0-kafka-3.9.0", KAFKA_NUM_PARTITIONS="6")
+    def test_without_the_operator_it_is_a_plain_release(self) -> None:
+        applied = run_container("strimzi/kafka:0.45.0-kafka-3.9.0", KAFKA_NUM_PARTITIONS="6")
         assert applied.settings["num.partitions"].data == "1"
         assert applied.settings["log.dirs"].data == "/tmp/kafka-logs"
 
-    def test_mounted_file_replaces_the_shipped_file(self, run: Run) -> None:
-        applied = run(
+    def test_mounted_file_replaces_the_shipped_file(self) -> None:
+        applied = run_container(
             "strimzi/kafka:0.45.0-kafka-3.9.0",
             mounted={"/opt/kafka/config/server.properties": "broker.id=3\n"},
         )
-        assert {key: value.data for key, value in applied.settings.items()} == {"broker.id": "3"}
+        assert texts(applied) == {"broker.id": "3"}
 
 
-def test_unknown_broker_image_may_add_settings(run: Run) -> None:
-    applied = run("acme/kafka:1", KAFKA_MIN_INSYNC_REPLICAS="2", KAFKA_CFG_NODE_ID="1")
-    assert {key: value.data for key, value in applied.settings.items()} == {
+def test_unknown_broker_image_may_add_settings() -> None:
+    applied = run_container("acme/kafka:1", KAFKA_MIN_INSYNC_REPLICAS="2", KAFKA_CFG_NODE_ID="1")
+    assert texts(applied) == {
         "min.insync.replicas": "2",
         "node.id": "1",
     }
@@ -284,12 +281,12 @@ def test_unknown_broker_image_may_add_settings(run: Run) -> None:
     assert applied.settings["node.id"].origins == (line(3),)
 
 
-def test_a_program_beside_the_cluster_has_no_settings_of_a_broker(run: Run) -> None:
-    applied = run("provectuslabs/kafka-ui:latest", KAFKA_CLUSTERS_0_NAME="local")
+def test_a_program_beside_the_cluster_has_no_settings_of_a_broker() -> None:
+    applied = run_container("provectuslabs/kafka-ui:latest", KAFKA_CLUSTERS_0_NAME="local")
     assert (applied.settings, str(applied.incomplete_reason)) == ({}, "")
     assert [variable.name for variable in applied.variables] == ["KAFKA_CLUSTERS_0_NAME"]
 
 
-def test_image_defaults_point_at_the_service(run: Run) -> None:
-    for value in run("wurstmeister/kafka:2.13-2.8.1").settings.values():
+def test_image_defaults_point_at_the_service() -> None:
+    for value in run_container("wurstmeister/kafka:2.13-2.8.1").settings.values():
         assert value.origins == (SERVICE,)

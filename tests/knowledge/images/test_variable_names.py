@@ -1,4 +1,4 @@
-"""The key that each image makes of a variable's name."""
+"""How each Kafka image converts an environment variable's name to a setting key."""
 
 from __future__ import annotations
 
