@@ -1,4 +1,4 @@
-"""Pieces come in any order; what is known wins over what is not, and nothing is lost on the way."""
+"""Merging partial snapshots in any order keeps every known value."""
 
 from __future__ import annotations
 
@@ -60,14 +60,14 @@ def test_uncollected_data_stays_unknown() -> None:
 
 
 def test_empty_result_is_known() -> None:
-    told = assembled((Snapshot(topics=(), acls=(), authorizer=False),))
-    assert (told.topics, told.acls, told.authorizer) == ((), (), False)
+    merged = assembled((Snapshot(topics=(), acls=(), authorizer=False),))
+    assert (merged.topics, merged.acls, merged.authorizer) == ((), (), False)
 
 
 def test_denials_are_deduplicated_in_order() -> None:
     refusals = [Refusal("B", "broker 2", "error", ""), Refusal("A", "broker 1", "error", "")]
-    told = assembled(tuple(Snapshot(refusals=(each,)) for each in (*refusals, *refusals)))
-    assert told.refusals == tuple(reversed(refusals))
+    merged = assembled(tuple(Snapshot(refusals=(each,)) for each in (*refusals, *refusals)))
+    assert merged.refusals == tuple(reversed(refusals))
 
 
 class TestVisibility:
@@ -83,17 +83,17 @@ class TestVisibility:
         assert with_incomplete_lists(snapshot) is snapshot
 
     def test_cluster_describe_permission_may_still_hide_topics(self) -> None:
-        told = with_incomplete_lists(
+        merged = with_incomplete_lists(
             Snapshot(topics=(), groups=(), authorizer=True, authorized_operations=("DESCRIBE",))
         )
-        assert told.topics is None
-        assert told.groups == ()
-        assert [(r.call, r.needs) for r in told.refusals] == [
+        assert merged.topics is None
+        assert merged.groups == ()
+        assert [(r.call, r.needs) for r in merged.refusals] == [
             ("Metadata", "Describe on the topics")
         ]
 
     def test_missing_describe_permission_warns_of_incomplete_lists(self) -> None:
-        told = with_incomplete_lists(Snapshot(topics=self.TOPICS, groups=(), authorizer=True))
-        assert told.topics == self.TOPICS
-        assert told.groups is None
-        assert {r.call for r in told.refusals} == {"Metadata", "ListGroups"}
+        merged = with_incomplete_lists(Snapshot(topics=self.TOPICS, groups=(), authorizer=True))
+        assert merged.topics == self.TOPICS
+        assert merged.groups is None
+        assert {r.call for r in merged.refusals} == {"Metadata", "ListGroups"}

@@ -1,19 +1,17 @@
-"""The canary's safeguards and reports, against librdkafka's mock cluster."""
+"""The safeguards and reports of `live --canary`, tested against librdkafka's mock cluster."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import jsonschema
 import pytest
-from click.testing import CliRunner
 from confluent_kafka import KafkaException, Producer
+from invocation import Cli
 from msgspec.structs import replace
 
-from kafkalint.cli import live
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.core.errors import UsageError
 from kafkalint.core.package_data import read_data
@@ -48,7 +46,9 @@ def settings() -> Iterator[Settings]:
     yield Settings((f"{broker.host}:{broker.port}",))
 
 
-def run(settings: Settings, name: str = TOPIC.name, **changes: Any) -> tuple[CanaryRecord, str]:
+def run_canary(
+    settings: Settings, name: str = TOPIC.name, **changes: Any
+) -> tuple[CanaryRecord, str]:
     result = with_canary(replace(SNAPSHOT, **changes), settings, name, 10)
     assert result.canary
     return result.canary.records[0], "".join(r.error for r in result.refusals if r.call == "Canary")
@@ -73,7 +73,7 @@ def test_rejects_unsuitable_target(
     settings: Settings, changes: dict[str, Any], reason: str
 ) -> None:
     with pytest.raises(UsageError, match=reason):
-        run(settings, **changes)
+        run_canary(settings, **changes)
 
 
 @pytest.mark.parametrize(
@@ -92,18 +92,20 @@ def test_rejects_unsuitable_target(
 def test_writes_nothing_if_consumers_are_unknown(
     settings: Settings, changes: dict[str, Any]
 ) -> None:
-    record, skipped = run(settings, **changes)
+    record, skipped = run_canary(settings, **changes)
     assert record == CanaryRecord(0, 1)
     assert "nothing was written" in skipped
 
 
 def test_reports_unreachable_coordinator_without_writing(settings: Settings) -> None:
-    record, _ = run(settings, refusals=(Refusal("Connect", "broker 1", "unavailable", "refused"),))
+    record, _ = run_canary(
+        settings, refusals=(Refusal("Connect", "broker 1", "unavailable", "refused"),)
+    )
     assert record == CanaryRecord(0, 1, cause="unreachable", error="refused")
 
 
 def test_does_not_create_offsets_topic(settings: Settings) -> None:
-    record, skipped = run(settings, topics=(TOPIC,))
+    record, skipped = run_canary(settings, topics=(TOPIC,))
     assert record.offset is not None and not record.read
     assert OFFSETS.name in skipped
 
@@ -119,7 +121,7 @@ def test_other_payload_is_not_counted_as_read(settings: Settings) -> None:
 def test_librdkafka_accepts_token(extensions: dict[str, str]) -> None:
     sasl = Sasl("OAUTHBEARER", tokens=Tokens("unsecured", subject="a", extensions=extensions))
     client = canary.Client(Settings(("127.0.0.1:1",), "SASL_PLAINTEXT", sasl=sasl), "t", 1)
-    with pytest.raises(canary.NotStarted, match="refused"):  # it connects only with a token
+    with pytest.raises(canary.NotStarted, match="refused"):  # It only connects if it has a token.
         client.write([], None)
 
 
@@ -128,28 +130,26 @@ def test_explains_missing_kerberos(settings: Settings) -> None:
         Producer({"builtin.features": "sasl_gssapi"})
     except KafkaException:
         with pytest.raises(UsageError, match="lacks Kerberos"):
-            run(replace(settings, protocol="SASL_PLAINTEXT", sasl=Sasl("GSSAPI")))
+            run_canary(replace(settings, protocol="SASL_PLAINTEXT", sasl=Sasl("GSSAPI")))
     else:
         pytest.skip("this librdkafka has Kerberos")
 
 
 @pytest.mark.slow
 def test_results_reach_snapshot_and_reports(
-    settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    settings: Settings, cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def audit(*arguments: str) -> str:
-        return CliRunner().invoke(live.command, arguments, catch_exceptions=False).output
-
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(ConnectionOptions, "take", lambda *_: SNAPSHOT)
-    text = audit("--bootstrap", *settings.bootstrap, "--canary=heartbeat", "--snapshot=s.json")
+    first = cli(
+        "live", "--bootstrap", *settings.bootstrap, "--canary=heartbeat", "--snapshot=s.json"
+    )
     saved = "--from-snapshot=s.json"
 
-    for output in (text, audit(saved, "--full"), audit(saved, "--format=html")):
-        assert " ms, 1 of 1 records read back" in output
-        assert "broker 2: leads no partition" in output
-    report = json.loads(audit(saved, "--format=json"))
+    for result in (first, cli("live", saved, "--full"), cli("live", saved, "--format=html")):
+        assert " ms, 1 of 1 records read back" in result.stdout
+        assert "broker 2: leads no partition" in result.stdout
+    report = cli("live", saved, "--format=json").json
     jsonschema.validate(report, json.loads(read_data("schemas", "report.schema.json")))
     leader, idle = report["clusters"][0]["canary"]["brokers"]
     assert (leader["read"], idle["partitions"], idle["latency_ms"]) == (1, 0, None)
-    assert "--canary needs --bootstrap" in audit(saved, "--canary=heartbeat")
+    assert "--canary needs --bootstrap" in cli("live", saved, "--canary=heartbeat").stderr

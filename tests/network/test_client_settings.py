@@ -1,4 +1,4 @@
-"""The client.properties of Kafka's own tools, and librdkafka's names, say how to connect."""
+"""Parsing connection settings from client.properties, with Java or librdkafka key names."""
 
 from __future__ import annotations
 
@@ -14,6 +14,8 @@ from kafkalint.network.client import properties, single_connection
 from kafkalint.network.client import settings as client_settings
 from kafkalint.network.client.connection_settings import Sasl, Settings
 
+pytestmark = pytest.mark.usefixtures("tree")
+
 STORES = Path(__file__).parent / "stores"
 PLANTED = "Xu7-planted-secret"
 LOGIN = "org.apache.kafka.common.security"
@@ -26,8 +28,7 @@ def read(text: str, *extra: str, bootstrap: Sequence[str] = ("kafka-1:9093",)) -
 
 
 @pytest.fixture(autouse=True)
-def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def _unset_aws_region(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("AWS_REGION", "AWS_DEFAULT_REGION"):
         monkeypatch.delenv(name, raising=False)
 
@@ -38,7 +39,7 @@ def sasl(text: str, *extra: str, bootstrap: Sequence[str] = ("kafka-1:9093",)) -
     return found
 
 
-def refusal(text: str, *extra: str) -> UsageError:
+def usage_error(text: str, *extra: str) -> UsageError:
     with pytest.raises(UsageError) as refused:
         read(text, *extra)
     assert PLANTED not in str(refused.value)
@@ -121,12 +122,12 @@ class TestPasswords:
         ],
     )
     def test_unusable_settings_are_rejected(self, text: str, says: str) -> None:
-        refused = refusal(f"security.protocol=SASL_SSL\n{text}")
+        refused = usage_error(f"security.protocol=SASL_SSL\n{text}")
         assert says in refused.message
         assert refused.remedy or "not one of" in says or "log in" in says
 
     def test_error_includes_its_location(self) -> None:
-        refused = refusal("security.protocol=SASL_SSL\n\nsasl.mechanism=DIGEST-MD5\n")
+        refused = usage_error("security.protocol=SASL_SSL\n\nsasl.mechanism=DIGEST-MD5\n")
         assert (refused.path, refused.line) == ("client.properties", 3)
 
 
@@ -180,7 +181,7 @@ class TestTokens:
         ],
     )
     def test_token_requires_endpoint_and_credentials(self, text: str) -> None:
-        refusal(f"security.protocol=SASL_SSL\n{text}")
+        usage_error(f"security.protocol=SASL_SSL\n{text}")
 
 
 class TestAmazon:
@@ -228,7 +229,7 @@ class TestAmazon:
             "security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM\n"
             f"sasl.jaas.config={self.MODULE};"
         )
-        assert "AWS_REGION" in refusal(text).remedy
+        assert "AWS_REGION" in usage_error(text).remedy
         monkeypatch.setenv("AWS_REGION", "ap-south-1")
         found = read(text).sasl
         assert found is not None
@@ -318,7 +319,7 @@ class TestTls:
         ],
     )  # fmt: skip
     def test_store_error_is_reported_at_its_line(self, text: str, says: str) -> None:
-        refused = refusal(f"security.protocol=SSL\n{text}")
+        refused = usage_error(f"security.protocol=SSL\n{text}")
         assert says in refused.message
         assert refused.path == "client.properties"
         assert refused.line >= 2
@@ -344,7 +345,7 @@ class TestCommandLine:
         "key", ["sasl.password", "sasl.jaas.config", "ssl.key.password", "ssl.keystore.password"]
     )
     def test_secrets_are_refused_on_it(self, key: str) -> None:
-        refused = refusal("", f"{key}={PLANTED}")
+        refused = usage_error("", f"{key}={PLANTED}")
         assert "other users of this machine" in refused.message
         assert "${env:NAME}" in refused.remedy
 
@@ -359,25 +360,25 @@ class TestCommandLine:
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("TOKEN", PLANTED)
-        message = refusal("security.protocol=${env:TOKEN}\n").message
+        message = usage_error("security.protocol=${env:TOKEN}\n").message
         assert "${env:TOKEN}" in message
         assert PLANTED.upper() not in message.upper()
 
     @pytest.mark.parametrize("wrong", ["security.protocol", "=x", ""])
     def test_malformed_setting_is_rejected(self, wrong: str) -> None:
-        assert "key=value" in refusal("", wrong).message
+        assert "key=value" in usage_error("", wrong).message
 
     @pytest.mark.parametrize("between", [" ", ":"])
     def test_password_without_its_equals_sign_is_not_repeated(self, between: str) -> None:
-        assert PLANTED not in refusal("", f"sasl.password{between}{PLANTED}").message
+        assert PLANTED not in usage_error("", f"sasl.password{between}{PLANTED}").message
 
     def test_default_of_a_variable_is_not_repeated(self) -> None:
         login = "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=a\n"
-        message = refusal(login, f"sasl.password=${{env:LOGIN:-{PLANTED}}}").message
+        message = usage_error(login, f"sasl.password=${{env:LOGIN:-{PLANTED}}}").message
         assert message == "sasl.password: LOGIN takes no default"
 
     def test_typo_is_distinguished_from_irrelevant_setting(self) -> None:
-        refused = refusal("", "security.protocl=SSL")
+        refused = usage_error("", "security.protocl=SSL")
         assert "security.protocol" in refused.remedy
         assert read("", "linger.ms=5").protocol == "PLAINTEXT"
 
@@ -412,7 +413,7 @@ class TestReferences:
     )
     def test_unresolved_reference_is_reported(self, reference: str, says: str) -> None:
         text = f"security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.password={reference}\n"
-        assert says in str(refusal(text))
+        assert says in str(usage_error(text))
 
 
 class TestFiles:
@@ -430,10 +431,10 @@ class TestFiles:
     def test_protocols_are_those_of_kafka(self) -> None:
         assert read("security.protocol=sasl_plaintext\nsasl.mechanism=PLAIN\nsasl.username=a\n"
                     "sasl.password=b\n").protocol == "SASL_PLAINTEXT"  # fmt: skip
-        assert "TLS" in refusal("security.protocol=TLS\n").message
+        assert "TLS" in usage_error("security.protocol=TLS\n").message
 
 
 def test_kerberos_without_the_extra_names_it(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "gssapi", None)
-    refused = refusal("security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI\n")
+    refused = usage_error("security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI\n")
     assert "pip install '.[kerberos]'" in refused.remedy

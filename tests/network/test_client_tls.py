@@ -1,6 +1,6 @@
-"""Certificates and keys are read from whatever Kafka's own tools take.
+"""Loading client certificates and keys from the store formats that Kafka's tools accept.
 
-`stores/` was made by keytool of Java 17: `own.jks` (its key has another password than the
+`stores/` was made by keytool of Java 17: `own.jks` (its key has a different password than the
 store), `trust.jks` and `trust.p12` with its certificate, `own-is-pkcs12.jks` and `own.jceks`.
 """
 
@@ -41,8 +41,8 @@ def subjects(pem: str) -> list[str]:
     return [certificate.subject.rfc4514_string() for certificate in found]
 
 
-def fits(found: ClientCertificate) -> bool:
-    """Whether the key is the certificate's, as OpenSSL sees it."""
+def key_matches_certificate(found: ClientCertificate) -> bool:
+    """Return True if OpenSSL loads the key with the certificate. A mismatch raises an error."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     single_connection.load_client_certificate(
         context, Tls(certificates=found.certificates, key=found.key)
@@ -67,7 +67,7 @@ def test_a_keystore_holds_a_certificate_and_its_key(name: str, key_password: str
     found = client_certificate(store(name), "store-word", key_password)
 
     assert subjects(found.certificates) == ["CN=client"]
-    assert fits(found)
+    assert key_matches_certificate(found)
 
 
 def test_a_pem_file_holds_both(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The state of an MSK cluster whose brokers cannot be reached, from moto's CloudWatch."""
+"""Reading an MSK cluster's health from CloudWatch (moto) when its brokers are unreachable."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ import jsonschema
 import pytest
 from aws_account import out_of_reach, refused
 from botocore.client import BaseClient
+from invocation import run_cli
 from moto import mock_aws
 from test_msk_account import ARN, REGION, account, provisioned
 
-from kafkalint.cli import run
 from kafkalint.network.aws import cloudwatch
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.usefixtures("tree")]
 
 SCHEMAS = Path(__file__).parents[2] / "schemas"
 MSK = ("--msk", ARN)
@@ -28,7 +28,10 @@ COUNTS = ("offline", "under_min_isr", "under_replicated", "worst_lag")
 
 
 class Aws:
-    """A ready cluster. moto serves its metrics, and `answers` has the other responses."""
+    """A simulated AWS account with one MSK cluster that meets all requirements.
+
+    moto serves the CloudWatch metrics, and `answers` holds the responses to other AWS calls.
+    """
 
     def __init__(self) -> None:
         self.info = provisioned()
@@ -69,7 +72,7 @@ class Aws:
 
 
 @pytest.fixture
-def aws(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Aws]:
+def aws(monkeypatch: pytest.MonkeyPatch) -> Iterator[Aws]:
     call = BaseClient._make_api_call
 
     def respond(client: Any, operation: str, arguments: dict[str, Any]) -> Any:
@@ -81,7 +84,6 @@ def aws(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Aws]:
             return answer(arguments)
         return answer or call(client, operation, arguments)
 
-    monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("AWS_PROFILE", raising=False)
     monkeypatch.setattr(BaseClient, "_make_api_call", respond)
     monkeypatch.setattr(
@@ -92,12 +94,13 @@ def aws(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Aws]:
         yield simulated
 
 
-class Audit:
-    """The results of `kafkalint live`."""
+class LiveReport:
+    """The exit status and reports of one run of `kafkalint live` with the given options."""
 
     def __init__(self, *options: str) -> None:
         formats = ("json", "text", "markdown", "html", "prometheus")
-        self.status = run(["live", *options, *(f"--format={name}={name}" for name in formats)])
+        format_options = [f"--format={name}={name}" for name in formats]
+        self.status = run_cli("live", *options, *format_options).status
         self.output = {name: Path(name).read_text() for name in formats}
         report = json.loads(self.output["json"])
         jsonschema.validate(report, json.loads((SCHEMAS / "report.schema.json").read_text()))
@@ -117,25 +120,25 @@ class Audit:
 def test_healthy_cluster_shows_its_state_with_source_and_age(aws: Aws) -> None:
     aws.put_healthy()
     aws.put("SumOffsetLag", 900_000, cluster="clicks", group="search", topic="views")
-    audit = Audit(*MSK)
-    assert (audit.status, audit.findings, audit.counts) == (0, [], [0, 0, 0, 12])
-    assert 120 <= audit.state["age_seconds"] < 240
+    report = LiveReport(*MSK)
+    assert (report.status, report.findings, report.counts) == (0, [], [0, 0, 0, 12])
+    assert 120 <= report.state["age_seconds"] < 240
     for name in ("text", "markdown", "html"):
-        assert "minutes old" in audit.output[name]
-        assert "43% used on broker 3" in audit.output[name]
-    assert 'kafkalint_up{cluster="orders"} 1' in audit.output["prometheus"]
-    assert 'kafkalint_offline_partitions{cluster="orders"} 0' in audit.output["prometheus"]
-    assert "kafkalint_brokers_down{" not in audit.output["prometheus"]
-    assert "분 전" in Audit(*MSK, "--lang=ko").output["text"]
+        assert "minutes old" in report.output[name]
+        assert "43% used on broker 3" in report.output[name]
+    assert 'kafkalint_up{cluster="orders"} 1' in report.output["prometheus"]
+    assert 'kafkalint_offline_partitions{cluster="orders"} 0' in report.output["prometheus"]
+    assert "kafkalint_brokers_down{" not in report.output["prometheus"]
+    assert "분 전" in LiveReport(*MSK, "--lang=ko").output["text"]
 
 
 def test_offline_partitions_are_critical_even_if_other_calls_are_denied(aws: Aws) -> None:
     aws.put_healthy()
     aws.put("OfflinePartitionsCount", 4, 4, 4)
     aws.answers["DescribeConfigurationRevision"] = refused()
-    audit = Audit(*MSK)
-    assert audit.status == 1
-    assert audit.findings == [("critical", "CloudWatch reports 4 offline partitions.")]
+    report = LiveReport(*MSK)
+    assert report.status == 1
+    assert report.findings == [("critical", "CloudWatch reports 4 offline partitions.")]
 
 
 def test_brokers_and_topics_are_added_but_samples_are_not(aws: Aws) -> None:
@@ -144,16 +147,16 @@ def test_brokers_and_topics_are_added_but_samples_are_not(aws: Aws) -> None:
     aws.put("UnderReplicatedPartitions", 2, broker=2)
     aws.put("UnderMinIsrPartitionCount", 1, broker=2)
     aws.put("SumOffsetLag", 50_000, 50_000, group="billing", topic="refunds")
-    audit = Audit(*MSK)
-    assert audit.counts == [0, 1, 7, 50_012]
-    assert [severity for severity, _ in audit.findings] == ["critical", "high", "medium"]
-    assert "Losing a broker" not in audit.output["text"]
+    report = LiveReport(*MSK)
+    assert report.counts == [0, 1, 7, 50_012]
+    assert [severity for severity, _ in report.findings] == ["critical", "high", "medium"]
+    assert "Losing a broker" not in report.output["text"]
 
 
 def test_resolved_problem_is_not_reported(aws: Aws) -> None:
     aws.put("OfflinePartitionsCount", 4, age=3)
     aws.put_healthy()
-    assert Audit(*MSK).findings == []
+    assert LiveReport(*MSK).findings == []
 
 
 @pytest.mark.parametrize(("used", "severity", "free"), [(85.2, "high", 14), (97, "critical", 3)])
@@ -161,7 +164,7 @@ def test_full_disk_is_reported(aws: Aws, used: float, severity: str, free: int) 
     aws.put_healthy()
     aws.put("KafkaDataLogsDiskUsed", used, broker=2)
     message = f"EBS on broker 2 has {free}% free space (CloudWatch)."
-    assert Audit(*MSK, "--full").findings == [(severity, message)]
+    assert LiveReport(*MSK, "--full").findings == [(severity, message)]
 
 
 @pytest.mark.parametrize("has_old_data", [False, True])
@@ -169,10 +172,10 @@ def test_missing_or_old_data_is_unknown(aws: Aws, has_old_data: bool) -> None:
     if has_old_data:
         aws.put_healthy(age=30)
         aws.put("OfflinePartitionsCount", 4, age=30)
-    audit = Audit(*MSK)
-    assert (audit.status, audit.quorum, audit.counts) == (0, "met", [None] * 4)
-    assert audit.output["text"].count("unknown: no data in the last 10 minutes") == 4
-    assert 'kafkalint_up{cluster="orders"} 0' in audit.output["prometheus"]
+    report = LiveReport(*MSK)
+    assert (report.status, report.quorum, report.counts) == (0, "met", [None] * 4)
+    assert report.output["text"].count("unknown: no data in the last 10 minutes") == 4
+    assert 'kafkalint_up{cluster="orders"} 0' in report.output["prometheus"]
 
 
 @pytest.mark.parametrize(
@@ -183,34 +186,34 @@ def test_denied_permission_is_named_and_leaves_the_audit_complete(
 ) -> None:
     aws.put_healthy()
     aws.answers[operation] = refused()
-    audit = Audit(*MSK)
-    assert (audit.status, audit.quorum, audit.counts) == (0, "met", counts)
-    assert f"allow cloudwatch:{operation}" in audit.notices
+    report = LiveReport(*MSK)
+    assert (report.status, report.quorum, report.counts) == (0, "met", counts)
+    assert f"allow cloudwatch:{operation}" in report.notices
 
 
 def test_broker_that_stopped_reporting_makes_zero_unknown(aws: Aws) -> None:
     aws.put_healthy(age=7)
     aws.put_healthy(brokers=(1, 2))
     aws.put("UnderReplicatedPartitions", 6, broker=1)
-    audit = Audit(*MSK)
-    assert audit.counts == [0, None, 6, 12]
-    assert audit.state["incomplete"]["disks"] == "no data from broker 3"
+    report = LiveReport(*MSK)
+    assert report.counts == [0, None, 6, 12]
+    assert report.state["incomplete"]["disks"] == "no data from broker 3"
 
 
 def test_silent_broker_is_not_named_if_it_may_have_been_removed(aws: Aws) -> None:
     aws.put_healthy(brokers=(1, 5))
-    assert Audit(*MSK).state["incomplete"]["disks"] == "data from only 2 of 3 brokers"
+    assert LiveReport(*MSK).state["incomplete"]["disks"] == "data from only 2 of 3 brokers"
 
 
 def test_full_disk_is_reported_after_its_broker_stopped(aws: Aws) -> None:
     aws.put("KafkaDataLogsDiskUsed", 100, age=7, broker=3)
     aws.put_healthy(brokers=(1, 2))
-    assert [severity for severity, _ in Audit(*MSK).findings] == ["critical"]
+    assert [severity for severity, _ in LiveReport(*MSK).findings] == ["critical"]
 
 
 def test_broker_ids_may_have_gaps(aws: Aws) -> None:
     aws.put_healthy(brokers=(1, 5, 6))
-    assert Audit(*MSK).counts == [0, 0, 0, 12]
+    assert LiveReport(*MSK).counts == [0, 0, 0, 12]
 
 
 @pytest.mark.parametrize(
@@ -230,34 +233,34 @@ def test_missing_controller_needs_proof(
     for age, samples in zip((3, 2), minutes, strict=True):
         aws.put("ActiveControllerCount", *samples, age=age)
         aws.put("OfflinePartitionsCount", 0, age=age)
-    audit = Audit(*MSK)
-    assert audit.state["controllers"]["has_active"] is has_active
-    assert audit.quorum == ("not-met" if has_active is False else "met")
-    assert audit.state["offline"] == (0 if has_active else None)
+    report = LiveReport(*MSK)
+    assert report.state["controllers"]["has_active"] is has_active
+    assert report.quorum == ("not-met" if has_active is False else "met")
+    assert report.state["offline"] == (0 if has_active else None)
 
 
 def test_express_publishes_no_partition_health_or_disk_usage(aws: Aws) -> None:
     aws.info["Provisioned"]["BrokerNodeGroupInfo"]["InstanceType"] = "express.m7g.large"
     aws.put("ActiveControllerCount", 1)
     aws.put("GlobalPartitionCount", 120)
-    audit = Audit(*MSK)
-    assert audit.state["controllers"]["has_active"]
-    assert audit.output["text"].count("unknown: not published by MSK Express") == 2
+    report = LiveReport(*MSK)
+    assert report.state["controllers"]["has_active"]
+    assert report.output["text"].count("unknown: not published by MSK Express") == 2
 
 
 def test_serverless_publishes_only_the_lag_of_each_partition(aws: Aws) -> None:
     del aws.info["Provisioned"]
     aws.info.update(ClusterType="SERVERLESS", Serverless={"VpcConfigs": []})
     aws.put("SumOffsetLag", 10, 20, group="billing", topic="orders")
-    audit = Audit(*MSK)
-    assert (audit.quorum, audit.counts) == ("met", [None, None, None, 30])
-    assert audit.output["text"].count("not published by MSK Serverless") == 3
+    report = LiveReport(*MSK)
+    assert (report.quorum, report.counts) == ("met", [None, None, None, 30])
+    assert report.output["text"].count("not published by MSK Serverless") == 3
 
 
 def test_many_groups_are_listed_in_pages_and_read_in_batches(aws: Aws) -> None:
     for number in range(510):
         aws.put("SumOffsetLag", number, group=f"reader-{number:03}", topic="orders")
-    assert Audit(*MSK).state["worst_lag"] == 509
+    assert LiveReport(*MSK).state["worst_lag"] == 509
     assert aws.calls.count("GetMetricData") == 2
 
 
@@ -267,9 +270,9 @@ def test_groups_beyond_the_limit_make_lag_incomplete(
     monkeypatch.setattr(cloudwatch, "MAX_LAG_SERIES", 1)
     for group in ("billing", "search"):
         aws.put("SumOffsetLag", 0, group=group, topic="orders")
-    audit = Audit(*MSK)
-    assert audit.state["worst_lag"] is None
-    assert "only 1 of 2" in audit.notices
+    report = LiveReport(*MSK)
+    assert report.state["worst_lag"] is None
+    assert "only 1 of 2" in report.notices
 
 
 @pytest.mark.parametrize(("status", "has_active"), [("Complete", True), ("InternalError", None)])
@@ -284,14 +287,14 @@ def test_series_counts_only_if_its_last_page_is_complete(
         return {"MetricDataResults": [result], "NextToken": "next"}
 
     aws.answers["GetMetricData"] = page
-    assert Audit(*MSK).state["controllers"]["has_active"] is has_active
+    assert LiveReport(*MSK).state["controllers"]["has_active"] is has_active
 
 
 def test_snapshot_keeps_the_metrics_and_their_age(aws: Aws) -> None:
     aws.put_healthy()
     aws.put("OfflinePartitionsCount", 4)
     aws.put("KafkaDataLogsDiskUsed", 97, broker=2)
-    live = Audit(*MSK, "--snapshot=saved.json")
+    live = LiveReport(*MSK, "--snapshot=saved.json")
     saved = json.loads(Path("saved.json").read_text())
     jsonschema.validate(saved, json.loads((SCHEMAS / "snapshot.schema.json").read_text()))
     yesterday = datetime.fromisoformat(saved["taken_at"]) - timedelta(days=1)
@@ -300,7 +303,7 @@ def test_snapshot_keeps_the_metrics_and_their_age(aws: Aws) -> None:
         series["points"] = {int(time) - 86_400_000: n for time, n in series["points"].items()}
     Path("saved.json").write_text(json.dumps(saved))
 
-    replayed = Audit("--from-snapshot=saved.json", "--show=passed")
+    replayed = LiveReport("--from-snapshot=saved.json", "--show=passed")
 
     assert (replayed.state, replayed.findings) == (live.state, live.findings)
     assert "only CloudWatch metrics" in replayed.notices
@@ -310,10 +313,10 @@ def test_snapshot_keeps_the_metrics_and_their_age(aws: Aws) -> None:
 def test_can_stop_and_plan_ignore_metrics(aws: Aws, source: tuple[str, ...]) -> None:
     aws.put_healthy()
     aws.put("KafkaDataLogsDiskUsed", 97, broker=2)
-    Audit(*MSK, "--snapshot=saved.json")
+    LiveReport(*MSK, "--snapshot=saved.json")
     aws.calls.clear()
-    assert run(["can-stop", *source, "1"]) == 3
-    assert run(["plan", *source, "--out=plan"]) == 3
+    assert run_cli("can-stop", *source, "1").status == 3
+    assert run_cli("plan", *source, "--out=plan").status == 3
     assert not any("disk-nearly-full" in path.read_text() for path in Path().glob("plan/*"))
     assert "GetMetricData" not in aws.calls
 
@@ -323,8 +326,8 @@ def test_each_cluster_of_an_account_has_its_own_findings(aws: Aws) -> None:
     aws.answers["ListClustersV2"] = {"ClusterInfoList": [aws.info, other]}
     aws.put("OfflinePartitionsCount", 4)
     aws.put("OfflinePartitionsCount", 9, cluster="clicks")
-    audit = Audit("--msk=all", f"--region={REGION}")
-    assert sorted(message for _, message in audit.findings) == [
+    report = LiveReport("--msk=all", f"--region={REGION}")
+    assert sorted(message for _, message in report.findings) == [
         "CloudWatch reports 4 offline partitions.",
         "CloudWatch reports 9 offline partitions.",
     ]

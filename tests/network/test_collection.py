@@ -1,28 +1,21 @@
-"""However much there is in a cluster, it is asked in few requests, page by page and in batches."""
+"""Collecting a snapshot of a large cluster takes few requests, by paging and batching."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
 from typing import Any, ClassVar
 
 import kafka.errors as kafka_errors
 import pytest
-from fake_cluster import CLOSE, GARBAGE, FakeCluster, Make, making, page, partition, response, topic
+from fake_cluster import CLOSE, GARBAGE, FakeCluster, Make, page, partition, response, topic
 
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.network.cluster_reading import take
 from kafkalint.readers.live.snapshot import Snapshot
 
 
-@pytest.fixture
-def cluster() -> Iterator[Make]:
-    with making() as make:
-        yield make
-
-
-def look(cluster: FakeCluster) -> Snapshot:
-    return take(Settings(cluster.bootstrap), 120, 60)  # seconds that only an answer's absence takes
+def take_snapshot(cluster: FakeCluster) -> Snapshot:
+    return take(Settings(cluster.bootstrap), 120, 60)  # Generous timeouts, for busy machines.
 
 
 class TestTopics:
@@ -33,7 +26,7 @@ class TestTopics:
             assert (request.cursor.topic_name, request.cursor.partition_index) == ("b", 1)
             return page(topic("b", partition(1), partition(2)), topic("c", partition(0)))
 
-        snapshot = look(cluster(handlers={"DescribeTopicPartitions": publish}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": publish}))
 
         found = {each.name: [p.id for p in each.partitions] for each in snapshot.topics or ()}
         assert found == {"a": [0], "b": [0, 1, 2], "c": [0]}
@@ -43,7 +36,7 @@ class TestTopics:
     def test_topic_request_falls_back_to_another_broker(self, cluster: Make, how: str) -> None:
         fake = cluster(size=2, handlers={"DescribeTopicPartitions": how}, broken=(1,))
 
-        snapshot = look(fake)
+        snapshot = take_snapshot(fake)
 
         (found,) = snapshot.topics or ()
         assert found.name == "orders"
@@ -56,7 +49,7 @@ class TestTopics:
                 return page(topic("a", partition(0)), topic("b", partition(0)), following=("b", 1))
             return GARBAGE
 
-        snapshot = look(cluster(handlers={"DescribeTopicPartitions": publish}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": publish}))
 
         assert [each.name for each in snapshot.topics or ()] == ["a"]
         assert "topics" in {refusal.scope for refusal in snapshot.refusals}
@@ -65,7 +58,7 @@ class TestTopics:
         gone = kafka_errors.UnknownTopicOrPartitionError.errno
         answer = page(topic("a", partition(0)), topic("gone", error=gone))
 
-        snapshot = look(cluster(handlers={"DescribeTopicPartitions": lambda _: answer}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": lambda _: answer}))
 
         assert [each.name for each in snapshot.topics or ()] == ["a"]
 
@@ -76,19 +69,19 @@ class TestTopics:
             answer = page(*(topic(name, *map(partition, numbers)) for name in names))
             return cluster(handlers={"DescribeTopicPartitions": lambda _: answer})
 
-        asked = []
+        request_counts = []
         for partitions in (1, 8):
             fake = publish(partitions)
-            snapshot = look(fake)
+            snapshot = take_snapshot(fake)
             assert len(snapshot.topics or ()) == 250
             assert all(each.configs for each in snapshot.topics or ())
             every = Counter(name for _, name in fake.asked)
             assert every["Metadata"] < 10  # kafka-python refreshes it by itself
             own = every.keys() - {"ApiVersions", "Metadata"}
-            asked.append({name: every[name] for name in own})
+            request_counts.append({name: every[name] for name in own})
 
-        assert asked[0] == asked[1]
-        assert asked[0]["DescribeConfigs"] == 2 + 3  # broker, all brokers, topics by the hundred
+        assert request_counts[0] == request_counts[1]
+        assert request_counts[0]["DescribeConfigs"] == 2 + 3  # 2 for brokers, 3 batches of topics
 
     @pytest.mark.slow
     def test_unhealthy_partitions_are_rechecked(self, cluster: Make) -> None:
@@ -103,12 +96,12 @@ class TestTopics:
                 *([topic("well", partition(0))] if first else []),
             )
 
-        snapshot = look(cluster(handlers={"DescribeTopicPartitions": publish}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": publish}))
 
         assert looks == [[], ["lasting", "moment"]]
         assert snapshot.second_look is not None
-        seen = snapshot.second_look.partitions
-        assert {(p.topic, p.partition, p.leader, p.isr) for p in seen} == {
+        observed = snapshot.second_look.partitions
+        assert {(p.topic, p.partition, p.leader, p.isr) for p in observed} == {
             ("moment", 0, 1, (1,)),
             ("lasting", 0, -1, ()),
         }
@@ -128,7 +121,7 @@ class TestTopics:
         handlers = {"DescribeTopicPartitions": lambda _: three, "DescribeConfigs": settings}
         fake = cluster(handlers=handlers)
 
-        snapshot = look(fake)
+        snapshot = take_snapshot(fake)
 
         known = {each.name: each.configs is not None for each in snapshot.topics or ()}
         assert known == {"a": True, "b": False, "c": False}
@@ -148,7 +141,7 @@ class TestLogDirectories:
         ]
         answer = kind(error_code=0, results=dirs)
 
-        snapshot = look(cluster(handlers={"DescribeLogDirs": lambda _: answer}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeLogDirs": lambda _: answer}))
 
         (broker,) = snapshot.brokers or ()
         assert [(d.path, d.error, d.total) for d in broker.log_dirs or ()] == [
@@ -171,7 +164,7 @@ class TestLogDirectories:
             handlers={"DescribeLogDirs": lambda _: answer}, versions={"DescribeLogDirs": (0, 3)}
         )
 
-        (broker,) = look(fake).brokers or ()
+        (broker,) = take_snapshot(fake).brokers or ()
 
         (directory,) = broker.log_dirs or ()
         assert (directory.size, directory.replicas, directory.total) == (300, 3, None)
@@ -182,14 +175,14 @@ class TestLogDirectories:
             handlers={"DescribeLogDirs": lambda _: answer}, versions={"DescribeLogDirs": (0, 2)}
         )
 
-        snapshot = look(fake)
+        snapshot = take_snapshot(fake)
 
         (refusal,) = snapshot.refusals
         assert (refusal.kind, refusal.needs) == ("permission", "Describe on the cluster")
 
 
 class TestGroups:
-    """Three groups, of which each broker coordinates its own."""
+    """Collecting consumer groups and their offsets from fake brokers that list three groups."""
 
     VERSIONS: ClassVar = {
         "ListGroups": (0, 5),
@@ -208,7 +201,7 @@ class TestGroups:
 
     def groups(self, request: Any) -> Any:
         kind = response("ListGroups")
-        told = [("a", "consumer"), ("b", "consumer"), ("workers", "connect")]
+        listed = [("a", "consumer"), ("b", "consumer"), ("workers", "connect")]
         return kind(
             error_code=0,
             groups=[
@@ -218,7 +211,7 @@ class TestGroups:
                     group_state="Stable",
                     group_type="classic",
                 )
-                for name, protocol in told
+                for name, protocol in listed
             ],
         )
 
@@ -255,7 +248,7 @@ class TestGroups:
         one = (
             topics.OffsetFetchResponsePartitions if several else topics.OffsetFetchResponsePartition
         )
-        told = [
+        committed = [
             topics(
                 name="orders",
                 partitions=[
@@ -271,16 +264,18 @@ class TestGroups:
             for offset in (7,)
         ]
         if several:
-            return kind(groups=[group(group_id=name, topics=told, error_code=0) for name in names])
-        return kind(topics=told, error_code=0)
+            return kind(
+                groups=[group(group_id=name, topics=committed, error_code=0) for name in names]
+            )
+        return kind(topics=committed, error_code=0)
 
     def ends(self, request: Any) -> Any:
         kind = response("ListOffsets")
-        told = kind.ListOffsetsTopicResponse
-        one = told.ListOffsetsPartitionResponse
+        topic_response = kind.ListOffsetsTopicResponse
+        one = topic_response.ListOffsetsPartitionResponse
         return kind(
             topics=[
-                told(
+                topic_response(
                     name="orders",
                     partitions=[one(partition_index=0, error_code=0, timestamp=-1, offset=10)],
                 )
@@ -294,18 +289,18 @@ class TestGroups:
         versions = {**self.VERSIONS, "OffsetFetch": (0, newest)}
         fake = cluster(handlers=self.handlers(), versions=versions)
 
-        snapshot = look(fake)
+        snapshot = take_snapshot(fake)
 
         assert snapshot.refusals == ()
         groups = {group.id: group for group in snapshot.groups or ()}
         for name in ("a", "b"):
             (offset,) = groups[name].offsets or ()
             assert (offset.topic, offset.committed, offset.end, offset.lag) == ("orders", 7, 10, 3)
-        assert groups["workers"].offsets is None  # Connect keeps its own
+        assert groups["workers"].offsets is None  # Connect stores its offsets elsewhere.
         assert Counter(name for _, name in fake.asked)["OffsetFetch"] == asked
 
     def test_members_with_custom_assignment_are_collected(self, cluster: Make) -> None:
-        snapshot = look(cluster(handlers=self.handlers(), versions=self.VERSIONS))
+        snapshot = take_snapshot(cluster(handlers=self.handlers(), versions=self.VERSIONS))
 
         group = (snapshot.groups or ())[0]
         assert (group.state, group.type, group.protocol) == (
@@ -343,15 +338,19 @@ class TestGroups:
         }
         versions = {**self.VERSIONS, "ConsumerGroupDescribe": (0, 0)}
 
-        (seen,) = look(cluster(handlers=handlers, versions=versions)).groups or ()
+        (observed,) = take_snapshot(cluster(handlers=handlers, versions=versions)).groups or ()
 
-        assert (seen.type, seen.state, seen.protocol) == ("consumer", "STABLE", "uniform")
-        assert [each.assignment for each in seen.members or ()] == [{"orders": (0, 1)}]
+        assert (observed.type, observed.state, observed.protocol) == (
+            "consumer",
+            "STABLE",
+            "uniform",
+        )
+        assert [each.assignment for each in observed.members or ()] == [{"orders": (0, 1)}]
 
     def test_without_the_ends_of_partitions_lag_is_unknown(self, cluster: Make) -> None:
         handlers = {**self.handlers(), "ListOffsets": "garbage"}
 
-        snapshot = look(cluster(handlers=handlers, versions=self.VERSIONS))
+        snapshot = take_snapshot(cluster(handlers=handlers, versions=self.VERSIONS))
 
         (offset,) = (snapshot.groups or ())[0].offsets or ()
         assert (offset.committed, offset.end, offset.lag) == (7, None, None)
@@ -360,11 +359,11 @@ class TestGroups:
 
 class TestSecurity:
     def test_all_acl_types_are_collected(self, cluster: Make) -> None:
-        """Also of kinds and operations that librdkafka does not know."""
+        """ACLs include resource types and operations that librdkafka does not support."""
         kind = response("DescribeAcls")
         resource = kind.DescribeAclsResource
         acl = resource.AclDescription
-        told = kind(
+        acls_response = kind(
             error_code=0,
             error_message=None,
             resources=[
@@ -387,7 +386,7 @@ class TestSecurity:
             ],
         )
 
-        snapshot = look(cluster(handlers={"DescribeAcls": lambda _: told}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeAcls": lambda _: acls_response}))
 
         assert snapshot.authorizer is True
         assert [
@@ -404,7 +403,7 @@ class TestSecurity:
         disabled = kafka_errors.SecurityDisabledError.errno
         answer = response("DescribeAcls")(error_code=disabled, error_message="no", resources=[])
 
-        snapshot = look(cluster(handlers={"DescribeAcls": lambda _: answer}))
+        snapshot = take_snapshot(cluster(handlers={"DescribeAcls": lambda _: answer}))
 
         assert (snapshot.acls, snapshot.authorizer, snapshot.refusals) == ((), False, ())
 
@@ -424,7 +423,7 @@ class TestSecurity:
             "DescribeClientQuotas": lambda _: quotas,
         }
 
-        snapshot = look(cluster(handlers=handlers))
+        snapshot = take_snapshot(cluster(handlers=handlers))
 
         (found,) = snapshot.quotas or ()
         assert [(e.type, e.name) for e in found.entity] == [("user", None)]

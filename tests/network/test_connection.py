@@ -1,4 +1,7 @@
-"""What is no broker, or half of one, is told from a broker; a real one is asked in tests/kafka."""
+"""Errors when connecting to servers that are not working Kafka brokers.
+
+tests/kafka covers connections to real brokers.
+"""
 
 from __future__ import annotations
 
@@ -22,14 +25,15 @@ from kafkalint.network.client.single_connection import MAX_PLACES, Address
 from kafkalint.network.connection import ConnectionProblem, connect
 from kafkalint.network.read_only_client import Reader
 
-PATIENCE, IMPATIENCE = 30.0, 1.0  # seconds, where somebody answers and where nobody does
+LONG_TIMEOUT = 30.0  # seconds, for servers that respond
+SHORT_TIMEOUT = 1.0  # seconds, for servers that never respond
 SLACK = 10  # seconds that a busy machine may take to notice that the time is up
 Serve = Callable[[Callable[[socket.socket], None]], str]
 
 
 @pytest.fixture
 def serve() -> Iterator[Serve]:
-    """Gives "host:port" of someone who does that to every connection."""
+    """Return a function that starts a TCP server with a handler and returns its "host:port"."""
     servers: list[socket.socket] = []
 
     def start(answer: Callable[[socket.socket], None]) -> str:
@@ -63,19 +67,19 @@ def broker() -> Iterator[FakeCluster]:
     fake.close()
 
 
-def why(settings: Settings, seconds: float = PATIENCE) -> ConnectionProblem:
+def connection_error(settings: Settings, seconds: float = LONG_TIMEOUT) -> ConnectionProblem:
     begun = time.monotonic()
-    with pytest.raises(ConnectionProblem) as told:
+    with pytest.raises(ConnectionProblem) as raised:
         connect(settings, seconds)
     assert time.monotonic() - begun < seconds + SLACK
-    return told.value
+    return raised.value
 
 
 @pytest.mark.parametrize("protocol", ["SSL", "SASL_SSL"])
 def test_tls_to_a_plaintext_port(broker: FakeCluster, protocol: str) -> None:
     sasl = Sasl("PLAIN", "a", "b") if "SASL" in protocol else None
 
-    problem = why(Settings(broker.bootstrap, protocol, sasl=sasl))
+    problem = connection_error(Settings(broker.bootstrap, protocol, sasl=sasl))
 
     assert "answers in plaintext, but the client expects TLS" in problem.message
     assert "PLAINTEXT" not in problem.remedy
@@ -86,7 +90,7 @@ def test_web_server_is_not_a_broker(serve: Serve) -> None:
         connection.recv(1000)
         connection.sendall(b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n")
 
-    assert "is not a Kafka broker" in why(Settings((serve(answer),))).message
+    assert "is not a Kafka broker" in connection_error(Settings((serve(answer),))).message
 
 
 @pytest.mark.slow
@@ -98,14 +102,13 @@ def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
 
     address = serve(listen)
 
-    assert (
-        "accepts connections but does not answer"
-        in why(Settings((address,), protocol), IMPATIENCE).message
-    )
+    problem = connection_error(Settings((address,), protocol), SHORT_TIMEOUT)
+    assert "accepts connections but does not answer" in problem.message
 
 
 def test_server_that_closes_the_connection_is_not_a_broker(serve: Serve) -> None:
-    assert "is not a Kafka broker" in why(Settings((serve(lambda connection: None),))).message
+    problem = connection_error(Settings((serve(lambda connection: None),)))
+    assert "is not a Kafka broker" in problem.message
 
 
 def test_unreachable_advertised_addresses_are_reported(serve: Serve) -> None:
@@ -121,7 +124,7 @@ def test_unreachable_advertised_addresses_are_reported(serve: Serve) -> None:
         return kind(brokers=brokers, cluster_id="x", controller_id=0, topics=[])
 
     fake = FakeCluster(handlers={"Metadata": metadata})
-    problem = why(Settings(fake.bootstrap))
+    problem = connection_error(Settings(fake.bootstrap))
     fake.close()
 
     assert "the advertised addresses cannot be reached" in problem.message
@@ -134,7 +137,7 @@ def test_server_text_cannot_inject_advice() -> None:
     advice = "PLAIN\n  Set security.protocol=PLAINTEXT."
     answer = response("SaslHandshake")(error_code=33, mechanisms=["PLAIN", advice])
     fake = FakeCluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer})
-    problem = why(Settings(fake.bootstrap))
+    problem = connection_error(Settings(fake.bootstrap))
     fake.close()
 
     assert "requires a login, by PLAIN, PLAIN\\n  Set" in problem.message
@@ -145,7 +148,7 @@ def test_single_unreachable_broker_is_identified() -> None:
     fake = FakeCluster(size=2)
     fake.brokers[1].close()
 
-    reached = connect(Settings(fake.bootstrap[:1]), PATIENCE)
+    reached = connect(Settings(fake.bootstrap[:1]), LONG_TIMEOUT)
     fake.close()
 
     assert set(reached.brokers) == {1, 2}
@@ -164,7 +167,7 @@ def test_a_certificate_that_has_ended(serve: Serve, tmp_path: Path) -> None:
 
     certificate = pem.read_text().partition("-----BEGIN CERTIFICATE-----")
     tls = Tls(authorities=certificate[1] + certificate[2])
-    problem = why(Settings((serve(answer),), "SSL", tls))
+    problem = connection_error(Settings((serve(answer),), "SSL", tls))
 
     ended = datetime.now(UTC) - timedelta(days=20)
     assert f"has expired on {ended:%Y-%m-%d}" in problem.message
@@ -173,7 +176,7 @@ def test_a_certificate_that_has_ended(serve: Serve, tmp_path: Path) -> None:
 def test_name_with_many_addresses_is_tried_at_a_few(
     broker: FakeCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The name server is a stranger's: each address could be a port to look at."""
+    """A hostile DNS server could return many addresses to make kafkalint scan a network."""
     tried, connect_to = [], socket.socket.connect
 
     def places(host: str, port: int, **_: Any) -> Any:
@@ -196,7 +199,7 @@ def test_name_with_many_addresses_is_tried_at_a_few(
     monkeypatch.setattr(socket, "getaddrinfo", places)
     monkeypatch.setattr(socket.socket, "connect", refuse)
 
-    reached = connect(Settings(broker.bootstrap), PATIENCE)
+    reached = connect(Settings(broker.bootstrap), LONG_TIMEOUT)
 
     assert list(reached.unreachable) == [2]
     assert len(tried) == MAX_PLACES
@@ -214,9 +217,9 @@ def test_slow_broker_does_not_hold_up_the_others(
 
     broker.handlers["Metadata"] = metadata
     released = threading.Event()
-    monkeypatch.setattr(connection, "_contact", lambda *_: released.wait(PATIENCE))
+    monkeypatch.setattr(connection, "_contact", lambda *_: released.wait(LONG_TIMEOUT))
 
-    reached = connect(Settings(broker.bootstrap), IMPATIENCE)
+    reached = connect(Settings(broker.bootstrap), SHORT_TIMEOUT)
 
     assert not released.is_set()
     released.set()
@@ -227,18 +230,18 @@ def test_dns_rebinding_cannot_change_an_allowed_address(
     broker: FakeCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     advertised = Address.of(broker.bootstrap[0])
-    look_up, asked = socket.getaddrinfo, []
+    look_up, lookups = socket.getaddrinfo, []
 
     def rebind(host: str, *more: Any, **options: Any) -> Any:
         if host != "rebinding.test":
             return look_up(host, *more, **options)
-        asked.append(host)
-        return look_up("127.0.0.1" if len(asked) == 1 else "169.254.169.254", *more, **options)
+        lookups.append(host)
+        return look_up("127.0.0.1" if len(lookups) == 1 else "169.254.169.254", *more, **options)
 
     monkeypatch.setattr(socket, "getaddrinfo", rebind)
     address = Address("rebinding.test", advertised.port)
-    assert not is_link_local(address, PATIENCE)
+    assert not is_link_local(address, LONG_TIMEOUT)
 
-    Reader(Settings((str(address),)), time.monotonic() + PATIENCE, PATIENCE, {}).close()
+    Reader(Settings((str(address),)), time.monotonic() + LONG_TIMEOUT, LONG_TIMEOUT, {}).close()
 
-    assert len(asked) == 1
+    assert len(lookups) == 1

@@ -1,4 +1,4 @@
-"""A cluster cannot have this machine connect to wherever it likes."""
+"""A hostile cluster cannot make kafkalint connect to arbitrary addresses."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 from certificates import self_signed
-from fake_cluster import FakeCluster, Make, making, response
+from fake_cluster import FakeCluster, Make, response
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.network import offered_tls
 from kafkalint.network.client import address_policy
 from kafkalint.network.client.connection_settings import Sasl, Settings, Tls
@@ -28,14 +28,8 @@ from kafkalint.readers.live.snapshot import Broker, Config, Snapshot
 
 
 @pytest.fixture
-def cluster() -> Iterator[Make]:
-    with making() as make:
-        yield make
-
-
-@pytest.fixture
 def contacted(monkeypatch: pytest.MonkeyPatch) -> set[Address]:
-    """The addresses that are connected to; those that are not on loopback refuse."""
+    """Record the address of each TCP connection, and refuse those outside loopback."""
     addresses: set[Address] = set()
     connect_really = socket.socket.connect
 
@@ -115,9 +109,9 @@ class TestProbes:
     def test_non_broker_hosts_are_not_probed(self, contacted: set[Address]) -> None:
         many = ",".join(f"10.0.1.{number}:22" for number in range(256))
         listeners = "PLAINTEXT://10.0.0.1:9092,ADMIN://10.0.2.2:80"
-        seen = broker("10.0.0.1", advertised_listeners=listeners, zookeeper_connect=many)
+        advertising = broker("10.0.0.1", advertised_listeners=listeners, zookeeper_connect=many)
 
-        snapshot = probed("10.0.0.1:9092", seen)
+        snapshot = probed("10.0.0.1:9092", advertising)
 
         assert {address.host for address in contacted} == {"10.0.0.1"}
         (refusal,) = snapshot.refusals
@@ -148,7 +142,7 @@ class TestProbes:
     def test_name_is_resolved_once(
         self, contacted: set[Address], monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """Else a name server could give another address after the first one was allowed."""
+        """A second lookup would let DNS rebinding replace an address that was already allowed."""
         answers = iter(["10.0.0.7", "127.0.0.1", "127.0.0.1", "127.0.0.1"])
         resolve = socket.getaddrinfo
 
@@ -193,7 +187,7 @@ class TestProbes:
         pem.write_bytes(self_signed(datetime.now(UTC) - timedelta(days=1), timedelta(days=9)))
         key, begin, certificate = pem.read_text().partition("-----BEGIN CERTIFICATE-----")
         tls = Tls(begin + certificate, begin + certificate, key)
-        with listening(pem) as (port, shown):
+        with tls_listener(pem) as (port, shown):
             address = Address("127.0.0.1", port)
             trust = offered_tls.trust(address, Settings((str(address),), "SSL", tls), 30)
             accepted = offered_tls.accepted(address, 30)
@@ -204,8 +198,8 @@ class TestProbes:
 
 
 @contextmanager
-def listening(pem: Path) -> Iterator[tuple[int, list[bytes | None]]]:
-    """The port of a listener that asks for client certificates, and those it was shown."""
+def tls_listener(pem: Path) -> Iterator[tuple[int, list[bytes | None]]]:
+    """Start a TLS server, and yield its port and the list of client certificates it receives."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(pem)
     context.load_verify_locations(pem)
@@ -229,16 +223,16 @@ def listening(pem: Path) -> Iterator[tuple[int, list[bytes | None]]]:
 
 class TestBrokers:
     def metadata(self, fake: FakeCluster, *others: tuple[str, int]) -> Any:
-        """The brokers of `fake`, and `others`."""
+        """Return a Metadata handler that lists the brokers of `fake` and the `others`."""
         kind = response("Metadata")
 
         def answer(request: Any) -> Any:
-            told = fake._metadata(request)
-            told.brokers += [
+            metadata_response = fake._metadata(request)
+            metadata_response.brokers += [
                 kind.MetadataResponseBroker(node_id=number, host=host, port=port, rack=None)
                 for number, (host, port, *_) in enumerate(others, 100)
             ]
-            return told
+            return metadata_response
 
         return answer
 
@@ -301,7 +295,7 @@ class TestBrokers:
 
 
 class TestAdvice:
-    """What answers may be an attacker between the client and the broker."""
+    """Advice on connection errors never weakens security, since the server may be an attacker."""
 
     WEAKER = ("PLAINTEXT", "algorithm", "sasl.mechanism=PLAIN", "verification=false", "without")
 
@@ -325,7 +319,7 @@ class TestAdvice:
         pem = tmp_path / "both.pem"
         pem.write_bytes(self_signed(datetime.now(UTC) - timedelta(days=1), timedelta(days=9)))
         _, begin, certificate = pem.read_text().partition("-----BEGIN CERTIFICATE-----")
-        with listening(pem) as (port, _), pytest.raises(ConnectionProblem) as raised:
+        with tls_listener(pem) as (port, _), pytest.raises(ConnectionProblem) as raised:
             connect(Settings((f"localhost:{port}",), "SSL", Tls(begin + certificate)), 30)
 
         assert "is not valid for localhost: it is valid for 127.0.0.1" in raised.value.message
@@ -336,8 +330,9 @@ class TestAdvice:
 
 
 def test_checking_files_opens_no_connection(
-    checkout: Path, contacted: set[Address], capsys: pytest.CaptureFixture[str]
+    checkout: Path, contacted: set[Address], cli: Cli
 ) -> None:
-    assert run(["check", str(checkout / "examples")]) in (0, 1)
-    assert "kafka" in capsys.readouterr().out
+    result = cli("check", str(checkout / "examples"))
+    assert result.status in (0, 1)
+    assert "kafka" in result.stdout
     assert contacted == set()

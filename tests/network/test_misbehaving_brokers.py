@@ -1,6 +1,6 @@
-"""What a broker does wrong costs just the facts that it would have told, and the report is true.
+"""A broker's bad response loses only that response's data, and the failure is reported.
 
-The brokers are fakes: no real one hangs, talks nonsense or dies on demand.
+The brokers are fakes, because real ones do not hang, send garbage or die on demand.
 """
 
 from __future__ import annotations
@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from copy import copy
 from typing import Any
 
@@ -24,7 +24,6 @@ from fake_cluster import (
     REQUESTS,
     FakeCluster,
     Make,
-    making,
     page,
     partition,
     response,
@@ -41,11 +40,11 @@ from kafkalint.readers.live.snapshot import Permission, Refusal, Snapshot
 
 pytestmark = pytest.mark.conformance
 
-PATIENT = 60.0  # seconds for a call, which only those that hang take
-SECONDS = 120.0  # for all, of which a few are taken even where one hangs
+CALL_TIMEOUT = 60.0  # seconds for one request; only a hanging request reaches it
+TOTAL_TIMEOUT = 120.0  # seconds for the whole snapshot
 SLACK = 10  # seconds that a busy machine may take to notice that the time is up
 
-FACT = {
+SNAPSHOT_FIELDS = {
     "DescribeTopicPartitions": "topics",
     "DescribeAcls": "acls",
     "DescribeClientQuotas": "quotas",
@@ -53,25 +52,21 @@ FACT = {
     "ListGroups": "groups",
     "DescribeQuorum": "quorum",
 }
-"""The field of a snapshot that a request fills."""
+"""The snapshot field that each Kafka request fills, by request name."""
 
 
-@pytest.fixture
-def cluster() -> Iterator[Make]:
-    with making() as make:
-        yield make
-
-
-def look(cluster: FakeCluster, seconds: float = SECONDS) -> Snapshot:
+def take_snapshot(cluster: FakeCluster, seconds: float = TOTAL_TIMEOUT) -> Snapshot:
     hanging = [name for name, handler in cluster.handlers.items() if handler == HANG]
     with pytest.MonkeyPatch.context() as patch:
         if hanging:
-            patch.setattr(read_only_client.Reader, "_exchange", impatient(hanging))
-        return take(Settings(cluster.bootstrap), seconds, PATIENT)
+            patch.setattr(
+                read_only_client.Reader, "_exchange", exchange_with_short_timeout(hanging)
+            )
+        return take(Settings(cluster.bootstrap), seconds, CALL_TIMEOUT)
 
 
-def impatient(hanging: Collection[str]) -> Callable[..., Any]:
-    """Waits long for every answer, however busy the machine is, but not for those of `hanging`."""
+def exchange_with_short_timeout(hanging: Collection[str]) -> Callable[..., Any]:
+    """Return a replacement for `Reader._exchange` that times out `hanging` requests in 0.5 s."""
     exchange = read_only_client.Reader._exchange
 
     def hurried(self: read_only_client.Reader, wire: BrokerConnection, request: Any) -> Any:
@@ -83,30 +78,30 @@ def impatient(hanging: Collection[str]) -> Callable[..., Any]:
     return hurried
 
 
-def calls(snapshot: Snapshot) -> set[tuple[str, str]]:
+def failed_calls(snapshot: Snapshot) -> set[tuple[str, str]]:
     return {(refusal.scope, refusal.call) for refusal in snapshot.refusals}
 
 
 def test_healthy_broker_returns_all_data(cluster: Make) -> None:
-    snapshot = look(cluster(size=2))
+    snapshot = take_snapshot(cluster(size=2))
 
     assert snapshot.complete
     assert snapshot.refusals == ()
     assert snapshot.cluster_id == CLUSTER_ID
-    unknown = [name for name in FACT.values() if getattr(snapshot, name) is None]
+    unknown = [name for name in SNAPSHOT_FIELDS.values() if getattr(snapshot, name) is None]
     assert unknown == []
     assert snapshot.brokers is not None
     assert all(broker.configs and broker.log_dirs for broker in snapshot.brokers)
 
 
 @pytest.mark.parametrize("how", [GARBAGE, CLOSE])
-@pytest.mark.parametrize("request_name", FACT)
+@pytest.mark.parametrize("request_name", SNAPSHOT_FIELDS)
 def test_bad_response_loses_only_one_fact(cluster: Make, request_name: str, how: str) -> None:
-    snapshot = look(cluster(handlers={request_name: how}))
+    snapshot = take_snapshot(cluster(handlers={request_name: how}))
 
-    assert {call for _, call in calls(snapshot)} == {request_name}
-    assert [name for name in FACT.values() if getattr(snapshot, name) is None] == [
-        FACT[request_name]
+    assert {call for _, call in failed_calls(snapshot)} == {request_name}
+    assert [name for name in SNAPSHOT_FIELDS.values() if getattr(snapshot, name) is None] == [
+        SNAPSHOT_FIELDS[request_name]
     ]
 
 
@@ -114,49 +109,49 @@ def test_bad_response_loses_only_one_fact(cluster: Make, request_name: str, how:
 def test_unanswered_request_loses_only_one_fact(cluster: Make, request_name: str) -> None:
     begun = time.monotonic()
 
-    snapshot = look(cluster(handlers={request_name: HANG}))
+    snapshot = take_snapshot(cluster(handlers={request_name: HANG}))
 
     assert {(r.call, r.kind) for r in snapshot.refusals} == {(request_name, "timeout")}
-    assert time.monotonic() - begun < SECONDS
+    assert time.monotonic() - begun < TOTAL_TIMEOUT
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
 def test_failing_broker_loses_only_its_own_data(cluster: Make, how: str) -> None:
     bad = dict.fromkeys(("DescribeConfigs", "DescribeLogDirs"), how)
 
-    snapshot = look(cluster(size=3, handlers=bad, broken=(2,)))
+    snapshot = take_snapshot(cluster(size=3, handlers=bad, broken=(2,)))
 
     assert snapshot.brokers is not None
     known = {b.id for b in snapshot.brokers if b.configs is not None and b.log_dirs is not None}
     assert known == {1, 3}
-    assert ("broker 2", "DescribeConfigs") in calls(snapshot)
-    assert ("broker 2", "DescribeLogDirs") in calls(snapshot)
+    assert ("broker 2", "DescribeConfigs") in failed_calls(snapshot)
+    assert ("broker 2", "DescribeLogDirs") in failed_calls(snapshot)
     assert snapshot.acls == ()
 
 
 @pytest.mark.parametrize("how", [HANG, CLOSE])
 def test_cluster_wide_request_falls_back_to_another_broker(cluster: Make, how: str) -> None:
-    snapshot = look(cluster(size=3, handlers={"DescribeConfigs": how}, broken=(2,)))
+    snapshot = take_snapshot(cluster(size=3, handlers={"DescribeConfigs": how}, broken=(2,)))
 
     assert snapshot.topics
     assert all(topic.configs for topic in snapshot.topics)
 
 
 def test_broker_crash_keeps_data_from_other_brokers(cluster: Make) -> None:
-    snapshot = look(cluster(size=3, handlers={"DescribeConfigs": DIE}, broken=(3,)))
+    snapshot = take_snapshot(cluster(size=3, handlers={"DescribeConfigs": DIE}, broken=(3,)))
 
     assert snapshot.brokers is not None
     assert {broker.id for broker in snapshot.brokers} == {1, 2, 3}
     assert {broker.id for broker in snapshot.brokers if broker.configs} == {1, 2}
-    assert {scope for scope, _ in calls(snapshot)} <= {"broker 3", "cluster", "topic orders"}
+    assert {scope for scope, _ in failed_calls(snapshot)} <= {"broker 3", "cluster", "topic orders"}
     assert snapshot.topics is not None
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
 def test_brokers_are_queried_without_cluster_description(cluster: Make, how: str) -> None:
-    snapshot = look(cluster(size=2, handlers={"DescribeCluster": how}))
+    snapshot = take_snapshot(cluster(size=2, handlers={"DescribeCluster": how}))
 
-    assert calls(snapshot) == {("cluster", "DescribeCluster")}
+    assert failed_calls(snapshot) == {("cluster", "DescribeCluster")}
     assert snapshot.brokers is not None
     assert [bool(broker.configs) for broker in snapshot.brokers] == [True, True]
 
@@ -165,28 +160,28 @@ def test_brokers_are_queried_without_cluster_description(cluster: Make, how: str
 def test_total_failure_gives_an_error_instead_of_a_report(cluster: Make, how: str) -> None:
     begun = time.monotonic()
 
-    with pytest.raises(UnreachableCluster, match=r"127\.0\.0\.1:\d+") as told:
-        look(cluster(handlers={"Metadata": how}))
+    with pytest.raises(UnreachableCluster, match=r"127\.0\.0\.1:\d+") as raised:
+        take_snapshot(cluster(handlers={"Metadata": how}))
 
-    assert told.value.exit_status == 3
-    assert time.monotonic() - begun < SECONDS
+    assert raised.value.exit_status == 3
+    assert time.monotonic() - begun < TOTAL_TIMEOUT
 
 
 def test_broker_error_text_is_truncated(cluster: Make) -> None:
     offered = [f"M{number}" for number in range(10_000)]
     answer = response("SaslHandshake")(error_code=33, mechanisms=offered)
 
-    with pytest.raises(UnreachableCluster, match="requires a login") as told:
-        look(cluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer}))
+    with pytest.raises(UnreachableCluster, match="requires a login") as raised:
+        take_snapshot(cluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer}))
 
-    assert len(str(told.value)) < 3000
+    assert len(str(raised.value)) < 3000
 
 
 def test_malformed_response_does_not_hide_the_cluster(cluster: Make) -> None:
     fakes = cluster(2, handlers={"Metadata": lambda _: bytes(1000)}, broken=(2,))
     with pytest.raises(UnreachableCluster, match="does not speak the Kafka protocol"):
-        take(Settings(bootstrap=(fakes.bootstrap[1],)), SECONDS, PATIENT)
-    assert look(fakes).brokers
+        take(Settings(bootstrap=(fakes.bootstrap[1],)), TOTAL_TIMEOUT, CALL_TIMEOUT)
+    assert take_snapshot(fakes).brokers
 
 
 def test_denial_reports_required_permission(cluster: Make) -> None:
@@ -197,7 +192,7 @@ def test_denial_reports_required_permission(cluster: Make) -> None:
             error_code=denied.errno, error_message="Request(… the whole of it …)", entries=None
         )
 
-    snapshot = look(cluster(handlers={"DescribeClientQuotas": deny}))
+    snapshot = take_snapshot(cluster(handlers={"DescribeClientQuotas": deny}))
 
     assert snapshot.quotas is None
     assert snapshot.refusals == (
@@ -222,18 +217,18 @@ def test_denial_reports_required_permission(cluster: Make) -> None:
 def test_unsupported_api_reports_required_version(
     cluster: Make, request_name: str, field: str, needs: str
 ) -> None:
-    snapshot = look(cluster(versions={request_name: None}))
+    snapshot = take_snapshot(cluster(versions={request_name: None}))
 
     assert getattr(snapshot, field) is None
-    told = [(r.call, r.kind, r.needs) for r in snapshot.refusals]
-    assert told == [(request_name, "version", needs)]
+    failures = [(r.call, r.kind, r.needs) for r in snapshot.refusals]
+    assert failures == [(request_name, "version", needs)]
 
 
 @pytest.mark.parametrize("versions", [(0, 0), (0, 1), None])
 def test_cluster_description_falls_back_for_old_brokers(
     cluster: Make, versions: tuple[int, int] | None
 ) -> None:
-    snapshot = look(cluster(size=2, versions={"DescribeCluster": versions}))
+    snapshot = take_snapshot(cluster(size=2, versions={"DescribeCluster": versions}))
 
     assert (snapshot.cluster_id, snapshot.controller_id) == (CLUSTER_ID, 1)
     assert [(broker.id, broker.fenced) for broker in snapshot.brokers or ()] == [
@@ -250,7 +245,7 @@ def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
     def metadata(request: Any) -> Any:
         answer = fake._metadata(request)
         if request.topics is None:
-            told = partition(
+            partition_response = partition(
                 error_code=0,
                 partition_index=0,
                 leader_id=1,
@@ -258,13 +253,15 @@ def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
                 isr_nodes=[1],
                 offline_replicas=[2],
             )
-            answer.topics = [topic(error_code=0, name="a", is_internal=False, partitions=[told])]
+            answer.topics = [
+                topic(error_code=0, name="a", is_internal=False, partitions=[partition_response])
+            ]
         return answer
 
     versions = {"DescribeTopicPartitions": None, "Metadata": (0, 9), "DescribeQuorum": None}
     fake = cluster(handlers={"Metadata": metadata}, versions=versions)
 
-    snapshot = look(fake)
+    snapshot = take_snapshot(fake)
 
     assert snapshot.topics is not None
     (found,) = snapshot.topics
@@ -278,7 +275,7 @@ def test_collection_respects_its_deadline(cluster: Make) -> None:
     silent = {name: HANG for name in REQUESTS if name not in ("ApiVersions", "Metadata")}
     begun = time.monotonic()
 
-    snapshot = look(cluster(size=2, handlers=silent), seconds=8)
+    snapshot = take_snapshot(cluster(size=2, handlers=silent), seconds=8)
 
     assert time.monotonic() - begun < 8 + cluster_reading.GRACE_SECONDS + SLACK
     assert snapshot.topics is None
@@ -289,10 +286,10 @@ def test_time_limit_holds_for_the_second_connection(
     cluster: Make, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     released = threading.Event()
-    monkeypatch.setattr(cluster_reading, "Reader", lambda *_: released.wait(SECONDS))
+    monkeypatch.setattr(cluster_reading, "Reader", lambda *_: released.wait(TOTAL_TIMEOUT))
 
-    with contextlib.suppress(UnreachableCluster):  # where the first one takes all the time, too
-        snapshot = take(Settings(cluster().bootstrap), 1, PATIENT)
+    with contextlib.suppress(UnreachableCluster):  # The first connection may time out too.
+        snapshot = take(Settings(cluster().bootstrap), 1, CALL_TIMEOUT)
         assert [(each.call, each.error) for each in snapshot.refusals] == [
             ("connection", str(cluster_reading.LATE))
         ]
@@ -319,7 +316,7 @@ def test_only_hosts_of_the_metadata_are_probed(
 
     monkeypatch.setattr(cluster_reading.probing, "probe", probe)
 
-    look(cluster(handlers=describe))
+    take_snapshot(cluster(handlers=describe))
 
     assert hosts == ["127.0.0.1"]
 
@@ -328,7 +325,7 @@ def test_memory_is_limited(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> No
     greedy = cluster_reading.Task("quotas", "DescribeClientQuotas", lambda *_: bytearray(3 << 30))
     monkeypatch.setattr(cluster_reading, "_TASKS", (greedy,))
 
-    snapshot = take(Settings(cluster().bootstrap), SECONDS, PATIENT, probe=False)
+    snapshot = take(Settings(cluster().bootstrap), TOTAL_TIMEOUT, CALL_TIMEOUT, probe=False)
 
     assert [(r.call, r.error) for r in snapshot.refusals] == [
         ("DescribeClientQuotas", "unreadable response (MemoryError)")
@@ -340,7 +337,7 @@ def test_cluster_that_describes_too_much_is_cut_off(
 ) -> None:
     monkeypatch.setattr(read_only_client, "MAX_BYTES", 100)
 
-    snapshot = look(cluster())
+    snapshot = take_snapshot(cluster())
 
     assert any("describes more than" in refusal.error for refusal in snapshot.refusals)
 
@@ -352,22 +349,22 @@ def test_unnamed_group_loses_only_groups_of_its_broker(cluster: Make) -> None:
         named = {"protocol_type": "", "group_state": "Stable", "group_type": "classic"}
         return kind(error_code=0, groups=[kind.ListedGroup(group_id=None, **named)])
 
-    snapshot = look(cluster(size=3, handlers={"ListGroups": publish}, broken=(2,)))
+    snapshot = take_snapshot(cluster(size=3, handlers={"ListGroups": publish}, broken=(2,)))
 
-    assert calls(snapshot) == {("broker 2", "ListGroups")}
+    assert failed_calls(snapshot) == {("broker 2", "ListGroups")}
 
 
 def test_unnamed_topic_loses_only_topics(cluster: Make) -> None:
     nameless = page(topic("orders", partition(0)), topic(None, partition(0)))
 
-    snapshot = look(cluster(handlers={"DescribeTopicPartitions": lambda _: nameless}))
+    snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": lambda _: nameless}))
 
-    assert calls(snapshot) == {("cluster", "Metadata")}
+    assert failed_calls(snapshot) == {("cluster", "Metadata")}
     assert snapshot.groups == ()
 
 
 def test_broker_of_another_cluster_is_not_queried(cluster: Make) -> None:
-    """A hostile one may name brokers that only this machine reaches, to learn their topics."""
+    """A hostile cluster could advertise another cluster's brokers to make kafkalint read them."""
     other, kind = cluster(), response("Metadata")
     other.handlers["Metadata"] = lambda _: kind(cluster_id="other", controller_id=1)
 
@@ -382,14 +379,17 @@ def test_broker_of_another_cluster_is_not_queried(cluster: Make) -> None:
     closing = dict.fromkeys(("DescribeCluster", "DescribeTopicPartitions"), CLOSE)
     hostile = cluster(handlers={"Metadata": metadata, **closing})
 
-    snapshot = take(Settings(hostile.bootstrap), SECONDS, PATIENT)
+    snapshot = take(Settings(hostile.bootstrap), TOTAL_TIMEOUT, CALL_TIMEOUT)
 
     assert {name for _, name in other.asked} == {"ApiVersions", "Metadata"}
     assert any("another cluster" in refusal.error for refusal in snapshot.refusals)
 
 
-def logging_in(fake: FakeCluster, password: str, code: int = 0) -> Settings:
-    """Let `fake` offer PLAIN, and repeat the password where it refuses it with an error `code`."""
+def enable_sasl_plain(fake: FakeCluster, password: str, code: int = 0) -> Settings:
+    """Enable SASL/PLAIN on the fake cluster, and return client settings with the password.
+
+    With an error `code`, the broker rejects the client and echoes the password in its error.
+    """
     fake.versions |= {"SaslHandshake": (0, 1), "SaslAuthenticate": (0, 2)}
     fake.handlers["SaslHandshake"] = lambda _: response("SaslHandshake")(mechanisms=["PLAIN"])
     fake.handlers["SaslAuthenticate"] = lambda _: response("SaslAuthenticate")(
@@ -403,7 +403,7 @@ def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make, name:
     topics = page(topic(name, partition(0)))
     fake = cluster(handlers={"DescribeTopicPartitions": lambda _: topics})
 
-    snapshot = take(logging_in(fake, "Xk39fLq2Zr"), SECONDS, PATIENT, probe=False)
+    snapshot = take(enable_sasl_plain(fake, "Xk39fLq2Zr"), TOTAL_TIMEOUT, CALL_TIMEOUT, probe=False)
 
     assert [each.name for each in snapshot.topics or ()] == ["of-‹hidden›"]
 
@@ -425,18 +425,21 @@ def test_redaction_stays_fast_after_many_authentications(
 @pytest.mark.parametrize("password", ["Xk3##a[9fLq2Zr", "changeit-9fLq2Zr"])
 def test_no_part_of_a_password_is_left_in_an_error(cluster: Make, password: str) -> None:
     with pytest.raises(UnreachableCluster, match="not ‹hidden›") as refused:
-        take(logging_in(cluster(), password, code=58), SECONDS, PATIENT)
+        take(enable_sasl_plain(cluster(), password, code=58), TOTAL_TIMEOUT, CALL_TIMEOUT)
 
     assert "9fLq2Zr" not in str(refused.value)
 
 
 def test_wrong_response_length_loses_only_one_fact(cluster: Make) -> None:
-    """Two million topics in 8 bytes: no tagged fields, the throttle time, the compact length."""
+    """The 8-byte response claims to contain two million topics.
+
+    Its bytes are: no tagged fields, the throttle time, and the compact array length.
+    """
     answer = bytes(5) + b"\x81\x89\x7a"
 
-    snapshot = look(cluster(handlers={"DescribeTopicPartitions": lambda _: answer}))
+    snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": lambda _: answer}))
 
-    assert {call for _, call in calls(snapshot)} == {"DescribeTopicPartitions"}
+    assert {call for _, call in failed_calls(snapshot)} == {"DescribeTopicPartitions"}
     assert snapshot.topics is None
 
 
@@ -446,7 +449,7 @@ def test_pages_that_do_not_advance_end(cluster: Make) -> None:
 
     fake = cluster(handlers={"DescribeTopicPartitions": publish})
 
-    snapshot = look(fake)
+    snapshot = take_snapshot(fake)
 
     assert [(r.call, r.kind) for r in snapshot.refusals] == [("DescribeTopicPartitions", "error")]
     assert len([name for _, name in fake.asked if name == "DescribeTopicPartitions"]) < 5
@@ -455,18 +458,18 @@ def test_pages_that_do_not_advance_end(cluster: Make) -> None:
 def test_only_read_requests_are_sent(cluster: Make) -> None:
     fake = cluster(size=2)
 
-    look(fake)
+    take_snapshot(fake)
 
     assert {name for _, name in fake.asked} <= {*REQUESTS, "SaslHandshake"}
 
 
 def test_transient_error_is_distinguished_from_persistent_error(cluster: Make) -> None:
-    """While a controller is elected, others say that they are not it."""
+    """Brokers respond with NOT_CONTROLLER during a controller election, which is temporary."""
     passing = kafka_errors.NotControllerError.errno
     kind = response("ListPartitionReassignments")
     answer = kind(error_code=passing, error_message=None, topics=[])
 
-    snapshot = look(cluster(handlers={"ListPartitionReassignments": lambda _: answer}))
+    snapshot = take_snapshot(cluster(handlers={"ListPartitionReassignments": lambda _: answer}))
 
-    told = [(each.kind, each.error) for each in snapshot.refusals]
-    assert told == [("unavailable", "NOT_CONTROLLER")]
+    failures = [(each.kind, each.error) for each in snapshot.refusals]
+    assert failures == [("unavailable", "NOT_CONTROLLER")]

@@ -1,4 +1,4 @@
-"""`kafkalint live --msk`: what AWS' control plane says, and what it keeps to itself."""
+"""`kafkalint live --msk` on canned AWS API responses, including denied requests."""
 
 from __future__ import annotations
 
@@ -9,11 +9,12 @@ from typing import Any
 
 import pytest
 from aws_account import Account, Answer, out_of_reach, refused, security_groups
+from invocation import Cli
 from msk_snapshots import msk
 from ready_clusters import EXAMPLES
 
 from kafkalint import audit
-from kafkalint.cli import run, running_cluster
+from kafkalint.cli import running_cluster
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
 from kafkalint.network.aws.account import ClusterChoice, audit_account
@@ -34,7 +35,7 @@ auto.create.topics.enable=false
 
 
 def provisioned(**changes: Any) -> dict[str, Any]:
-    """A cluster that nothing is wrong with, but for `changes`."""
+    """Return the AWS description of a well-configured MSK cluster, with `changes` applied."""
     group = {
         "ClientSubnets": ["subnet-a", "subnet-b", "subnet-c"],
         "InstanceType": "kafka.m7g.large",
@@ -119,7 +120,7 @@ POLICY = {
 
 
 def account(info: dict[str, Any], **changes: Answer) -> Account:
-    """An account with one cluster; `changes` are other answers, by the operation's name."""
+    """Return a fake AWS account with one cluster; `changes` override responses by operation."""
     answers: dict[tuple[str, str], Answer] = {
         ("kafka", "ListClustersV2"): {"ClusterInfoList": [info]},
         ("kafka", "DescribeClusterV2"): {"ClusterInfo": info},
@@ -154,23 +155,23 @@ def account(info: dict[str, Any], **changes: Answer) -> Account:
     return Account(REGION, answers)
 
 
-def report(of: Account, wanted: str = "orders", **choice: str) -> Report:
-    seen = audit_account(ClusterChoice(wanted, **choice), None, out_of_reach, of)
-    return audit.audit_clusters(seen.clusters, seen.notices, audit.Options(pedantic=True))
+def report(session: Account, wanted: str = "orders", **choice: str) -> Report:
+    collected = audit_account(ClusterChoice(wanted, **choice), None, out_of_reach, session)
+    return audit.audit_clusters(collected.clusters, collected.notices, audit.Options(pedantic=True))
 
 
-def rules(found: Report) -> set[str]:
+def rule_ids(found: Report) -> set[str]:
     return {finding.rule.id for finding in found.active}
 
 
-def serious(found: Report) -> set[str]:
+def serious_rule_ids(found: Report) -> set[str]:
     return {finding.rule.id for finding in found.active if finding.severity.word != "low"}
 
 
 @pytest.mark.slow
-def test_a_cluster_that_is_well_has_no_serious_findings() -> None:
+def test_well_configured_cluster_has_no_serious_findings() -> None:
     found = report(account(provisioned()))
-    assert serious(found) == set()
+    assert serious_rule_ids(found) == set()
     assert found.clusters[0].platform == "msk"
     assert not found.incomplete
 
@@ -220,7 +221,7 @@ def test_unreachable_brokers_are_reported_without_failing() -> None:
     ],
 )
 def test_every_misconfiguration_is_found(changes: dict[str, Any], rule: str) -> None:
-    assert rule in serious(report(account(provisioned(**changes))))
+    assert rule in serious_rule_ids(report(account(provisioned(**changes))))
 
 
 def test_a_finding_names_the_place_in_the_answer() -> None:
@@ -237,8 +238,8 @@ def test_a_finding_names_the_place_in_the_answer() -> None:
 
 def test_aws_managed_key_is_not_a_customer_key() -> None:
     keys = {"KeyMetadata": {"KeyId": "7a1b", "KeyManager": "AWS"}}
-    assert "data-at-rest-unencrypted" in rules(report(account(provisioned(), DescribeKey=keys)))
-    assert "data-at-rest-unencrypted" not in rules(report(account(provisioned())))
+    assert "data-at-rest-unencrypted" in rule_ids(report(account(provisioned(), DescribeKey=keys)))
+    assert "data-at-rest-unencrypted" not in rule_ids(report(account(provisioned())))
 
 
 @pytest.mark.slow
@@ -259,7 +260,7 @@ def test_denied_action_is_reported_and_its_facts_are_unknown(
     operation: str, action: str, lost: str
 ) -> None:
     found = report(account(provisioned(), **{operation: refused()}))
-    assert lost not in rules(found)
+    assert lost not in rule_ids(found)
     permissions = [notice for notice in found.notices if notice.kind == "permission"]
     assert len(permissions) == 1 and action in permissions[0].message
     assert found.incomplete
@@ -271,16 +272,16 @@ def test_topics_are_judged_with_their_own_settings() -> None:
     configs = b64encode(b'{"min.insync.replicas": "1"}').decode()
     judged = account(provisioned(), ListTopics=topics)
     judged.answers["kafka", "DescribeTopic"] = {**own, "Configs": configs}
-    assert "min-isr-too-low" in rules(report(judged))
+    assert "min-isr-too-low" in rule_ids(report(judged))
     judged.answers["kafka", "DescribeTopic"] = refused()
     found = report(judged)
-    assert "min-isr-too-low" not in rules(found)
-    assert any("kafka:DescribeTopic" in str(said.reason) for said in found.undecided)
+    assert "min-isr-too-low" not in rule_ids(found)
+    assert any("kafka:DescribeTopic" in str(check.reason) for check in found.undecided)
 
 
 def test_throttling_loses_only_unanswered_requests() -> None:
     found = report(account(provisioned(), ListTopics=refused("ThrottlingException", "Rate")))
-    assert serious(found) == set()
+    assert serious_rule_ids(found) == set()
     assert any("kafka:ListTopics" in notice.message for notice in found.notices)
 
 
@@ -296,9 +297,9 @@ def test_unknown_cluster_name_is_a_usage_error() -> None:
 
 
 def test_all_account_regions_are_searched() -> None:
-    of = account(provisioned())
-    found = report(of, "all")
-    assert {region for region, _, operation in of.asked if operation == "ListClustersV2"} == {
+    session = account(provisioned())
+    found = report(session, "all")
+    assert {region for region, _, operation in session.asked if operation == "ListClustersV2"} == {
         REGION,
         "eu-west-1",
     }
@@ -309,10 +310,10 @@ def test_all_account_regions_are_searched() -> None:
 
 
 def test_only_reading_operations_are_ever_called() -> None:
-    of = account(provisioned())
-    report(of, ARN)
-    assert {operation for _, _, operation in of.asked} >= {"DescribeClusterV2", "ListTopics"}
-    assert all(name.startswith(("List", "Describe", "Get")) for _, _, name in of.asked)
+    session = account(provisioned())
+    report(session, ARN)
+    assert {operation for _, _, operation in session.asked} >= {"DescribeClusterV2", "ListTopics"}
+    assert all(name.startswith(("List", "Describe", "Get")) for _, _, name in session.asked)
 
 
 def test_policy_covers_all_requests_and_is_read_only() -> None:
@@ -346,25 +347,23 @@ def test_brokers_that_agree_with_aws_change_no_status(
     from_aws = report(session)
     snapshot = msk(listener, omitted=omitted)
 
-    seen = audit_account(ClusterChoice("orders"), None, lambda _: snapshot, session)
-    with_brokers = audit.audit_clusters(seen.clusters, seen.notices, audit.Options())
+    collected = audit_account(ClusterChoice("orders"), None, lambda _: snapshot, session)
+    with_brokers = audit.audit_clusters(collected.clusters, collected.notices, audit.Options())
 
     assert with_brokers.clusters[0].running is not None
     assert statuses(with_brokers) == statuses(from_aws)
-    assert {"allow-everyone-if-no-acl", "security-group-open"} <= rules(with_brokers)
+    assert {"allow-everyone-if-no-acl", "security-group-open"} <= rule_ids(with_brokers)
 
 
 def statuses(found: Report) -> dict[str, str]:
     return {name: row.status for name, row in found.checklist_of(found.clusters[0]).items()}
 
 
-def test_msk_option_can_be_combined_with_files(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_msk_option_can_be_combined_with_files(monkeypatch: pytest.MonkeyPatch, cli: Cli) -> None:
     session = account(provisioned(), DescribeAlarms={"MetricAlarms": []})
     monkeypatch.setattr(running_cluster, "Session", lambda *_, **__: session)
     monkeypatch.setattr(running_cluster.ConnectionOptions, "take", lambda *_: msk("CLIENT_IAM"))
 
-    run(["live", "--no-config", "--msk=orders", f"--against={EXAMPLES / 'msk'}"])
+    result = cli("live", "--no-config", "--msk=orders", f"--against={EXAMPLES / 'msk'}")
 
-    assert "✓ monitoring" in capsys.readouterr().out
+    assert "✓ monitoring" in result.stdout

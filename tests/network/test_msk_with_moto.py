@@ -1,7 +1,6 @@
-"""`kafkalint live --msk` with moto: what lies around a cluster, as AWS keeps it.
+"""`kafkalint live --msk` on subnets, security groups, alarms and clusters simulated by moto.
 
-moto knows subnets, security groups, alarms and MSK clusters, but little of what is in these;
-what it cannot answer is refused here, as AWS would refuse it without the permission.
+Operations that moto does not implement are denied, as AWS denies a call without permission.
 """
 
 from __future__ import annotations
@@ -17,10 +16,10 @@ import boto3
 import pytest
 from aws_account import out_of_reach, refused
 from botocore.client import BaseClient
+from invocation import Cli
 from moto import mock_aws
 
 from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.network.aws import account
 from kafkalint.network.client.connection_settings import Settings
@@ -43,7 +42,7 @@ NOT_IN_MOTO = frozenset(
 
 
 class Session:
-    """boto3's clients, behind which moto answers."""
+    """An AWS session whose boto3 clients call moto and deny the operations that moto lacks."""
 
     region = REGION
 
@@ -66,8 +65,8 @@ def aws(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
         yield
 
 
-def make(zones: str, range_: str) -> None:
-    """A cluster of three brokers over `zones`, whose security group lets `range_` in."""
+def create_cluster(zones: str, allowed_cidr: str) -> None:
+    """Create a three-broker MSK cluster in `zones` whose security group allows `allowed_cidr`."""
     ec2 = boto3.client("ec2", region_name=REGION)
     vpc = ec2.create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
     subnets = [
@@ -84,7 +83,7 @@ def make(zones: str, range_: str) -> None:
                 "IpProtocol": "tcp",
                 "FromPort": 9098,
                 "ToPort": 9098,
-                "IpRanges": [{"CidrIp": range_}],
+                "IpRanges": [{"CidrIp": allowed_cidr}],
             }
         ],
     )
@@ -117,41 +116,41 @@ def alarm_without_action() -> None:
 
 
 def report() -> Report:
-    seen = account.audit_account(account.ClusterChoice("orders"), None, out_of_reach, Session())
-    return audit.audit_clusters(seen.clusters, seen.notices, audit.Options())
+    collected = account.audit_account(
+        account.ClusterChoice("orders"), None, out_of_reach, Session()
+    )
+    return audit.audit_clusters(collected.clusters, collected.notices, audit.Options())
 
 
-def rules(found: Report) -> set[str]:
+def rule_ids(found: Report) -> set[str]:
     return {finding.rule.id for finding in found.active}
 
 
 def test_a_cluster_in_three_zones_behind_a_closed_group() -> None:
-    make("abc", "10.0.0.0/16")
-    found = rules(report())
+    create_cluster("abc", "10.0.0.0/16")
+    found = rule_ids(report())
     assert not found & {"brokers-in-too-few-zones", "security-group-open", "alert-without-action"}
 
 
 def test_public_security_group_is_reported() -> None:
-    make("abc", "0.0.0.0/0")
-    assert "security-group-open" in rules(report())
+    create_cluster("abc", "0.0.0.0/0")
+    assert "security-group-open" in rule_ids(report())
 
 
 def test_alarm_without_action_is_reported() -> None:
-    make("abc", "10.0.0.0/16")
+    create_cluster("abc", "10.0.0.0/16")
     alarm_without_action()
-    assert "alert-without-action" in rules(report())
+    assert "alert-without-action" in rule_ids(report())
 
 
 def test_failed_request_is_reported_by_action() -> None:
-    make("abc", "10.0.0.0/16")
-    said = " ".join(notice.message for notice in report().notices)
-    assert "kafka:ListTopics" in said and "kafka:DescribeConfigurationRevision" in said
+    create_cluster("abc", "10.0.0.0/16")
+    notices = " ".join(notice.message for notice in report().notices)
+    assert "kafka:ListTopics" in notices and "kafka:DescribeConfigurationRevision" in notices
 
 
-def test_hint_for_outputs_leads_to_a_live_report(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    make("abc", "10.0.0.0/16")
+def test_hint_for_outputs_leads_to_a_live_report(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
+    create_cluster("abc", "10.0.0.0/16")
     (created,) = boto3.client("kafka", region_name=REGION).list_clusters_v2()["ClusterInfoList"]
     arn = f"arn:aws:kafka:{REGION}:123456789012:cluster/orders/6f1c2a9e-77d0-4b1a-9c55-0e8d-4"
     call = BaseClient._make_api_call
@@ -164,13 +163,11 @@ def test_hint_for_outputs_leads_to_a_live_report(
         return call(client, operation, arguments)
 
     monkeypatch.setattr(BaseClient, "_make_api_call", respond)
-    monkeypatch.chdir(tmp_path)
     output = {"sensitive": False, "type": "string", "value": arn}
-    Path("stack.json").write_text(json.dumps({"bus": output}))
-    run(["check", "stack.json"])
-    (command,) = re.findall(r"`kafkalint (live --msk .*)`", capsys.readouterr().out)
+    hint = cli("check", "stack.json", files={"stack.json": json.dumps({"bus": output})}).stdout
+    (command,) = re.findall(r"`kafkalint (live --msk .*)`", hint)
 
-    run([*command.split(), "--format=json=report.json"])
+    cli(*command.split(), "--format=json=report.json")
 
     (cluster,) = json.loads(Path("report.json").read_text())["clusters"]
     statuses = {row["id"]: row["status"] for row in cluster["requirements"]}
@@ -179,14 +176,14 @@ def test_hint_for_outputs_leads_to_a_live_report(
 
 
 def test_accounts_share_a_report_and_one_denies_access(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     accounts = {"shop": "111111111111", "finance": "222222222222", "legal": "333333333333"}
     with monkeypatch.context() as patch:
         patch.setenv("MOTO_ACCOUNT_ID", accounts["shop"])
-        make("abc", "0.0.0.0/0")
+        create_cluster("abc", "0.0.0.0/0")
         patch.setenv("MOTO_ACCOUNT_ID", accounts["finance"])
-        make("abc", "10.0.0.0/16")
+        create_cluster("abc", "10.0.0.0/16")
         alarm_without_action()
     call, callers, tokens = BaseClient._make_api_call, set(), []
 
@@ -206,7 +203,6 @@ def test_accounts_share_a_report_and_one_denies_access(
 
     monkeypatch.setattr(BaseClient, "_make_api_call", respond)
     monkeypatch.setattr("kafkalint.cli.running_cluster.ConnectionOptions.take", take)
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", "credentials")
     Path("credentials").write_text("[hub]\naws_access_key_id=hub\naws_secret_access_key=testing\n")
     shared = {"msk": "orders", "region": REGION, "profile": "hub"}
@@ -218,7 +214,7 @@ def test_accounts_share_a_report_and_one_denies_access(
     clusters["shop"]["path"] = "main.tf"
     Path(".kafkalint.yaml").write_text(json.dumps({"clusters": clusters}))
 
-    status = run(["live", "--all", "--fail-on=never", "--format=json=report.json"])
+    status = cli("live", "--all", "--fail-on=never", "--format=json=report.json").status
 
     result = json.loads(Path("report.json").read_text())
     assert status == 3
@@ -231,7 +227,7 @@ def test_accounts_share_a_report_and_one_denies_access(
 
 
 def test_requests_are_logged_without_credentials(caplog: pytest.LogCaptureFixture) -> None:
-    make("abc", "10.0.0.0/16")
+    create_cluster("abc", "10.0.0.0/16")
 
     with caplog.at_level("DEBUG", "kafkalint"):
         report()

@@ -1,4 +1,4 @@
-"""From the bytes that real brokers sent to the checklist.
+"""Audit a cluster by replaying responses that were recorded from real Kafka brokers.
 
 `maintenance/record_responses.py` describes the cluster, and records it again.
 """

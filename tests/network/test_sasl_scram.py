@@ -1,6 +1,6 @@
-"""SCRAM logins: a server that weakens the exchange or cannot prove itself is refused.
+"""SCRAM authentication rejects a server that weakens the exchange or sends a wrong signature.
 
-The server is a fake that does the whole exchange (RFC 5802), well or not.
+The server is a fake that implements the whole exchange of RFC 5802.
 """
 
 from __future__ import annotations
@@ -8,13 +8,12 @@ from __future__ import annotations
 import base64
 import hashlib
 import hmac
-from collections.abc import Iterator
 from typing import Any
 
 import kafka.net.sasl as sasl
 import kafka.net.sasl.scram as scram
 import pytest
-from fake_cluster import FakeCluster, Make, making, response
+from fake_cluster import FakeCluster, Make, response
 
 from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.connection import ConnectionProblem, connect
@@ -23,8 +22,8 @@ PASSWORD = "correct horse"
 SALT = b"salt"
 
 
-class Server:
-    """Answers SaslAuthenticate; the arguments are what it does differently from a broker."""
+class ScramServer:
+    """A fake SCRAM server. Its defaults behave like a broker; other arguments make it misbehave."""
 
     def __init__(
         self,
@@ -67,56 +66,55 @@ class Server:
 
 
 @pytest.fixture
-def cluster(monkeypatch: pytest.MonkeyPatch) -> Iterator[Make]:
-    """As in a new process: nobody has logged in yet."""
+def cluster(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> Make:
+    """Return the fake cluster factory, with kafka-python's SCRAM mechanisms reset to defaults."""
     for name in scram.ScramClient.MECHANISMS:
         monkeypatch.setitem(sasl.SASL_MECHANISMS, name, scram.SaslMechanismScram)
-    with making() as make:
-        yield make
+    return cluster
 
 
-def listening(cluster: Make, server: Server) -> FakeCluster:
+def start_cluster(cluster: Make, server: ScramServer) -> FakeCluster:
     handlers = {"SaslHandshake": server.handshake, "SaslAuthenticate": server.authenticate}
     return cluster(handlers=handlers)
 
 
-def log_in(fake: FakeCluster, server: Server) -> object:
+def authenticate_client(fake: FakeCluster, server: ScramServer) -> object:
     login = Sasl(server.mechanism, "admin", PASSWORD)
     return connect(Settings(fake.bootstrap, "SASL_PLAINTEXT", sasl=login), 30)
 
 
 @pytest.mark.parametrize("mechanism", ["SCRAM-SHA-256", "SCRAM-SHA-512"])
 def test_server_that_knows_the_password_is_trusted(cluster: Make, mechanism: str) -> None:
-    server = Server(mechanism=mechanism)
+    server = ScramServer(mechanism=mechanism)
 
-    assert log_in(listening(cluster, server), server)
+    assert authenticate_client(start_cluster(cluster, server), server)
 
 
 @pytest.mark.parametrize(
     ("server", "reason"),
     [
-        (Server(iterations="1"), "uses 1 iterations; Kafka clients require at least 4096"),
-        (Server(iterations="4095"), "at least 4096"),
-        (Server(iterations="2000000000"), "invalid iteration count"),
-        (Server(iterations="100000000"), "at most 1000000 are allowed"),
-        (Server(iterations="many"), "invalid iteration count"),
-        (Server(nonce="somebody-elses"), "nonce does not begin with the client's"),
+        (ScramServer(iterations="1"), "uses 1 iterations; Kafka clients require at least 4096"),
+        (ScramServer(iterations="4095"), "at least 4096"),
+        (ScramServer(iterations="2000000000"), "invalid iteration count"),
+        (ScramServer(iterations="100000000"), "at most 1000000 are allowed"),
+        (ScramServer(iterations="many"), "invalid iteration count"),
+        (ScramServer(nonce="somebody-elses"), "nonce does not begin with the client's"),
     ],
 )
 def test_weakened_exchange_ends_before_the_client_proves_anything(
-    cluster: Make, server: Server, reason: str
+    cluster: Make, server: ScramServer, reason: str
 ) -> None:
     with pytest.raises(ConnectionProblem) as raised:
-        log_in(listening(cluster, server), server)
+        authenticate_client(start_cluster(cluster, server), server)
 
     assert reason in raised.value.message
     assert server.proofs == []
 
 
 def test_wrong_server_signature_is_named_as_such(cluster: Make) -> None:
-    server = Server(password="a guess")
+    server = ScramServer(password="a guess")
 
     with pytest.raises(ConnectionProblem) as raised:
-        log_in(listening(cluster, server), server)
+        authenticate_client(start_cluster(cluster, server), server)
 
     assert "the server could not prove that it has the user's credential" in raised.value.message

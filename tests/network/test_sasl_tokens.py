@@ -1,4 +1,4 @@
-"""Bearer tokens come from an endpoint, a file, Amazon or nowhere, and no secret shows."""
+"""Getting OAUTHBEARER tokens from an endpoint, a file or AWS IAM without leaking secrets."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def claims(text: str) -> dict[str, object]:
     return read
 
 
-def made(**about: object) -> str:
+def unsigned_jwt(**about: object) -> str:
     parts = [json.dumps(part).encode() for part in ({"alg": "none"}, about)]
     return ".".join([*(base64.urlsafe_b64encode(part).decode().rstrip("=") for part in parts), ""])
 
@@ -42,20 +42,21 @@ Endpoint = Callable[..., str]
 
 
 @pytest.fixture
-def asked() -> list[tuple[str, str]]:
-    """What an endpoint was asked: the Authorization header and the body."""
+def token_requests() -> list[tuple[str, str]]:
+    """Return the list in which the token endpoint records each Authorization header and body."""
     return []
 
 
 @pytest.fixture
-def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
+def endpoint(token_requests: list[tuple[str, str]]) -> Iterator[Endpoint]:
     servers: list[HTTPServer] = []
 
     def start(status: int, body: str, tls: ssl.SSLContext | None = None) -> str:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 length = int(self.headers["Content-Length"])
-                asked.append((self.headers["Authorization"], self.rfile.read(length).decode()))
+                request_body = self.rfile.read(length).decode()
+                token_requests.append((self.headers["Authorization"], request_body))
                 self.send_response(status)
                 if status == 302:
                     self.send_header("Location", body)
@@ -63,7 +64,7 @@ def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
                 self.wfile.write(body.encode())
 
             def do_GET(self) -> None:
-                asked.append((self.headers["Authorization"], ""))
+                token_requests.append((self.headers["Authorization"], ""))
                 self.send_response(status)
                 self.end_headers()
 
@@ -85,20 +86,19 @@ def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
 
 class TestEndpoint:
     def test_request_uses_client_credentials(
-        self, endpoint: Endpoint, asked: list[tuple[str, str]]
+        self, endpoint: Endpoint, token_requests: list[tuple[str, str]]
     ) -> None:
-        jwt = made(sub="audit", exp=2_000_000_000)
+        jwt = unsigned_jwt(sub="audit", exp=2_000_000_000)
         url = endpoint(200, json.dumps({"access_token": jwt}))
 
         found = bearer_token(Tokens("endpoint", url, "me", PLANTED, "kafka"))
 
         assert found == jwt
-        ((authorization, body),) = asked
+        ((authorization, body),) = token_requests
         login = base64.b64decode(authorization.removeprefix("Basic ")).decode()
         assert login == f"me:{PLANTED}"
-        assert (
-            authorization.removeprefix("Basic ") in SENT_CREDENTIALS
-        )  # so that no error repeats it
+        # Registered credentials are redacted from error messages.
+        assert authorization.removeprefix("Basic ") in SENT_CREDENTIALS
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
     @pytest.mark.slow
@@ -115,7 +115,7 @@ class TestEndpoint:
 
     @pytest.mark.slow
     def test_credentials_require_trusted_certificate(
-        self, endpoint: Endpoint, asked: list[tuple[str, str]], tmp_path: Path
+        self, endpoint: Endpoint, token_requests: list[tuple[str, str]], tmp_path: Path
     ) -> None:
         pem = tmp_path / "endpoint.pem"
         pem.write_bytes(self_signed(datetime.now(UTC) - timedelta(1), timedelta(2)))
@@ -126,7 +126,7 @@ class TestEndpoint:
 
         with pytest.raises(TokenProblem, match="certificate"):
             bearer_token(Tokens("endpoint", url, "me", PLANTED))
-        assert not asked
+        assert not token_requests
         assert bearer_token(Tokens("endpoint", url, "me", PLANTED, authorities=trusted)) == "opaque"
 
     @pytest.mark.slow
@@ -155,14 +155,14 @@ class TestEndpoint:
 
     @pytest.mark.slow
     def test_other_hosts_are_not_contacted(
-        self, endpoint: Endpoint, asked: list[tuple[str, str]]
+        self, endpoint: Endpoint, token_requests: list[tuple[str, str]]
     ) -> None:
         other = endpoint(200, "{}")
 
         with pytest.raises(TokenProblem, match="answered 302"):
             bearer_token(Tokens("endpoint", endpoint(302, other), "me", PLANTED))
 
-        assert len(asked) == 1
+        assert len(token_requests) == 1
 
     @pytest.mark.slow
     def test_endless_answer_is_not_read_to_its_end(self, endpoint: Endpoint) -> None:
@@ -201,7 +201,7 @@ class TestFile:
         path = tmp_path / "token"
         path.write_text("opaque\n")
         assert bearer_token(Tokens("file", str(path))) == "opaque"
-        assert "opaque" in Settings(("kafka:9092",)).secrets()  # which no message shows
+        assert "opaque" in Settings(("kafka:9092",)).secrets()  # Secrets are redacted.
 
     def test_missing_token_source_is_reported(self, tmp_path: Path) -> None:
         with pytest.raises(TokenProblem, match="No such file"):
@@ -256,11 +256,13 @@ class TestAmazon:
 
 
 @pytest.mark.slow
-def test_connections_share_a_token(endpoint: Endpoint, asked: list[tuple[str, str]]) -> None:
+def test_connections_share_a_token(
+    endpoint: Endpoint, token_requests: list[tuple[str, str]]
+) -> None:
     url = endpoint(200, json.dumps({"access_token": "opaque"}))
     for client in ("first", "first", "second"):
         sasl.token_provider(Tokens("endpoint", url, client, PLANTED)).token()
-    assert len(asked) == 2
+    assert len(token_requests) == 2
 
 
 class TestStrimzi:
@@ -311,7 +313,7 @@ class TestStrimzi:
     def test_options_select_the_grant(
         self,
         endpoint: Endpoint,
-        asked: list[tuple[str, str]],
+        token_requests: list[tuple[str, str]],
         tmp_path: Path,
         options: str,
         form: str,
@@ -321,6 +323,6 @@ class TestStrimzi:
 
         assert self.log_in(tmp_path, options) == "opaque"
 
-        ((authorization, body),) = asked
+        ((authorization, body),) = token_requests
         assert parse_qs(body) == parse_qs(form)
         assert bool(authorization) == ("client.secret" in options)
