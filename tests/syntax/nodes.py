@@ -1,4 +1,4 @@
-"""Nodes as Python's own containers and strings."""
+"""Convert parsed YAML nodes to plain Python values for comparison."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 
 def plain(node: Node | None) -> object:
-    """Dicts, lists and the text of scalars; None where nothing is written."""
+    """Convert a YAML node to dicts, lists and strings. An empty node becomes None."""
     if isinstance(node, Mapping):
         return {entry.key.text: plain(entry.value) for entry in node}
     if isinstance(node, Sequence):

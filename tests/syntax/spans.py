@@ -1,4 +1,4 @@
-"""Cutting the text of a span out of a file, to compare it with what was read."""
+"""Extract the source text of a location, to check the locations that parsers report."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from kafkalint.core.values import Origin, Span
 _BREAK = re.compile(r"\r\n|\n|\r")
 
 
-def cut(content: str, place: Span | Origin | None) -> str:
-    """The text at a place; fails where the place is not inside `content`."""
-    span = place.span if isinstance(place, Origin) else place
+def text_at(content: str, location: Span | Origin | None) -> str:
+    """Return the text at a location, and assert that the location is inside `content`."""
+    span = location.span if isinstance(location, Origin) else location
     assert span is not None
     return content[_index(content, span[0], span[1]) : _index(content, span[2], span[3])]
 

@@ -1,4 +1,4 @@
-"""From the bytes of a file to its text."""
+"""Decoding a file's bytes to text."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def test_a_text_inside_a_block_is_placed_in_its_file() -> None:
     assert not text.is_whole
 
 
-def test_a_text_without_places_gives_the_place_of_it_all() -> None:
+def test_embedded_text_without_positions_is_located_as_a_whole() -> None:
     whole = Text("a.yml", "x").span(3, 1, 4, 2)
 
     assert Text("a.yml", "one\ntwo", within=whole).span(2, 1, 2, 2) == whole

@@ -1,9 +1,9 @@
-"""What a Dockerfile makes of its final stage."""
+"""Parsing a Dockerfile into the base image, variables and files of its final stage."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import dockerfile
@@ -48,7 +48,7 @@ def test_base_image_is_resolved_through_stages() -> None:
     base = read(BROKER).base
 
     assert base.value == "docker.io/confluentinc/cp-kafka:7.5.0"
-    assert cut(BROKER, base.value_origin) == (
+    assert text_at(BROKER, base.value_origin) == (
         "${REGISTRY:-docker.io}/confluentinc/cp-kafka:$VERSION"
     )
 
@@ -70,12 +70,12 @@ def test_the_environment_of_earlier_stages_is_passed_on() -> None:
 def test_variables_are_where_they_are_written_over_continued_lines() -> None:
     variables = read(BROKER).environment
 
-    assert [cut(BROKER, entry.origin) for entry in variables] == [
+    assert [text_at(BROKER, entry.origin) for entry in variables] == [
         "KAFKA_BROKER_ID=1",
         'KAFKA_LISTENERS="PLAINTEXT://:9092, SSL://:9093"',
         "KAFKA_LOG_DIRS=/data/$KAFKA_BROKER_ID",
     ]
-    assert cut(BROKER, variables[1].value_origin) == '"PLAINTEXT://:9092, SSL://:9093"'
+    assert text_at(BROKER, variables[1].value_origin) == '"PLAINTEXT://:9092, SSL://:9093"'
 
 
 def test_volumes_are_listed() -> None:
@@ -160,7 +160,7 @@ def test_crlf_is_stripped_from_values() -> None:
     content = "FROM a\r\nENV A=1 \\\r\n  B=2\r\n"
 
     assert environment(content) == {"A": "1", "B": "2"}
-    assert cut(content, read(content).environment[1].origin) == "B=2"
+    assert text_at(content, read(content).environment[1].origin) == "B=2"
 
 
 @pytest.mark.parametrize("content", ["", "RUN true\n", "# FROM a\n", "FROM\n"])

@@ -1,9 +1,9 @@
-"""Env files as Docker Compose reads them."""
+"""Parsing `.env` files as Docker Compose does."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import dotenv
@@ -15,7 +15,7 @@ def read(content: str) -> list[Property]:
     return dotenv.read(Text(".env", content))
 
 
-def only(content: str) -> Property:
+def single_entry(content: str) -> Property:
     (entry,) = read(content)
     return entry
 
@@ -48,20 +48,20 @@ def only(content: str) -> Property:
     ],
 )
 def test_values_match_compose(line: str, value: str) -> None:
-    entry = only(line + "\n")
+    entry = single_entry(line + "\n")
 
     assert (entry.key, entry.value, entry.is_set) == ("NAME", value, True)
 
 
 @pytest.mark.parametrize(("line", "quote"), [("A=$B", ""), ("A='$B'", "'"), ('A="$B"', '"')])
 def test_quote_style_is_kept_for_interpolation(line: str, quote: str) -> None:
-    entry = only(line)
+    entry = single_entry(line)
 
     assert (entry.value, entry.quote) == ("$B", quote)
 
 
 def test_escaped_dollar_sign_is_doubled() -> None:
-    assert only('A="\\$B"').value == "$$B"
+    assert single_entry('A="\\$B"').value == "$$B"
 
 
 @pytest.mark.parametrize("content", ["NAME\n", "NAME", "  NAME \nB=1", "export NAME\r\n"])
@@ -86,13 +86,13 @@ def test_names_and_values_are_where_they_are_written() -> None:
 
     entries = read(content)
 
-    assert [cut(content, entry.origin) for entry in entries] == [
+    assert [text_at(content, entry.origin) for entry in entries] == [
         "A=1",
         'B = "p\nq"',
         "C='z'",
         "D",
     ]
-    assert [cut(content, entry.value_origin) for entry in entries] == ["1", "p\nq", "z", ""]
+    assert [text_at(content, entry.value_origin) for entry in entries] == ["1", "p\nq", "z", ""]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Named templates are rendered once for a context, and again after it changes."""
+"""The output of a named Go template is cached until its context changes."""
 
 from __future__ import annotations
 

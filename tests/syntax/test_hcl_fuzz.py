@@ -1,4 +1,4 @@
-"""Whatever a file says, HCL is read into pieces inside the text or refused with its name."""
+"""For any input, the HCL parser returns nodes with valid locations or an error with the path."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import InputError
 from kafkalint.syntax import hcl
@@ -29,8 +29,8 @@ texts = st.lists(pieces, max_size=40).map("".join) | st.text(max_size=80)
 LABELS = {"resource": 2, "locals": 0}
 
 
-def inside(root: object) -> Iterator[tree.Piece]:
-    """All pieces of a tree."""
+def descendants(root: object) -> Iterator[tree.Piece]:
+    """Yield every node of an HCL syntax tree."""
     stack = [root]
     while stack:
         here = stack.pop()
@@ -56,8 +56,8 @@ def test_pieces_lie_inside_the_text(content: str) -> None:
     except InputError as problem:
         assert problem.path == "main.tf" and problem.line >= 0
         return
-    for piece in inside(body):
-        cut(content, piece.span)
+    for piece in descendants(body):
+        text_at(content, piece.span)
         assert piece.source == content[piece.start : piece.end]
 
 
@@ -70,5 +70,5 @@ def test_templates_and_expressions_lie_inside_the_text(content: str) -> None:
         except InputError as problem:
             assert problem.path == "t"
             continue
-        for piece in inside(found):
-            cut(content, piece.span)
+        for piece in descendants(found):
+            text_at(content, piece.span)

@@ -1,4 +1,4 @@
-"""HashiCorp's own parser as the judge: the same blocks, attributes and literals in every file."""
+"""Compare kafkalint's HCL parser with HashiCorp's (pygohcl) on blocks, attributes and literals."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ FILES = sorted(
     for pattern in ("*.tf", "*.tfvars", "*.tofu")
     for path in directory.rglob(pattern)
 )
-COMPUTED = object()  # what pygohcl writes out in some form of its own
+COMPUTED = object()  # An expression that is not compared, because pygohcl reformats it.
 
 
-def shape(body: tree.Body) -> dict[str, Any]:
-    """A body in the shape that pygohcl gives."""
+def to_pygohcl_format(body: tree.Body) -> dict[str, Any]:
+    """Convert a parsed HCL body to the nested dicts that pygohcl returns."""
     found: dict[str, Any] = {
         name: plain(attribute.value) for name, attribute in body.attributes.items()
     }
@@ -40,7 +40,7 @@ def shape(body: tree.Body) -> dict[str, Any]:
         for name in (block.type, *block.labels[:-1]):
             here = here.setdefault(name, {}) if block.labels else here
         name = block.labels[-1] if block.labels else block.type
-        inside = shape(block.body)
+        inside = to_pygohcl_format(block.body)
         if name not in here:
             here[name] = inside
         elif isinstance(here[name], list):
@@ -99,4 +99,4 @@ def test_a_file_has_the_blocks_attributes_and_literals_that_its_own_parser_finds
             hcl.read(decode(path.name, data))
         return
 
-    assert differences(shape(hcl.read(decode(path.name, data))), theirs) == []
+    assert differences(to_pygohcl_format(hcl.read(decode(path.name, data))), theirs) == []

@@ -1,9 +1,9 @@
-"""What HCL's syntax is read into, and where every piece of it stands."""
+"""Parsing HCL into a syntax tree, with the source location of each node."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import hcl
@@ -28,7 +28,7 @@ def template(source: str) -> tree.Template:
 
 
 def text_of(found: tree.Expression | None) -> str:
-    """A template's own text, `${…}` for what is filled in."""
+    """Return an HCL template's literal text, with `${…}` for each interpolation."""
     if isinstance(found, tree.Literal):
         return str(found.value)
     assert isinstance(found, tree.Template)
@@ -65,9 +65,9 @@ def test_places_count_characters_and_not_bytes() -> None:
     (cluster,) = body(CLUSTER).blocks
     name = cluster.body.attributes["cluster_name"]
 
-    assert cut(CLUSTER, cluster.span) == 'resource "aws_msk_cluster" "orders"'
-    assert cut(CLUSTER, name.span) == 'cluster_name = "orders-é"'
-    assert cut(CLUSTER, name.value.span) == '"orders-é"'
+    assert text_at(CLUSTER, cluster.span) == 'resource "aws_msk_cluster" "orders"'
+    assert text_at(CLUSTER, name.span) == 'cluster_name = "orders-é"'
+    assert text_at(CLUSTER, name.value.span) == '"orders-é"'
     assert name.span.line == 3
 
 
@@ -226,8 +226,8 @@ def test_heredoc_lines_keep_their_locations() -> None:
     )
     chunks = [part for part in found.parts if isinstance(part, tree.Chunk)]
     assert [chunk.span.line for chunk in chunks] == [3, 4, 5, 5, 6]
-    assert cut(HEREDOC, chunks[0].span) == "auto.create.topics.enable = false\n"
-    assert cut(HEREDOC, chunks[2].span) == "  min.insync.replicas="
+    assert text_at(HEREDOC, chunks[0].span) == "auto.create.topics.enable = false\n"
+    assert text_at(HEREDOC, chunks[2].span) == "  min.insync.replicas="
     assert list(block.body.attributes) == ["server_properties", "name"]
 
 
@@ -262,7 +262,7 @@ def test_templatefile_is_parsed_as_one_template() -> None:
     ]  # fmt: skip
     last = found.parts[-1]
     assert isinstance(last, tree.Chunk) and last.text == "last"
-    assert cut(content, last.span) == "last"
+    assert text_at(content, last.span) == "last"
 
 
 def test_parses_standalone_expression() -> None:

@@ -1,4 +1,4 @@
-"""JSON to nodes: the values that `json.loads` gives, with their places."""
+"""Parsing JSON into nodes that have source locations and the same values as `json.loads`."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import json as python_json
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import json
@@ -54,9 +54,9 @@ def test_everything_is_read_as_python_reads_it(
     node = json.read(Text("a.json", content))
 
     assert plain(node) == value
-    assert cut(content, node.span) == content
+    assert text_at(content, node.span) == content
     for scalar in scalars(node):
-        written = cut(content, scalar.span)
+        written = text_at(content, scalar.span)
         assert python_json.loads(written) == plain(scalar)
 
 

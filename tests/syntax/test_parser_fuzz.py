@@ -1,4 +1,4 @@
-"""Whatever a file says, a reader gives nodes inside the text or an error that names the file."""
+"""For any input, the file parsers return nodes with valid locations or an error with the path."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import InputError
 from kafkalint.syntax import dockerfile, dotenv, json, placeholders, properties, yaml
@@ -78,7 +78,7 @@ def test_yaml_spans_are_in_bounds_and_match_plain_scalars(
 ) -> None:
     for document in read(yaml.read, content) or ():  # type: ignore[attr-defined]
         for node in nodes(document.root):
-            written = cut(content.lstrip("\ufeff"), node.span)
+            written = text_at(content.lstrip("\ufeff"), node.span)
             on_one_line = node.span.line == node.span.end_line
             if isinstance(node, Scalar) and not node.style and on_one_line:
                 assert written == node.text or "\u2028" in written or "\x85" in written
@@ -90,11 +90,11 @@ def test_yaml_inside_yaml_lies_inside_the_text(content: str) -> None:
     for document in read(yaml.read, content) or ():  # type: ignore[attr-defined]
         for node in nodes(document.root):
             if isinstance(node, Scalar):
-                for item in _read_on(node):
-                    cut(content.lstrip("\ufeff"), item.span)
+                for item in _embedded_yaml_nodes(node):
+                    text_at(content.lstrip("\ufeff"), item.span)
 
 
-def _read_on(scalar: Scalar) -> list[Node]:
+def _embedded_yaml_nodes(scalar: Scalar) -> list[Node]:
     try:
         return [n for document in yaml.read(scalar.embedded_text()) for n in nodes(document.root)]
     except InputError:
@@ -112,7 +112,7 @@ def test_templates_lie_inside_the_text(content: str) -> None:
     assert all(1 <= line <= content.count("\n") + 1 for line in lines)
     for document in read(around, content) or ():  # type: ignore[attr-defined]
         for node in nodes(document.root):
-            cut(content.lstrip("\ufeff"), node.span)
+            text_at(content.lstrip("\ufeff"), node.span)
 
 
 @given(texts)
@@ -120,12 +120,12 @@ def test_templates_lie_inside_the_text(content: str) -> None:
 def test_property_spans_are_in_bounds_and_match_source(content: str) -> None:
     found: list[Property] = read(properties.read, content) or []  # type: ignore[assignment]
     for entry in found:
-        written = cut(content, entry.value_origin)
-        assert cut(content, entry.origin).endswith(written)
+        written = text_at(content, entry.value_origin)
+        assert text_at(content, entry.origin).endswith(written)
         if "\\" not in written:
             assert written == entry.value
-        key = cut(content, entry.origin)[: len(entry.key)]
-        assert "\\" in cut(content, entry.origin) or key == entry.key
+        key = text_at(content, entry.origin)[: len(entry.key)]
+        assert "\\" in text_at(content, entry.origin) or key == entry.key
 
 
 @pytest.mark.slow
@@ -134,9 +134,9 @@ def test_property_spans_are_in_bounds_and_match_source(content: str) -> None:
 def test_variables_of_env_files_lie_inside_the_text(content: str) -> None:
     found: list[Property] = read(dotenv.read, content) or []  # type: ignore[assignment]
     for entry in found:
-        written = cut(content, entry.value_origin)
-        assert written in cut(content, entry.origin)
-        assert cut(content, entry.origin).startswith(entry.key)
+        written = text_at(content, entry.value_origin)
+        assert written in text_at(content, entry.origin)
+        assert text_at(content, entry.origin).startswith(entry.key)
         if "\\" not in written:
             assert written == entry.value
 
@@ -148,14 +148,14 @@ def test_dockerfile_spans_are_in_bounds(content: str) -> None:
     found = read(dockerfile.read, content)
     if isinstance(found, dockerfile.Dockerfile):
         for entry in (found.base, *found.environment):
-            assert cut(content, entry.value_origin) in cut(content, entry.origin)
+            assert text_at(content, entry.value_origin) in text_at(content, entry.origin)
 
 
 @given(texts)
 def test_json_lies_inside_the_text(content: str) -> None:
     node = read(json.read, content)
     for found in nodes(node if isinstance(node, Node) else None):
-        cut(content, found.span)
+        text_at(content, found.span)
 
 
 @given(st.binary(max_size=200) | texts.map(str.encode))

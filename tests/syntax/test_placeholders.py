@@ -1,4 +1,4 @@
-"""Text that something else fills in, told from text that is meant as it stands."""
+"""Distinguishing placeholders such as `${NAME}` from literal text."""
 
 from __future__ import annotations
 

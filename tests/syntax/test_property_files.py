@@ -1,9 +1,9 @@
-"""Java's .properties: what is read, and where it stands."""
+"""Parsing Java .properties files into keys and values with their source locations."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.core.values import Origin, Span
@@ -17,7 +17,7 @@ def read(content: str) -> list[Property]:
     return properties.read(Text("server.properties", content))
 
 
-def only(content: str) -> Property:
+def single_entry(content: str) -> Property:
     (entry,) = read(content)
     return entry
 
@@ -45,7 +45,7 @@ def only(content: str) -> Property:
     ],
 )
 def test_keys_and_values_are_those_that_java_loads(line: str, key: str, value: str) -> None:
-    entry = only(line + "\n")
+    entry = single_entry(line + "\n")
 
     assert (entry.key, entry.value) == (key, value)
 
@@ -61,8 +61,8 @@ def test_a_continued_value_is_one_entry_over_several_lines() -> None:
     entry = read(content)[1]
 
     assert entry.value == "PLAIN://:9092,SSL://:9093"
-    assert cut(content, entry.origin) == content[4:-5]
-    assert cut(content, entry.value_origin) == "PLAIN://:9092,\\\n    SSL://:9093"
+    assert text_at(content, entry.origin) == content[4:-5]
+    assert text_at(content, entry.value_origin) == "PLAIN://:9092,\\\n    SSL://:9093"
     assert [e.line for e in read(content)] == [1, 2, 4]
 
 
@@ -77,10 +77,10 @@ def test_a_continued_value_is_one_entry_over_several_lines() -> None:
     ],
 )
 def test_continuation_is_allowed_at_any_position(content: str, key: str, value: str) -> None:
-    entry = only(content)
+    entry = single_entry(content)
 
-    assert cut(content, entry.origin).startswith(key)
-    assert cut(content, entry.value_origin) == value
+    assert text_at(content, entry.origin).startswith(key)
+    assert text_at(content, entry.value_origin) == value
 
 
 def test_duplicate_keys_are_kept_in_order() -> None:
@@ -102,22 +102,22 @@ def test_every_line_end_counts_once(line_end: str) -> None:
         ("d", "4", 7),
     ]
     for entry in read(content):
-        assert cut(content, entry.origin)[0] == entry.key
+        assert text_at(content, entry.origin)[0] == entry.key
 
 
 def test_an_empty_value_is_an_empty_place_behind_the_separator() -> None:
     content = "a=\nb\n"
 
-    assert [cut(content, entry.value_origin) for entry in read(content)] == ["", ""]
-    assert [cut(content, entry.origin) for entry in read(content)] == ["a=", "b"]
+    assert [text_at(content, entry.value_origin) for entry in read(content)] == ["", ""]
+    assert [text_at(content, entry.origin) for entry in read(content)] == ["a=", "b"]
 
 
 def test_characters_are_counted_as_code_points() -> None:
     content = "schlüssel🔑=wért\n"
 
-    entry = only(content)
+    entry = single_entry(content)
 
-    assert cut(content, entry.value_origin) == "wért"
+    assert text_at(content, entry.value_origin) == "wért"
 
 
 def test_a_text_inside_another_file_is_placed_in_that_file() -> None:
@@ -160,7 +160,7 @@ def test_a_value_over_too_many_lines_is_refused() -> None:
 def test_a_long_list_of_principals_is_far_from_the_limits() -> None:
     users = "".join(f"  User:CN=service-{n},OU=payments,O=Example;\\\n" for n in range(500))
 
-    assert only(f"super.users=\\\n{users}  User:admin\n").value.count("User:") == 501
+    assert single_entry(f"super.users=\\\n{users}  User:admin\n").value.count("User:") == 501
 
 
 def test_entries_of_a_rendered_text_are_where_they_are_written() -> None:

@@ -1,4 +1,4 @@
-"""The types that the text of a scalar can have."""
+"""Interpreting a YAML scalar's text as a boolean, an integer or a float."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Origins of rendered text."""
+"""Mapping positions in rendered text back to locations in the source file."""
 
 from kafkalint.syntax import yaml
 from kafkalint.syntax.source_map import Marks

@@ -1,10 +1,10 @@
-"""YAML that is a template: read around its tags, every place kept."""
+"""Parsing YAML that contains template tags by masking the tags, which preserves all locations."""
 
 from __future__ import annotations
 
 import pytest
 from nodes import plain
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import yaml
@@ -66,7 +66,7 @@ def test_locations_are_preserved() -> None:
     metadata = read(HELM).mapping("metadata")
     assert metadata is not None
 
-    assert cut(HELM, metadata.entries["name"].origin) == (
+    assert text_at(HELM, metadata.entries["name"].origin) == (
         'name: {{ include "kafka.name" . }}-broker'
     )
     assert len(mask_tags(Text("t.yml", HELM)).content) == len(HELM)

@@ -1,9 +1,9 @@
-"""Anchors, aliases and merges: one definition, several places of use."""
+"""YAML anchors, aliases and merge keys, with the locations of the definition and of each use."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import yaml
@@ -42,8 +42,8 @@ def texts(node: Mapping) -> dict[str, str]:
     return {e.key.text: e.value.text for e in node if isinstance(e.value, Scalar)}
 
 
-def ways(entry: MappingEntry) -> list[str]:
-    return [cut(COMPOSE, place) for place in entry.via]
+def alias_texts(entry: MappingEntry) -> list[str]:
+    return [text_at(COMPOSE, place) for place in entry.via]
 
 
 def test_keys_of_the_mapping_itself_win_over_merged_ones() -> None:
@@ -71,13 +71,13 @@ def test_a_second_merge_key_wins_over_the_first() -> None:
 def test_merged_entry_records_definition_and_merge_path() -> None:
     entry = mapping(COMPOSE, "two").entries["KAFKA_B"]
 
-    assert cut(COMPOSE, entry.origin) == "KAFKA_B: common"
-    assert ways(entry) == ["*more", "*common"]
+    assert text_at(COMPOSE, entry.origin) == "KAFKA_B: common"
+    assert alias_texts(entry) == ["*more", "*common"]
     assert [place.line for place in entry.via] == [12, 5]
 
 
 def test_inline_merged_entry_has_no_merge_path() -> None:
-    assert ways(mapping(COMPOSE, "two").entries["KAFKA_D"]) == []
+    assert alias_texts(mapping(COMPOSE, "two").entries["KAFKA_D"]) == []
 
 
 def test_an_alias_is_the_same_node_and_its_place_is_kept() -> None:
@@ -87,8 +87,8 @@ def test_an_alias_is_the_same_node_and_its_place_is_kept() -> None:
     items = root.sequence("c")
     assert isinstance(items, Sequence)
     assert root.get("b") is root.get("a") is items.items[1]
-    assert [cut(content, place) for place in root.entries["b"].via] == ["*x"]
-    assert {index: cut(content, place) for index, place in items.via.items()} == {1: "*x"}
+    assert [text_at(content, place) for place in root.entries["b"].via] == ["*x"]
+    assert {index: text_at(content, place) for index, place in items.via.items()} == {1: "*x"}
 
 
 def test_an_alias_may_be_a_key() -> None:
@@ -96,7 +96,7 @@ def test_an_alias_may_be_a_key() -> None:
 
     entry = mapping(content).entries["name"]
 
-    assert cut(content, entry.key.span) == "*x"
+    assert text_at(content, entry.key.span) == "*x"
 
 
 def test_the_last_of_duplicate_anchors_counts() -> None:

@@ -1,9 +1,9 @@
-"""Where the nodes of a YAML file are: lines and columns from 1, in code points."""
+"""The source locations of YAML nodes. Lines and columns start at 1 and count code points."""
 
 from __future__ import annotations
 
 import pytest
-from spans import cut
+from spans import text_at
 
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.values import Span
@@ -58,16 +58,16 @@ def test_keys_and_values_are_where_they_are_written(
 ) -> None:
     found = entry(COMPOSE, *keys)
 
-    assert cut(COMPOSE, found.key.span) == key
-    assert cut(COMPOSE, found.value.span) == value
+    assert text_at(COMPOSE, found.key.span) == key
+    assert text_at(COMPOSE, found.value.span) == value
 
 
 def test_a_block_collection_ends_with_its_last_child() -> None:
     found = entry(COMPOSE, "services")
 
     assert found.value.span.line == 6
-    assert cut(COMPOSE, found.value.span).endswith("!custom other:/x")
-    assert cut(COMPOSE, entry(COMPOSE, "x-env").value.span) == (
+    assert text_at(COMPOSE, found.value.span).endswith("!custom other:/x")
+    assert text_at(COMPOSE, entry(COMPOSE, "x-env").value.span) == (
         "&env          # shared\n  KAFKA_NODE_ID: 1"
     )
 
@@ -76,7 +76,7 @@ def test_a_scalar_is_placed_behind_its_anchor_and_its_tag() -> None:
     volumes = entry(COMPOSE, "services", "kafka", "volumes").value
 
     assert isinstance(volumes, Sequence)
-    assert [cut(COMPOSE, item.span) for item in volumes] == ["data:/var", "other:/x"]
+    assert [text_at(COMPOSE, item.span) for item in volumes] == ["data:/var", "other:/x"]
 
 
 def test_a_value_below_its_tag_is_placed_on_its_own_line() -> None:
@@ -86,19 +86,19 @@ def test_a_value_below_its_tag_is_placed_on_its_own_line() -> None:
 
 
 def test_an_entry_reaches_from_the_key_to_the_end_of_its_value() -> None:
-    assert cut(COMPOSE, entry(COMPOSE, "services", "kafka", "image").origin) == (
+    assert text_at(COMPOSE, entry(COMPOSE, "services", "kafka", "image").origin) == (
         'image: "apache/kafka:4.1.0"'
     )
 
 
 def test_an_entry_with_a_collection_is_its_key() -> None:
-    assert cut(COMPOSE, entry(COMPOSE, "services", "kafka").origin) == "kafka"
+    assert text_at(COMPOSE, entry(COMPOSE, "services", "kafka").origin) == "kafka"
 
 
 def test_alias_entry_records_key_and_alias_locations() -> None:
     found = entry(COMPOSE, "services", "kafka", "environment")
 
-    assert [cut(COMPOSE, place) for place in found.origins] == ["environment", "*env"]
+    assert [text_at(COMPOSE, place) for place in found.origins] == ["environment", "*env"]
 
 
 def test_a_missing_value_is_an_empty_place_behind_the_key() -> None:
@@ -108,7 +108,7 @@ def test_a_missing_value_is_an_empty_place_behind_the_key() -> None:
 def test_windows_line_ends_count_once() -> None:
     content = "a: 1\r\nb: |\r\n  x\r\n  y\r\nc: 'p\r\n  q'\r\nd: 2\r\n"
 
-    assert cut(content, entry(content, "b").value.span) == "|\r\n  x\r\n  y"
+    assert text_at(content, entry(content, "b").value.span) == "|\r\n  x\r\n  y"
     assert entry(content, "d").value.span == Span(7, 4, 7, 5)
 
 
@@ -149,7 +149,7 @@ def test_text_embedded_in_a_literal_block_keeps_its_locations() -> None:
 
     entries = properties.read(scalar.embedded_text())
 
-    assert [cut(LITERAL, item.origin) for item in entries] == [
+    assert [text_at(LITERAL, item.origin) for item in entries] == [
         "broker.id=1",
         "log.dirs=/a,\\\n        /b",
     ]
@@ -165,7 +165,7 @@ def test_every_header_of_a_literal_block_is_understood(header: str) -> None:
 
     entries = properties.read(scalar.embedded_text())
 
-    assert [cut(content, item.origin) for item in entries] == ["first=1", "second=2"]
+    assert [text_at(content, item.origin) for item in entries] == ["first=1", "second=2"]
 
 
 @pytest.mark.parametrize("written", ["'id=1'", '"id=1"', "id=1"])
@@ -176,7 +176,7 @@ def test_text_embedded_in_one_line_keeps_its_location(written: str) -> None:
 
     (item,) = properties.read(scalar.embedded_text())
 
-    assert cut(content, item.value_origin) == "1"
+    assert text_at(content, item.value_origin) == "1"
 
 
 @pytest.mark.parametrize("written", [r'"a=1\nid=1"', ">\n  a=1\n\n  id=1\n", "a=1\n\n  id=1"])
@@ -186,7 +186,7 @@ def test_folded_or_escaped_text_is_located_at_the_whole_scalar(written: str) -> 
     assert isinstance(scalar, Scalar)
 
     for item in properties.read(scalar.embedded_text()):
-        assert cut(content, item.origin) == written.rstrip()
+        assert text_at(content, item.origin) == written.rstrip()
 
 
 def test_yaml_inside_yaml_is_placed_in_the_file() -> None:
@@ -203,8 +203,8 @@ def test_yaml_inside_yaml_is_placed_in_the_file() -> None:
     assert isinstance(item, Mapping)
     inner = item.scalar("x")
     assert inner is not None
-    assert cut(content, inner.span) == "|\n          k=v"
-    assert cut(content, properties.read(inner.embedded_text())[0].origin) == "k=v"
+    assert text_at(content, inner.span) == "|\n          k=v"
+    assert text_at(content, properties.read(inner.embedded_text())[0].origin) == "k=v"
     flow = document.root.get("b")
     assert flow is not None
-    assert cut(content, flow.span) == "[1,\n      2]"
+    assert text_at(content, flow.span) == "[1,\n      2]"

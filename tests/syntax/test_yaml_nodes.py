@@ -1,4 +1,4 @@
-"""What YAML reads into: nodes with the text as it is written and no types."""
+"""Parsing YAML into nodes that keep each scalar's text without converting its type."""
 
 from __future__ import annotations
 

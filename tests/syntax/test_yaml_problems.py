@@ -1,4 +1,4 @@
-"""What is said of a file that is not YAML, and where."""
+"""The messages and locations of errors in invalid YAML files."""
 
 from __future__ import annotations
 
