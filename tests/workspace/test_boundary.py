@@ -1,4 +1,4 @@
-"""`kafkalint check` reads the checked repository and nothing else, whatever is in it."""
+"""`kafkalint check` reads no file outside the repository, whatever its files and links refer to."""
 
 from __future__ import annotations
 
@@ -6,19 +6,18 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from directories import commit, git, write
-
-from kafkalint.cli import run
+from directories import Tree, commit, git, write
+from invocation import Cli
 
 pytestmark = pytest.mark.slow
 
-OBSERVED = """
+FILE_ACCESS_TRACER = """
 import os, sys
 log = os.open(sys.argv.pop(1), os.O_WRONLY | os.O_CREAT)
 def note(event, arguments):
@@ -28,7 +27,7 @@ sys.addaudithook(note)
 from kafkalint.cli import main
 main()
 """
-"""A check that writes down every file and directory that Python opens."""
+"""A script that runs kafkalint and logs every file and directory that Python opens."""
 
 BROKER = """\
 services:
@@ -128,8 +127,6 @@ LINKS = {
     "terraform/linked.properties": "../../outside/server.properties",
 }
 
-Check = Callable[..., dict[str, Any]]
-
 
 def link(directory: Path, links: Mapping[str, str]) -> None:
     for name, target in links.items():
@@ -137,20 +134,19 @@ def link(directory: Path, links: Mapping[str, str]) -> None:
 
 
 @pytest.fixture
-def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """An empty repository, which is the working directory."""
-    directory = tmp_path / "project"
-    directory.mkdir()
-    git("init", "-q", directory=directory)
-    monkeypatch.chdir(directory)
-    return directory
+def project(tree: Tree) -> Path:
+    """Create an empty Git repository in the working directory, and return its path."""
+    git("init", "-q")
+    return Path.cwd()
 
 
-def check(*arguments: str, stdin: str = "", observed_by: Path | None = None) -> dict[str, Any]:
-    """The JSON report of `kafkalint check` with `arguments`, and its exit status as "exit"."""
+def check_report(
+    *arguments: str, stdin: str = "", trace_file: Path | None = None
+) -> dict[str, Any]:
+    """Run `kafkalint check` in a subprocess; return its JSON report, plus the status as "exit"."""
     command = [sys.executable, "-m", "kafkalint"]
-    if observed_by:
-        command = [sys.executable, "-c", OBSERVED, str(observed_by)]
+    if trace_file:
+        command = [sys.executable, "-c", FILE_ACCESS_TRACER, str(trace_file)]
     done = subprocess.run(
         [*command, "check", "--format", "json", *arguments],
         input=stdin,
@@ -185,7 +181,7 @@ class TestReferencesOutOfTheRepository:
         write(project, PROJECT)
         link(project, LINKS)
 
-        check(".", observed_by=tmp_path / "opened.txt")
+        check_report(".", trace_file=tmp_path / "opened.txt")
 
         own = [Path(sys.prefix), *(Path(directory) for directory in sys.path if directory)]
         own += [checkout / name for name in ("kafkalint", "rules", "schemas")]
@@ -199,14 +195,14 @@ class TestReferencesOutOfTheRepository:
         assert {path for path in others if not path.is_relative_to(project)} == set()
         assert {path for path in others if ".git" in path.parts} == set()
 
-    def test_each_has_one_notice_and_their_existence_changes_nothing(
+    def test_outside_path_gets_one_notice_whether_or_not_it_exists(
         self, project: Path, tmp_path: Path
     ) -> None:
         write(project, PROJECT)
         link(project, LINKS)
-        without = check(".")
+        without = check_report(".")
         write(tmp_path / "outside", OUTSIDE)
-        report = check(".")
+        report = check_report(".")
 
         assert report == without
         assert skipped(report).keys() == {
@@ -224,30 +220,30 @@ class TestReferencesOutOfTheRepository:
         creating = "auto.create.topics.enable={{ creating | default('true') }}\n"
         template = "roles/kafka/templates/server.properties.j2"
         write(project, {template: f"node.id=1\nprocess.roles=broker\n{creating}"})
-        assert "auto-create-topics-enabled" in rules(check("--pedantic"))
+        assert "auto-create-topics-enabled" in rules(check_report("--pedantic"))
 
         link(project, {"roles/kafka/defaults": "../../../outside"})
 
-        assert "auto-create-topics-enabled" not in rules(check("--pedantic"))
+        assert "auto-create-topics-enabled" not in rules(check_report("--pedantic"))
 
     def test_rule_that_is_a_link_out_of_the_repository_is_not_quoted(
-        self, project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+        self, project: Path, tmp_path: Path, cli: Cli
     ) -> None:
         write(project, {"compose.yml": BROKER})
         write(tmp_path / "outside", {"config.json": '{"auths": "Zq7pXw2r"}'})
         (project / "rules").mkdir()
         link(project / "rules", {"a.yaml": "../../outside/config.json"})
 
-        assert run(["check", "--rules", "rules"]) == 2
+        result = cli("check", "--rules", "rules")
 
-        told = capsys.readouterr().err
-        assert "rules/a.yaml: a link to a file outside" in told
-        assert "Zq7pXw2r" not in told
+        assert result.status == 2
+        assert "rules/a.yaml: a link to a file outside" in result.stderr
+        assert "Zq7pXw2r" not in result.stderr
 
-    def test_name_that_no_terminal_can_bear_is_written_out(self, project: Path) -> None:
+    def test_unprintable_file_name_is_escaped(self, project: Path) -> None:
         link(project, {"a\udcff\n.yml": "../outside"})
 
-        assert skipped(check()).keys() == {"a\\udcff\\n.yml"}
+        assert skipped(check_report()).keys() == {"a\\udcff\\n.yml"}
 
 
 @pytest.mark.conformance
@@ -257,8 +253,11 @@ class TestWhatIsNamed:
     ) -> None:
         write(tmp_path / "other", {"infra/compose.yml": BROKER, "server.properties": PROPERTIES})
 
-        assert clusters(check("../other/infra")) == {"../other/infra/compose.yml"}
-        assert clusters(check("..")) == {"../other/infra/compose.yml", "../other/server.properties"}
+        assert clusters(check_report("../other/infra")) == {"../other/infra/compose.yml"}
+        assert clusters(check_report("..")) == {
+            "../other/infra/compose.yml",
+            "../other/server.properties",
+        }
 
     def test_each_path_opens_its_own_repository(self, project: Path, tmp_path: Path) -> None:
         mounting = "    env_file: ../common/kafka.env\n"
@@ -267,30 +266,27 @@ class TestWhatIsNamed:
             write(directory, {"infra/compose.yml": BROKER + mounting, "common/kafka.env": "A=1\n"})
             git("init", "-q", directory=directory)
 
-        report = check("../one/infra", "../two/infra/compose.yml")
+        report = check_report("../one/infra", "../two/infra/compose.yml")
 
         assert len(report["clusters"]) == 2
         assert skipped(report) == {}
 
-    def test_directory_without_a_repository_stands_for_itself(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
+    def test_directory_without_a_repository_stands_for_itself(self, tree: Tree) -> None:
         mounting = "    env_file: ../kafka.env\n"
-        write(tmp_path, {"download/compose.yml": BROKER + mounting, "kafka.env": "A=1\n"})
-        monkeypatch.chdir(tmp_path)
+        tree({"download/compose.yml": BROKER + mounting, "kafka.env": "A=1\n"})
 
-        assert skipped(check("download")).keys() == {"kafka.env"}
-        assert skipped(check(".")) == {}
+        assert skipped(check_report("download")).keys() == {"kafka.env"}
+        assert skipped(check_report(".")) == {}
 
     def test_link_that_the_repository_brings_is_not_followed_out_of_it(
         self, project: Path, tmp_path: Path
     ) -> None:
         write(tmp_path / "outside", OUTSIDE)
         link(project, {"infra": "../outside", "server.properties": "../outside/server.properties"})
-        git("add", "-A", directory=project)
+        git("add", "-A")
 
         for path in ("infra", "infra/config", "server.properties"):
-            report = check(path)
+            report = check_report(path)
             (notice,) = report["notices"]
             assert (notice["kind"], notice["path"], report["exit"]) == ("unreadable", path, 3)
             assert "add its target to the command's paths" in notice["message"]
@@ -298,16 +294,16 @@ class TestWhatIsNamed:
     def test_link_of_the_users_own_is_followed(self, project: Path, tmp_path: Path) -> None:
         write(tmp_path / "outside", OUTSIDE)
         write(project, {"notes.txt": "Kafka\n"})
-        git("add", "-A", directory=project)
+        git("add", "-A")
         link(project, {"latest": "../outside"})
 
-        assert "latest/compose.yml" in clusters(check("latest"))
+        assert "latest/compose.yml" in clusters(check_report("latest"))
 
     def test_nothing_of_git_is_read_though_it_is_named(self, project: Path) -> None:
         write(project, {".git/server.properties": PROPERTIES, "sub/.GIT/compose.yml": BROKER})
 
         for path in (".", ".git", ".git/server.properties", "sub/.GIT"):
-            assert clusters(check(path)) == set()
+            assert clusters(check_report(path)) == set()
 
     def test_file_from_standard_input_has_the_repository_of_its_name(
         self, project: Path, tmp_path: Path
@@ -315,7 +311,7 @@ class TestWhatIsNamed:
         write(tmp_path / "other", {"kafka.env": "A=1\n"})
         text = BROKER + "    env_file: [kafka.env, ../kafka.env]\n"
 
-        report = check("-", "--stdin-filename", "../other/compose.yml", stdin=text)
+        report = check_report("-", "--stdin-filename", "../other/compose.yml", stdin=text)
 
         assert clusters(report) >= {"../other/compose.yml"}
         assert skipped(report).keys() == {"../kafka.env"}
@@ -323,56 +319,56 @@ class TestWhatIsNamed:
 
 @pytest.mark.conformance
 class TestRepositoriesOfAllKinds:
-    def test_one_that_is_reached_through_a_link(self, project: Path, tmp_path: Path) -> None:
+    def test_repository_that_is_reached_through_a_link(self, project: Path, tmp_path: Path) -> None:
         write(project, {"infra/compose.yml": BROKER + "    env_file: ../a.env\n", "a.env": "A=1\n"})
         link(tmp_path, {"current": "project"})
         link(project, {"again": f"{tmp_path}/current/infra"})
 
-        report = check(str(tmp_path / "current" / "infra"))
+        report = check_report(str(tmp_path / "current" / "infra"))
 
         assert len(report["clusters"]) == 1
         assert skipped(report) == {}
-        assert skipped(check(".")) == {}
+        assert skipped(check_report(".")) == {}
 
     def test_worktree_with_a_submodule(self, project: Path, tmp_path: Path) -> None:
-        """Both have a file called .git, which leads to the real one."""
+        """In a worktree and in a submodule, `.git` is a file that points to the Git directory."""
         write(project, {"compose.yml": BROKER + "    env_file: [.git, sub/a.env]\n"})
-        git("add", "-A", directory=project)
-        git("commit", "-qm", "Add a broker", directory=project)
-        git("worktree", "add", "-q", "../tree", directory=project)
+        git("add", "-A")
+        git("commit", "-qm", "Add a broker")
+        git("worktree", "add", "-q", "../tree")
         write(
             tmp_path / "tree", {"sub/.git": "gitdir: ../.git/modules/sub\n", "sub/a.env": "A=1\n"}
         )
 
-        assert skipped(check("../tree")).keys() == {"../tree/.git"}
+        assert skipped(check_report("../tree")).keys() == {"../tree/.git"}
 
 
 @pytest.mark.conformance
 class TestWhatGitTracks:
     def test_tracked_file_is_read_whatever_is_ignored(self, project: Path) -> None:
         write(project, {"a.yml": BROKER, "out/deep/b.yml": BROKER})
-        git("add", "-A", directory=project)
+        git("add", "-A")
         write(project, {".gitignore": "*.yml\nout/\n", "c.yml": BROKER, "out/deep/d.yml": BROKER})
 
-        assert clusters(check()) == {"a.yml", "out/deep/b.yml"}
+        assert clusters(check_report()) == {"a.yml", "out/deep/b.yml"}
 
     def test_mark_of_a_cache_counts_only_where_nothing_is_tracked(self, project: Path) -> None:
         mark = "Signature: 8a477f597d28d172789f06886806bc55\n"
         write(project, {"tracked/compose.yml": BROKER, "tracked/CACHEDIR.TAG": mark})
-        git("add", "-A", directory=project)
+        git("add", "-A")
         write(project, {"cache/compose.yml": BROKER, "cache/CACHEDIR.TAG": mark})
         write(project, {"empty/compose.yml": BROKER, "empty/CACHEDIR.TAG": ""})
 
-        assert clusters(check()) == {"tracked/compose.yml", "empty/compose.yml"}
+        assert clusters(check_report()) == {"tracked/compose.yml", "empty/compose.yml"}
 
     def test_build_file_beside_a_tracked_directory_does_not_hide_it(self, project: Path) -> None:
         write(project, {"build/compose.yml": BROKER, "build.gradle": ""})
-        assert clusters(check()) == set()
-        git("add", "build", directory=project)
-        assert clusters(check()) == {"build/compose.yml"}
+        assert clusters(check_report()) == set()
+        git("add", "build")
+        assert clusters(check_report()) == {"build/compose.yml"}
 
     def test_pull_request_reads_no_untracked_file_that_it_names(self, project: Path) -> None:
-        """Such as the credentials of a cloud, which a step before the check leaves there."""
+        """An earlier CI step may leave cloud credentials in the checkout as an untracked file."""
         secret = 'join("-", [for letter in split("", file("link.json")) : letter])'
         cluster = f'resource "aws_msk_cluster" "a" {{\n  cluster_name = {secret}\n}}\n'
         mounted = BROKER + "    volumes: [./token.json:/mnt/shared/config/server.properties]\n"
@@ -381,12 +377,12 @@ class TestWhatGitTracks:
         commit(project)
         write(project, {"token.json": "hunter=2\n"})
 
-        report = check("--suppressions-from", "HEAD")
+        report = check_report("--suppressions-from", "HEAD")
 
         assert "hunter" not in json.dumps(report).replace("-", "")
         assert "not tracked by Git" in skipped(report)["token.json"]
         commit(project)
-        assert "h-u-n-t-e-r" in json.dumps(check("--suppressions-from", "HEAD"))
+        assert "h-u-n-t-e-r" in json.dumps(check_report("--suppressions-from", "HEAD"))
 
     def test_pull_request_learns_no_name_of_an_untracked_file(self, project: Path) -> None:
         names = 'join("-", fileset(path.module, "*.json"))'
@@ -395,8 +391,8 @@ class TestWhatGitTracks:
         commit(project)
         write(project, {"credentials-17.json": "{}"})
 
-        assert "credentials-17" in json.dumps(check())
-        report = json.dumps(check("--suppressions-from", "HEAD"))
+        assert "credentials-17" in json.dumps(check_report())
+        report = json.dumps(check_report("--suppressions-from", "HEAD"))
         assert "known" in report
         assert "credentials-17" not in report
 
@@ -406,15 +402,15 @@ class TestWhatGitTracks:
         write(project, {"c/compose.yml": BROKER + optional.replace("none", "../a/none")})
         commit(project)
 
-        assert skipped(check("--suppressions-from", "HEAD")) == {}
+        assert skipped(check_report("--suppressions-from", "HEAD")) == {}
 
     def test_pull_request_cannot_read_a_tracked_file_overwritten_by_ci(self, project: Path) -> None:
         write(project, {"compose.yml": BROKER + "    env_file: job.env\n", "job.env": "A=1\n"})
         commit(project)
-        assert skipped(check("--suppressions-from", "HEAD")) == {}
+        assert skipped(check_report("--suppressions-from", "HEAD")) == {}
         write(project, {"job.env": "KAFKA_NUM_PARTITIONS=hunter2\n"})
 
-        report = check("--suppressions-from", "HEAD")
+        report = check_report("--suppressions-from", "HEAD")
 
         assert "hunter2" not in json.dumps(report)
         assert "not tracked by Git" in skipped(report)["job.env"]
@@ -455,7 +451,7 @@ class TestWhatGitTracks:
         (project / written).parent.mkdir(parents=True, exist_ok=True)
         (project / written).write_text("KAFKA_NUM_PARTITIONS=hunter2\n")
 
-        report = check("--suppressions-from", "HEAD~")
+        report = check_report("--suppressions-from", "HEAD~")
 
         assert "hunter2" not in json.dumps(report)
         [notice] = [each for each in report["notices"] if each["path"] == read]
@@ -472,28 +468,28 @@ class TestWhatGitTracks:
         data = {"KAFKA_NUM_PARTITIONS": "hunter2"}
         write(project, {"kafka-job.yaml": yaml.safe_dump({**of_job, "data": data})})
 
-        assert "hunter2" in json.dumps(check())
-        assert "hunter2" not in json.dumps(check("--suppressions-from", "HEAD"))
+        assert "hunter2" in json.dumps(check_report())
+        assert "hunter2" not in json.dumps(check_report("--suppressions-from", "HEAD"))
 
-    def test_pull_request_cannot_read_a_nested_repository(self, project: Path) -> None:
+    def test_pull_request_cannot_read_a_nested_repository(self, project: Path, cli: Cli) -> None:
         write(project, {"compose.yml": BROKER + "    env_file: infra/job.env\n"})
         commit(project)
         write(project, {"infra/job.env": "KAFKA_NUM_PARTITIONS=hunter2\n"})
         git("init", "-q", directory=project / "infra")
         commit(project / "infra")
 
-        report = check("--suppressions-from", "HEAD")
+        report = check_report("--suppressions-from", "HEAD")
 
         assert "hunter2" not in json.dumps(report)
         assert "not tracked by Git" in skipped(report)["infra/job.env"]
-        commit(project)  # which makes a submodule of it
-        assert "infra/job.env" not in skipped(check("--suppressions-from", "HEAD"))
-        assert "infra/job.env" in skipped(check("--suppressions-from", "HEAD~"))
+        commit(project)  # This turns `infra` into a submodule.
+        assert "infra/job.env" not in skipped(check_report("--suppressions-from", "HEAD"))
+        assert "infra/job.env" in skipped(check_report("--suppressions-from", "HEAD~"))
         write(project, {".gitmodules": '[submodule "infra"]\n\turl = ../private.git\n'})
         commit(project)
-        repointed = check("--suppressions-from", "HEAD~")
+        repointed = check_report("--suppressions-from", "HEAD~")
         assert "hunter2" not in json.dumps(repointed)
-        assert run(["check", "--fail-on", "never", "--suppressions-from", "HEAD~"]) == 3
+        assert cli("check", "--fail-on", "never", "--suppressions-from", "HEAD~").status == 3
 
     def test_pull_request_cannot_read_an_untracked_file_that_is_audited(
         self, project: Path
@@ -505,7 +501,7 @@ class TestWhatGitTracks:
         broker = "process.roles=broker\nnode.id=hunter\n"
         write(project, {"own/server.properties": broker, "compose.yml": BROKER})
 
-        report = check("--suppressions-from", "HEAD")
+        report = check_report("--suppressions-from", "HEAD")
 
         assert "h-u-n-t-e-r" not in json.dumps(report)
         assert "not tracked by Git" in skipped(report)["own/server.properties"]
@@ -516,7 +512,7 @@ class TestWhatGitTracks:
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
 @pytest.mark.parametrize("by_link", [False, True])
 def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_link: bool) -> None:
-    """The system opens it from the working directory, but its absolute path is too long."""
+    """The link can be opened by its relative path, but its absolute path exceeds PATH_MAX."""
     write(project.parent, {"outside/type.txt": "of-the-runner"})
     directory = "/".join(["a" * 250] * 16 + ["b" * 60])
     Path(directory).mkdir(parents=True)
@@ -527,19 +523,19 @@ def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_lin
     nodes = f'broker_node_group_info {{ instance_type = file("{path}") }}'
     write(project, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
 
-    report = check("--env", "production")
+    report = check_report("--env", "production")
 
     assert "of-the-runner" not in json.dumps(report)
     assert any("too long" in each["message"] for each in report["notices"])
     assert {each["kind"] for each in report["notices"]} == {"unreadable"}
 
 
-def test_configured_alerts_let_no_other_file_be_written(project: Path) -> None:
+def test_configured_alerts_let_no_other_file_be_written(project: Path, cli: Cli) -> None:
     base = BROKER + "      KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: 'true'\n"
     extending = "services:\n  kafka:\n    extends: {file: ../other/base.yml, service: kafka}\n"
     files = {"own/compose.yml": extending, "own/.kafkalint.yaml": "alerts: ['..']\n"}
     write(project, {**files, "other/base.yml": base})
 
     arguments = ["--env", "production", "--select", "unclean-leader-election-enabled"]
-    assert run(["fix", "--write", "--unsafe", *arguments, "own"]) == 2
+    assert cli("fix", "--write", "--unsafe", *arguments, "own").status == 2
     assert (project / "other/base.yml").read_text() == base

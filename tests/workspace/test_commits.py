@@ -1,4 +1,4 @@
-"""A commit reads like a checkout of it, whatever the working tree holds."""
+"""Reading files from a Git commit matches a checkout of it, regardless of the working tree."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from directories import commit, git, write
+from directories import Tree, commit, git, write
 
 from kafkalint.core.errors import LimitExceeded, UnavailableError, UnreadableError
 from kafkalint.workspace import disk
@@ -24,11 +24,9 @@ LINKS = {
 
 
 @pytest.fixture
-def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    root = tmp_path / "repository"
-    write(root, {"infra/server.properties": "node.id=1\n", "envs/prod/.env": "TAG=4.1.0\n"})
-    commit(root)
-    monkeypatch.chdir(root)
+def repository(tree: Tree) -> Path:
+    root = tree({"infra/server.properties": "node.id=1\n", "envs/prod/.env": "TAG=4.1.0\n"})
+    commit()
     return root
 
 
@@ -43,9 +41,9 @@ def remove_blob(name: str) -> None:
     path.unlink()
 
 
-def answer(question: Callable[[str], object], path: str) -> object:
+def result_or_error(operation: Callable[[str], object], path: str) -> object:
     try:
-        return question(path)
+        return operation(path)
     except (OSError, UnreadableError):
         return "error"
 
@@ -67,7 +65,9 @@ def test_commit_answers_like_its_checkout(repository: Path) -> None:
     def answers() -> dict[tuple[str, str], object]:
         result = {("entries", "."): [entry for entry in disk.entries(".") if entry.name != ".git"]}
         result["entries", "envs/prod"] = disk.entries("envs/prod")
-        return result | {(ask.__name__, p): answer(ask, p) for ask in questions for p in paths}
+        return result | {
+            (ask.__name__, p): result_or_error(ask, p) for ask in questions for p in paths
+        }
 
     expected = answers()
     files = head_files()

@@ -1,15 +1,15 @@
-"""Discovery finds every file that a source claims among, below and beside what is named."""
+"""Finding the files to audit: the given paths, the files below them, and their siblings."""
 
 from __future__ import annotations
 
 import os
 import random
 import socket
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
-from directories import git
+from directories import Tree, git
 from system_features import needs_links, needs_pipes, needs_posix_names
 
 from kafkalint import readers
@@ -21,14 +21,13 @@ from kafkalint.workspace import exclusion
 from kafkalint.workspace.discovery import Discovery, discover, looks_like_kafka
 from kafkalint.workspace.exclusion import Excluded
 
-Tree = Callable[[Mapping[str, str]], Path]
 KAFKA = "services:\n  kafka1:\n    image: apache/kafka:4.1.0\n"
 
 
 def claims(path: str, content: bytes) -> tuple[str, ...]:
-    """Two sources: one goes by what a file says, one by what it is called."""
-    said = ("content",) if b"kafka" in content else ()
-    return (*said, "name") if path.endswith("zoo.cfg") else said
+    """Return which of two fake readers accept a file: one matches its "content", one its "name"."""
+    by_content = ("content",) if b"kafka" in content else ()
+    return (*by_content, "name") if path.endswith("zoo.cfg") else by_content
 
 
 def found(*paths: str, exclude: Iterable[str] = ()) -> list[str]:
@@ -334,7 +333,7 @@ class TestBesideANamedFile:
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"c.yml": KAFKA, "kafka.yml": KAFKA})
-        refuse(monkeypatch, "kafka.yml")
+        deny_reading(monkeypatch, "kafka.yml")
 
         assert discover(["c.yml"], claims).notices == []
 
@@ -385,7 +384,7 @@ class TestUnreadableFiles:
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"deploy.yml": ""})
-        refuse(monkeypatch, "deploy.yml")
+        deny_reading(monkeypatch, "deploy.yml")
 
         assert discover(["deploy.yml"], claims).notices == [
             Notice(
@@ -408,7 +407,7 @@ class TestUnreadableFiles:
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch, path: str, kind: str
     ) -> None:
         tree({path: ""})
-        refuse(monkeypatch, path)
+        deny_reading(monkeypatch, path)
 
         assert [(n.kind, n.path) for n in discover(["."], claims).notices] == [(kind, path)]
 
@@ -417,7 +416,7 @@ class TestUnreadableFiles:
     ) -> None:
         tree({"private/a.yml": KAFKA, "kafka/a.yml": KAFKA, "b.yml": KAFKA})
         enter = os.scandir
-        monkeypatch.setattr(os, "scandir", lambda path: _refuse() if path != "." else enter(path))
+        monkeypatch.setattr(os, "scandir", lambda path: _deny() if path != "." else enter(path))
 
         discovery = discover(["."], claims)
 
@@ -479,7 +478,7 @@ class TestUnreadableFiles:
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"kafka.yml": KAFKA})
-        monkeypatch.setattr(os, "open", _vanish)
+        monkeypatch.setattr(os, "open", _raise_not_found)
 
         assert discover(["."], claims)._replace(skipped={}) == Discovery([], [])
 
@@ -521,9 +520,9 @@ def test_a_thousand_files_are_read_once_each(tree: Tree, monkeypatch: pytest.Mon
     random.Random(1).shuffle(names)
     tree(dict.fromkeys(names, KAFKA))
     opened: list[str] = []
-    really = os.open
+    real_open = os.open
     monkeypatch.setattr(
-        os, "open", lambda path, flags: (opened.append(path), really(path, flags))[1]
+        os, "open", lambda path, flags: (opened.append(path), real_open(path, flags))[1]
     )
 
     assert found() == sorted(names)
@@ -537,17 +536,17 @@ def test_suffixes_of_configuration_are_not_among_the_skipped() -> None:
         assert not exclusion.skips_file(f"kafka.{suffix}")
 
 
-def refuse(monkeypatch: pytest.MonkeyPatch, path: str) -> None:
-    """Take away the permission to read `path`: as root, real permissions refuse nothing."""
-    really = os.open
+def deny_reading(monkeypatch: pytest.MonkeyPatch, path: str) -> None:
+    """Make opening `path` raise PermissionError. File modes would not stop a test run as root."""
+    real_open = os.open
     monkeypatch.setattr(
-        os, "open", lambda opened, flags: _refuse() if opened == path else really(opened, flags)
+        os, "open", lambda opened, flags: _deny() if opened == path else real_open(opened, flags)
     )
 
 
-def _refuse() -> int:
+def _deny() -> int:
     raise PermissionError(13, "Permission denied")
 
 
-def _vanish(path: str, flags: int) -> int:
+def _raise_not_found(path: str, flags: int) -> int:
     raise FileNotFoundError(2, "No such file or directory")

@@ -1,4 +1,4 @@
-"""All access to the user's files and directories goes through `disk`."""
+"""All access to the user's files goes through the module `workspace.disk`, which writes safely."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ ALLOWED_MODULES = {
 }
 
 
-def calls(path: Path) -> set[str]:
-    """What a module calls, as it is written there."""
+def called_functions(path: Path) -> set[str]:
+    """Return the names of the functions that a Python file calls, such as `os.stat`."""
     tree = ast.parse(path.read_text(encoding="utf-8"))
     return {ast.unparse(node.func) for node in ast.walk(tree) if isinstance(node, ast.Call)}
 
@@ -35,7 +35,8 @@ def calls(path: Path) -> set[str]:
 def test_only_allowed_modules_access_the_file_system(checkout: Path) -> None:
     package = checkout / "kafkalint"
     found = {
-        ".".join(path.relative_to(package).with_suffix("").parts): calls(path) & FILE_SYSTEM_CALLS
+        ".".join(path.relative_to(package).with_suffix("").parts): called_functions(path)
+        & FILE_SYSTEM_CALLS
         for path in package.rglob("*.py")
         if "live" not in path.relative_to(package).with_suffix("").parts
     }
@@ -43,6 +44,7 @@ def test_only_allowed_modules_access_the_file_system(checkout: Path) -> None:
     assert {name for name, ways in found.items() if ways} == set(ALLOWED_MODULES)
 
 
+@pytest.mark.usefixtures("tree")
 class TestWriting:
     @pytest.mark.parametrize("content", [b"node.id=1\n", b"node.id=1\r\n", b"#\x1a\nnode.id=1"])
     def test_line_endings_and_control_characters_are_kept(
@@ -81,15 +83,11 @@ class TestWriting:
         assert Path("/dev/null").stat().st_mode == before
 
     @needs_links
-    def test_link_in_the_repository_is_not_followed(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        outside, checkout = tmp_path / "profile.sh", tmp_path / "checkout"
+    def test_link_in_the_repository_is_not_followed(self, tmp_path: Path) -> None:
+        outside = tmp_path / "profile.sh"
         outside.write_text("PATH=/bin\n")
-        checkout.mkdir()
-        (checkout / "kafkalint.sarif").symlink_to("../profile.sh")
-        (checkout / "reports").symlink_to("..", target_is_directory=True)
-        monkeypatch.chdir(checkout)
+        Path("kafkalint.sarif").symlink_to("../profile.sh")
+        Path("reports").symlink_to("..", target_is_directory=True)
 
         for path in ("kafkalint.sarif", "reports/profile.sh"):
             with pytest.raises(OSError, match="link"):
@@ -97,14 +95,10 @@ class TestWriting:
         assert outside.read_text() == "PATH=/bin\n"
 
     @needs_links
-    def test_link_in_a_repository_is_not_followed_from_elsewhere(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        for directory in ("checkout/.git", "elsewhere"):
-            (tmp_path / directory).mkdir(parents=True)
+    def test_link_in_a_repository_is_not_followed_from_elsewhere(self, tmp_path: Path) -> None:
+        (tmp_path / "checkout/.git").mkdir(parents=True)
         (tmp_path / "checkout/kafkalint.sarif").symlink_to("../profile.sh")
         (tmp_path / "workspace").symlink_to("checkout", target_is_directory=True)
-        monkeypatch.chdir(tmp_path / "elsewhere")
 
         for directory in ("checkout", "workspace"):
             with pytest.raises(OSError, match="link"):
@@ -114,12 +108,8 @@ class TestWriting:
         assert not (tmp_path / "profile.sh").exists()
 
     @needs_links
-    def test_link_elsewhere_is_the_users_own(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        (tmp_path / "checkout").mkdir()
+    def test_link_outside_the_repository_is_followed(self, tmp_path: Path) -> None:
         (tmp_path / "latest.json").symlink_to("report.json")
-        monkeypatch.chdir(tmp_path / "checkout")
 
         disk.write("../latest.json", "{}")
 
@@ -129,7 +119,7 @@ class TestWriting:
     def test_link_of_the_system_is_followed_from_its_root(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """As in a container, where /dev/stdout is a link."""
+        """A container may run in `/` and write to /dev/stdout, which is a symbolic link."""
         (tmp_path / "stdout").symlink_to("report.json")
         monkeypatch.chdir("/")
 

@@ -1,24 +1,21 @@
-"""Git is asked for names and for committed content, and starts nothing of the repository's own."""
+"""Querying Git for files never runs a program that the repository's configuration names."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from directories import commit
+from directories import Tree, commit
 
 from kafkalint.workspace import git
 from kafkalint.workspace.commits import committed
 
 
 @pytest.fixture
-def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    (tmp_path / "infra").mkdir()
-    (tmp_path / "infra/server.properties").write_text("node.id=1\n")
-    commit(tmp_path)
-    (tmp_path / "infra/local.properties").write_text("node.id=2\n")
-    monkeypatch.chdir(tmp_path)
-    return tmp_path
+def repository(tree: Tree) -> Path:
+    tree({"infra/server.properties": "node.id=1\n"})
+    commit()
+    return tree({"infra/local.properties": "node.id=2\n"})
 
 
 def test_tracked_files_are_relative_to_the_directory(repository: Path) -> None:
@@ -26,11 +23,8 @@ def test_tracked_files_are_relative_to_the_directory(repository: Path) -> None:
     assert [*(git.index("infra") or ())] == ["server.properties"]
 
 
-def test_directory_without_a_repository_has_no_tracked_files(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    assert git.index(str(tmp_path)) is None
+def test_directory_without_a_repository_has_no_tracked_files(tree: Tree) -> None:
+    assert git.index(str(Path.cwd())) is None
     assert not git.commit("HEAD")
 
 

@@ -1,4 +1,4 @@
-"""Each hint for a missing base works when it is followed."""
+"""The Git commands that kafkalint suggests for a missing base revision make it available."""
 
 import re
 import subprocess
@@ -11,10 +11,12 @@ from kafkalint.workspace.commits import committed
 from kafkalint.workspace.git import is_shallow, merge_base
 from kafkalint.workspace.git_hints import missing_revision_reason
 
+pytestmark = pytest.mark.usefixtures("tree")
+
 
 @pytest.fixture(scope="module")
 def upstream(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A repository whose `main` and `feature` each add a commit to the first one."""
+    """Create a repository whose branches `main` and `feature` each add a commit to a shared one."""
     directory = tmp_path_factory.mktemp("upstream")
     write(directory, {"server.properties": "node.id=1\n"})
     first = commit(directory)
@@ -24,11 +26,6 @@ def upstream(tmp_path_factory: pytest.TempPathFactory) -> Path:
         commit(directory)
     git("tag", "--message=Release", "v1.0", "main", directory=directory)
     return directory
-
-
-@pytest.fixture(autouse=True)
-def _in_temporary_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
 
 
 def follow_hint(revision: str, alternative: int = 0) -> None:

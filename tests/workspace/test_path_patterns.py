@@ -1,4 +1,4 @@
-"""Patterns of paths match as those of pathspec, and take little time on any path."""
+"""Path patterns match like the pathspec library's, and no path makes matching slow."""
 
 from __future__ import annotations
 

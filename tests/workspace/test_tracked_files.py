@@ -1,21 +1,18 @@
-"""Which files Git tracks, and what is known where it cannot tell."""
+"""Checking whether Git tracks a path, also outside a repository and in a corrupt one."""
 
 from pathlib import Path
 
 import pytest
-from directories import commit
+from directories import Tree, commit
 
 from kafkalint.workspace.tracked_files import TrackedFiles
 
 
 @pytest.fixture
-def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    (tmp_path / "infra").mkdir()
-    (tmp_path / "infra/server.properties").write_text("node.id=1\n")
-    commit(tmp_path)
-    (tmp_path / "infra/local.properties").write_text("node.id=2\n")
-    monkeypatch.chdir(tmp_path)
-    return tmp_path
+def repository(tree: Tree) -> Path:
+    tree({"infra/server.properties": "node.id=1\n"})
+    commit()
+    return tree({"infra/local.properties": "node.id=2\n"})
 
 
 def test_directory_with_tracked_file_is_tracked(repository: Path) -> None:
