@@ -1,4 +1,4 @@
-"""The JSON schema of snapshots, made of their records."""
+"""Generate the JSON schema of snapshot files from the `Snapshot` class."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.readers.live.snapshot import VERSION, Snapshot
 
 
 def schema() -> dict[str, Any]:
-    """The JSON schema of a snapshot, which `schemas/snapshot.schema.json` holds."""
+    """Return the JSON schema of a snapshot, as stored in `schemas/snapshot.schema.json`."""
     result = msgspec.json.schema(Snapshot)
     definitions = result["$defs"]
     for definition in definitions.values():

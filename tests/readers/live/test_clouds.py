@@ -1,4 +1,4 @@
-"""Clusters of clouds, asked as any other: what their platform guarantees is not called wrong."""
+"""Live audits of cloud Kafka services do not report what the provider guarantees as a problem."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ def topic(name: str, replicas: int, **configs: str) -> dict[str, Any]:
     }
 
 
-def seen(hosts: list[str], **more: Any) -> Report:
-    """What is said of a cluster whose brokers have these names and show no settings."""
+def audit_hosts(hosts: list[str], **more: Any) -> Report:
+    """Audit a snapshot whose brokers have these host names and expose no settings."""
     brokers = [
         {"id": number, "host": host, "port": 9092, "rack": str(number % 3)}
         for number, host in enumerate(hosts)
@@ -59,19 +59,19 @@ def seen(hosts: list[str], **more: Any) -> Report:
     ],
 )
 def test_cloud_is_detected_from_broker_hostnames(hosts: list[str], platform: str) -> None:
-    assert seen(hosts).clusters[0].platform == platform
+    assert audit_hosts(hosts).clusters[0].platform == platform
 
 
 @pytest.mark.parametrize("host", [f"b{{}}-{CONFLUENT}", SERVERLESS])
 def test_data_hidden_by_cloud_produces_no_finding(host: str) -> None:
-    report = seen([host.format(number) for number in range(6)], topics=[topic("orders", 3)])
+    report = audit_hosts([host.format(number) for number in range(6)], topics=[topic("orders", 3)])
     assert [finding.rule.id for finding in report.active if finding.severity.word != "low"] == []
 
 
 def test_cloud_topics_are_still_audited() -> None:
     hosts = [f"b{number}-{CONFLUENT}" for number in range(6)]
     weak = topic("orders", 3, min_insync_replicas="1")
-    report = seen(hosts, topics=[weak])
+    report = audit_hosts(hosts, topics=[weak])
     assert "min-isr-too-low" in {finding.rule.id for finding in report.active}
 
 
@@ -96,7 +96,7 @@ def test_request_that_the_service_answers_for_nobody_is_no_gap(
 ) -> None:
     hosts = [host.format(number) for number in range(3)]
 
-    report = seen(hosts, topics=[topic("orders", 3)], principal="APIKEY", refusals=[refusal])
+    report = audit_hosts(hosts, topics=[topic("orders", 3)], principal="APIKEY", refusals=[refusal])
 
     assert not report.notices
 
@@ -104,7 +104,7 @@ def test_request_that_the_service_answers_for_nobody_is_no_gap(
 def test_provisioned_msk_answers_for_log_directories() -> None:
     refusal = refused("DescribeLogDirs", "broker 0", "permission", "Describe on the cluster")
 
-    assert seen([MSK.format(number) for number in range(3)], refusals=[refusal]).incomplete
+    assert audit_hosts([MSK.format(number) for number in range(3)], refusals=[refusal]).incomplete
 
 
 @pytest.mark.parametrize("host", [f"b{{}}-{CONFLUENT}", SERVERLESS])
@@ -113,7 +113,7 @@ def test_denied_topic_is_a_gap_without_a_command_for_the_api_key(host: str) -> N
         "DescribeConfigs", "topic orders", "permission", "DescribeConfigs on the topic"
     )
 
-    report = seen([host.format(0)], principal="APIKEY", refusals=[refusal])
+    report = audit_hosts([host.format(0)], principal="APIKEY", refusals=[refusal])
 
     (notice,) = report.notices
     assert report.incomplete
@@ -127,7 +127,7 @@ def test_racks_of_confluent_cloud_decide_nothing(racks: str) -> None:
         for number, rack in enumerate(racks)
     ]
 
-    report = seen([], brokers=brokers, topics=[topic("orders", 3)])
+    report = audit_hosts([], brokers=brokers, topics=[topic("orders", 3)])
 
     assert not report.crashes
     assert "rack" not in {loss.kind for loss in losses(report.clusters[0])}

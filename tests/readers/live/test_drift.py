@@ -1,4 +1,4 @@
-"""A running cluster compared with its files: each difference once, with its cause and remedy."""
+"""Drift between a running cluster and its files is reported once, with its cause and its fix."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import write
 
 from kafkalint import audit
 from kafkalint.core.errors import UsageError
@@ -15,6 +16,8 @@ from kafkalint.core.values import known
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import text as text_report
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 STATIC = "STATIC_BROKER_CONFIG"
 FOR_ONE = "DYNAMIC_BROKER_CONFIG"
@@ -28,7 +31,7 @@ controller.quorum.voters=9@controller:9093
 min.insync.replicas=2
 log.retention.hours=72
 """
-"""The file of a broker, with its ID to fill in."""
+"""A broker's server.properties, with `{0}` for its node id."""
 
 TOPIC = """\
 resource "kafka_topic" "orders" {
@@ -44,13 +47,8 @@ resource "kafka_topic" "orders" {
 ELR = {"eligible.leader.replicas.version": {"finalized": 1, "supported": [0, 1]}}
 
 
-@pytest.fixture(autouse=True)
-def _in_an_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def broker(number: int, *changed: tuple[str, str, str], **more: Any) -> dict[str, Any]:
-    """A broker started from PLAIN; `changed` are keys with other values and their sources."""
+    """Return a snapshot broker with the settings of `PLAIN` and (key, value, source) overrides."""
     lines = (line.split("=") for line in PLAIN.format(number).splitlines())
     configs = {key: {"value": value, "source": STATIC} for key, value in lines}
     configs |= {key: {"value": value, "source": source} for key, value, source in changed}
@@ -58,9 +56,8 @@ def broker(number: int, *changed: tuple[str, str, str], **more: Any) -> dict[str
 
 
 def compare(files: dict[str, str], *groups: str, **cluster: Any) -> Report:
-    """The drift that is reported between some files and a cluster."""
-    for path, text in files.items():
-        Path(path).write_text(text)
+    """Write the files, and return the report of their drift from a cluster with these fields."""
+    write(Path(), files)
     plain = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
     running = model.cluster(snapshot.from_json(json.dumps(plain).encode(), "snapshot.json"))
     return audit.audit_against(running, [], ["."], audit.Options(select=("drift", *groups)))

@@ -1,4 +1,7 @@
-"""Snapshots from before `Refusal.permission` and `Refusal.inferred` give the same notices."""
+"""Old snapshot files, which lack the newer fields on denied requests, produce the same notices.
+
+Those fields are `Refusal.permission` and `Refusal.inferred`.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,7 @@ def saved(call: str, scope: str, needs: str, error: str = DENIED, **fields: Any)
     return from_json(json.dumps(document).encode())
 
 
-def granted(snapshot: Snapshot) -> list[str]:
+def suggested_grants(snapshot: Snapshot) -> list[str]:
     (notice,) = snapshot_notices(snapshot)
     return [line.partition("--operation ")[2] for line in notice.message.splitlines()[1:]]
 
@@ -69,7 +72,7 @@ def test_denied_request_gets_its_permission(call: str, scope: str, needs: str, g
 
     error = ApiError(kafka.errors.ClusterAuthorizationFailedError.errno)
     assert snapshot.refusals == (refusal(call, scope, error),)
-    assert granted(snapshot) == [grant]
+    assert suggested_grants(snapshot) == [grant]
 
 
 @pytest.mark.parametrize(
@@ -88,14 +91,14 @@ def test_filtered_list_is_inferred(error: str, topics: tuple[Topic, ...], grant:
 
     current = with_incomplete_lists(Snapshot(authorizer=True, topics=topics))
     assert snapshot.refusals == current.refusals
-    assert granted(snapshot) == [grant, "DescribeConfigs --topic '*'"]
+    assert suggested_grants(snapshot) == [grant, "DescribeConfigs --topic '*'"]
 
 
 def test_saved_permission_does_not_depend_on_the_wording() -> None:
     permission = {"operation": "Describe", "resource_type": "group"}
     snapshot = saved("ListGroups", "broker 1", "Describe on the cluster", permission=permission)
 
-    assert granted(snapshot) == ["Describe --group '*'"]
+    assert suggested_grants(snapshot) == ["Describe --group '*'"]
 
 
 def test_saved_permission_cannot_inject_a_command() -> None:

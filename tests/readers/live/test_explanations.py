@@ -1,4 +1,4 @@
-"""Reports on running clusters claim only what the responses show."""
+"""A live report states only what the brokers' responses prove."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 from confluent_kafka import Producer
+from invocation import Cli
 
 from kafkalint.audit import Options
-from kafkalint.cli import run
 from kafkalint.cli.live import audit_snapshot
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Assessment
@@ -37,20 +37,20 @@ def snapshot(
     return Snapshot(complete=True, brokers=(broker,), authorizer=True, **fields)
 
 
-def audit(taken: Snapshot) -> Report:
+def audit_as_production(taken: Snapshot) -> Report:
     return audit_snapshot(taken, (), Options(environment="production"))
 
 
-def acls(taken: Snapshot) -> Assessment:
-    report = audit(taken)
+def acl_assessment(taken: Snapshot) -> Assessment:
+    report = audit_as_production(taken)
     return report.checklist_of(report.clusters[0])["acls"]
 
 
-def test_mock_cluster_of_librdkafka_is_not_kafka(capsys: pytest.CaptureFixture[str]) -> None:
+def test_mock_cluster_of_librdkafka_is_not_kafka(cli: Cli) -> None:
     producer = Producer({"test.mock.num.brokers": 1, "log_level": 0})
     (broker,) = producer.list_topics(timeout=30).brokers.values()
-    run(["live", "--no-probe", "--full", f"--bootstrap={broker.host}:{broker.port}"])
-    text = " ".join(capsys.readouterr().out.split())
+    result = cli("live", "--no-probe", "--full", f"--bootstrap={broker.host}:{broker.port}")
+    text = " ".join(result.stdout.split())
     assert str(NOT_KAFKA) in text
     assert "1 of 1 broker up" in text
     assert "needs Kafka" not in text
@@ -68,7 +68,7 @@ def test_managed_service_may_omit_settings() -> None:
 
 def test_other_server_is_checked_without_kafka_defaults() -> None:
     configs = {"default.replication.factor": Config("1")}
-    report = audit(with_incomplete_lists(snapshot(configs)))
+    report = audit_as_production(with_incomplete_lists(snapshot(configs)))
     rules = {finding.rule.id for finding in report.findings}
     assert "replication-factor-below-two" in rules
     assert rules.isdisjoint({"zookeeper-mode-deprecated", "authorizer-missing"})
@@ -81,24 +81,25 @@ def test_other_server_is_checked_without_kafka_defaults() -> None:
 )
 def test_hint_follows_the_failure(kind: str, hint: str) -> None:
     failure = Refusal("DescribeConfigs", "broker 1", kind, "")
-    assert acls(snapshot(None, refusals=(failure,))).hint == hint
+    assert acl_assessment(snapshot(None, refusals=(failure,))).hint == hint
 
 
 @pytest.mark.parametrize(("host", "hint"), [("kafka", "against-or-remove"), (MSK, "against")])
 def test_hidden_default_is_removed_only_where_kafka_denies(host: str, hint: str) -> None:
-    assert acls(snapshot(SECURED | {EVERYONE: HIDDEN}, host=host)).hint == hint
-    assert acls(snapshot(SECURED)).status == "met"
+    assert acl_assessment(snapshot(SECURED | {EVERYONE: HIDDEN}, host=host)).hint == hint
+    assert acl_assessment(snapshot(SECURED)).status == "met"
 
 
 def test_anonymous_permission_without_an_acl_fails_the_requirement() -> None:
     fields: Any = {"security_protocol": "PLAINTEXT", "authorized_operations": ("CREATE",)}
     grant = Acl("CLUSTER", "kafka-cluster", "LITERAL", "User:ANONYMOUS", "*", "CREATE", "ALLOW")
-    assert acls(snapshot(OPEN, **fields)).status == "not-met"
-    assert acls(snapshot(OPEN, acls=(grant,), **fields)).status != "not-met"
+    assert acl_assessment(snapshot(OPEN, **fields)).status == "not-met"
+    assert acl_assessment(snapshot(OPEN, acls=(grant,), **fields)).status != "not-met"
 
 
 def test_rules_about_files_do_not_pass() -> None:
-    passed = {check.rule.id: check.rule.group for check in audit(snapshot(SECURED)).passed}
+    report = audit_as_production(snapshot(SECURED))
+    passed = {check.rule.id: check.rule.group for check in report.passed}
     assert "authorizer-missing" in passed
     assert passed.keys().isdisjoint({"image-withdrawn", "volume-misses-log-dir"})
     assert {"containers", "kubernetes", "swarm"}.isdisjoint(passed.values())

@@ -14,29 +14,29 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import running_losses, stopping
 from kafkalint.model.facts.health.running_cluster import endangered
 from kafkalint.readers.live import model
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import snapshot as live
 from kafkalint.reporters import _losses, _state
 
 NOW = 1_700_000_060_000
 MIN_ISR = "min.insync.replicas"
 SETTINGS = {MIN_ISR: "2", "default.replication.factor": "3", "process.roles": "broker"}
-CONFIGS = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in SETTINGS.items()}
+CONFIGS = {key: live.Config(text, "STATIC_BROKER_CONFIG") for key, text in SETTINGS.items()}
 BROKERS = tuple(
-    seen.Broker(n, f"kafka-{n}", 9092, rack, False, CONFIGS) for n, rack in enumerate("abcab", 1)
+    live.Broker(n, f"kafka-{n}", 9092, rack, False, CONFIGS) for n, rack in enumerate("abcab", 1)
 )
 
 
-def quorum(*silent: int) -> seen.Quorum:
-    voters = (seen.QuorumMember(n, "", 9, 0, NOW - 60_000 * (n in silent), NOW) for n in (7, 8, 9))
-    return seen.Quorum(9, 1, 9, tuple(voters))
+def quorum(*silent: int) -> live.Quorum:
+    voters = (live.QuorumMember(n, "", 9, 0, NOW - 60_000 * (n in silent), NOW) for n in (7, 8, 9))
+    return live.Quorum(9, 1, 9, tuple(voters))
 
 
-def cluster(replicas: tuple[int, ...] = (1, 2, 3), least: int = 2, **changes: Any) -> Cluster:
-    parts = (seen.Partition(0, 1, replicas, replicas),)
-    configs = {MIN_ISR: seen.Config(str(least), "DYNAMIC_TOPIC_CONFIG")}
+def cluster(replicas: tuple[int, ...] = (1, 2, 3), min_isr: int = 2, **changes: Any) -> Cluster:
+    parts = (live.Partition(0, 1, replicas, replicas),)
+    configs = {MIN_ISR: live.Config(str(min_isr), "DYNAMIC_TOPIC_CONFIG")}
     names = ("orders", "__consumer_offsets")
-    topics = tuple(seen.Topic(name, partitions=parts, configs=configs) for name in names)
-    healthy = seen.Snapshot(complete=True, brokers=BROKERS, quorum=quorum(), topics=topics)
+    topics = tuple(live.Topic(name, partitions=parts, configs=configs) for name in names)
+    healthy = live.Snapshot(complete=True, brokers=BROKERS, quorum=quorum(), topics=topics)
     return model.cluster(replace(healthy, **changes))
 
 
@@ -51,7 +51,7 @@ def status(running: Cluster, requirement: str) -> Status:
 
 
 def test_quorum_needs_a_majority_that_answers() -> None:
-    timeout = seen.Refusal(call="DescribeQuorum", scope="cluster", kind="timeout", error="late")
+    timeout = live.Refusal(call="DescribeQuorum", scope="cluster", kind="timeout", error="late")
     assert status(cluster(quorum=quorum(7)), "quorum") is Status.MET
     assert status(cluster(quorum=quorum(7, 8)), "quorum") is Status.NOT_MET
     silent = cluster(quorum=None, reassignments=(), refusals=(timeout,))
@@ -65,17 +65,17 @@ def test_state_lists_missing_voters() -> None:
 
 
 def test_replicas_being_added_do_not_count() -> None:
-    move = seen.Reassignment("orders", 0, (1, 2, 3), adding=(2, 3))
+    move = live.Reassignment("orders", 0, (1, 2, 3), adding=(2, 3))
     assert status(cluster(reassignments=(move,)), "replication") is Status.NOT_MET
 
 
 def test_replicas_being_removed_do_not_count() -> None:
-    move = seen.Reassignment("orders", 0, (1, 2, 3), removing=(2, 3))
+    move = live.Reassignment("orders", 0, (1, 2, 3), removing=(2, 3))
     assert status(cluster(reassignments=(move,)), "replication") is Status.NOT_MET
 
 
 def test_shared_zones_matter_only_if_writes_stop() -> None:
-    assert status(cluster((1, 2, 3, 4), least=3), "zones") is Status.NOT_MET
+    assert status(cluster((1, 2, 3, 4), min_isr=3), "zones") is Status.NOT_MET
     assert status(cluster((1, 2, 4, 5)), "zones") is Status.MET
     findings = report(cluster((1, 2, 4, 5))).findings
     severities = {f.severity for f in findings if f.rule.id == "topic-replicas-not-rack-spread"}
@@ -83,7 +83,7 @@ def test_shared_zones_matter_only_if_writes_stop() -> None:
 
 
 def test_hung_broker_makes_further_losses_unknown() -> None:
-    timeout = seen.Refusal(call="Connect", scope="broker 3", kind="timeout", error="late")
+    timeout = live.Refusal(call="Connect", scope="broker 3", kind="timeout", error="late")
     hung = cluster(refusals=(timeout,))
     assert stopping.evaluate(hung, ["1"]).is_safe is None
     assert running_losses.losses(hung)[0].uncounted == 2
@@ -91,8 +91,8 @@ def test_hung_broker_makes_further_losses_unknown() -> None:
 
 
 def test_losing_the_only_broker_stops_a_cluster_without_topics() -> None:
-    alone = cluster(brokers=BROKERS[:1], topics=())
-    assert _losses.summary(alone, {})[0][1:] == (Status.NOT_MET, "the cluster stops")
+    single_broker = cluster(brokers=BROKERS[:1], topics=())
+    assert _losses.summary(single_broker, {})[0][1:] == (Status.NOT_MET, "the cluster stops")
     assert _losses.summary(cluster(topics=()), {})[0][1] is Status.MET
 
 
@@ -102,6 +102,6 @@ def test_defaults_stay_known_while_a_broker_is_down() -> None:
 
 
 def test_deleted_records_are_not_at_risk() -> None:
-    offset = seen.Offset("orders", 0, committed=100, start=5000, end=5400)
-    (group,) = cluster(groups=(seen.Group("billing", offsets=(offset,)),)).consumer_groups
+    offset = live.Offset("orders", 0, committed=100, start=5000, end=5400)
+    (group,) = cluster(groups=(live.Group("billing", offsets=(offset,)),)).consumer_groups
     assert endangered(group).data == 400

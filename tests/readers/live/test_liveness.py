@@ -1,4 +1,4 @@
-"""Nodes that are down although the metadata lists them, with KRaft and with ZooKeeper."""
+"""Detecting nodes that are down although the metadata lists them, in KRaft and ZooKeeper mode."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from kafkalint.model.facts.nodes import is_zookeeper_mode
 from kafkalint.model.facts.settings import text_of
 from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import snapshot as live
 from kafkalint.reporters import _losses, _readiness
 
 NOW = 1_700_000_060_000
@@ -26,37 +26,37 @@ SETTINGS = {
     "process.roles": "broker,controller",
     "controller.quorum.voters": "1@localhost:9191,2@localhost:9192,3@localhost:9193",
 }
-CONFIGS = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in SETTINGS.items()}
-FIRST = seen.Broker(1, "localhost", 9091, "a", False, CONFIGS)
-SECOND = seen.Broker(2, "localhost", 9092, "b", False)
-THIRD = seen.Broker(3, "localhost", 9093, "c", False)
-REFUSED = tuple(seen.Refusal("Connect", f"broker {n}", "unavailable", "refused") for n in (2, 3))
-CLUSTER = seen.Snapshot(
+CONFIGS = {key: live.Config(text, "STATIC_BROKER_CONFIG") for key, text in SETTINGS.items()}
+FIRST = live.Broker(1, "localhost", 9091, "a", False, CONFIGS)
+SECOND = live.Broker(2, "localhost", 9092, "b", False)
+THIRD = live.Broker(3, "localhost", 9093, "c", False)
+REFUSED = tuple(live.Refusal("Connect", f"broker {n}", "unavailable", "refused") for n in (2, 3))
+CLUSTER = live.Snapshot(
     complete=True,
     brokers=(FIRST, SECOND, THIRD),
-    topics=(seen.Topic("orders", partitions=(seen.Partition(0, 1, (1, 2, 3), (1, 3)),)),),
-    second_look=seen.HealthRecheck(2.0, (seen.PartitionHealth("orders", 0, 1, (1, 3)),)),
+    topics=(live.Topic("orders", partitions=(live.Partition(0, 1, (1, 2, 3), (1, 3)),)),),
+    second_look=live.HealthRecheck(2.0, (live.PartitionHealth("orders", 0, 1, (1, 3)),)),
     refusals=REFUSED,
 )
 
 
-def quorum(*silent_seconds: int, leader: int = 1) -> seen.Quorum:
+def quorum(*silent_seconds: int, leader: int = 1) -> live.Quorum:
     voters = (
-        seen.QuorumMember(number, "", 9, 0, NOW - 1000 * seconds, NOW)
+        live.QuorumMember(number, "", 9, 0, NOW - 1000 * seconds, NOW)
         for number, seconds in enumerate(silent_seconds, 1)
     )
-    return seen.Quorum(leader, 1, 9, tuple(voters))
+    return live.Quorum(leader, 1, 9, tuple(voters))
 
 
-def failure(kind: str) -> seen.Refusal:
-    return seen.Refusal("DescribeQuorum", "cluster", kind, "")
+def failure(kind: str) -> live.Refusal:
+    return live.Refusal("DescribeQuorum", "cluster", kind, "")
 
 
-def report(snapshot: seen.Snapshot) -> Report:
+def report(snapshot: live.Snapshot) -> Report:
     return audit.audit_clusters([model.cluster(snapshot)], (), audit.Options("production"))
 
 
-def status(snapshot: seen.Snapshot, requirement: str = "quorum") -> Status:
+def status(snapshot: live.Snapshot, requirement: str = "quorum") -> Status:
     (checklist,) = report(snapshot).checklists.values()
     return checklist[requirement].status
 
@@ -66,7 +66,7 @@ def status(snapshot: seen.Snapshot, requirement: str = "quorum") -> Status:
     "second", [(SECOND,), (replace(SECOND, fenced=True),), ()], ids=["listed", "fenced", "omitted"]
 )
 def test_refusing_voters_are_down_whatever_the_metadata_says(
-    kind: str, second: tuple[seen.Broker, ...]
+    kind: str, second: tuple[live.Broker, ...]
 ) -> None:
     lost = replace(CLUSTER, brokers=(FIRST, *second, THIRD), refusals=(*REFUSED, failure(kind)))
 
@@ -110,17 +110,19 @@ def test_connections_that_time_out_prove_no_outage() -> None:
 
 TIMEOUTS = (
     failure("timeout"),
-    seen.Refusal("ListPartitionReassignments", "cluster", "timeout", ""),
+    live.Refusal("ListPartitionReassignments", "cluster", "timeout", ""),
 )
 ALL_SERVERS = "kafka-1:9093,kafka-2:9093,kafka-3:9093"
 
 
-def dynamic(servers: str, answering: int, roles: str = "broker,controller") -> seen.Snapshot:
-    """Return three brokers with a dynamic quorum, of which only the first ones are up."""
+def dynamic_quorum_snapshot(
+    servers: str, answering: int, roles: str = "broker,controller"
+) -> live.Snapshot:
+    """Return a snapshot of three brokers with a dynamic quorum; the first `answering` are up."""
     settings = {"process.roles": roles, "controller.quorum.bootstrap.servers": servers}
-    configs = {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
+    configs = {key: live.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
     brokers = tuple(
-        seen.Broker(number, f"kafka-{number}", configs=configs if number <= answering else None)
+        live.Broker(number, f"kafka-{number}", configs=configs if number <= answering else None)
         for number in (1, 2, 3)
     )
     refusals = (*REFUSED[answering - 1 :], failure("timeout"))
@@ -131,7 +133,7 @@ def dynamic(servers: str, answering: int, roles: str = "broker,controller") -> s
     "servers", [ALL_SERVERS, "10.0.0.1:9093,10.0.0.2:9093,10.0.0.3:9093", "lb:1,lb:2,lb:3"]
 )
 def test_bootstrap_servers_identify_the_voters_that_are_down(servers: str) -> None:
-    lost = dynamic(servers, answering=1)
+    lost = dynamic_quorum_snapshot(servers, answering=1)
 
     assert any("2 of 3 voters down" in finding.message for finding in report(lost).findings)
     assert _readiness.member_counts(model.cluster(lost)) == ["3 combined nodes"]
@@ -140,14 +142,14 @@ def test_bootstrap_servers_identify_the_voters_that_are_down(servers: str) -> No
 @pytest.mark.parametrize(
     "snapshot",
     [
-        dynamic("controllers:9093", answering=1),
-        dynamic("kafka-1:9093,kafka-2:9093", answering=1),
-        dynamic("kafka-1:9093,controller-4:9093,controller-5:9093", answering=1),
-        dynamic(ALL_SERVERS, answering=1, roles="broker"),
+        dynamic_quorum_snapshot("controllers:9093", answering=1),
+        dynamic_quorum_snapshot("kafka-1:9093,kafka-2:9093", answering=1),
+        dynamic_quorum_snapshot("kafka-1:9093,controller-4:9093,controller-5:9093", answering=1),
+        dynamic_quorum_snapshot(ALL_SERVERS, answering=1, roles="broker"),
     ],
     ids=["load balancer", "partial", "mixed", "dedicated on the same hosts"],
 )
-def test_ambiguous_bootstrap_servers_leave_the_voters_unknown(snapshot: seen.Snapshot) -> None:
+def test_ambiguous_bootstrap_servers_leave_the_voters_unknown(snapshot: live.Snapshot) -> None:
     assert status(snapshot) is Status.UNKNOWN
     assert _readiness.member_counts(model.cluster(snapshot)) == ["3 brokers"]
 
@@ -156,21 +158,21 @@ def test_ambiguous_bootstrap_servers_leave_the_voters_unknown(snapshot: seen.Sna
     "snapshot",
     [
         replace(CLUSTER, brokers=(FIRST, replace(SECOND, configs=CONFIGS), THIRD)),
-        replace(CLUSTER, brokers=(FIRST,), topics=(), controllers=seen.Controllers({2: CONFIGS})),
-        dynamic(ALL_SERVERS, answering=2),
-        dynamic("controllers:9093", answering=2),
+        replace(CLUSTER, brokers=(FIRST,), topics=(), controllers=live.Controllers({2: CONFIGS})),
+        dynamic_quorum_snapshot(ALL_SERVERS, answering=2),
+        dynamic_quorum_snapshot("controllers:9093", answering=2),
     ],
     ids=["static", "dedicated", "dynamic", "load balancer"],
 )
-def test_timeouts_prove_nothing_while_a_majority_answers(snapshot: seen.Snapshot) -> None:
+def test_timeouts_prove_nothing_while_a_majority_answers(snapshot: live.Snapshot) -> None:
     cluster = model.cluster(replace(snapshot, refusals=TIMEOUTS))
 
     assert current_state(cluster).controllers.has_active is None
     assert stopping.evaluate(cluster, ["1"]).unknown
 
 
-@pytest.mark.parametrize("snapshot", [CLUSTER, dynamic(ALL_SERVERS, answering=1)])
-def test_two_frozen_voters_lose_the_quorum(snapshot: seen.Snapshot) -> None:
+@pytest.mark.parametrize("snapshot", [CLUSTER, dynamic_quorum_snapshot(ALL_SERVERS, answering=1)])
+def test_two_frozen_voters_lose_the_quorum(snapshot: live.Snapshot) -> None:
     frozen = [replace(refusal, kind="timeout") for refusal in REFUSED]
 
     assert status(replace(snapshot, refusals=(*frozen, *TIMEOUTS))) is Status.NOT_MET
@@ -180,10 +182,10 @@ def test_two_frozen_voters_lose_the_quorum(snapshot: seen.Snapshot) -> None:
     ("snapshot", "expected"),
     [
         (replace(CLUSTER, quorum=quorum(0, 0, 4), refusals=()), "unless a missing voter returns"),
-        (dynamic(ALL_SERVERS, answering=2), "the quorum may be lost"),
+        (dynamic_quorum_snapshot(ALL_SERVERS, answering=2), "the quorum may be lost"),
     ],
 )
-def test_next_loss_includes_a_doubtful_quorum(snapshot: seen.Snapshot, expected: str) -> None:
+def test_next_loss_includes_a_doubtful_quorum(snapshot: live.Snapshot, expected: str) -> None:
     cluster = model.cluster(snapshot)
     (checklist,) = report(snapshot).checklists.values()
 
@@ -199,8 +201,8 @@ def test_next_loss_includes_a_doubtful_quorum(snapshot: seen.Snapshot, expected:
 )
 def test_only_silent_controllers_prove_a_lost_quorum(asked: str, expected: Status) -> None:
     healthy = kraft([4, 5, 6], [1, 2, 3], {VOTERS: SETTINGS[VOTERS]})
-    failures = tuple(seen.Refusal("Connect", f"controller {n}", asked, "") for n in (1, 2))
-    controllers = seen.Controllers(refusals=failures) if asked else None
+    failures = tuple(live.Refusal("Connect", f"controller {n}", asked, "") for n in (1, 2))
+    controllers = live.Controllers(refusals=failures) if asked else None
     snapshot = replace(
         healthy, quorum=None, reassignments=None, refusals=TIMEOUTS, controllers=controllers
     )
@@ -224,7 +226,7 @@ def test_tick_covers_only_the_controllers_that_prove_it(
     snapshot = kraft([4, 5, 6], [1, 2, 3], {VOTERS: SETTINGS[VOTERS]})
     if settings is not None:
         read = {n: configs(node_settings(n, "controller") | settings) for n in (1, 2, 3)}
-        snapshot = replace(snapshot, controllers=seen.Controllers(read))
+        snapshot = replace(snapshot, controllers=live.Controllers(read))
 
     (checklist,) = report(snapshot).checklists.values()
 
@@ -233,14 +235,14 @@ def test_tick_covers_only_the_controllers_that_prove_it(
 
 
 def test_lag_is_unknown_while_committed_offsets_are_offline() -> None:
-    offsets = seen.Topic("__consumer_offsets", partitions=(seen.Partition(0, -1, (2,), (2,)),))
+    offsets = live.Topic("__consumer_offsets", partitions=(live.Partition(0, -1, (2,), (2,)),))
     cluster = model.cluster(replace(CLUSTER, topics=(offsets,), groups=(), refusals=()))
 
     assert current_state(cluster).worst_lag is None
 
 
 def test_share_group_leaves_the_lag_complete() -> None:
-    workers = seen.Group("workers", type="share", protocol_type="share")
+    workers = live.Group("workers", type="share", protocol_type="share")
     cluster = model.cluster(replace(CLUSTER, groups=(workers,), refusals=()))
 
     assert "lag" not in current_state(cluster).incomplete
@@ -256,8 +258,8 @@ def test_settings_of_a_silent_broker_are_unread_rather_than_unset() -> None:
 
 def test_internal_topic_that_does_not_exist_is_fixed_by_its_setting() -> None:
     key = "transaction.state.log.replication.factor"
-    broker = replace(FIRST, configs={**CONFIGS, key: seen.Config("1", "STATIC_BROKER_CONFIG")})
-    findings = report(seen.Snapshot(complete=True, brokers=(broker,), topics=())).findings
+    broker = replace(FIRST, configs={**CONFIGS, key: live.Config("1", "STATIC_BROKER_CONFIG")})
+    findings = report(live.Snapshot(complete=True, brokers=(broker,), topics=())).findings
 
     (finding,) = (found for found in findings if found.rule.id == "internal-topic-durability")
 
@@ -265,8 +267,8 @@ def test_internal_topic_that_does_not_exist_is_fixed_by_its_setting() -> None:
     assert finding.short_fix.startswith(f"Set {key}=3")
 
 
-def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
-    """The quorum as its leader would describe it if every fetch had been that much later."""
+def with_later_fetches(described: live.Quorum, seconds: int) -> live.Quorum:
+    """Return the quorum with each voter's last fetch time advanced by `seconds`."""
     voters = [
         replace(voter, last_fetch_ms=(voter.last_fetch_ms or 0) + seconds * 1000)
         for voter in described.voters
@@ -275,11 +277,11 @@ def later(described: seen.Quorum, seconds: int) -> seen.Quorum:
 
 
 def fetch_quorum(
-    monkeypatch: pytest.MonkeyPatch, responses: list[seen.Quorum], reached: tuple[int, ...]
-) -> seen.Quorum | None:
+    monkeypatch: pytest.MonkeyPatch, responses: list[live.Quorum], reached: tuple[int, ...]
+) -> live.Quorum | None:
     monkeypatch.setattr(cluster_state, "QUORUM_POLL_SECONDS", 0)
     monkeypatch.setattr(cluster_state, "_describe_quorum", Mock(side_effect=responses))
-    cluster = seen.Snapshot(brokers=tuple(map(seen.Broker, reached)))
+    cluster = live.Snapshot(brokers=tuple(map(live.Broker, reached)))
     return cluster_state.fetch_quorum(Mock(seconds_left=60), cluster).quorum
 
 
@@ -288,7 +290,11 @@ def test_quorum_is_read_once_if_every_voter_was_reached(monkeypatch: pytest.Monk
 
 
 def test_quorum_is_read_until_the_other_voters_fetch_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    responses = [quorum(0, 0, 0), later(quorum(0, 0, 1), 1), later(quorum(0, 0, 0), 2)]
+    responses = [
+        quorum(0, 0, 0),
+        with_later_fetches(quorum(0, 0, 1), 1),
+        with_later_fetches(quorum(0, 0, 0), 2),
+    ]
 
     assert fetch_quorum(monkeypatch, responses, reached=(1,)) == responses[-1]
 
@@ -298,15 +304,15 @@ def test_voter_that_is_long_silent_is_not_waited_for(monkeypatch: pytest.MonkeyP
 
 
 class TestZooKeeperMode:
-    CONNECT = seen.Config("zk-1:2181,zk-2:2181,zk-3:2181", "STATIC_BROKER_CONFIG")
-    HEALTHY = seen.Snapshot(
+    CONNECT = live.Config("zk-1:2181,zk-2:2181,zk-3:2181", "STATIC_BROKER_CONFIG")
+    HEALTHY = live.Snapshot(
         complete=True,
         brokers=(
-            seen.Broker(1, "kafka-1", 9092, configs={"zookeeper.connect": CONNECT}),
-            seen.Broker(2, "kafka-2", 9092, configs={"zookeeper.connect": CONNECT}),
-            seen.Broker(3, "kafka-3", 9092, configs={"zookeeper.connect": CONNECT}),
+            live.Broker(1, "kafka-1", 9092, configs={"zookeeper.connect": CONNECT}),
+            live.Broker(2, "kafka-2", 9092, configs={"zookeeper.connect": CONNECT}),
+            live.Broker(3, "kafka-3", 9092, configs={"zookeeper.connect": CONNECT}),
         ),
-        topics=(seen.Topic("orders", partitions=(seen.Partition(0, 1, (1, 2, 3), (1, 2, 3)),)),),
+        topics=(live.Topic("orders", partitions=(live.Partition(0, 1, (1, 2, 3), (1, 2, 3)),)),),
         reassignments=(),
     )
 
@@ -321,7 +327,7 @@ class TestZooKeeperMode:
     def test_timeout_of_a_request_to_zookeeper_makes_the_metadata_stale(
         self, call: str, scope: str
     ) -> None:
-        silent = replace(self.HEALTHY, refusals=(seen.Refusal(call, scope, "timeout", ""),))
+        silent = replace(self.HEALTHY, refusals=(live.Refusal(call, scope, "timeout", ""),))
 
         cluster = model.cluster(silent)
         assert status(silent) is Status.UNKNOWN
@@ -339,7 +345,7 @@ class TestZooKeeperMode:
     )
     def test_silent_zookeeper_is_noticed_on_any_cluster(self, changes: dict[str, Any]) -> None:
         brokers = tuple(replace(broker, **changes) for broker in self.HEALTHY.brokers or ())
-        timeout = seen.Refusal("DescribeConfigs", "topic orders", "timeout", "")
+        timeout = live.Refusal("DescribeConfigs", "topic orders", "timeout", "")
         silent = replace(self.HEALTHY, brokers=brokers, refusals=(timeout,))
 
         assert status(silent) is Status.UNKNOWN
@@ -349,13 +355,13 @@ class TestZooKeeperMode:
         ("scope", "kind"), [("3 topics", "permission"), ("broker 2", "timeout")]
     )
     def test_other_failures_cast_no_doubt_on_zookeeper(self, scope: str, kind: str) -> None:
-        refusal = seen.Refusal("DescribeConfigs", scope, kind, "")
+        refusal = live.Refusal("DescribeConfigs", scope, kind, "")
 
         assert status(replace(self.HEALTHY, refusals=(refusal,))) is Status.MET
 
     @pytest.mark.parametrize("third", [(), (THIRD,)], ids=["down", "not read"])
     def test_broker_without_settings_uses_zookeeper_like_the_others(
-        self, third: tuple[seen.Broker, ...]
+        self, third: tuple[live.Broker, ...]
     ) -> None:
         assert self.HEALTHY.brokers is not None
         snapshot = replace(self.HEALTHY, brokers=(*self.HEALTHY.brokers[:2], *third))

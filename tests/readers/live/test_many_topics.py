@@ -1,4 +1,4 @@
-"""The work of an audit grows with the size of a running cluster, not with its square."""
+"""The work of a live audit grows linearly, not quadratically, with the cluster's size."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from invocation import run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 
 def broker(number: int) -> dict[str, Any]:
@@ -32,8 +33,8 @@ def topic(name: str, number: int, brokers: int) -> dict[str, Any]:
     }
 
 
-def calls(directory: Path, topics: int, brokers: int = 6) -> int:
-    """Count the function calls of an audit, in which each topic has ACLs for its own user."""
+def count_calls(topics: int, brokers: int = 6) -> int:
+    """Count the Python function calls in an audit of a cluster with one ACL user per topic."""
     acl = {"pattern_type": "PREFIXED", "host": "*", "operation": "READ", "permission": "ALLOW"}
     names = [f"t{number:05}" for number in range(topics)]
     taken = {
@@ -48,10 +49,10 @@ def calls(directory: Path, topics: int, brokers: int = 6) -> int:
             for kind in ("TOPIC", "GROUP")
         ],
     }
-    path = directory / f"{topics}.json"
-    path.write_text(json.dumps(taken), encoding="utf-8")
-    report = directory / "report.json"
-    count, formats = 0, ("--format", "text", "--format", f"json={report}")
+    Path("snapshot.json").write_text(json.dumps(taken), encoding="utf-8")
+    report = Path("report.json")
+    formats = ("--format", "text", "--format", f"json={report}")
+    count = 0
 
     def profile(_: Any, event: str, __: Any) -> None:
         nonlocal count
@@ -59,7 +60,7 @@ def calls(directory: Path, topics: int, brokers: int = 6) -> int:
 
     sys.setprofile(profile)
     try:
-        run(["live", "--no-config", "--from-snapshot", str(path), *formats])
+        run_cli("live", "--no-config", "--from-snapshot=snapshot.json", *formats)
     finally:
         sys.setprofile(None)
     assert json.loads(report.read_text(encoding="utf-8"))["clusters"][0]["survival"]["losses"]
@@ -67,18 +68,18 @@ def calls(directory: Path, topics: int, brokers: int = 6) -> int:
 
 
 @pytest.mark.slow
-def test_work_grows_with_the_number_of_topics(tmp_path: Path) -> None:
-    calls(tmp_path, 1)  # imports what is needed
+def test_work_grows_with_the_number_of_topics() -> None:
+    count_calls(1)  # Warm up, so that imports are not counted.
 
-    few, some, many = (calls(tmp_path, number) for number in (10, 60, 210))
+    few, some, many = (count_calls(number) for number in (10, 60, 210))
 
     assert (many - some) / 150 < 1.2 * (some - few) / 50
 
 
 @pytest.mark.slow
-def test_work_per_topic_does_not_grow_with_the_number_of_brokers(tmp_path: Path) -> None:
-    calls(tmp_path, 2, 60)  # imports what is needed
+def test_work_per_topic_does_not_grow_with_the_number_of_brokers() -> None:
+    count_calls(2, 60)  # Warm up, so that imports are not counted.
 
-    few, many = (calls(tmp_path, 120, size) - calls(tmp_path, 60, size) for size in (6, 60))
+    few, many = (count_calls(120, size) - count_calls(60, size) for size in (6, 60))
 
     assert many < 1.2 * few  # the report lists up to ten affected topics for each broker

@@ -1,4 +1,4 @@
-"""What a cluster did not tell is told with the permission or the version that would help."""
+"""Notices about data that a cluster withheld name the permission or Kafka version needed."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def test_missing_rights_end_in_commands_that_grant_them() -> None:
     assert second.endswith("User:audit --operation DescribeConfigs --topic '*'")
 
 
-def granted(snapshot: Snapshot) -> list[str]:
+def suggested_grants(snapshot: Snapshot) -> list[str]:
     (notice,) = notices.snapshot_notices(with_incomplete_lists(snapshot))
     return [line.partition("--operation ")[2] for line in notice.message.splitlines()[1:]]
 
@@ -104,14 +104,17 @@ def granted(snapshot: Snapshot) -> list[str]:
 )
 def test_command_grants_only_the_denied_right(call: str, scope: str, right: str) -> None:
     denied = refusal(call, scope, ApiError(31, None))
-    assert granted(Snapshot(principal="audit", refusals=(denied,))) == [right]
+    assert suggested_grants(Snapshot(principal="audit", refusals=(denied,))) == [right]
 
 
 def test_user_who_sees_one_topic_is_granted_all_topics() -> None:
     taken = Snapshot(
         principal="audit", authorizer=True, topics=(Topic("t"),), refusals=FORBIDDEN[:1]
     )
-    assert granted(taken) == ["Describe --cluster --topic '*'", "DescribeConfigs --topic '*'"]
+    assert suggested_grants(taken) == [
+        "Describe --cluster --topic '*'",
+        "DescribeConfigs --topic '*'",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -127,7 +130,8 @@ def test_rights_in_the_acls_are_not_requested(operation: str, rights: list[str])
         operation=operation,
         permission="ALLOW",
     )
-    assert granted(Snapshot(principal="audit", authorizer=True, topics=(), acls=(acl,))) == rights
+    taken = Snapshot(principal="audit", authorizer=True, topics=(), acls=(acl,))
+    assert suggested_grants(taken) == rights
 
 
 def test_missing_rights_of_someone_without_a_name_are_listed() -> None:

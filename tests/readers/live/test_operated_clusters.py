@@ -28,13 +28,13 @@ OLD_DISK = "d3b4796a-61e6-477d-950c-0ea31e419b4c"
 NEW_DISK = "3cfc302e-aa24-8b37-4521-f2c19a8da0b0"
 
 
-def audited(snapshot: Snapshot) -> Report:
+def audit_snapshot(snapshot: Snapshot) -> Report:
     cluster = model.cluster(snapshot)
     return audit.audit_clusters([cluster], snapshot_notices(snapshot), audit.Options())
 
 
 def finding_of(rule: str, snapshot: Snapshot) -> Finding:
-    [finding] = [finding for finding in audited(snapshot).active if finding.rule.id == rule]
+    [finding] = [finding for finding in audit_snapshot(snapshot).active if finding.rule.id == rule]
     return finding
 
 
@@ -54,7 +54,7 @@ def with_new_disk() -> Snapshot:
 
 
 def test_controller_with_a_new_disk_is_one_finding_with_its_old_directory_id() -> None:
-    report = audited(with_new_disk())
+    report = audit_snapshot(with_new_disk())
 
     [finding] = [finding for finding in report.active if finding.rule.group == "health"]
     assert "--controller-id 103 --controller-directory-id=07R5amHmR32VDA6jHkGbTA" in finding.fix
@@ -89,7 +89,7 @@ def test_topic_that_only_a_log_directory_shows_makes_the_audit_incomplete() -> N
     directory = LogDir("/data", sizes={"payments-0": 10})
     broker = Broker(1, "kafka-1", 9092, log_dirs=(directory,))
 
-    report = audited(Snapshot(complete=True, brokers=(broker,), topics=(), authorizer=True))
+    report = audit_snapshot(Snapshot(complete=True, brokers=(broker,), topics=(), authorizer=True))
 
     [notice] = report.notices
     assert report.incomplete
@@ -110,7 +110,7 @@ def test_grants_for_a_hidden_topic_include_describe_on_all_topics(
         brokers=(broker,), topics=(), authorizer=True, principal="app", refusals=refusals
     )
 
-    messages = "\n".join(notice.message for notice in audited(snapshot).notices)
+    messages = "\n".join(notice.message for notice in audit_snapshot(snapshot).notices)
 
     assert messages.count("User:app --operation Describe --topic '*'") == 1
     assert "remove any Deny ACL" in messages
@@ -128,6 +128,6 @@ def test_dynamic_client_authentication_proves_nothing(in_file: str, status: str)
         key: Config(dynamic.value, dynamic.source, synonyms=synonyms),
     }
 
-    report = audited(Snapshot(brokers=(Broker(1, "kafka-1", 9093, configs=configs),)))
+    report = audit_snapshot(Snapshot(brokers=(Broker(1, "kafka-1", 9093, configs=configs),)))
 
     assert report.checklist_of(report.clusters[0])["authentication"].status == status

@@ -1,4 +1,4 @@
-"""Whatever a cluster did not tell, the rest is judged: every fact may be missing by itself."""
+"""A snapshot that lacks any one field is still audited."""
 
 from __future__ import annotations
 
@@ -129,7 +129,7 @@ SNAPSHOT = Snapshot(
 
 
 def variants(whole: Any, path: str = "") -> Iterator[tuple[str, Any]]:
-    """`whole` with one field, here or below, as it is where nobody told it."""
+    """Yield (field path, copy) pairs, each with one field, at any depth, reset or emptied."""
     for field in fields(whole):
         value, where = getattr(whole, field.name), f"{path}.{field.name}".lstrip(".")
         default = field.default_factory() if callable(field.default_factory) else field.default

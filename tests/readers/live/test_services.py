@@ -1,21 +1,21 @@
-"""What a managed service owns is not its customer's problem."""
+"""Live audits of MSK and Confluent Cloud ignore settings and topics that the service manages."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
+from invocation import Cli
 from kraft_snapshots import configs, kraft
 from msgspec.structs import replace
 from msk_snapshots import msk, topic
 from ready_clusters import EXAMPLES
 
 from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, notices
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import snapshot as live
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -23,7 +23,7 @@ PLAINTEXT_REPLICATION = {"inter.broker.listener.name": "REPLICATION"}
 LISTENER_KEYS = ("listeners", "advertised.listeners")
 
 
-def audit_snapshot(snapshot: seen.Snapshot, *against: str) -> Report:
+def audit_snapshot(snapshot: live.Snapshot, *against: str) -> Report:
     unread = notices.snapshot_notices(snapshot)
     report = audit.audit_running(model.cluster(snapshot), unread, against, audit.Options())
     assert not report.crashes
@@ -46,25 +46,25 @@ def statuses(report: Report, *names: str) -> str:
         replace(
             msk("CLIENT_IAM"),
             quorum=None,
-            refusals=(seen.Refusal("DescribeQuorum", "cluster", "permission", ""),),
+            refusals=(live.Refusal("DescribeQuorum", "cluster", "permission", ""),),
         ),
     ],
     ids=["complete", "multi-VPC", "no listeners", "no protocols", "no defaults", "no quorum"],
 )
 def test_msk_example_passes_and_is_ready_with_its_files(
-    snapshot: seen.Snapshot, monkeypatch: pytest.MonkeyPatch
+    snapshot: live.Snapshot, monkeypatch: pytest.MonkeyPatch, cli: Cli
 ) -> None:
     monkeypatch.setattr(ConnectionOptions, "take", lambda *_: snapshot)
     bootstrap = f"--bootstrap={snapshot.bootstrap[0]}"
 
-    assert run(["live", bootstrap, "--fail-on=medium"]) == 0
-    assert run(["live", bootstrap, f"--against={EXAMPLES / 'msk'}", "--require-ready"]) == 0
-    assert run(["can-stop", bootstrap, "zone:euc1-az1"]) == 0
+    assert cli("live", bootstrap, "--fail-on=medium").status == 0
+    assert cli("live", bootstrap, f"--against={EXAMPLES / 'msk'}", "--require-ready").status == 0
+    assert cli("can-stop", bootstrap, "zone:euc1-az1").status == 0
 
 
-def probed(listener: str, *, is_open: bool) -> seen.Snapshot:
+def probed(listener: str, *, is_open: bool) -> live.Snapshot:
     certificate = None if is_open else "required"
-    probe = seen.Probe(
+    probe = live.Probe(
         1, "b-1", 9094, listener, accepts_unauthenticated=is_open, client_certificate=certificate
     )
     return replace(msk("CLIENT_SECURE"), probes=(probe,))
@@ -87,7 +87,7 @@ def probed(listener: str, *, is_open: bool) -> seen.Snapshot:
         (probed("REPLICATION_SECURE", is_open=True), "met not-met unknown"),
     ],
 )
-def test_listeners_decide_the_security_of_msk(snapshot: seen.Snapshot, expected: str) -> None:
+def test_listeners_decide_the_security_of_msk(snapshot: live.Snapshot, expected: str) -> None:
     assert statuses(audit_snapshot(snapshot), "tls", "authentication", "acls") == expected
 
 
@@ -100,7 +100,7 @@ def test_listeners_decide_the_security_of_msk(snapshot: seen.Snapshot, expected:
     ],
 )
 def test_files_do_not_override_the_little_that_brokers_show(
-    snapshot: seen.Snapshot, requirement: str
+    snapshot: live.Snapshot, requirement: str
 ) -> None:
     assert statuses(audit_snapshot(snapshot, str(EXAMPLES / "msk")), requirement) != "met"
 
@@ -127,11 +127,11 @@ def test_msk_is_recognized_behind_a_custom_domain() -> None:
     assert cluster.platform == "msk"
 
 
-def test_plan_leaves_the_canary_alone() -> None:
+def test_plan_leaves_the_canary_alone(cli: Cli) -> None:
     topics = (topic("__amazon_msk_canary", (1, 2)), topic("orders", (1, 2)))
-    Path("cluster.json").write_bytes(seen.to_json(replace(msk("CLIENT_IAM"), topics=topics)))
+    Path("cluster.json").write_bytes(live.to_json(replace(msk("CLIENT_IAM"), topics=topics)))
 
-    run(["plan", "--from-snapshot=cluster.json", "--out=out"])
+    cli("plan", "--from-snapshot=cluster.json", "--out=out")
 
     moves = Path("out/reassign-001.json").read_text()
     assert "orders" in moves
@@ -139,8 +139,8 @@ def test_plan_leaves_the_canary_alone() -> None:
 
 
 def test_denial_lists_the_iam_action() -> None:
-    permission = seen.Permission("DescribeConfigs", "topic")
-    denial = seen.Refusal(
+    permission = live.Permission("DescribeConfigs", "topic")
+    denial = live.Refusal(
         "DescribeConfigs", "topic orders", "permission", "", permission=permission
     )
 
@@ -152,10 +152,10 @@ def test_denial_lists_the_iam_action() -> None:
 def test_aiven_is_recognized_by_its_bootstrap_name_and_keeps_its_internal_listeners() -> None:
     listeners = "SSL://192.0.2.1:21401,PLAINTEXT://shop-1.aiven.local:21400"
     settings = configs({"listeners": listeners, "ssl.client.auth": "required"})
-    broker = seen.Broker(1, "192.0.2.1", 21401, configs=settings)
+    broker = live.Broker(1, "192.0.2.1", 21401, configs=settings)
 
     report = audit_snapshot(
-        seen.Snapshot(bootstrap=("shop.aivencloud.com:21401",), brokers=(broker,))
+        live.Snapshot(bootstrap=("shop.aivencloud.com:21401",), brokers=(broker,))
     )
 
     assert statuses(report, "tls", "authentication") == "met met"
@@ -184,14 +184,14 @@ resource "confluent_kafka_acl" "shop" {
 """
 
 
-def confluent_cloud(principal: str = "User:1234") -> seen.Snapshot:
+def confluent_cloud(principal: str = "User:1234") -> live.Snapshot:
     brokers = tuple(
-        seen.Broker(number, f"b{number}-pkc-1.confluent.cloud", 9092, str(number))
+        live.Broker(number, f"b{number}-pkc-1.confluent.cloud", 9092, str(number))
         for number in (1, 2, 3)
     )
-    acl = seen.Acl("TOPIC", "orders", "LITERAL", principal, "*", "WRITE", "ALLOW")
+    acl = live.Acl("TOPIC", "orders", "LITERAL", principal, "*", "WRITE", "ALLOW")
     topics = (topic("orders"), topic("dlq-lcc-1a2b"))
-    return seen.Snapshot(complete=True, brokers=brokers, topics=topics, acls=(acl,))
+    return live.Snapshot(complete=True, brokers=brokers, topics=topics, acls=(acl,))
 
 
 @pytest.mark.parametrize(("availability", "status"), [("MULTI", "met"), ("SINGLE", "not-met")])

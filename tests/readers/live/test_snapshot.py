@@ -1,4 +1,4 @@
-"""A snapshot holds all that was read of a cluster, as JSON, and never a secret."""
+"""Saving a cluster snapshot as JSON keeps all collected data and includes no secrets."""
 
 from __future__ import annotations
 

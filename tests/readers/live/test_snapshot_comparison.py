@@ -1,4 +1,4 @@
-"""The differences between two snapshots."""
+"""Reporting the changes between two snapshots of a running cluster."""
 
 from __future__ import annotations
 
