@@ -2063,11 +2063,11 @@ explain.new:
   ko: 아직 실행 전인 클러스터를 위한 수정안
 explain.suppression:
   en: |-
-    In a file, write this comment above the reported line:
+    In a file, write this comment above the reported line, with your reason:
       # kafkalint: ignore[{selector}] REASON
     For a running cluster, use `suppress` in .kafkalint.yaml.
   ko: |-
-    파일에서는 보고된 줄 위에 다음 주석을 작성합니다.
+    파일에서는 보고된 줄 위에 이유와 함께 다음 주석을 작성합니다.
       # kafkalint: ignore[{selector}] REASON
     실행 중인 클러스터에서는 .kafkalint.yaml의 `suppress`를 사용합니다.
 explain.example:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from invocation import Cli
 
@@ -278,6 +280,14 @@ class TestVariables:
         assert "not a Kafka setting: read by the image itself" in self.text("KAFKA_HEAP_OPTS")
 
 
+BROKER = """\
+broker.id=1
+zookeeper.connect=zk1:2181
+listeners=PLAINTEXT://kafka-1:9092
+log.dirs=/tmp/kafka-logs
+"""
+
+
 class TestCommand:
     def test_a_setting(self, cli: Cli) -> None:
         result = cli("explain", "acks", "--kafka-version", "2.8.1")
@@ -288,6 +298,27 @@ class TestCommand:
         result = cli("explain", "min-isr-too-low", "--kafka-version", "4.1")
         assert result.status == 0
         assert result.stdout.startswith("min-isr-too-low  durability")
+
+    @pytest.mark.parametrize("paths", [(), (".",)], ids=["alone", "with a path"])
+    def test_synonym_shows_its_requirement(self, cli: Cli, paths: tuple[str, ...]) -> None:
+        result = cli("explain", "sasl", *paths, files={"server.properties": BROKER})
+        assert result.status == 0
+        assert result.stdout == cli("explain", "authentication", *paths).stdout
+
+    @pytest.mark.parametrize("name", ["log-dirs-in-tmp", "no-client-authentication"])
+    def test_comment_on_a_rule_page_suppresses_its_finding(self, cli: Cli, name: str) -> None:
+        (comment,) = re.findall(r"# kafkalint: .*", cli("explain", name).stdout)
+        check = ("check", "--select", name, "--format=json")
+        (finding,) = cli(*check, files={"server.properties": BROKER}).json["findings"]
+        lines = BROKER.splitlines()
+        lines.insert(finding["locations"][0]["line"] - 1, comment.replace("REASON", "a cache"))
+
+        result = cli(*check, files={"server.properties": "\n".join(lines)})
+
+        assert [finding["suppressed"] for finding in result.json["findings"]] == ["a cache"]
+
+    def test_rule_about_changes_offers_no_comment(self, cli: Cli) -> None:
+        assert "# kafkalint:" not in cli("explain", "cluster-removed").stdout
 
     @pytest.mark.parametrize(
         ("name", "meant"),
