@@ -74,6 +74,17 @@ examples:
           ports:
             # finding: admin-server
             - "8080:8080"
+  - bad: compose
+    name: only "false" disables the AdminServer
+    text: |
+      services:
+        zookeeper:
+          image: zookeeper:3.9
+          environment:
+            ZOO_ADMINSERVER_ENABLED: "no"
+          ports:
+            # finding: admin-server
+            - "8080:8080"
   - good: zoo.cfg
     name: health checks need ruok
     text: |

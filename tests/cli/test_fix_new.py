@@ -122,6 +122,21 @@ def test_version_and_size_stay_and_the_steps_have_a_write_and_end_with_the_findi
 
 
 @pytest.mark.slow
+def test_steps_wrap_at_the_terminal_width_but_commands_do_not(
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    unwrapped = cli("fix", "--new", files={"compose.yml": COMPOSE}).stderr.splitlines()
+    monkeypatch.setenv("COLUMNS", "60")
+
+    lines = cli("fix", "--new").stderr.splitlines()
+
+    long_lines = [line for line in lines if len(line) > 60]
+    assert any("docker compose exec" in line for line in long_lines)
+    assert set(long_lines) <= set(unwrapped)
+    assert not [line for line in long_lines if re.match(r" +(\d+\. |[a-z]+\[)", line)]
+
+
+@pytest.mark.slow
 def test_script_that_adds_a_password_to_the_env_file_costs_no_requirement(cli: Cli) -> None:
     files = {name: example("webshop")[name] for name in (".env", "compose.yml")}
 

@@ -13,6 +13,7 @@ from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import settings
 from kafkalint.model.facts.availability.failure_outcomes import unseen_topics
 from kafkalint.model.facts.availability.racks import host_count, rack, zone_count
+from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, kafka_version
 from kafkalint.model.facts.quorum import quorum
@@ -67,6 +68,11 @@ def cluster_of(*members: Broker, **more: Any) -> Cluster:
 
 def first_node(*members: Broker, **more: Any) -> Node:
     return cluster_of(*members, **more).nodes[0]
+
+
+def test_generated_broker_id_is_known_although_the_settings_lack_it() -> None:
+    node = first_node(broker(1001, configs={"broker.id": Config("-1", "DEFAULT_CONFIG")}))
+    assert broker_id(node) == 1001
 
 
 class TestSettings:
