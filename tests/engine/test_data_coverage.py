@@ -1,25 +1,22 @@
-"""Data for an image or chart applies only to the versions that it was read from."""
+"""kafkalint's data on an image or chart applies only to the versions that the data covers."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-from directories import write
+from invocation import Audit, audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.knowledge import versions
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 
 @pytest.mark.parametrize(
     ("tag", "is_covered"), [("3.2.0", False), ("7.6.1", True), ("20.0.0", False)]
 )
-def test_only_a_covered_image_is_said_to_fail(tmp_path: Path, tag: str, is_covered: bool) -> None:
-    write(
-        tmp_path, {"compose.yml": f"services:\n  kafka:\n    image: confluentinc/cp-kafka:{tag}\n"}
-    )
+def test_only_a_covered_image_is_said_to_fail(audit: Audit, tag: str, is_covered: bool) -> None:
+    files = {"compose.yml": f"services:\n  kafka:\n    image: confluentinc/cp-kafka:{tag}\n"}
 
-    report = audit_paths([str(tmp_path)], Options(select=("image-refuses-to-start",)))
+    report = audit(files, select=("image-refuses-to-start",))
 
     assert bool(report.findings) == is_covered
     assert any("no data for" in str(check.reason) for check in report.undecided) != is_covered
@@ -30,21 +27,20 @@ def test_only_a_covered_image_is_said_to_fail(tmp_path: Path, tag: str, is_cover
     ("version", "is_covered"), [("7.0.0", False), ("22.1.0", True), ("90.0.0", False)]
 )
 def test_chart_data_needs_a_covered_version(
-    tmp_path: Path, rule: str, version: str, is_covered: bool
+    audit: Audit, rule: str, version: str, is_covered: bool
 ) -> None:
     values = "{controller: {heapOpts: -Xmx2g}, numPartitions: 3}"
     release = f"{{name: bus, chart: bitnami/kafka, version: {version}, values: [{values}]}}"
-    write(tmp_path, {"helmfile.yaml": f"releases:\n  - {release}\n"})
+    files = {"helmfile.yaml": f"releases:\n  - {release}\n"}
 
-    report = audit_paths([str(tmp_path)], Options(select=(rule,)))
+    report = audit(files, select=(rule,))
 
     assert report.clusters
     assert bool(report.findings) == is_covered
 
 
-def notices_of(directory: Path, files: dict[str, str]) -> list[str]:
-    write(directory, files)
-    report = audit_paths([str(directory)], Options(select=("kafka-version-unsupported",)))
+def notices_of(files: dict[str, str]) -> list[str]:
+    report = audit_files(files, select=("kafka-version-unsupported",))
     assert not report.incomplete
     return [notice.message for notice in report.notices]
 
@@ -57,19 +53,17 @@ def notices_of(directory: Path, files: dict[str, str]) -> list[str]:
         (f"apache/kafka:{versions.NEWEST}.7", []),
     ],
 )
-def test_version_beyond_the_data_gets_one_notice(
-    tmp_path: Path, image: str, programs: list[str]
-) -> None:
+def test_version_beyond_the_data_gets_one_notice(image: str, programs: list[str]) -> None:
     compose = f"services:\n  kafka:\n    image: {image}\n"
 
-    notices = notices_of(tmp_path, {"a/compose.yml": compose, "b/compose.yml": compose})
+    notices = notices_of({"a/compose.yml": compose, "b/compose.yml": compose})
 
     assert [notice.partition(",")[0] for notice in notices] == [
         f"kafkalint has no data for {program}" for program in programs
     ]
 
 
-def test_operator_beyond_the_data_gets_one_notice(tmp_path: Path) -> None:
+def test_operator_beyond_the_data_gets_one_notice() -> None:
     operator = "releases:\n  - {name: op, chart: strimzi/strimzi-kafka-operator, version: 7.0.0}\n"
     resources = (
         "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: orders}\n"
@@ -78,6 +72,6 @@ def test_operator_beyond_the_data_gets_one_notice(tmp_path: Path) -> None:
         "metadata: {name: events, labels: {strimzi.io/cluster: orders}}\nspec: {}\n"
     )
 
-    (notice,) = notices_of(tmp_path, {"helmfile.yaml": operator, "kafka.yaml": resources})
+    (notice,) = notices_of({"helmfile.yaml": operator, "kafka.yaml": resources})
 
     assert notice.startswith("kafkalint has no data for Strimzi 7.0,")

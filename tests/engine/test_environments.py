@@ -5,13 +5,16 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from directories import write
+from directories import Tree, write
+from invocation import Audit
 from portable_cluster import WRITERS, Spec
 
-from kafkalint.audit import Options, audit_paths, read_clusters
+from kafkalint.audit import Options, read_clusters
 from kafkalint.core.values import Origin
 from kafkalint.engine import environments
 from kafkalint.model import Cluster, Source, Unit
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
   {name}:
@@ -30,25 +33,19 @@ BROKER = """\
 """
 
 
-def alone(cluster: Cluster) -> environments.Environment:
+def environment_of(cluster: Cluster) -> environments.Environment:
+    """Return the environment that `--env auto` chooses if the cluster is the only one."""
     return environments.choose([cluster]).by_cluster[cluster]
 
 
-def chosen(directory: Path, path: str, *advertised: str) -> environments.Environment:
-    """The environment of a Compose project at `path` with a broker for each of `advertised`."""
-    file = directory / path
-    file.parent.mkdir(parents=True, exist_ok=True)
+def environment_of_compose(path: str, *advertised: str) -> environments.Environment:
+    """Return the environment of a Compose file with one broker per `advertised.listeners` value."""
     brokers = [
         BROKER.format(name=f"kafka{n or ''}", advertised=a) for n, a in enumerate(advertised)
     ]
-    file.write_text("services:\n" + "".join(brokers))
+    write(Path(), {path: "services:\n" + "".join(brokers)})
     (cluster,), _, _ = read_clusters(["."], Options())
-    return alone(cluster)
-
-
-@pytest.fixture(autouse=True)
-def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+    return environment_of(cluster)
 
 
 @pytest.mark.parametrize(
@@ -56,16 +53,18 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     "localhost kafka KAFKA1 host.docker.internal 172.17.0.1 192.168.99.100 169.254.7.7 [fe80::1] "
     "0.0.0.0 bus.localhost ${ADDRESS}".split(),
 )
-def test_local_address_is_no_evidence(tmp_path: Path, host: str) -> None:
+def test_local_address_is_no_evidence(host: str) -> None:
     advertised = f"INTERNAL://kafka:29092,EXTERNAL://{host}:9092"
-    environment = chosen(tmp_path, "compose.yml", advertised, advertised)
+    environment = environment_of_compose("compose.yml", advertised, advertised)
     assert environment == environments.PRODUCTION_COMPOSE
 
 
 @pytest.mark.parametrize("path", ["compose.yml", "demo/compose.yml"])
 @pytest.mark.parametrize("host", ["kafka.example.com", "10.4.0.7"])
-def test_address_of_a_machine_is_production(tmp_path: Path, path: str, host: str) -> None:
-    environment = chosen(tmp_path, path, f"INTERNAL://${{ADDRESS}}:29092,EXTERNAL://{host}:9092")
+def test_address_of_a_machine_is_production(path: str, host: str) -> None:
+    environment = environment_of_compose(
+        path, f"INTERNAL://${{ADDRESS}}:29092,EXTERNAL://{host}:9092"
+    )
     assert (environment.name, str(environment.reason)) == ("production", f"it advertises {host}")
 
 
@@ -74,7 +73,7 @@ def test_containers_on_servers_are_production(platform: str) -> None:
     cluster = Cluster(
         "orders", Origin("demo/kafka.yml"), platform=platform, source=Source(reader="compose")
     )
-    assert alone(cluster).name == "production"
+    assert environment_of(cluster).name == "production"
 
 
 @pytest.mark.parametrize(
@@ -91,9 +90,9 @@ def test_containers_on_servers_are_production(platform: str) -> None:
         ("products/demo/compose.yml", "development"),
     ],
 )
-def test_words_of_the_path_are_evidence(tmp_path: Path, path: str, name: str) -> None:
+def test_words_of_the_path_are_evidence(path: str, name: str) -> None:
     address = "INTERNAL://kafka:29092,EXTERNAL://localhost:9092"
-    assert chosen(tmp_path, path, address).name == name
+    assert environment_of_compose(path, address).name == name
 
 
 LOCAL = "services:\n" + BROKER.format(
@@ -117,26 +116,26 @@ TOPIC = 'resource "kafka_topic" "orders" {\n  name = "orders"\n  replication_fac
     ids=["alone", "MSK", "machines", "Compose", "staging", "lone property file", "only topics"],
 )
 def test_compose_is_development_only_beside_production(
-    others: dict[str, str], expected: str
+    audit: Audit, others: dict[str, str], expected: str
 ) -> None:
-    write(Path(), {"shop/compose.yml": LOCAL, **others})
-    report = audit_paths(["."], Options("auto"))
+    report = audit({"shop/compose.yml": LOCAL, **others}, environment="auto")
     (cluster,) = (cluster for cluster in report.clusters if "shop/compose.yml" in cluster.files)
     assert len(report.clusters) == (2 if others else 1)
     assert report.environment_of(cluster).name == expected
 
 
 @pytest.mark.parametrize(("environment", "is_reported"), [("auto", False), ("production", True)])
-def test_localhost_is_not_broken_by_assumption(environment: str, is_reported: bool) -> None:
-    write(Path(), {"compose.yml": LOCAL})
-    findings = audit_paths(["."], Options(environment)).findings
+def test_localhost_is_not_broken_by_assumption(
+    audit: Audit, environment: str, is_reported: bool
+) -> None:
+    findings = audit({"compose.yml": LOCAL}, environment=environment).findings
     assert any(finding.code == "local-only" for finding in findings) == is_reported
 
 
 def test_attached_file_is_no_evidence() -> None:
     files = ("qa/kafka.yaml", "shared/alerts-prod.yaml")
     cluster = Cluster("orders", Origin(files[0]), files=files, unit=Unit("qa", "qa", files))
-    assert alone(cluster).name == "test"
+    assert environment_of(cluster).name == "test"
 
 
 def test_env_file_of_a_broker_is_evidence() -> None:
@@ -144,7 +143,7 @@ def test_env_file_of_a_broker_is_evidence() -> None:
     broker = BROKER.format(name="kafka", advertised="INTERNAL://kafka:29092")
     Path("compose.yml").write_text(f"services:\n{broker}    env_file: prod.env\n")
     (cluster,), _, _ = read_clusters(["."], Options())
-    assert alone(cluster).name == "production"
+    assert environment_of(cluster).name == "production"
 
 
 @pytest.mark.parametrize(
@@ -159,7 +158,7 @@ def test_env_file_of_a_broker_is_evidence() -> None:
 )
 def test_strictest_evidence_of_a_unit_wins(path: str, declared: str, expected: str) -> None:
     cluster = Cluster("orders", Origin("base/main.tf"), unit=Unit(path, path, environment=declared))
-    assert alone(cluster).name == expected
+    assert environment_of(cluster).name == expected
 
 
 @pytest.mark.parametrize(
@@ -178,20 +177,20 @@ def test_strictest_evidence_of_a_unit_wins(path: str, declared: str, expected: s
         ("DevOps/kafkaDev/compose.yml", "development"),
     ],
 )
-def test_development_names_and_their_lookalikes(tmp_path: Path, path: str, expected: str) -> None:
-    assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
+def test_development_names_and_their_lookalikes(path: str, expected: str) -> None:
+    assert environment_of_compose(path, "INTERNAL://kafka:29092").name == expected
 
 
-def test_values_for_ci_do_not_replace_the_defaults(tmp_path: Path) -> None:
+def test_values_for_ci_do_not_replace_the_defaults(tree: Tree) -> None:
     dependency = "{name: kafka, version: 32.1.0, repository: 'https://charts.bitnami.com/bitnami'}"
     chart = {
         "Chart.yaml": f"name: shop\nversion: 1.0.0\ndependencies: [{dependency}]\n",
         "values.yaml": "kafka: {controller: {replicaCount: 3}}\n",
         "values-ci.yaml": "kafka: {controller: {replicaCount: 1}}\n",
     }
-    write(tmp_path, chart)
+    tree(chart)
     clusters, _, _ = read_clusters(["."], Options())
-    by_path = {cluster.path: alone(cluster).name for cluster in clusters}
+    by_path = {cluster.path: environment_of(cluster).name for cluster in clusters}
     assert by_path == {"values.yaml": "production", "values-ci.yaml": "development"}
 
 
@@ -207,12 +206,14 @@ def test_values_for_ci_do_not_replace_the_defaults(tmp_path: Path) -> None:
         ("compose.docs.yml", "production"),
     ],
 )
-def test_only_a_whole_directory_is_documentation(tmp_path: Path, path: str, expected: str) -> None:
-    assert chosen(tmp_path, path, "INTERNAL://kafka:29092").name == expected
+def test_only_a_whole_directory_is_documentation(path: str, expected: str) -> None:
+    assert environment_of_compose(path, "INTERNAL://kafka:29092").name == expected
 
 
-def test_devenv_is_for_development(tmp_path: Path) -> None:
-    assert chosen(tmp_path, "devenv/compose.yml", "INTERNAL://kafka:29092").name == "development"
+def test_devenv_is_for_development() -> None:
+    assert (
+        environment_of_compose("devenv/compose.yml", "INTERNAL://kafka:29092").name == "development"
+    )
 
 
 MSK = """\
@@ -262,7 +263,7 @@ CHART = {
 def environment_of_files(files: dict[str, str]) -> str:
     write(Path(), files)
     (cluster,), _, _ = read_clusters(["."], Options())
-    return alone(cluster).name
+    return environment_of(cluster).name
 
 
 @pytest.mark.parametrize(
@@ -328,11 +329,11 @@ def test_other_names_leave_a_cluster_in_production(files: dict[str, str]) -> Non
     assert environment_of_files(files) == "production"
 
 
-def test_values_file_can_supply_the_name() -> None:
+def test_values_file_can_supply_the_name(tree: Tree) -> None:
     template = STRIMZI.replace("NAME", "{{ .Values.name }}")
-    write(Path(), {**CHART, "templates/kafka.yaml": template, "values-eu.yaml": "name: qa\n"})
+    tree({**CHART, "templates/kafka.yaml": template, "values-eu.yaml": "name: qa\n"})
     clusters, _, _ = read_clusters(["."], Options())
-    assert {cluster.name: alone(cluster).name for cluster in clusters}["qa"] == "test"
+    assert {cluster.name: environment_of(cluster).name for cluster in clusters}["qa"] == "test"
 
 
 @pytest.mark.parametrize(
@@ -356,4 +357,4 @@ def test_name_of_an_inventory_or_a_swarm_file(reader: str, path: str, expected: 
         source=Source(reader=reader),
         unit=Unit(path, path, (path,)),
     )
-    assert alone(cluster).name == expected
+    assert environment_of(cluster).name == expected

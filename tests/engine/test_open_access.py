@@ -1,4 +1,4 @@
-"""Access for everybody violates the requirement that is meant to prevent it."""
+"""Access for all users violates the `acls` requirement, and unsigned tokens `authentication`."""
 
 from __future__ import annotations
 

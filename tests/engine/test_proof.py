@@ -1,15 +1,16 @@
-"""Statuses and findings rest only on values that are certain to be deployed."""
+"""Requirement statuses and findings depend only on values that are certain to be deployed."""
 
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
-from directories import write
+from checklists import checklists_of
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.model.facts.authorization import ACL
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = "zookeeper.connect=zk1:2181,zk2:2181,zk3:2181\nlisteners=PLAINTEXT://:9092\n"
 CHART = {
@@ -58,18 +59,17 @@ spec:
 """
 
 
-@pytest.fixture(autouse=True)
-def _in_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def statuses_of(files: dict[str, str]) -> dict[str, str]:
+    """Return the status of each requirement of the only cluster."""
+    (checklist,) = checklists_of(files)
+    return {name: row.status.value for name, row in checklist.items()}
 
 
-def audit(files: dict[str, str]) -> tuple[dict[str, str], set[str]]:
-    """Return the statuses of the only cluster, and the rules with findings."""
-    write(Path(), files)
-    report = audit_paths(["."], Options(environment="production"))
-    (cluster,) = report.clusters
-    statuses = {name: row.status.value for name, row in report.checklist_of(cluster).items()}
-    return statuses, {finding.rule.id for finding in report.findings}
+def rules_of(files: dict[str, str]) -> set[str]:
+    """Return the rule ids of the findings of the only cluster."""
+    report = audit_files(files)
+    assert len(report.clusters) == 1
+    return {finding.rule.id for finding in report.findings}
 
 
 def compose(script: str) -> dict[str, str]:
@@ -95,28 +95,28 @@ def compose(script: str) -> dict[str, str]:
     ],
 )
 def test_start_command(script: str, status: str) -> None:
-    statuses, rules = audit(compose(script))
+    files = compose(script)
 
-    assert statuses["acls"] == status
-    assert ("authorizer-missing" in rules) is (status == "not-met")
+    assert statuses_of(files)["acls"] == status
+    assert ("authorizer-missing" in rules_of(files)) is (status == "not-met")
 
 
 @pytest.mark.parametrize(
     ("step", "status"), [("true", "not-met"), ("fetch >> /work/server.properties", "unknown")]
 )
 def test_init_container_that_appends_settings(step: str, status: str) -> None:
-    assert audit({"kafka.yaml": POD.replace("STEP", step)})[0]["replication"] == status
+    assert statuses_of({"kafka.yaml": POD.replace("STEP", step)})["replication"] == status
 
 
 @pytest.mark.parametrize(("label", "is_reported"), [("web", True), ("{{ app }}", False)])
 def test_placeholder_in_a_selector(label: str, is_reported: bool) -> None:
-    assert ("pods-not-spread" in audit({"kafka.yaml": POD.replace("APP", label)})[1]) is is_reported
+    assert ("pods-not-spread" in rules_of({"kafka.yaml": POD.replace("APP", label)})) is is_reported
 
 
 def test_setting_that_a_script_replaces_is_unknown() -> None:
-    assert audit({"server.properties": f"{BROKER}log.dirs=/tmp/k"})[0]["storage"] == "not-met"
+    assert statuses_of({"server.properties": f"{BROKER}log.dirs=/tmp/k"})["storage"] == "not-met"
     script = 'sed -i "s|log.dirs=.*|log.dirs=$DATA|" server.properties'
-    assert audit({"start.sh": script})[0]["storage"] == "unknown"
+    assert statuses_of({"start.sh": script})["storage"] == "unknown"
 
 
 @pytest.mark.parametrize(
@@ -129,10 +129,10 @@ def test_setting_that_a_script_replaces_is_unknown() -> None:
     ],
 )
 def test_chart_defaults_under_a_release(release: str, status: str) -> None:
-    statuses, rules = audit({**CHART, "helmfile.yaml": f"releases:\n  - name: a\n    {release}\n"})
+    files = {**CHART, "helmfile.yaml": f"releases:\n  - name: a\n    {release}\n"}
 
-    assert statuses["tls"] == status
-    assert ("broker-count-below-three" in rules) is (status == "met")
+    assert statuses_of(files)["tls"] == status
+    assert ("broker-count-below-three" in rules_of(files)) is (status == "met")
 
 
 @pytest.mark.parametrize(("values", "status"), [("[]", "not-met"), ("[var.extra]", "unknown")])
@@ -146,7 +146,7 @@ resource "helm_release" "kafka" {{
   values     = {values}
 }}
 """
-    assert audit({"main.tf": module})[0]["replication"] == status
+    assert statuses_of({"main.tf": module})["replication"] == status
 
 
 @pytest.mark.parametrize(("hook", "status"), [("test", "met"), ("test,post-install", "not-met")])
@@ -161,7 +161,7 @@ metadata:
 spec: {{replicas: 1}}
 """
     files = {"bus/values.yaml": "tls: true\nsize: 3\n", "bus/templates/topic.yaml": topic}
-    assert audit(CHART | files)[0]["replication"] == status
+    assert statuses_of(CHART | files)["replication"] == status
 
 
 def test_harmful_default_on_one_broker_is_reported() -> None:
@@ -169,9 +169,9 @@ def test_harmful_default_on_one_broker_is_reported() -> None:
         f"kafka-{id_}/server.properties": f"{BROKER}default.replication.factor=3\nbroker.id={id_}\n"
         for id_ in (1, 2, 3)
     }
-    assert "unclean-leader-election-enabled" not in audit(files)[1]
+    assert "unclean-leader-election-enabled" not in rules_of(files)
     files["kafka-2/server.properties"] += "unclean.leader.election.enable=true"
-    assert "unclean-leader-election-enabled" in audit(files)[1]
+    assert "unclean-leader-election-enabled" in rules_of(files)
 
 
 @pytest.mark.parametrize(("voters", "status"), [("", "met"), (",2@b:9093,3@c:9093", "not-met")])
@@ -184,12 +184,12 @@ controller.listener.names=RAFT
 listeners=SSL://:9092,RAFT://:9093
 listener.security.protocol.map=SSL:SSL,RAFT:PLAINTEXT
 """
-    assert audit({"server.properties": settings})[0]["tls"] == status
+    assert statuses_of({"server.properties": settings})["tls"] == status
 
 
-def broken_rules(directory: Path, files: dict[str, str]) -> set[str]:
-    write(directory, files)
-    findings = audit_paths([str(directory)], Options()).findings
+def broken_rules(files: dict[str, str]) -> set[str]:
+    """Return the rule ids of the findings whose impact is `broken`."""
+    findings = audit_files(files).findings
     return {finding.rule.id for finding in findings if finding.impact == "broken"}
 
 
@@ -211,15 +211,13 @@ services:
     ("variables", "expected"),
     [("", set()), ("TAG=latest", {"latest-without-zookeeper"})],
 )
-def test_default_of_a_tag_variable_proves_no_failure(
-    tmp_path: Path, variables: str, expected: set[str]
-) -> None:
-    assert broken_rules(tmp_path, {"compose.yml": ZOOKEEPER_STACK, ".env": variables}) == expected
+def test_default_of_a_tag_variable_proves_no_failure(variables: str, expected: set[str]) -> None:
+    assert broken_rules({"compose.yml": ZOOKEEPER_STACK, ".env": variables}) == expected
 
 
 @pytest.mark.parametrize(("dependency", "is_broken"), [("broker", True), ("events", False)])
 def test_undefined_dependency_shows_that_another_file_adds_hosts(
-    tmp_path: Path, dependency: str, is_broken: bool
+    dependency: str, is_broken: bool
 ) -> None:
     exporter = f"""\
   exporter:
@@ -227,11 +225,11 @@ def test_undefined_dependency_shows_that_another_file_adds_hosts(
     command: --kafka.server=events:9092
     depends_on: [{dependency}]
 """
-    rules = broken_rules(tmp_path, {"compose.yml": ZOOKEEPER_STACK + exporter})
+    rules = broken_rules({"compose.yml": ZOOKEEPER_STACK + exporter})
     assert ("client-cannot-connect" in rules) is is_broken
 
 
-def test_lone_broker_on_a_host_may_serve_only_local_clients(tmp_path: Path) -> None:
+def test_lone_broker_on_a_host_may_serve_only_local_clients() -> None:
     settings = "zookeeper.connect=localhost:2181\nadvertised.listeners=PLAINTEXT://localhost:9092"
-    rules = broken_rules(tmp_path, {"server.properties": settings})
+    rules = broken_rules({"server.properties": settings})
     assert "advertised-listener-unusable" not in rules

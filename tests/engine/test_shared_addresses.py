@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from pathlib import Path
 
 import pytest
 from checklists import checklists_of, statuses_of
-from directories import write
-
-from kafkalint.audit import Options, audit_paths
+from invocation import Audit
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -72,10 +69,8 @@ def test_two_racks_on_one_machine_ask_for_its_zone() -> None:
     assert checklist["zones"].hint == "rack-per-machine"
 
 
-def test_advice_for_one_machine_is_more_machines_instead_of_racks() -> None:
-    write(Path(), brokers(["10.0.0.5"] * 3, racks="   "))
-
-    findings = audit_paths(["."], Options(environment="production")).findings
+def test_advice_for_one_machine_is_more_machines_instead_of_racks(audit: Audit) -> None:
+    findings = audit(brokers(["10.0.0.5"] * 3, racks="   ")).findings
 
     rules = {finding.rule.id for finding in findings if "zones" in finding.requirements}
     assert rules == {"single-host-deployment"}

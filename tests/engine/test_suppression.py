@@ -1,19 +1,18 @@
-"""Comments that accept findings, and what keeps them from counting."""
+"""Suppression of findings by comments and `.kafkalint.yaml`, and the cases that are ignored."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
-Tree = Callable[[Mapping[str, str]], Path]
 RULE = "min-isr-blocks-writes"
+PROPERTIES = Path("server.properties")
 ACCEPTED = f"# kafkalint: ignore[{RULE}] load test, may stop\nmin.insync.replicas=3\n"
 BROKER = """\
 process.roles=broker,controller
@@ -25,24 +24,17 @@ default.replication.factor=3
 """
 
 
-@pytest.fixture
-def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.chdir(tmp_path)
-    return tmp_path / "server.properties"
-
-
-def report(capsys: pytest.CaptureFixture[str], *options: str) -> Any:
-    run(["check", "--select", RULE, "--format", "json", *options])
-    return json.loads(capsys.readouterr().out)
+def check_min_isr(*options: str) -> Any:
+    return run_cli("check", "--select", RULE, "--format", "json", *options).json
 
 
 def reasons(report: Any) -> list[str | None]:
-    """Why each finding is accepted, None for those that count."""
+    """Return the suppression reason of each finding, or None if it is not suppressed."""
     return [finding["suppressed"] for finding in report["findings"]]
 
 
 def messages(report: Any) -> list[tuple[int | None, str]]:
-    """Lines and messages of the notices about suppressions, or a base that is not here."""
+    """Return the line and message of each notice about a suppression or the base revision."""
     notices = [notice for notice in report["notices"] if notice["kind"] in ("suppression", "base")]
     return [(notice["line"], notice["message"]) for notice in notices]
 
@@ -50,70 +42,58 @@ def messages(report: Any) -> list[tuple[int | None, str]]:
 class TestReason:
     @pytest.mark.parametrize("reason", ["", " -", " …"])
     @pytest.mark.parametrize("names", ["*", RULE])
-    def test_comment_without_a_reason_suppresses_nothing(
-        self, file: Path, capsys: pytest.CaptureFixture[str], names: str, reason: str
-    ) -> None:
+    def test_comment_without_a_reason_suppresses_nothing(self, names: str, reason: str) -> None:
         comment = f"# kafkalint: ignore-file[{names}]{reason}\n"
-        file.write_text(comment + BROKER + "min.insync.replicas=3\n")
+        PROPERTIES.write_text(comment + BROKER + "min.insync.replicas=3\n")
 
-        result = report(capsys)
+        result = check_min_isr()
 
         assert reasons(result) == [None]
         ((line, message),) = messages(result)
         assert line == 1
         assert "has no reason" in message
 
-    def test_wildcard_comment_with_a_reason_suppresses_the_whole_file(
-        self, file: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def test_wildcard_comment_with_a_reason_suppresses_the_whole_file(self) -> None:
         comment = "# kafkalint: ignore-file[*] replaced in March\n"
-        file.write_text(comment + BROKER + "min.insync.replicas=3\n")
+        PROPERTIES.write_text(comment + BROKER + "min.insync.replicas=3\n")
 
-        assert reasons(report(capsys)) == ["replaced in March"]
-
-
-def test_text_report_counts_suppressed_findings(
-    file: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    file.write_text(BROKER + ACCEPTED)
-    assert run(["check", "--select", RULE]) == 0
-    assert "1 finding suppressed" in capsys.readouterr().out
+        assert reasons(check_min_isr()) == ["replaced in March"]
 
 
-def test_no_suppressions_reports_accepted_findings(
-    file: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    file.write_text(BROKER + ACCEPTED)
-    assert reasons(report(capsys)) == ["load test, may stop"]
-    assert reasons(report(capsys, "--no-suppressions")) == [None]
+def test_text_report_counts_suppressed_findings(cli: Cli) -> None:
+    PROPERTIES.write_text(BROKER + ACCEPTED)
+    result = cli("check", "--select", RULE)
+    assert result.status == 0
+    assert "1 finding suppressed" in result.stdout
+
+
+def test_no_suppressions_reports_accepted_findings() -> None:
+    PROPERTIES.write_text(BROKER + ACCEPTED)
+    assert reasons(check_min_isr()) == ["load test, may stop"]
+    assert reasons(check_min_isr("--no-suppressions")) == [None]
 
 
 class TestRevision:
-    """The comments of the working tree count, and those that the revision lacks are reported."""
+    """With `--suppressions-from`, comments that the revision lacks apply but get a notice."""
 
     @pytest.fixture
-    def base(self, file: Path) -> Path:
-        """A file whose accepted finding is committed."""
-        file.write_text(BROKER + ACCEPTED)
-        commit(file.parent)
-        return file
+    def committed_suppression(self, tree: Tree) -> None:
+        commit(tree({PROPERTIES.name: BROKER + ACCEPTED}))
 
-    def test_unchanged_comment_counts_on_a_line_that_moved(
-        self, base: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        base.write_text("# The first broker\n\n" + BROKER + "num.io.threads=8\n" + ACCEPTED)
-        result = report(capsys, "--suppressions-from", "HEAD")
+    @pytest.mark.usefixtures("committed_suppression")
+    def test_unchanged_comment_counts_on_a_line_that_moved(self) -> None:
+        PROPERTIES.write_text("# The first broker\n\n" + BROKER + "num.io.threads=8\n" + ACCEPTED)
+        result = check_min_isr("--suppressions-from", "HEAD")
         assert reasons(result) == ["load test, may stop"]
         assert messages(result) == []
 
-    def test_new_comment_counts_and_gives_a_notice(
-        self, base: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        base.write_text(
+    @pytest.mark.usefixtures("committed_suppression")
+    def test_new_comment_counts_and_gives_a_notice(self) -> None:
+        PROPERTIES.write_text(
             f"# kafkalint: ignore-file[*] trust me\n{BROKER}{ACCEPTED}log.dirs=/tmp/k\n"
         )
-        result = report(capsys, "--select", "log-dirs-in-tmp", "--suppressions-from", "HEAD")
-        assert {each["rule"]: each["suppressed"] for each in result["findings"]} == {
+        result = check_min_isr("--select", "log-dirs-in-tmp", "--suppressions-from", "HEAD")
+        assert {finding["rule"]: finding["suppressed"] for finding in result["findings"]} == {
             RULE: "load test, may stop",
             "log-dirs-in-tmp": "trust me",
         }
@@ -128,36 +108,31 @@ services:
 """
     ALIAS = "  {}: {{image: apache/kafka:4.1.0, environment: *kafka}}\n"
 
-    def test_old_comment_that_covers_another_broker_is_listed(
-        self, tree: Tree, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def test_old_comment_that_covers_another_broker_is_listed(self, cli: Cli, tree: Tree) -> None:
         directory = tree({"compose.yml": self.SHARED + self.ALIAS.format("test")})
         commit(directory)
         with (directory / "compose.yml").open("a") as file:
             file.write(self.ALIAS.format("orders"))
 
-        run(["check", "--env=production", "--suppressions-from=HEAD", "--format=markdown"])
+        result = cli("check", "--env=production", "--suppressions-from=HEAD", "--format=markdown")
 
-        assert capsys.readouterr().out.count("(accepted: may stop)") == 1
+        assert result.stdout.count("(accepted: may stop)") == 1
 
-    def test_line_breaks_of_another_kind_move_no_comment(
-        self, file: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def test_line_breaks_of_another_kind_move_no_comment(self) -> None:
         accepted = "num.io.threads=8 # kafkalint: ignore[*] measured\n"
-        file.write_text(f"{BROKER}min.insync.replicas=3\n{accepted}")
-        commit(file.parent)
+        PROPERTIES.write_text(f"{BROKER}min.insync.replicas=3\n{accepted}")
+        commit()
 
-        file.write_bytes(b"#\r#\n" + file.read_bytes())
+        PROPERTIES.write_bytes(b"#\r#\n" + PROPERTIES.read_bytes())
 
-        assert reasons(report(capsys, "--suppressions-from", "HEAD")) == [None]
+        assert reasons(check_min_isr("--suppressions-from", "HEAD")) == [None]
 
     @pytest.mark.parametrize("since", ["--since=", "--since=HEAD"])
-    def test_missing_commit_is_named_with_the_command_that_fetches_it(
-        self, base: Path, capsys: pytest.CaptureFixture[str], since: str
-    ) -> None:
+    @pytest.mark.usefixtures("committed_suppression")
+    def test_missing_commit_is_named_with_the_command_that_fetches_it(self, since: str) -> None:
         commit = "0123456789" * 4
         git("remote", "add", "origin", "../upstream")
-        result = report(capsys, since, "--suppressions-from", commit)
+        result = check_min_isr(since, "--suppressions-from", commit)
         assert any(f"git fetch origin {commit}" in text for _, text in messages(result))
 
 
@@ -175,24 +150,21 @@ services:
 """
 
 
-def logs_in_tmp(capsys: pytest.CaptureFixture[str], *options: str) -> Any:
-    run(["check", "--select", "log-dirs-in-tmp", "--format", "json", *options])
-    return json.loads(capsys.readouterr().out)
+def check_log_dirs(*options: str) -> Any:
+    return run_cli("check", "--select", "log-dirs-in-tmp", "--format", "json", *options).json
 
 
-def test_block_ends_where_the_next_one_begins(
-    file: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_block_ends_where_the_next_one_begins() -> None:
     comment = "# kafkalint: ignore-block[log-dirs-in-tmp] a cache"
-    (file.parent / "compose.yml").write_text(COMPOSE.format(block=comment))
-    found = logs_in_tmp(capsys)["findings"]
-    assert {each["subject"].split()[-1]: each["suppressed"] for each in found} == {
+    Path("compose.yml").write_text(COMPOSE.format(block=comment))
+    findings = check_log_dirs()["findings"]
+    assert {finding["subject"].split()[-1]: finding["suppressed"] for finding in findings} == {
         "kafka1": "a cache",
         "kafka2": None,
     }
 
 
-class TestEnd:
+class TestExpiry:
     @pytest.mark.parametrize(
         ("reason", "problem"),
         [
@@ -202,12 +174,10 @@ class TestEnd:
             ("until 2999-12-31", "it has no reason"),
         ],
     )
-    def test_suppression_counts_up_to_its_last_day(
-        self, file: Path, capsys: pytest.CaptureFixture[str], reason: str, problem: str | None
-    ) -> None:
+    def test_suppression_counts_up_to_its_last_day(self, reason: str, problem: str | None) -> None:
         comment = f"# kafkalint: ignore-file[{RULE}] {reason}\n"
-        file.write_text(comment + BROKER + "min.insync.replicas=3\n")
-        result = report(capsys)
+        PROPERTIES.write_text(comment + BROKER + "min.insync.replicas=3\n")
+        result = check_min_isr()
         assert reasons(result) == [None if problem else reason]
         assert [problem in message for _, message in messages(result) if problem] == [True] * bool(
             problem
@@ -215,24 +185,20 @@ class TestEnd:
 
 
 class TestUnused:
-    def test_comment_that_accepts_nothing_is_reported(
-        self, file: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        file.write_text(BROKER + ACCEPTED.replace("=3", "=2"))
-        ((line, message),) = messages(report(capsys))
+    def test_comment_that_accepts_nothing_is_reported(self) -> None:
+        PROPERTIES.write_text(BROKER + ACCEPTED.replace("=3", "=2"))
+        ((line, message),) = messages(check_min_isr())
         assert line == 7
         assert "without effect" in message
-        assert messages(report(capsys, file.name)) == []  # files elsewhere may bring the finding
+        assert messages(check_min_isr(PROPERTIES.name)) == []  # Other files may need it.
 
     @pytest.mark.slow
     @pytest.mark.parametrize("value", ["${MIN_ISR}", "3"])
-    def test_possibly_needed_suppression_is_not_unused(
-        self, file: Path, capsys: pytest.CaptureFixture[str], value: str
-    ) -> None:
-        """Its finding is there, undecided, or of a rule that this check leaves out."""
-        file.write_text(BROKER + ACCEPTED.replace("=3", f"={value}"))
-        assert messages(report(capsys)) == []
-        assert messages(report(capsys, "--select", "durability", "--ignore", RULE)) == []
+    def test_possibly_needed_suppression_is_not_unused(self, value: str) -> None:
+        """A suppression is in use if its rule fails, has an unknown result or is not selected."""
+        PROPERTIES.write_text(BROKER + ACCEPTED.replace("=3", f"={value}"))
+        assert messages(check_min_isr()) == []
+        assert messages(check_min_isr("--select", "durability", "--ignore", RULE)) == []
 
 
 class TestConfiguration:
@@ -243,22 +209,20 @@ suppress:
     reason: a cache
 """
 
-    def test_one_of_several_subjects_is_accepted(
-        self, file: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def test_one_of_several_subjects_is_accepted(self) -> None:
         shared = COMPOSE.format(block="").replace("KAFKA_LOG_DIRS: /tmp/kafka", "<<: *shared")
         voters = "KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka1:9093,2@kafka2:9093"
         text = f"x-shared: &shared\n  KAFKA_LOG_DIRS: /tmp/kafka\n  {voters}\n{shared}"
-        (file.parent / "compose.yml").write_text(text)
-        assert len(logs_in_tmp(capsys)["findings"]) == 1
-        (file.parent / ".kafkalint.yaml").write_text(self.CONFIG)
-        found = logs_in_tmp(capsys)["findings"]
-        assert {each["subject"].split()[-1]: each["suppressed"] for each in found} == {
+        Path("compose.yml").write_text(text)
+        assert len(check_log_dirs()["findings"]) == 1
+        Path(".kafkalint.yaml").write_text(self.CONFIG)
+        findings = check_log_dirs()["findings"]
+        assert {finding["subject"].split()[-1]: finding["suppressed"] for finding in findings} == {
             "kafka1": "a cache",
             "kafka2": None,
         }
-        found = logs_in_tmp(capsys, "--no-suppressions")["findings"]
-        assert [each["suppressed"] for each in found] == [None]
+        findings = check_log_dirs("--no-suppressions")["findings"]
+        assert [finding["suppressed"] for finding in findings] == [None]
 
     @pytest.mark.parametrize(
         ("addition", "accepted", "notice"),
@@ -269,23 +233,16 @@ suppress:
         ],
     )
     def test_suppression_is_limited_by_paths_and_expiry(
-        self,
-        file: Path,
-        capsys: pytest.CaptureFixture[str],
-        addition: str,
-        accepted: bool,
-        notice: str | None,
+        self, addition: str, accepted: bool, notice: str | None
     ) -> None:
-        (file.parent / "compose.yml").write_text(COMPOSE.format(block=""))
-        (file.parent / ".kafkalint.yaml").write_text(f"{self.CONFIG}    {addition}\n")
-        result = logs_in_tmp(capsys)
-        assert any(each["suppressed"] for each in result["findings"]) is accepted
+        Path("compose.yml").write_text(COMPOSE.format(block=""))
+        Path(".kafkalint.yaml").write_text(f"{self.CONFIG}    {addition}\n")
+        result = check_log_dirs()
+        assert any(finding["suppressed"] for finding in result["findings"]) is accepted
         assert [(2, f"suppression {notice}")] * bool(notice) == messages(result)
 
 
-def test_comment_above_a_resource_gets_advice_that_makes_it_apply(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_comment_above_a_resource_gets_advice_that_makes_it_apply(tree: Tree) -> None:
     topic = f"""\
 # kafkalint: ignore[{RULE}] load test
 resource "kafka_topic" "load" {{
@@ -295,11 +252,11 @@ resource "kafka_topic" "load" {{
 }}
 """
     tree({"main.tf": topic})
-    ((_, message),) = messages(report(capsys))
+    ((_, message),) = messages(check_min_isr())
     assert "line 2 has no such finding; use `ignore-block`" in message
 
     tree({"main.tf": topic.replace("ignore[", "ignore-block[")})
 
-    result = report(capsys)
+    result = check_min_isr()
     assert reasons(result) == ["load test"]
     assert messages(result) == []

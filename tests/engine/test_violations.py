@@ -1,4 +1,4 @@
-"""Findings decide the requirements, and a requirement's id stands for its violations."""
+"""Findings decide a requirement's status, and the requirement's id selects or ignores them."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from directories import write
+from invocation import run_cli
 from portable_cluster import (
     BROKERS,
     CLIENTS,
@@ -20,10 +21,11 @@ from portable_cluster import (
     Spec,
 )
 
-from kafkalint.cli import run
 from kafkalint.engine import requirements
 from kafkalint.engine.expression import Expression, checker
 from kafkalint.engine.rules import catalogue, vocabulary
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 ONE_REPLICA = Spec(everywhere={REPLICAS: "1"})
 SASL_WITHOUT_TLS = Spec(everywhere={CLIENTS: "SASL_PLAINTEXT"})
@@ -31,34 +33,33 @@ RF_RULE = "replication-factor-below-two"
 
 
 @dataclass(frozen=True)
-class Result:
+class ClusterSummary:
     exit_status: int
     statuses: dict[str, str]
     severities: dict[str, str]  # of the findings that are not suppressed, by rule
     violations: dict[str, list[str]]
     notices: str
+    stdout: str
 
 
-@pytest.fixture(autouse=True)
-def _empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def result_of(*arguments: str) -> Result:
-    exit_status = run([*arguments, "--format", "json=report.out"])
+def summary_of(*arguments: str) -> ClusterSummary:
+    result = run_cli(*arguments, "--format", "json=report.out")
     report = json.loads(Path("report.out").read_text())
     (cluster,) = report["clusters"]
     active = [finding for finding in report["findings"] if not finding["suppressed"]]
-    return Result(
-        exit_status,
+    return ClusterSummary(
+        result.status,
         {row["id"]: row["status"] for row in cluster["requirements"]},
         {finding["rule"]: finding["severity"] for finding in active},
         {finding["rule"]: finding["requirements"] for finding in active if finding["requirements"]},
         "\n".join(notice["message"] for notice in report["notices"]),
+        result.stdout,
     )
 
 
-def check(spec: Spec, *options: str, configuration: str = "", suppress: str = "") -> Result:
+def check_cluster(
+    spec: Spec, *options: str, configuration: str = "", suppress: str = ""
+) -> ClusterSummary:
     files = WRITERS["properties"](spec)
     if suppress:
         comment = f"# kafkalint: ignore-file[{suppress}] the records are disposable\n"
@@ -66,7 +67,7 @@ def check(spec: Spec, *options: str, configuration: str = "", suppress: str = ""
     if configuration:
         files[".kafkalint.yaml"] = configuration
     write(Path.cwd(), files)
-    return result_of("check", *options)
+    return summary_of("check", *options)
 
 
 @pytest.mark.parametrize("requirement", requirements.load())
@@ -86,7 +87,7 @@ def test_conditions_are_valid_for_default_rules(requirement: str) -> None:
 
 @pytest.mark.parametrize("name", ["replication", "min-isr", "guide"])
 def test_every_violated_requirement_selects_the_finding(name: str) -> None:
-    result = check(ONE_REPLICA, "--select", name)
+    result = check_cluster(ONE_REPLICA, "--select", name)
 
     assert result.violations == {RF_RULE: ["replication", "min-isr"]}
     assert result.severities == {RF_RULE: "critical"}
@@ -103,7 +104,7 @@ def test_only_the_first_requirement_hides_the_finding(name: str, way: str) -> No
     }
     options = ["--ignore", name] if way == "option" else []
 
-    result = check(
+    result = check_cluster(
         ONE_REPLICA,
         *options,
         configuration=configurations.get(way, ""),
@@ -116,7 +117,9 @@ def test_only_the_first_requirement_hides_the_finding(name: str, way: str) -> No
 
 
 def test_any_violated_requirement_makes_the_finding_mandatory() -> None:
-    result = check(ONE_REPLICA, configuration="mandatory: [min-isr]", suppress="replication")
+    result = check_cluster(
+        ONE_REPLICA, configuration="mandatory: [min-isr]", suppress="replication"
+    )
 
     assert RF_RULE in result.severities
     assert "is mandatory" in result.notices
@@ -126,50 +129,50 @@ def test_group_with_the_name_of_a_requirement_is_selected_but_not_ignored() -> N
     four_voters = Spec(brokers=4, voters=4, zones=("a", "b", "c", "d"))
 
     for option in ("--select", "--ignore"):
-        assert "quorum-even-size" in check(four_voters, "--pedantic", option, "quorum").severities
+        assert (
+            "quorum-even-size"
+            in check_cluster(four_voters, "--pedantic", option, "quorum").severities
+        )
 
 
 def test_ignored_violation_does_not_return_under_another_rule() -> None:
-    assert check(SASL_WITHOUT_TLS).violations == {"sasl-over-plaintext": ["tls"]}
-    assert check(SASL_WITHOUT_TLS, "--ignore", "sasl-over-plaintext").violations == {}
+    assert check_cluster(SASL_WITHOUT_TLS).violations == {"sasl-over-plaintext": ["tls"]}
+    assert check_cluster(SASL_WITHOUT_TLS, "--ignore", "sasl-over-plaintext").violations == {}
 
 
 def test_ignoring_tls_does_not_hide_an_anonymous_inter_broker_listener() -> None:
-    result = check(Spec(everywhere={BROKERS: "PLAINTEXT"}), "--ignore", "tls")
+    result = check_cluster(Spec(everywhere={BROKERS: "PLAINTEXT"}), "--ignore", "tls")
 
     assert result.violations == {"inter-broker-plaintext": ["authentication"]}
 
 
 def test_ignored_violation_is_not_stale_in_the_baseline() -> None:
-    check(ONE_REPLICA, "--write-baseline", "baseline.json")
+    check_cluster(ONE_REPLICA, "--write-baseline", "baseline.json")
 
-    result = check(ONE_REPLICA, "--baseline", "baseline.json", "--ignore", "replication")
+    result = check_cluster(ONE_REPLICA, "--baseline", "baseline.json", "--ignore", "replication")
 
     assert "no longer exist" not in result.notices
 
 
-def test_setting_is_shown_and_suppressed_in_the_file_of_each_broker(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    check(ONE_REPLICA, "--select", "replication", "--format", "text")
-
-    assert ":11 (3 files) · " in capsys.readouterr().out
-    result = check(replace(ONE_REPLICA, alerts=()), suppress="replication")
+def test_setting_is_shown_and_suppressed_in_the_file_of_each_broker() -> None:
+    text = check_cluster(ONE_REPLICA, "--select", "replication", "--format", "text").stdout
+    assert ":11 (3 files) · " in text
+    result = check_cluster(replace(ONE_REPLICA, alerts=()), suppress="replication")
     assert "without effect" not in result.notices
 
 
 def test_selected_rule_does_not_yield_to_an_unselected_one() -> None:
-    result = check(SASL_WITHOUT_TLS, "--select", "client-listener-plaintext")
+    result = check_cluster(SASL_WITHOUT_TLS, "--select", "client-listener-plaintext")
 
     assert result.violations == {"client-listener-plaintext": ["tls"]}
 
 
 def test_violation_is_low_in_development() -> None:
-    assert check(ONE_REPLICA, "--env", "development").severities[RF_RULE] == "low"
+    assert check_cluster(ONE_REPLICA, "--env", "development").severities[RF_RULE] == "low"
 
 
 def test_user_can_lower_the_severity_of_a_requirement() -> None:
-    result = check(ONE_REPLICA, configuration="severity: {guide: medium, replication: low}")
+    result = check_cluster(ONE_REPLICA, configuration="severity: {guide: medium, replication: low}")
 
     assert result.severities[RF_RULE] == "low"
     assert "cannot-lose-one-broker" not in result.severities
@@ -179,7 +182,7 @@ def test_violation_in_a_sibling_of_the_checked_file_is_reported() -> None:
     files = WRITERS["properties"](Spec(last={LOG_DIRS: "/tmp/kafka"}))
     write(Path.cwd(), {path.replace("/", "-"): text for path, text in files.items()})
 
-    result = result_of("check", "kafka-1-server.properties")
+    result = summary_of("check", "kafka-1-server.properties")
 
     assert result.violations == {"log-dirs-in-tmp": ["storage"]}
 
@@ -188,7 +191,7 @@ def test_unknown_condition_makes_the_status_unknown(monkeypatch: pytest.MonkeyPa
     conditions = requirements.load()["replication"].violated_by
     monkeypatch.setitem(conditions, RF_RULE, "topic.min_isr == 2")
 
-    result = check(Spec(everywhere={REPLICAS: "1", MIN_ISR: UNRESOLVED}))
+    result = check_cluster(Spec(everywhere={REPLICAS: "1", MIN_ISR: UNRESOLVED}))
 
     assert result.statuses["replication"] == "unknown"
     assert "bug" not in result.notices
@@ -197,7 +200,7 @@ def test_unknown_condition_makes_the_status_unknown(monkeypatch: pytest.MonkeyPa
 def test_unreported_violation_is_unknown_and_a_bug(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(requirements.load()["replication"].violated_by, RF_RULE, "false")
 
-    result = check(ONE_REPLICA, configuration="declared: {replication: set by a script}")
+    result = check_cluster(ONE_REPLICA, configuration="declared: {replication: set by a script}")
 
     assert result.statuses["replication"] == "unknown"
     assert "this is a bug in kafkalint" in result.notices
@@ -208,7 +211,7 @@ def test_running_cluster_takes_over_the_violations_that_only_its_files_show() ->
     described = Spec(everywhere={LOG_DIRS: "/data", REPLICAS: "1"}, alerts=("replicas", "offline"))
     write(Path.cwd() / "infra", WRITERS["compose"](described))
 
-    result = result_of("live", "--from-snapshot", SNAPSHOT_FILE, "--against", "infra")
+    result = summary_of("live", "--from-snapshot", SNAPSHOT_FILE, "--against", "infra")
 
     assert result.violations == {
         "single-host-deployment": ["zones"],

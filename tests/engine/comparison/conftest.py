@@ -1,27 +1,27 @@
-"""The check of a pull request in a temporary repository."""
+"""A fixture that checks a pull request in a temporary Git repository."""
 
-import json
 from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
 from checked_changes import Check, Result
-from directories import commit, git, write
-
-from kafkalint.cli import run
+from directories import Tree, commit, git
+from invocation import run_cli
 
 
 @pytest.fixture
-def check(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Check:
-    """Return a function that checks a change. An empty text deletes a file."""
-    monkeypatch.chdir(tmp_path)
+def check_change(tree: Tree) -> Check:
+    """Return a function that commits `base` and then `head`, and runs `check --since` on them.
 
-    def checked(base: Mapping[str, str], head: Mapping[str, str], accept: str = "") -> Result:
-        write(Path(), base)
+    An empty text in `head` deletes the file. `accept` adds a `Kafkalint-Accept` commit trailer.
+    """
+
+    def commit_and_check(
+        base: Mapping[str, str], head: Mapping[str, str], accept: str = ""
+    ) -> Result:
+        tree(base)
         revision = commit()
-        write(Path(), head)
+        tree(head)
         for path in (path for path, text in head.items() if not text):
             git("rm", "-f", path)
         commit()
@@ -29,17 +29,17 @@ def check(
             git(
                 "commit", "--allow-empty", "-m", f"Kafkalint-Accept: {accept}: agreed with the team"
             )
-        status = run(
-            ["check", "--since", revision, "--format=json", "--format=markdown=comment.md"]
+        result = run_cli(
+            "check", "--since", revision, "--format=json", "--format=markdown=comment.md"
         )
-        report = json.loads(capsys.readouterr().out)
+        report = result.json
         assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
         return Result(
-            status,
+            result.status,
             {finding["rule"] for finding in report["findings"] if finding["new"]},
             [(change["effect"], change["subject"]) for change in report["changes"]],
             Path("comment.md").read_text(),
             report["changes"],
         )
 
-    return checked
+    return commit_and_check

@@ -1,17 +1,15 @@
-"""Offered trailers are short, and accept exactly what the report lists."""
+"""Suggested `Kafkalint-Accept` trailers are short, and accept exactly the listed effects."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
-from directories import commit, git, write
+from directories import Tree, commit, git, write
+from invocation import CommandResult, run_cli
 
-from kafkalint.cli import run
-
-Check = Callable[[], tuple[int, str]]
 TOPICS = ("carts", "invoices", "orders", "payments", "refunds", "returns", "stock")
 LONG_TOPIC = "warehouse.inventory.reservations.dead-letter-queue.retry-30m"
 REGIONS = ("east", "north", "south", "west")
@@ -38,31 +36,26 @@ def topic(region: str, name: str, settings: str = "replicas: 3") -> dict[str, st
     }
 
 
-@pytest.fixture
-def check(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Check:
-    """Return a function that checks a branch of four clusters with the same topics."""
-    monkeypatch.chdir(tmp_path)
+@pytest.fixture(autouse=True)
+def repository(tree: Tree) -> None:
+    """Commit four clusters with the same topics to `main`, and start a branch."""
     for region in REGIONS:
-        write(tmp_path, {f"{region}/kafka.yaml": KAFKA.replace("REGION", region)})
+        tree({f"{region}/kafka.yaml": KAFKA.replace("REGION", region)})
         for name in (*TOPICS, LONG_TOPIC):
-            write(tmp_path, topic(region, name))
+            tree(topic(region, name))
     commit()
     git("checkout", "-qb", "change")
 
-    def check() -> tuple[int, str]:
-        status = run(["check", "--since", "main", "--env", "production", "--format", "markdown"])
-        return status, capsys.readouterr().out
 
-    return check
+def check_branch() -> CommandResult:
+    return run_cli("check", "--since", "main", "--env", "production", "--format", "markdown")
 
 
 def delete(regions: Iterable[str], topics: Iterable[str]) -> None:
     git("rm", *(f"{region}/{name}.yaml" for region in regions for name in topics))
 
 
-def offered(comment: str) -> set[str]:
+def suggested_trailers(comment: str) -> set[str]:
     return set(re.findall(r"Kafkalint-Accept: (.*): REASON", comment))
 
 
@@ -70,9 +63,9 @@ def accept(label: str) -> None:
     git("commit", "--allow-empty", "-m", f"Change\n\nKafkalint-Accept: {label}: as planned")
 
 
-def test_few_subjects_are_spelled_out_with_the_name_in_the_report(check: Check) -> None:
+def test_few_subjects_are_spelled_out_with_the_name_in_the_report() -> None:
     delete(["east"], TOPICS[:2])
-    assert offered(check()[1]) == {
+    assert suggested_trailers(check_branch().stdout) == {
         "deletes-data topic carts in east/kafka.yaml",
         "deletes-data topic invoices in east/kafka.yaml",
     }
@@ -83,48 +76,48 @@ def test_few_subjects_are_spelled_out_with_the_name_in_the_report(check: Check) 
     ("regions", "topics"), [(["east"], TOPICS), (REGIONS, ["carts"]), (["east"], [LONG_TOPIC])]
 )
 def test_one_short_trailer_accepts_many_or_long_subjects(
-    check: Check, regions: list[str], topics: list[str]
+    regions: list[str], topics: list[str]
 ) -> None:
     delete(regions, topics)
-    (label,) = offered(check()[1])
+    (label,) = suggested_trailers(check_branch().stdout)
     assert len(label) <= 64
     accept(label)
-    assert check()[0] == 0
+    assert check_branch().status == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("region", "name"), [("east", "stock"), ("west", "carts")])
-def test_checksum_does_not_accept_a_later_deletion(check: Check, region: str, name: str) -> None:
+def test_checksum_does_not_accept_a_later_deletion(region: str, name: str) -> None:
     delete(["east"], TOPICS[:5])
-    accept(*offered(check()[1]))
+    accept(*suggested_trailers(check_branch().stdout))
     write(Path(), topic("east", "refunds"))  # The number of deleted topics stays the same.
     delete([region], [name])
-    status, comment = check()
-    assert status == 1
-    assert "Accept ignored" in comment
+    result = check_branch()
+    assert result.status == 1
+    assert "Accept ignored" in result.stdout
 
 
 @pytest.mark.slow
-def test_comment_states_an_effect_once_with_all_that_its_trailer_accepts(check: Check) -> None:
+def test_comment_states_an_effect_once_with_all_that_its_trailer_accepts() -> None:
     delete(REGIONS, TOPICS)
-    _, effects, *sections = check()[1].split("\n#### ")
+    _, effects, *sections = check_branch().stdout.split("\n#### ")
     assert all(effects.count(f"deletes topic {name}") == 1 for name in TOPICS)
     assert all(effects.count(f"{region}/kafka.yaml") == 1 for region in REGIONS)
     assert [section.count("Fix:") for section in sections] == [1] * len(REGIONS)
 
 
 @pytest.mark.slow
-def test_comment_attributes_different_subjects_to_their_clusters(check: Check) -> None:
+def test_comment_attributes_different_subjects_to_their_clusters() -> None:
     delete(["east"], ["carts"])
     delete(["west"], ["stock"])
-    comment = check()[1]
+    comment = check_branch().stdout
     assert "deletes topic carts in east/kafka.yaml" in comment
     assert "deletes topic stock in west/kafka.yaml" in comment
 
 
 @pytest.mark.slow
-def test_comment_lists_the_subjects_of_new_findings(check: Check) -> None:
+def test_comment_lists_the_subjects_of_new_findings() -> None:
     for name in TOPICS:
         write(Path(), topic("east", f"new{name}", "replicas: 1, config: {min.insync.replicas: 1}"))
-    row = check()[1].partition("`replication-factor-below-two`")[2]
+    row = check_branch().stdout.partition("`replication-factor-below-two`")[2]
     assert all(f"- topic new{name}\n" in row for name in TOPICS)

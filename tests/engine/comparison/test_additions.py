@@ -1,18 +1,17 @@
-"""What a pull request adds has no clients, so its fix has no migration."""
+"""A new listener or cluster has no clients yet, so its findings' fixes have no migration steps."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
 from directories import commit, write
+from invocation import run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 Files = Mapping[str, str]
-Fixes = Callable[..., list[str]]
 
 RULE = "client-listener-plaintext"
 MSK = """\
@@ -28,7 +27,7 @@ resource "aws_msk_cluster" "orders" {{
 
 
 def broker(*listeners: str) -> Files:
-    """A broker whose client listeners are given as "NAME PROTOCOL PORT"."""
+    """Return a broker's properties file, with client listeners given as "NAME PROTOCOL PORT"."""
     parts = [listener.split() for listener in ("NODES SSL 9091", *listeners)]
     addresses = ",".join(f"{name}://kafka-1.example.com:{port}" for name, _, port in parts)
     protocols = ",".join(f"{name}:{protocol}" for name, protocol, _ in parts)
@@ -43,23 +42,14 @@ def broker(*listeners: str) -> Files:
     return {"kafka/server.properties": "\n".join(lines)}
 
 
-@pytest.fixture
-def fixes(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Fixes:
-    """Return a function that gives the fixes of a change's new findings."""
-    monkeypatch.chdir(tmp_path)
-
-    def of_change(base: Files, head: Files, rule: str = RULE) -> list[str]:
-        write(Path(), base)
-        revision = commit()
-        write(Path(), head)
-        commit()
-        run(["check", "--since", revision, "--select", rule, "--format=json"])
-        findings = json.loads(capsys.readouterr().out)["findings"]
-        return [finding["fix"] for finding in findings if finding["new"]]
-
-    return of_change
+def new_fixes(base: Files, head: Files, rule: str = RULE) -> list[str]:
+    """Commit `base` and then `head`, and return the fixes of the rule's new findings."""
+    write(Path(), base)
+    revision = commit()
+    write(Path(), head)
+    commit()
+    report = run_cli("check", "--since", revision, "--select", rule, "--format=json").json
+    return [finding["fix"] for finding in report["findings"] if finding["new"]]
 
 
 @pytest.mark.parametrize(
@@ -67,37 +57,35 @@ def fixes(
     [["APPS SSL 9093"], ["APPS SSL 9093", "DEBUG SSL 9095"]],
     ids=["added", "opened"],
 )
-def test_listener_without_plaintext_clients_is_secured_at_once(
-    fixes: Fixes, base: list[str]
-) -> None:
-    (fix,) = fixes(broker(*base), broker(base[0], "DEBUG PLAINTEXT 9095"))
+def test_listener_without_plaintext_clients_is_secured_at_once(base: list[str]) -> None:
+    (fix,) = new_fixes(broker(*base), broker(base[0], "DEBUG PLAINTEXT 9095"))
     assert fix == "Use SASL_SSL or mutual TLS for the new listener, or do not add it."
 
 
-def test_renamed_listener_keeps_its_clients(fixes: Fixes) -> None:
-    (fix,) = fixes(broker("APPS PLAINTEXT 9092"), broker("CLIENTS PLAINTEXT 9092"))
+def test_renamed_listener_keeps_its_clients() -> None:
+    (fix,) = new_fixes(broker("APPS PLAINTEXT 9092"), broker("CLIENTS PLAINTEXT 9092"))
     assert "On a running cluster" in fix
 
 
-def test_plaintext_that_msk_did_not_accept_has_no_clients(fixes: Fixes) -> None:
-    (fix,) = fixes({"main.tf": MSK.format("TLS")}, {"main.tf": MSK.format("TLS_PLAINTEXT")})
+def test_plaintext_that_msk_did_not_accept_has_no_clients() -> None:
+    (fix,) = new_fixes({"main.tf": MSK.format("TLS")}, {"main.tf": MSK.format("TLS_PLAINTEXT")})
     assert fix == "Accept only TLS from clients."
 
 
-def test_tls_beside_anonymous_plaintext_on_msk_is_not_new(fixes: Fixes) -> None:
+def test_tls_beside_anonymous_plaintext_on_msk_is_not_new() -> None:
     base = {"main.tf": MSK.format("PLAINTEXT")}
     head = {"main.tf": MSK.format("TLS_PLAINTEXT")}
-    assert fixes(base, head, "tls-listener-without-client-auth") == []
+    assert new_fixes(base, head, "tls-listener-without-client-auth") == []
 
 
 @pytest.mark.parametrize("rule", [RULE, "no-client-authentication", "authorizer-missing"])
-def test_new_cluster_gets_only_the_final_configuration(fixes: Fixes, rule: str) -> None:
-    (fix,) = fixes({"README.md": "Kafka\n"}, broker("APPS PLAINTEXT 9092"), rule)
+def test_new_cluster_gets_only_the_final_configuration(rule: str) -> None:
+    (fix,) = new_fixes({"README.md": "Kafka\n"}, broker("APPS PLAINTEXT 9092"), rule)
     assert "\n\n    " in fix
     assert "running cluster" not in fix
 
 
-def test_repaired_file_is_no_new_cluster(fixes: Fixes) -> None:
+def test_repaired_file_is_no_new_cluster() -> None:
     text = MSK.format("PLAINTEXT")
-    (fix,) = fixes({"main.tf": text.removesuffix("}\n")}, {"main.tf": text})
+    (fix,) = new_fixes({"main.tf": text.removesuffix("}\n")}, {"main.tf": text})
     assert "On a running cluster" in fix

@@ -1,4 +1,4 @@
-"""An edit for other variables than the checked ones is unchecked, and never passes as no change."""
+"""Editing a Terraform branch that the known variables do not select is reported as unchecked."""
 
 from __future__ import annotations
 
@@ -47,10 +47,12 @@ def is_unchecked(result: Result) -> bool:
         "2 * local.selected.bus",
     ],
 )
-def test_edit_of_an_unselected_value(check: Check, expression: str) -> None:
+def test_edit_of_an_unselected_value(check_change: Check, expression: str) -> None:
     root = ROOT.replace("SIZE", expression)
 
-    result = check({**DEVELOPMENT, "main.tf": root}, {"main.tf": root.replace("3000", "6000")})
+    result = check_change(
+        {**DEVELOPMENT, "main.tf": root}, {"main.tf": root.replace("3000", "6000")}
+    )
 
     assert (result.status, is_unchecked(result)) == (0, True)
     assert "6000" not in result.comment
@@ -67,20 +69,20 @@ def test_edit_of_an_unselected_value(check: Check, expression: str) -> None:
     ],
     ids=["moved to a local", "inverted", "as a map", "another member", "fixed key"],
 )
-def test_edit_without_an_effect(check: Check, expression: str, old: str, new: str) -> None:
+def test_edit_without_an_effect(check_change: Check, expression: str, old: str, new: str) -> None:
     root = ROOT.replace("SIZE", expression)
 
-    result = check({**DEVELOPMENT, "main.tf": root}, {"main.tf": root.replace(old, new)})
+    result = check_change({**DEVELOPMENT, "main.tf": root}, {"main.tf": root.replace(old, new)})
 
     assert result.comment.startswith("### ✅")
 
 
-def test_branch_that_another_deployment_selects_has_its_real_effect(check: Check) -> None:
+def test_branch_that_another_deployment_selects_has_its_real_effect(check_change: Check) -> None:
     root = ROOT.replace("SIZE", CONDITIONAL)
     base = {f"envs/{name}.tfvars": f'environment = "{name}"\n' for name in ("dev", "prod")}
     base |= {"bus/main.tf": MODULE, "main.tf": root}
 
-    result = check(base, {"main.tf": root.replace("3000", "300")})
+    result = check_change(base, {"main.tf": root.replace("3000", "300")})
 
     assert [effect for effect, _ in result.effects] == ["refused"]
 
@@ -88,8 +90,10 @@ def test_branch_that_another_deployment_selects_has_its_real_effect(check: Check
 @pytest.mark.parametrize(
     "edited", ["100", CONDITIONAL.replace("3000", "100"), CONDITIONAL.replace("prod", "live")]
 )
-def test_production_gets_the_value_of_the_other_environments(check: Check, edited: str) -> None:
+def test_production_gets_the_value_of_the_other_environments(
+    check_change: Check, edited: str
+) -> None:
     base = {f"envs/{name}.tfvars": f'environment = "{name}"\n' for name in ("dev", "staging")}
     base |= {"bus/main.tf": MODULE, "main.tf": ROOT.replace("SIZE", CONDITIONAL)}
 
-    assert is_unchecked(check(base, {"main.tf": ROOT.replace("SIZE", edited)}))
+    assert is_unchecked(check_change(base, {"main.tf": ROOT.replace("SIZE", edited)}))

@@ -1,4 +1,4 @@
-"""A local chart and the releases that pin its published version are raised in separate changes."""
+"""Pull requests that bump a local Helm chart's version, or the version that a release pins."""
 
 from __future__ import annotations
 
@@ -36,12 +36,12 @@ PINS = {
 }
 
 
-def description(name: str, version: str) -> dict[str, str]:
+def chart_yaml(name: str, version: str) -> dict[str, str]:
     return {"charts/bus/Chart.yaml": f"name: {name}\nversion: {version}\n"}
 
 
 def chart(name: str, version: str) -> dict[str, str]:
-    return description(name, version) | {
+    return chart_yaml(name, version) | {
         "charts/bus/templates/kafka.yaml": TEMPLATE,
         "charts/bus/values.yaml": "replicas: 3\n",
     }
@@ -63,51 +63,59 @@ class TestPinnedChart:
         [{}, {"charts/bus/values.yaml": "replicas: 3\nteam: shop\n"}],
         ids=["alone", "with an unused value"],
     )
-    def test_new_version(self, check: Check, tool: str, name: str, edit: dict[str, str]) -> None:
+    def test_new_version(
+        self, check_change: Check, tool: str, name: str, edit: dict[str, str]
+    ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
-        result = check(base, description(name, "1.1.0") | edit)
+        result = check_change(base, chart_yaml(name, "1.1.0") | edit)
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
-    def test_new_version_with_a_new_problem(self, check: Check, tool: str, name: str) -> None:
+    def test_new_version_with_a_new_problem(
+        self, check_change: Check, tool: str, name: str
+    ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
         plaintext = {"charts/bus/templates/kafka.yaml": TEMPLATE.replace("true", "false")}
-        result = check(base, description(name, "1.1.0") | plaintext)
+        result = check_change(base, chart_yaml(name, "1.1.0") | plaintext)
         if tool == "umbrella":
             assert "client-listener-plaintext" in result.new_rules
         assert result.status == 1 or "this edit was not checked" in result.comment
         assert "authorizer-missing" not in result.new_rules
 
-    def test_raised_pin(self, check: Check, tool: str, name: str) -> None:
-        result = check(chart(name, "1.1.0") | pin(tool, name, "1.0.0"), pin(tool, name, "1.1.0"))
+    def test_raised_pin(self, check_change: Check, tool: str, name: str) -> None:
+        result = check_change(
+            chart(name, "1.1.0") | pin(tool, name, "1.0.0"), pin(tool, name, "1.1.0")
+        )
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
         assert "this edit was not checked" in result.comment
 
     def test_one_of_two_pins_is_raised_with_the_chart(
-        self, check: Check, tool: str, name: str
+        self, check_change: Check, tool: str, name: str
     ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0") | pin(tool, name, "1.0.0", "west")
-        result = check(base, description(name, "1.1.0") | pin(tool, name, "1.1.0"))
+        result = check_change(base, chart_yaml(name, "1.1.0") | pin(tool, name, "1.1.0"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
-    def test_second_pin_is_raised(self, check: Check, tool: str, name: str) -> None:
+    def test_second_pin_is_raised(self, check_change: Check, tool: str, name: str) -> None:
         base = chart(name, "1.1.0") | pin(tool, name, "1.1.0") | pin(tool, name, "1.0.0", "west")
-        result = check(base, pin(tool, name, "1.1.0", "west"))
+        result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
-    def test_added_release_has_new_findings(self, check: Check, tool: str, name: str) -> None:
+    def test_added_release_has_new_findings(
+        self, check_change: Check, tool: str, name: str
+    ) -> None:
         base = chart(name, "1.1.0") | pin(tool, name, "1.0.0")
-        result = check(base, pin(tool, name, "1.1.0", "west"))
+        result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert "authorizer-missing" in result.new_rules
 
-    def test_removed_release_deletes_data(self, check: Check, tool: str, name: str) -> None:
+    def test_removed_release_deletes_data(self, check_change: Check, tool: str, name: str) -> None:
         release = pin(tool, name, "1.0.0")
-        head = description(name, "1.1.0") | dict.fromkeys(release, "")
-        assert "cluster-removed" in check(chart(name, "1.0.0") | release, head).new_rules
+        head = chart_yaml(name, "1.1.0") | dict.fromkeys(release, "")
+        assert "cluster-removed" in check_change(chart(name, "1.0.0") | release, head).new_rules
 
 
-def test_raised_pin_of_an_umbrella_without_values(check: Check) -> None:
+def test_raised_pin_of_an_umbrella_without_values(check_change: Check) -> None:
     base = chart("bus", "1.1.0") | pin("umbrella", "bus", "1.0.0")
     head = pin("umbrella", "bus", "1.1.0")
     del base["charts/east/values-prod.yaml"], head["charts/east/values-prod.yaml"]
-    result = check(base, head)
+    result = check_change(base, head)
     assert (result.status, result.new_rules, result.effects) == (0, set(), [])

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 from checked_changes import Check
 
@@ -13,6 +11,8 @@ from kafkalint.engine.comparison.coverage import lost_coverage
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
   {name}:
@@ -27,17 +27,13 @@ BROKER = """\
 """
 
 
-@pytest.fixture(autouse=True)
-def empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def audit(
+def audit_compose(
     path: str = "compose.yml",
     env: str = "production",
     protocol: str = "PLAINTEXT",
     **directories: str,
 ) -> Report:
+    """Audit a Compose file with one broker per keyword, whose value is its data directory."""
     text = "services:\n" + "".join(
         BROKER.format(name=name, number=ord(name), directory=directory, protocol=protocol)
         for name, directory in directories.items()
@@ -52,24 +48,27 @@ def has_new_findings(base: Report, head: Report, changes: dict[str, str] | None 
     return not all(map(is_old, head.findings))
 
 
-def losses(base: Report, head: Report) -> str:
+def coverage_notices(base: Report, head: Report) -> str:
     return "".join(str(gap.text) for gap in lost_coverage(Comparison(base, head, "main", {})))
 
 
 def test_findings_follow_renamed_files() -> None:
-    base, head = audit("old/compose.yml", a="/tmp"), audit("new/compose.yml", a="/tmp")
+    base, head = (
+        audit_compose("old/compose.yml", a="/tmp"),
+        audit_compose("new/compose.yml", a="/tmp"),
+    )
     assert has_new_findings(base, head)
     assert not has_new_findings(base, head, {"new/compose.yml": "old/compose.yml"})
 
 
 @pytest.mark.parametrize(("peer", "is_new"), [("/tmp", False), ("/data", True)])
 def test_added_node_may_repeat_a_problem_of_all_peers(peer: str, is_new: bool) -> None:
-    base, head = audit(b="/tmp", c=peer), audit(a="/tmp", b="/tmp", c=peer)
+    base, head = audit_compose(b="/tmp", c=peer), audit_compose(a="/tmp", b="/tmp", c=peer)
     assert has_new_findings(base, head) is is_new
 
 
 def test_finding_is_new_if_its_severity_rose() -> None:
-    report = audit(a="/tmp")
+    report = audit_compose(a="/tmp")
     (severe,) = report.findings
     mild = severe._replace(severity=Severity.LOW)
     comparison = Comparison(report, report, "main", {})
@@ -78,28 +77,32 @@ def test_finding_is_new_if_its_severity_rose() -> None:
 
 
 def test_removed_cluster_is_reported_only_for_production() -> None:
-    assert "no longer found" in losses(audit(a="/data"), audit())
-    assert not losses(audit(env="development", a="/data"), audit())
+    assert "no longer found" in coverage_notices(audit_compose(a="/data"), audit_compose())
+    assert not coverage_notices(audit_compose(env="development", a="/data"), audit_compose())
 
 
 def test_demoted_cluster_is_reported() -> None:
-    assert "now checked for test" in losses(audit(a="/data"), audit(env="test", a="/data"))
+    assert "now checked for test" in coverage_notices(
+        audit_compose(a="/data"), audit_compose(env="test", a="/data")
+    )
 
 
 def test_requirement_is_reported_only_if_it_was_met_and_is_unknown() -> None:
-    unknown = audit(protocol="${PROTOCOL}", a="/data")
-    assert "can no longer be decided" in losses(audit(protocol="SASL_SSL", a="/data"), unknown)
-    assert not losses(audit(protocol="PLAINTEXT", a="/data"), unknown)
-    assert not losses(unknown, unknown)
+    unknown = audit_compose(protocol="${PROTOCOL}", a="/data")
+    assert "can no longer be decided" in coverage_notices(
+        audit_compose(protocol="SASL_SSL", a="/data"), unknown
+    )
+    assert not coverage_notices(audit_compose(protocol="PLAINTEXT", a="/data"), unknown)
+    assert not coverage_notices(unknown, unknown)
 
 
 @pytest.mark.parametrize(("policy", "status"), [('"delete"', 1), ("var.policy", 0)])
 def test_shorter_retention_is_certain_only_with_a_known_policy(
-    check: Check, policy: str, status: int
+    check_change: Check, policy: str, status: int
 ) -> None:
     config = f'{{ "cleanup.policy" = {policy}, "retention.ms" = 864000000 }}'
     topic = f'resource "kafka_topic" "orders" {{\n  name = "orders"\n  config = {config}\n}}\n'
 
-    result = check({"main.tf": topic}, {"main.tf": topic.replace("864", "432")})
+    result = check_change({"main.tf": topic}, {"main.tf": topic.replace("864", "432")})
 
     assert (result.effects, result.status) == ([("deletes-data", "topic orders")], status)

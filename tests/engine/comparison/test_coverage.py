@@ -1,21 +1,18 @@
-"""A pull request that checks less of a production cluster is incomplete, and says why."""
+"""A pull request after which less of a production cluster is checked exits with 3 and a notice."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
 from directories import commit, git, write
+from invocation import run_cli
 from ready_clusters import example
 
-from kafkalint.cli import run
-
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
 Files = Mapping[str, str]
-Compare = Callable[..., tuple[int, list[str]]]
 
 MSK = example("msk", "infra")
 MAIN = MSK["infra/main.tf"]
@@ -48,30 +45,25 @@ def moved(files: Files, directory: str) -> Files:
     return dict.fromkeys(files, "") | renamed
 
 
-@pytest.fixture
-def compare(tree: Callable[[Files], Path], capsys: pytest.CaptureFixture[str]) -> Compare:
-    """Return a function that gives the exit status and the notices of a change.
+def status_and_notices(base: Files, head: Files, *paths: str) -> tuple[int, list[str]]:
+    """Commit `base` and then `head`, and return the exit status and notices of `check --since`.
 
-    An empty text deletes a file. Findings do not count for the status.
+    An empty text deletes a file. Findings do not affect the status.
     """
-
-    def compared(base: Files, head: Files, *paths: str) -> tuple[int, list[str]]:
-        tree(base)
-        commit()
-        git("tag", "base")
-        write(Path(), head)
-        for path in head:
-            if not head[path]:
-                Path(path).unlink()
-        commit()
-        status = run(["check", *paths, "--since=base", "--fail-on=never", "--format=json"])
-        notices = []
-        for notice in json.loads(capsys.readouterr().out)["notices"]:
-            line = f":{notice['line']}" if notice["line"] else ""
-            notices.append(f"{notice['path']}{line}: {notice['message']}")
-        return status, notices
-
-    return compared
+    write(Path(), base)
+    commit()
+    git("tag", "base")
+    write(Path(), head)
+    for path in head:
+        if not head[path]:
+            Path(path).unlink()
+    commit()
+    result = run_cli("check", *paths, "--since=base", "--fail-on=never", "--format=json")
+    notices = []
+    for notice in result.json["notices"]:
+        line = f":{notice['line']}" if notice["line"] else ""
+        notices.append(f"{notice['path']}{line}: {notice['message']}")
+    return result.status, notices
 
 
 UNCHECKED = (
@@ -143,14 +135,14 @@ LOSSES: dict[str, tuple[Files, Files, str]] = {
         "deployed; delete that file, or restore the entry in .kafkalint.yaml",
     ),
 }
-"""The base, the change, and the end of the notice about the lost cluster."""
+"""The base files, the changed files, and how the notice about the reduced coverage ends."""
 
 
 @pytest.mark.parametrize("name", LOSSES)
-def test_loss_is_reported_with_its_cause_and_fix(name: str, compare: Compare) -> None:
+def test_loss_is_reported_with_its_cause_and_fix(name: str) -> None:
     base, head, expected = LOSSES[name]
 
-    status, notices = compare(base, head)
+    status, notices = status_and_notices(base, head)
 
     assert status == 3
     assert notices[-1].endswith(f" is a production cluster in base, but {expected}")
@@ -161,39 +153,37 @@ def test_loss_is_reported_with_its_cause_and_fix(name: str, compare: Compare) ->
     [(moved(MSK, "dev"), "dev/main.tf:19"), (dict.fromkeys(MSK, ""), "infra/main.tf")],
     ids=["demoted", "deleted"],
 )
-def test_loss_has_a_line_only_if_the_head_has_the_cluster(
-    head: Files, location: str, compare: Compare
-) -> None:
-    _, (notice,) = compare(MSK, head)
+def test_loss_has_a_line_only_if_the_head_has_the_cluster(head: Files, location: str) -> None:
+    _, (notice,) = status_and_notices(MSK, head)
 
     assert notice.startswith(f"{location}: ")
 
 
-def test_move_out_of_the_checked_paths_is_a_loss(compare: Compare) -> None:
+def test_move_out_of_the_checked_paths_is_a_loss() -> None:
     base = MSK | {"infra/README.md": "The platform's stacks.\n"}
 
-    status, notices = compare(base, moved(MSK, "archive"), "infra")
+    status, notices = status_and_notices(base, moved(MSK, "archive"), "infra")
 
     assert status == 3
     assert "is not checked; correct that file" in notices[-1]
 
 
-def test_renamed_directory_keeps_the_check_complete(compare: Compare) -> None:
-    assert compare(MSK, moved(MSK, "msk")) == (0, [])
+def test_renamed_directory_keeps_the_check_complete() -> None:
+    assert status_and_notices(MSK, moved(MSK, "msk")) == (0, [])
 
 
-def test_file_that_was_already_unreadable_keeps_the_check_complete(compare: Compare) -> None:
+def test_file_that_was_already_unreadable_keeps_the_check_complete() -> None:
     base = STRIMZI | {"infra/topics.yaml": BROKEN_MANIFEST}
 
-    status, _ = compare(base, {"infra/kafka.yaml": "# Orders and payments\n" + KAFKA})
+    status, _ = status_and_notices(base, {"infra/kafka.yaml": "# Orders and payments\n" + KAFKA})
 
     assert status == 0
 
 
-def test_unknown_key_gets_a_notice_and_keeps_the_check_complete(compare: Compare) -> None:
+def test_unknown_key_gets_a_notice_and_keeps_the_check_complete() -> None:
     head = {"compose.yml": COMPOSE + "    warm_restart: true\n"}
 
-    assert compare({"compose.yml": COMPOSE}, head) == (
+    assert status_and_notices({"compose.yml": COMPOSE}, head) == (
         0,
         [
             "compose.yml:6: `warm_restart` is not evaluated, so these requirements of compose.yml "

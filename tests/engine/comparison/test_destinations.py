@@ -1,4 +1,4 @@
-"""An Argo CD application that gets another destination starts its cluster without data."""
+"""Changing an Argo CD application's destination leaves the Kafka cluster's data behind."""
 
 from __future__ import annotations
 
@@ -65,16 +65,22 @@ def data_loss(result: Result) -> str:
     ids=["namespace", "server"],
 )
 class TestNewDestination:
-    def test_application(self, check: Check, name: str, destination: str, message: str) -> None:
+    def test_application(
+        self, check_change: Check, name: str, destination: str, message: str
+    ) -> None:
         files, source = DEPLOYMENTS[name]
-        result = check(files | application(HERE, source), application(destination, source))
+        result = check_change(files | application(HERE, source), application(destination, source))
         assert (result.status, result.new_rules) == (1, {"data-left-behind"})
         assert message in result.comment
 
     @pytest.mark.slow
-    def test_application_set(self, check: Check, name: str, destination: str, message: str) -> None:
+    def test_application_set(
+        self, check_change: Check, name: str, destination: str, message: str
+    ) -> None:
         files, source = DEPLOYMENTS[name]
-        result = check(files | application_set(HERE, source), application_set(destination, source))
+        result = check_change(
+            files | application_set(HERE, source), application_set(destination, source)
+        )
         assert (result.status, result.new_rules) == (1, {"data-left-behind"})
         assert message in result.comment
 
@@ -90,17 +96,17 @@ class TestNewDestination:
     ids=["manifest", "kustomization", "source", "template"],
 )
 def test_explicit_namespace_takes_precedence(
-    check: Check, files: dict[str, str], source: str
+    check_change: Check, files: dict[str, str], source: str
 ) -> None:
-    result = check(files | application(HERE, source), application(OTHER_NAMESPACE, source))
+    result = check_change(files | application(HERE, source), application(OTHER_NAMESPACE, source))
     assert (result.status, data_loss(result)) == (0, "none")
 
 
 @pytest.mark.parametrize(("destination", "loss"), [(HERE, "none"), (OTHER_NAMESPACE, "certain")])
 def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
-    check: Check, destination: str, loss: str
+    check_change: Check, destination: str, loss: str
 ) -> None:
-    assert data_loss(check(IN_NAMESPACE | application(destination), PLAIN)) == loss
+    assert data_loss(check_change(IN_NAMESPACE | application(destination), PLAIN)) == loss
 
 
 @pytest.mark.parametrize(
@@ -116,32 +122,32 @@ def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
     ],
 )
 def test_loss_is_certain_only_for_another_kubernetes_cluster(
-    check: Check, before: str, after: str, loss: str
+    check_change: Check, before: str, after: str, loss: str
 ) -> None:
-    assert data_loss(check(IN_NAMESPACE | application(before), application(after))) == loss
+    assert data_loss(check_change(IN_NAMESPACE | application(before), application(after))) == loss
 
 
-def test_loss_is_only_possible_if_the_source_filters_files(check: Check) -> None:
+def test_loss_is_only_possible_if_the_source_filters_files(check_change: Check) -> None:
     source = DIRECTORY + ", directory: {exclude: 'k*.yaml'}"
-    result = check(PLAIN | application(HERE, source), application(OTHER_NAMESPACE, source))
+    result = check_change(PLAIN | application(HERE, source), application(OTHER_NAMESPACE, source))
     assert data_loss(result) == "possible"
 
 
-def test_second_application_moves_nothing(check: Check) -> None:
-    result = check(PLAIN | application(HERE), application(OTHER_SERVER, name="standby"))
+def test_second_application_moves_nothing(check_change: Check) -> None:
+    result = check_change(PLAIN | application(HERE), application(OTHER_SERVER, name="standby"))
     assert data_loss(result) == "none"
 
 
-def test_one_of_two_applications_moves(check: Check) -> None:
+def test_one_of_two_applications_moves(check_change: Check) -> None:
     base = PLAIN | application(HERE) | application(OTHER_SERVER, name="standby")
-    result = check(base, application(OTHER_NAMESPACE))
+    result = check_change(base, application(OTHER_NAMESPACE))
     assert "from namespace shop to streams" in result.comment
 
 
-def test_omitted_application_moves_nothing(check: Check) -> None:
+def test_omitted_application_moves_nothing(check_change: Check) -> None:
     base = PLAIN | application(HERE) | application(OTHER_SERVER, name="standby")
     base["apps/kustomization.yaml"] = "resources: [standby.yaml]\n"
-    assert data_loss(check(base, application(OTHER_NAMESPACE))) == "none"
+    assert data_loss(check_change(base, application(OTHER_NAMESPACE))) == "none"
 
 
 @pytest.mark.parametrize("name", ["directory", "local chart", "public chart"])
@@ -157,9 +163,9 @@ class TestPatchedApplication:
             f"patches: [{{target: {{kind: Application}}, patch: '{patch}'}}]\n",
         }
 
-    def test_patch_moves_the_cluster(self, check: Check, name: str) -> None:
-        assert data_loss(check(self.files(name, "a"), self.files(name, "b"))) == "certain"
+    def test_patch_moves_the_cluster(self, check_change: Check, name: str) -> None:
+        assert data_loss(check_change(self.files(name, "a"), self.files(name, "b"))) == "certain"
 
-    def test_overridden_destination_moves_nothing(self, check: Check, name: str) -> None:
+    def test_overridden_destination_moves_nothing(self, check_change: Check, name: str) -> None:
         head = application(OTHER_NAMESPACE, DEPLOYMENTS[name][1], name="kafka")
-        assert data_loss(check(self.files(name, "a"), head)) == "none"
+        assert data_loss(check_change(self.files(name, "a"), head)) == "none"

@@ -1,16 +1,11 @@
-"""What pull requests and plans do to the data on virtual machines."""
+"""Data loss on virtual machines, as reported for pull requests and Terraform plans."""
 
 from __future__ import annotations
 
-import json
-from pathlib import Path
-
 import pytest
 from checked_changes import Check
-from directories import write
+from invocation import Cli
 from machine_stacks import SCRIPT, instance_values, plan, terraform
-
-from kafkalint.cli import run
 
 VOLUME = """
 resource "aws_volume_attachment" "data" {
@@ -34,43 +29,41 @@ def renamed(rest: str) -> dict[str, str]:
     return {"main.tf": terraform()["main.tf"].replace('"node"', '"bus"') + rest}
 
 
-def test_changed_setting_is_compared(check: Check) -> None:
-    result = check(terraform(), {"boot.sh": SCRIPT.replace("/var/lib/kafka", "/srv/kafka")})
+def test_changed_setting_is_compared(check_change: Check) -> None:
+    result = check_change(terraform(), {"boot.sh": SCRIPT.replace("/var/lib/kafka", "/srv/kafka")})
 
     assert "from /var/lib/kafka to /srv/kafka" in result.comment
 
 
 @pytest.mark.parametrize("head", [moved(terraform()), terraform(count="2"), renamed("")])
-def test_removed_or_moved_machine_loses_its_data(check: Check, head: dict[str, str]) -> None:
-    result = check(terraform(), head)
+def test_removed_or_moved_machine_loses_its_data(check_change: Check, head: dict[str, str]) -> None:
+    result = check_change(terraform(), head)
 
     assert "deletes-data" in dict(result.effects)
     assert result.status == 1
 
 
-def test_moved_block_keeps_the_machines(check: Check) -> None:
+def test_moved_block_keeps_the_machines(check_change: Check) -> None:
     block = "moved {\n  from = aws_instance.node\n  to = aws_instance.bus\n}\n"
 
-    assert check(terraform(), renamed(block)).effects == []
+    assert check_change(terraform(), renamed(block)).effects == []
 
 
 @pytest.mark.parametrize(
     ("rest", "is_possible"), [("", False), (VOLUME, True), (UNKNOWN_OWNER, True)]
 )
 def test_separate_volume_makes_the_loss_possible(
-    check: Check, capsys: pytest.CaptureFixture[str], rest: str, is_possible: bool
+    cli: Cli, check_change: Check, rest: str, is_possible: bool
 ) -> None:
-    check(terraform(rest=rest), moved(terraform(rest=rest)))
+    check_change(terraform(rest=rest), moved(terraform(rest=rest)))
 
-    run(["check", "--since", "HEAD~", "--format=json"])
-
-    changes = json.loads(capsys.readouterr().out)["changes"]
+    changes = cli("check", "--since", "HEAD~", "--format=json").json["changes"]
     losses = [change["possible"] for change in changes if change["effect"] == "deletes-data"]
     assert losses == [is_possible]
 
 
-def test_machines_that_are_no_longer_read_are_not_removed(check: Check) -> None:
-    result = check(terraform(), terraform(rest='resource "ansible_playbook" "site" {}'))
+def test_machines_that_are_no_longer_read_are_not_removed(check_change: Check) -> None:
+    result = check_change(terraform(), terraform(rest='resource "ansible_playbook" "site" {}'))
 
     assert result.effects == []
     assert result.status == 3
@@ -87,11 +80,7 @@ def test_machines_that_are_no_longer_read_are_not_removed(check: Check) -> None:
     ],
 )
 def test_plan_shows_the_machines_that_lose_their_data(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], files: dict[str, str], loses_data: bool
+    cli: Cli, files: dict[str, str], loses_data: bool
 ) -> None:
-    write(tmp_path, files)
-
-    run(["check", str(tmp_path / "plan.json"), "--format=json"])
-
-    changes = json.loads(capsys.readouterr().out).get("changes", ())
+    changes = cli("check", "plan.json", "--format=json", files=files).json.get("changes", ())
     assert any(change["effect"] == "deletes-data" for change in changes) is loses_data

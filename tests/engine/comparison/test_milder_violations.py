@@ -1,12 +1,10 @@
-"""A step towards a requirement is no new finding, but the step back is."""
+"""Replacing a violation with a milder one is not a new finding, but the reverse is."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Report
@@ -41,16 +39,15 @@ services:
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: APPS:SASL_PLAINTEXT,PEERS:SSL
       KAFKA_SASL_ENABLED_MECHANISMS: {mechanism}
 """
-SOUND = {"peers": "SASL_SSL", "default": 3, "offsets": 3, "declared": 3, "min_isr": 2}
+SAFE_VALUES = {"peers": "SASL_SSL", "default": 3, "offsets": 3, "declared": 3, "min_isr": 2}
 
 pytestmark = pytest.mark.usefixtures("tree")
 
 
-def audit(comment: str = "", topic: str = "orders", **changed: object) -> Report:
-    values = {**SOUND, **changed, "topic": topic}
-    Path("server.properties").write_text(comment + BROKER.format_map(values))
-    Path("topic.yaml").write_text(TOPIC.format_map(values))
-    return audit_paths(["."], Options("production"))
+def audit_broker(comment: str = "", topic: str = "orders", **changed: object) -> Report:
+    values = {**SAFE_VALUES, **changed, "topic": topic}
+    broker = comment + BROKER.format_map(values)
+    return audit_files({"server.properties": broker, "topic.yaml": TOPIC.format_map(values)})
 
 
 def new_violations(base: Report, head: Report) -> set[str]:
@@ -66,8 +63,8 @@ def new_violations(base: Report, head: Report) -> set[str]:
 @pytest.mark.parametrize("replicas", [2, 3])
 @pytest.mark.parametrize("topic", ["default", "offsets", "declared"])
 def test_adding_replicas_to_a_single_one(topic: str, replicas: int, min_isr: int) -> None:
-    single = audit(min_isr=min_isr, **{topic: 1})
-    replicated = audit(min_isr=min_isr, **{topic: replicas})
+    single = audit_broker(min_isr=min_isr, **{topic: 1})
+    replicated = audit_broker(min_isr=min_isr, **{topic: replicas})
     assert not new_violations(single, replicated)
     assert new_violations(replicated, single)
 
@@ -75,35 +72,38 @@ def test_adding_replicas_to_a_single_one(topic: str, replicas: int, min_isr: int
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", ["default", "offsets", "declared"])
 def test_third_replica_before_raising_min_isr(topic: str) -> None:
-    assert not new_violations(audit(min_isr=1, **{topic: 2}), audit(min_isr=1, **{topic: 3}))
+    assert not new_violations(
+        audit_broker(min_isr=1, **{topic: 2}), audit_broker(min_isr=1, **{topic: 3})
+    )
 
 
 def test_replaced_violation_must_have_the_same_subject() -> None:
-    base = audit(topic="orders", declared=1)
-    head = audit(topic="invoices", declared=2)
+    base = audit_broker(topic="orders", declared=1)
+    head = audit_broker(topic="invoices", declared=2)
     assert "replication-factor-below-three" in new_violations(base, head)
 
 
 def test_another_violation_of_equal_severity_is_new() -> None:
-    assert new_violations(audit(min_isr=1), audit(min_isr=3)) == {"min-isr-blocks-writes"}
+    assert new_violations(audit_broker(min_isr=1), audit_broker(min_isr=3)) == {
+        "min-isr-blocks-writes"
+    }
 
 
 def test_same_problem_is_new_if_it_violates_a_requirement_that_was_met() -> None:
-    authenticated = audit(peers="SASL_PLAINTEXT")
-    anonymous = audit(peers="PLAINTEXT")
+    authenticated = audit_broker(peers="SASL_PLAINTEXT")
+    anonymous = audit_broker(peers="PLAINTEXT")
     assert new_violations(authenticated, anonymous) == {"inter-broker-plaintext"}
     assert not new_violations(anonymous, authenticated)
 
 
 def test_replacing_a_suppressed_violation_is_an_improvement_too() -> None:
-    base = audit("# kafkalint: ignore-file[replication] until March\n", default=1)
+    base = audit_broker("# kafkalint: ignore-file[replication] until March\n", default=1)
     assert base.suppressed
-    assert not new_violations(base, audit(default=2))
+    assert not new_violations(base, audit_broker(default=2))
 
 
 def audit_container(mechanism: str, address: str) -> Report:
-    Path("compose.yml").write_text(CONTAINER.format(mechanism=mechanism, address=address))
-    return audit_paths(["."], Options("production"))
+    return audit_files({"compose.yml": CONTAINER.format(mechanism=mechanism, address=address)})
 
 
 @pytest.mark.parametrize(("address", "is_new"), [("0.0.0.0", True), ("127.0.0.1", False)])

@@ -1,4 +1,4 @@
-"""Which clusters of two revisions are the same, as the check of a pull request shows it."""
+"""How `check --since` matches the clusters of the base revision with those of the head."""
 
 from __future__ import annotations
 
@@ -7,8 +7,7 @@ from pathlib import Path
 import pytest
 from checked_changes import Check
 from directories import git
-
-from kafkalint.cli import run
+from invocation import Cli
 
 MODULE = """\
 variable "name" { default = "bus" }
@@ -125,20 +124,22 @@ REMOVALS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
-def test_cluster_is_removed_although_its_files_stay(check: Check, name: str) -> None:
-    result = check(*REMOVALS[name])
+def test_cluster_is_removed_although_its_files_stay(check_change: Check, name: str) -> None:
+    result = check_change(*REMOVALS[name])
     assert (result.status, result.new_rules) == (1, {"cluster-removed"})
     assert "new cluster" not in result.comment
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
-def test_one_trailer_accepts_the_removal(check: Check, name: str) -> None:
-    assert check(*REMOVALS[name], accept="deletes-data cluster bus").status == 0
+def test_one_trailer_accepts_the_removal(check_change: Check, name: str) -> None:
+    assert check_change(*REMOVALS[name], accept="deletes-data cluster bus").status == 0
 
 
-def test_first_call_of_a_module_adds_a_cluster(check: Check) -> None:
-    result = check({"modules/msk/main.tf": MODULE}, {"prod/main.tf": PROVIDER + call("orders")})
+def test_first_call_of_a_module_adds_a_cluster(check_change: Check) -> None:
+    result = check_change(
+        {"modules/msk/main.tf": MODULE}, {"prod/main.tf": PROVIDER + call("orders")}
+    )
     assert "broker-count-below-three" in result.new_rules
     assert not result.effects
     assert "no longer found" not in result.comment
@@ -160,7 +161,7 @@ TOPICS = TOPIC.replace("NAME", "orders") + TOPIC.replace("NAME", "refunds")
     ids=["topics", "cluster", "variable file"],
 )
 def test_moving_the_provider_to_a_caller_removes_nothing(
-    check: Check, caller: str, module: str, provider: str, var_files: dict[str, str]
+    check_change: Check, caller: str, module: str, provider: str, var_files: dict[str, str]
 ) -> None:
     source = "../bus" if caller == "prod" else "../.."
     base = {
@@ -168,18 +169,20 @@ def test_moving_the_provider_to_a_caller_removes_nothing(
         "bus/provider.tf": provider,
         f"{caller}/main.tf": f'module "bus" {{ source = "{source}" }}\n',
     }
-    result = check(base | var_files, {"bus/provider.tf": "", f"{caller}/provider.tf": provider})
+    result = check_change(
+        base | var_files, {"bus/provider.tf": "", f"{caller}/provider.tf": provider}
+    )
     assert (result.status, result.effects) == (0, [])
 
 
-def test_moving_the_provider_does_not_hide_a_deleted_topic(check: Check) -> None:
+def test_moving_the_provider_does_not_hide_a_deleted_topic(check_change: Check) -> None:
     call = 'module "bus" { source = "../.." }\n'
     base = {"bus/main.tf": KAFKA_PROVIDER + TOPICS, "bus/examples/basic/main.tf": call}
     head = {
         "bus/main.tf": TOPIC.replace("NAME", "orders"),
         "bus/examples/basic/main.tf": KAFKA_PROVIDER + call,
     }
-    result = check(base, head)
+    result = check_change(base, head)
     assert result.status == 1
     assert "refunds" in result.comment
 
@@ -194,52 +197,56 @@ GITOPS = {
 
 
 @pytest.mark.parametrize("tool", GITOPS)
-def test_base_that_is_applied_directly_stays_deployed(check: Check, tool: str) -> None:
+def test_base_that_is_applied_directly_stays_deployed(check_change: Check, tool: str) -> None:
     head = {**WITHOUT_KAFKA, "apps/bus.yaml": GITOPS[tool]}
-    assert check(kustomized("messaging"), head).status == 0
+    assert check_change(kustomized("messaging"), head).status == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("tool", GITOPS)
 @pytest.mark.parametrize("deleted", [{}, {"prod/bus.yaml": ""}], ids=["unlisted", "deleted"])
 def test_losing_its_application_makes_the_check_incomplete(
-    check: Check, tool: str, deleted: dict[str, str]
+    check_change: Check, tool: str, deleted: dict[str, str]
 ) -> None:
     base = {
         **kustomized("messaging"),
         "prod/bus.yaml": GITOPS[tool],
         "prod/kustomization.yaml": "resources: [namespace.yaml, bus.yaml]",
     }
-    result = check(base, WITHOUT_KAFKA | deleted)
+    result = check_change(base, WITHOUT_KAFKA | deleted)
     assert result.status == 3
     assert "no longer apply it" in result.comment
 
 
 @pytest.mark.parametrize(("name", "rules"), [("bus", set()), ("events", {"resource-replaced"})])
-def test_first_variable_file_keeps_the_cluster(check: Check, name: str, rules: set[str]) -> None:
-    assert check({"main.tf": MODULE}, {"prod.tfvars": f'name = "{name}"'}).new_rules == rules
+def test_first_variable_file_keeps_the_cluster(
+    check_change: Check, name: str, rules: set[str]
+) -> None:
+    assert check_change({"main.tf": MODULE}, {"prod.tfvars": f'name = "{name}"'}).new_rules == rules
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("other", "name"), [("dev", "orders"), ("prod-us", "billing")])
-def test_cluster_of_another_root_does_not_replace_it(check: Check, other: str, name: str) -> None:
+def test_cluster_of_another_root_does_not_replace_it(
+    check_change: Check, other: str, name: str
+) -> None:
     base = {
         "modules/msk/main.tf": MODULE,
         "prod/main.tf": PROVIDER + call("orders", "kafka"),
         f"{other}/main.tf": PROVIDER,
     }
     head = {"prod/main.tf": PROVIDER, f"{other}/main.tf": PROVIDER + call(name, "kafka")}
-    assert "cluster-removed" in check(base, head).new_rules
+    assert "cluster-removed" in check_change(base, head).new_rules
 
 
-def test_moved_block_and_renamed_directory_keep_the_cluster(check: Check) -> None:
+def test_moved_block_and_renamed_directory_keep_the_cluster(check_change: Check) -> None:
     base = {"modules/msk/main.tf": MODULE, "prod/main.tf": PROVIDER + call("orders")}
     head = {
         "prod/main.tf": "",
         "production/main.tf": PROVIDER + call("orders", "kafka"),
         "production/moved.tf": "moved {\n  from = module.orders\n  to = module.kafka\n}\n",
     }
-    result = check(base, head)
+    result = check_change(base, head)
     assert (result.status, result.effects) == (0, [])
 
 
@@ -247,13 +254,13 @@ def test_moved_block_and_renamed_directory_keep_the_cluster(check: Check) -> Non
 @pytest.mark.parametrize(("before", "after"), [("", "lkc-7q2x"), ("lkc-7q2x", "")])
 @pytest.mark.parametrize("deleted", [(), ("returns",)])
 def test_stacks_that_one_revision_joins_are_compared_one_by_one(
-    check: Check, before: str, after: str, deleted: tuple[str, ...]
+    check_change: Check, before: str, after: str, deleted: tuple[str, ...]
 ) -> None:
     base = {
         "sales/main.tf": topics("lkc-7q2x", "orders"),
         "stock/main.tf": topics(before, "items", *deleted),
     }
-    result = check(base, {"stock/main.tf": topics(after, "items")})
+    result = check_change(base, {"stock/main.tf": topics(after, "items")})
     assert result.effects == [("deletes-data", f"topic {name}") for name in deleted]
     assert result.status == len(deleted)
 
@@ -261,7 +268,7 @@ def test_stacks_that_one_revision_joins_are_compared_one_by_one(
 @pytest.mark.slow
 @pytest.mark.parametrize(("before", "after"), [("bus", "elsewhere"), ("elsewhere", "bus")])
 def test_dependency_that_one_revision_resolves_changes_nothing(
-    check: Check, before: str, after: str
+    check_change: Check, before: str, after: str
 ) -> None:
     unit = """\
 terraform { source = "../../modules/topics" }
@@ -283,38 +290,42 @@ resource "kafka_topic" "orders" {
         "prod/bus/terragrunt.hcl": 'terraform { source = "../../modules/msk" }',
         "prod/topics/terragrunt.hcl": unit.replace("UNIT", before),
     }
-    result = check(base, {"prod/topics/terragrunt.hcl": unit.replace("UNIT", after)})
+    result = check_change(base, {"prod/topics/terragrunt.hcl": unit.replace("UNIT", after)})
     assert (result.status, result.effects) == (0, []), result.comment
 
 
-def test_stack_that_moves_to_another_cluster_loses_its_topics(check: Check) -> None:
+def test_stack_that_moves_to_another_cluster_loses_its_topics(check_change: Check) -> None:
     base = {
         "sales/main.tf": topics("lkc-7q2x", "orders"),
         "stock/main.tf": topics("lkc-7q2x", "items"),
     }
-    result = check(base, {"stock/main.tf": topics("lkc-9z4k", "items")})
+    result = check_change(base, {"stock/main.tf": topics("lkc-9z4k", "items")})
     assert result.effects == [("deletes-data", "topic items")]
 
 
-def test_added_calls_of_a_module_get_their_own_messages_and_entries(check: Check) -> None:
+def test_added_calls_of_a_module_get_their_own_messages_and_entries(check_change: Check) -> None:
     base = {"modules/msk/main.tf": MODULE, "prod/main.tf": call("audit")}
-    comment = check(base, {"prod/main.tf": call("audit") + call("orders") + call("stock")}).comment
+    comment = check_change(
+        base, {"prod/main.tf": call("audit") + call("orders") + call("stock")}
+    ).comment
     assert "audit" not in comment
     for name in ("orders", "stock"):
         assert f'rule: broker-count-below-three, subject: "cluster {name}"' in comment
 
 
 @pytest.mark.slow
-def test_compose_keeps_the_assumption_of_the_base(check: Check) -> None:
+def test_compose_keeps_the_assumption_of_the_base(check_change: Check) -> None:
     head = {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE.replace("/srv/kafka", "/srv/new")}
-    result = check({"compose.yml": COMPOSE}, head)
+    result = check_change({"compose.yml": COMPOSE}, head)
     assert "data-left-behind" in result.new_rules
     assert "After the merge it will be assumed to be for development" in result.comment
 
 
 @pytest.mark.slow
-def test_removing_production_does_not_renew_the_findings_of_compose(check: Check) -> None:
-    result = check({"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE}, {"prod/kafka.yaml": ""})
+def test_removing_production_does_not_renew_the_findings_of_compose(check_change: Check) -> None:
+    result = check_change(
+        {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE}, {"prod/kafka.yaml": ""}
+    )
     assert result.new_rules == {"cluster-removed"}
 
 
@@ -322,28 +333,29 @@ def test_removing_production_does_not_renew_the_findings_of_compose(check: Check
 @pytest.mark.parametrize("cluster", [{"kafka.yaml": KAFKA}, CHART], ids=["manifest", "chart"])
 @pytest.mark.parametrize(("release", "status"), [("0.45.1", 0), ("0.46.0", 1)])
 def test_operator_upgrade_affects_the_cluster(
-    check: Check, cluster: dict[str, str], release: str, status: int
+    check_change: Check, cluster: dict[str, str], release: str, status: int
 ) -> None:
     operator = APPLICATION.replace(
         "path: chart", "chart: strimzi-kafka-operator, targetRevision: 0.45.0"
     )
     head = {"apps/strimzi.yaml": operator.replace("0.45.0", release)}
-    result = check({**cluster, "apps/strimzi.yaml": operator}, head)
+    result = check_change({**cluster, "apps/strimzi.yaml": operator}, head)
     assert result.status == status
     assert [effect for effect, _ in result.effects] == ["refused" if status else "restarts"]
 
 
-def test_missing_file_of_the_base_makes_the_check_incomplete(
-    check: Check, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_missing_file_of_the_base_makes_the_check_incomplete(cli: Cli, check_change: Check) -> None:
     base = {
         "prod/kafka.yaml": KAFKA,
         "dev/kafka.yaml": KAFKA,
         "settings.yaml": "stage: 1",
     }
-    check(base, {"prod/kafka.yaml": "", "settings.yaml": "stage: 2"}, accept="incomplete check")
+    check_change(
+        base, {"prod/kafka.yaml": "", "settings.yaml": "stage: 2"}, accept="incomplete check"
+    )
     blob = git("rev-parse", "HEAD~2:settings.yaml")
     Path(".git/objects", blob[:2], blob[2:]).unlink()
 
-    assert run(["check", "--since", "HEAD~2", "--select=changes", "--format=markdown"]) == 3
-    assert "partial clone" in capsys.readouterr().out
+    result = cli("check", "--since", "HEAD~2", "--select=changes", "--format=markdown")
+    assert result.status == 3
+    assert "partial clone" in result.stdout

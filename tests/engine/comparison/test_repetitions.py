@@ -1,4 +1,4 @@
-"""A pull request fails only for what it makes worse, and its heading mentions the rest."""
+"""An addition that only repeats an existing problem is mentioned, but passes the pull request."""
 
 from __future__ import annotations
 
@@ -31,11 +31,11 @@ REPEATS = "an addition that repeats an existing problem"
     ("brokers", "min_isr", "status"), [("1", "1", 0), ("1", "2", 1), ("2", "1", 1), ("3", "1", 1)]
 )
 def test_added_topic_with_one_replica(
-    check: Check, brokers: str, min_isr: str, status: int
+    check_change: Check, brokers: str, min_isr: str, status: int
 ) -> None:
     base = {"kafka.yaml": KAFKA.replace("BROKERS", brokers)}
 
-    result = check(base, {"topic.yaml": TOPIC.replace("MIN_ISR", min_isr)})
+    result = check_change(base, {"topic.yaml": TOPIC.replace("MIN_ISR", min_isr)})
 
     assert result.status == status
     if status == 0:
@@ -52,12 +52,12 @@ def test_added_topic_with_one_replica(
     ],
 )
 def test_added_anonymous_listener(
-    check: Check, authentication: str, kind: str, status: int
+    check_change: Check, authentication: str, kind: str, status: int
 ) -> None:
     base = KAFKA.replace("BROKERS", "3").replace("tls: false", f"tls: false{authentication}")
     listener = f"      - {{name: tls, port: 9093, type: {kind}, tls: true}}\n"
 
-    result = check({"kafka.yaml": base}, {"kafka.yaml": base + listener})
+    result = check_change({"kafka.yaml": base}, {"kafka.yaml": base + listener})
 
     assert result.status == status
     assert (REPEATS in result.comment) is (status == 0)
@@ -65,17 +65,17 @@ def test_added_anonymous_listener(
 
 @pytest.mark.parametrize(("directory", "is_mentioned"), [("prod", True), ("dev", False)])
 def test_heading_mentions_a_new_medium_finding_in_production(
-    check: Check, directory: str, is_mentioned: bool
+    check_change: Check, directory: str, is_mentioned: bool
 ) -> None:
     path = f"{directory}/kafka.yaml"
     base = KAFKA.replace("BROKERS", "3") + "    jvmOptions: {-Xmx: 3g}\n"
 
-    result = check({path: base}, {path: base + "    resources: {limits: {memory: 3Gi}}\n"})
+    result = check_change({path: base}, {path: base + "    resources: {limits: {memory: 3Gi}}\n"})
 
     assert ("with 1 new medium finding" in result.comment) is is_mentioned
 
 
-def test_site_called_base_is_no_layer_of_the_other_sites(check: Check) -> None:
+def test_site_called_base_is_no_layer_of_the_other_sites(check_change: Check) -> None:
     template = KAFKA.replace("BROKERS", "3").replace("100Gi", '{{ .Values.size | default "9Gi" }}')
     files = {
         "bus/Chart.yaml": "name: bus\nversion: 1.0.0\n",
@@ -85,17 +85,19 @@ def test_site_called_base_is_no_layer_of_the_other_sites(check: Check) -> None:
         "deploy.sh": 'helm upgrade --install bus ./bus -f "bus/values-$SITE.yaml"\n',
     }
 
-    result = check(files, {"bus/values-base.yaml": "site: base\nsize: 30Gi\n"})
+    result = check_change(files, {"bus/values-base.yaml": "site: base\nsize: 30Gi\n"})
 
     assert result.status == 0
     assert "values-prod" not in result.comment
 
 
 @pytest.mark.parametrize(("host", "status"), [("10.0.0.1", 0), ("52.1.2.3", 1)])
-def test_added_plaintext_listener_of_a_machine(check: Check, host: str, status: int) -> None:
+def test_added_plaintext_listener_of_a_machine(check_change: Check, host: str, status: int) -> None:
     base = "broker.id=1\nzookeeper.connect=zk:2181\ninter.broker.listener.name=A\n"
     base += "listener.security.protocol.map=A:PLAINTEXT,B:PLAINTEXT\nlisteners=A://10.0.0.1:9092"
 
-    result = check({"server.properties": base}, {"server.properties": f"{base},B://{host}:9094"})
+    result = check_change(
+        {"server.properties": base}, {"server.properties": f"{base},B://{host}:9094"}
+    )
 
     assert result.status == status

@@ -1,19 +1,16 @@
-"""A pull request compares every argument of the resources on which a cluster runs."""
+"""Effects of editing the Terraform, CloudFormation or Pulumi resources that a cluster uses."""
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Mapping
-from pathlib import Path
 from textwrap import indent
 
 import pytest
 from checked_changes import Check, Result
-from directories import write
+from invocation import Cli, run_cli
 from machine_stacks import TEMPLATE, ZONE, instance_values, plan, rendered, terraform
 
-from kafkalint.cli import run
 from kafkalint.model.fingerprint import digest
 
 pytestmark = pytest.mark.slow
@@ -125,10 +122,10 @@ resources:
 """
 
 
-def edit(check: Check, files: Mapping[str, str], old: str, new: str) -> Result:
+def edit(check_change: Check, files: Mapping[str, str], old: str, new: str) -> Result:
     head = {path: text.replace(old, new) for path, text in files.items()}
     assert head != files
-    return check(files, head)
+    return check_change(files, head)
 
 
 def effects(result: Result) -> str:
@@ -165,22 +162,22 @@ def effects(result: Result) -> str:
         ("m5.large", "m5.xlarge", "restarts"),
     ],
 )
-def test_managed_cluster(check: Check, old: str, new: str, expected: str) -> None:
-    assert effects(edit(check, {"main.tf": MSK}, old, new)) == expected
+def test_managed_cluster(check_change: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check_change, {"main.tf": MSK}, old, new)) == expected
 
 
-def test_ignored_argument_passes_on_no_replacement(check: Check) -> None:
+def test_ignored_argument_passes_on_no_replacement(check_change: Check) -> None:
     ignored = "  lifecycle { ignore_changes = [broker_node_group_info] }\n  cluster_name"
     files = {"main.tf": MSK.replace("  cluster_name", ignored)}
 
-    assert effects(edit(check, files, "Brokers", "Kafka")) == ""
+    assert effects(edit(check_change, files, "Brokers", "Kafka")) == ""
 
 
-def test_moved_dependency_is_the_same_resource(check: Check) -> None:
+def test_moved_dependency_is_the_same_resource(check_change: Check) -> None:
     head = MSK.replace('"main"', '"shop"').replace("aws_vpc.main", "aws_vpc.shop")
     head += "moved {\n  from = aws_vpc.main\n  to = aws_vpc.shop\n}\n"
 
-    assert effects(check({"main.tf": MSK}, {"main.tf": head})) == ""
+    assert effects(check_change({"main.tf": MSK}, {"main.tf": head})) == ""
 
 
 @pytest.mark.parametrize(
@@ -205,8 +202,8 @@ def test_moved_dependency_is_the_same_resource(check: Check) -> None:
         ('tags = { Name = "OLD" }', "", ""),
     ],
 )
-def test_machines(check: Check, argument: str, rest: str, expected: str) -> None:
-    result = edit(check, terraform(placement=argument, rest=rest), "OLD", "NEW")
+def test_machines(check_change: Check, argument: str, rest: str, expected: str) -> None:
+    result = edit(check_change, terraform(placement=argument, rest=rest), "OLD", "NEW")
 
     assert effects(result) == expected
     assert result.status == (expected in ("deletes-data", "refused"))
@@ -220,10 +217,10 @@ def test_machines(check: Check, argument: str, rest: str, expected: str) -> None
         ("lifecycle { ignore_changes = [user_data] }", "", 0),
     ],
 )
-def test_edited_script(check: Check, argument: str, expected: str, status: int) -> None:
+def test_edited_script(check_change: Check, argument: str, expected: str, status: int) -> None:
     files = terraform(placement=argument, rack="var.rack")
 
-    result = edit(check, files, "log.dirs", "num.partitions=6\nlog.dirs")
+    result = edit(check_change, files, "log.dirs", "num.partitions=6\nlog.dirs")
 
     assert (effects(result), result.status) == (expected, status)
 
@@ -236,12 +233,12 @@ def test_edited_script(check: Check, argument: str, expected: str, status: int) 
     ],
 )
 def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
-    check: Check, resource_type: str, argument: str, value: str
+    check_change: Check, resource_type: str, argument: str, value: str
 ) -> None:
     files = terraform(placement="", user_data=value, rack="var.rack")
     main = files["main.tf"].replace("aws_instance", resource_type).replace("user_data", argument)
 
-    result = edit(check, files | {"main.tf": main}, "cat >", "# Settings\ncat >")
+    result = edit(check_change, files | {"main.tf": main}, "cat >", "# Settings\ncat >")
 
     assert (effects(result), result.status) == ("deletes-data", 1)
 
@@ -256,32 +253,32 @@ def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
     ],
     ids=["machine", "replaced", "removed", "resized"],
 )
-def test_separate_volumes(check: Check, old: str, new: str, expected: str, status: int) -> None:
-    result = edit(check, terraform(placement='ami = "ami-1"', rest=VOLUMES), old, new)
+def test_separate_volumes(
+    check_change: Check, old: str, new: str, expected: str, status: int
+) -> None:
+    result = edit(check_change, terraform(placement='ami = "ami-1"', rest=VOLUMES), old, new)
 
     assert (effects(result), result.status) == (expected, status)
 
 
-def test_block_device_is_lost_with_its_machine(check: Check) -> None:
+def test_block_device_is_lost_with_its_machine(check_change: Check) -> None:
     files = terraform(placement='ami = "ami-1"\nebs_block_device { device_name = "/dev/sdf" }')
 
-    assert edit(check, files, "ami-1", "ami-2").status == 1
+    assert edit(check_change, files, "ami-1", "ami-2").status == 1
 
 
-def test_resizing_one_machine_is_a_restart(check: Check) -> None:
+def test_resizing_one_machine_is_a_restart(check_change: Check) -> None:
     one = 'count.index == 0 ? "m6i.xlarge" : "m6i.large"'
 
-    assert effects(edit(check, terraform(), '"m6i.large"', one)) == "restarts"
+    assert effects(edit(check_change, terraform(), '"m6i.large"', one)) == "restarts"
 
 
-def test_plan_shows_machines_that_stop(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_plan_shows_machines_that_stop(cli: Cli) -> None:
     before = [values | {"instance_type": "m7i.large"} for values in instance_values()]
     after = [values | {"instance_type": "m7i.xlarge"} for values in instance_values()]
-    write(tmp_path, plan(after, before))
+    result = cli("check", "plan.json", "--format=json", files=plan(after, before))
 
-    run(["check", str(tmp_path / "plan.json"), "--format=json"])
-
-    (change,) = json.loads(capsys.readouterr().out)["changes"]
+    (change,) = result.json["changes"]
     assert (change["effect"], change["possible"]) == ("stops-clients", True)
 
 
@@ -298,8 +295,8 @@ def test_plan_shows_machines_that_stop(tmp_path: Path, capsys: pytest.CaptureFix
         ("The image", "The brokers' image", ""),
     ],
 )
-def test_cloudformation(check: Check, old: str, new: str, expected: str) -> None:
-    assert effects(edit(check, {"stack.yaml": CLOUDFORMATION}, old, new)) == expected
+def test_cloudformation(check_change: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check_change, {"stack.yaml": CLOUDFORMATION}, old, new)) == expected
 
 
 @pytest.mark.parametrize(
@@ -312,12 +309,14 @@ def test_cloudformation(check: Check, old: str, new: str, expected: str) -> None
         ("runtime:", "description: Orders\nruntime:", ""),
     ],
 )
-def test_pulumi(check: Check, old: str, new: str, expected: str) -> None:
-    assert effects(edit(check, {"Pulumi.yaml": PULUMI}, old, new)) == expected
+def test_pulumi(check_change: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check_change, {"Pulumi.yaml": PULUMI}, old, new)) == expected
 
 
-def test_possible_replacement_does_not_accept_an_unknown_requirement(check: Check) -> None:
-    result = check(terraform(), terraform(placement="availability_zone = var.zones[count.index]"))
+def test_possible_replacement_does_not_accept_an_unknown_requirement(check_change: Check) -> None:
+    result = check_change(
+        terraform(), terraform(placement="availability_zone = var.zones[count.index]")
+    )
 
     assert POSSIBLE in effects(result)
     assert result.status == 3
@@ -326,48 +325,46 @@ def test_possible_replacement_does_not_accept_an_unknown_requirement(check: Chec
 @pytest.mark.parametrize("argument", ["ami", "iam_instance_profile"])
 @pytest.mark.parametrize("output_format", ["text", "json", "sarif", "markdown", "html"])
 def test_reports_show_no_value_and_no_hash(
-    check: Check, capsys: pytest.CaptureFixture[str], argument: str, output_format: str
+    cli: Cli, check_change: Check, argument: str, output_format: str
 ) -> None:
-    edit(check, terraform(placement=f'{argument} = "walrus-1"'), "walrus-1", "walrus-2")
+    edit(check_change, terraform(placement=f'{argument} = "walrus-1"'), "walrus-1", "walrus-2")
 
-    run(["check", "--since", "HEAD~", "--format", output_format, "--full"])
-
-    report = capsys.readouterr().out
+    report = cli("check", "--since", "HEAD~", "--format", output_format, "--full").stdout
     assert argument in report.replace("\\", "")
     assert "walrus" not in report
     assert digest("walrus-2")[:8] not in report
 
 
 @pytest.mark.parametrize("rest", ["# Empty.\n", MSK], ids=["alone", "beside a cluster"])
-def test_removed_call_of_an_unread_module_is_not_checked(check: Check, rest: str) -> None:
+def test_removed_call_of_an_unread_module_is_not_checked(check_change: Check, rest: str) -> None:
     call = 'module "kafka" { source = "git::https://git.example.com/msk.git" }\n'
 
-    assert "not fully checked" in edit(check, {"main.tf": call + rest}, call, "").comment
+    assert "not fully checked" in edit(check_change, {"main.tf": call + rest}, call, "").comment
 
 
-def test_cluster_with_another_name_needs_no_migration(check: Check) -> None:
+def test_cluster_with_another_name_needs_no_migration(check_change: Check) -> None:
     head = MSK.replace('= "orders"', '= "events"').replace("3.9.x", "3.9.x.kraft")
 
-    assert effects(check({"main.tf": MSK}, {"main.tf": head})) == "deletes-data"
+    assert effects(check_change({"main.tf": MSK}, {"main.tf": head})) == "deletes-data"
 
 
-def test_ignored_script_leaves_other_effects_with_the_cluster(check: Check) -> None:
+def test_ignored_script_leaves_other_effects_with_the_cluster(check_change: Check) -> None:
     files = terraform(placement='ami = "ami-1"\nlifecycle { ignore_changes = [user_data] }')
 
-    comment = edit(check, files, "ami-1", "ami-2").comment
+    comment = edit(check_change, files, "ami-1", "ami-2").comment
 
     assert "**replaces" in comment
     assert "no data loss" not in comment
 
 
-def test_variable_may_have_the_value_that_a_script_had(check: Check) -> None:
+def test_variable_may_have_the_value_that_a_script_had(check_change: Check) -> None:
     files = terraform(placement="user_data_replace_on_change = true", rack='"east"')
 
-    assert "deletes-data" not in effects(edit(check, files, '"east"', "var.rack"))
+    assert "deletes-data" not in effects(edit(check_change, files, '"east"', "var.rack"))
 
 
 @pytest.mark.parametrize("old", ["orders.tfstate", "eu-west-1", "../images"])
-def test_terragrunt_unit_is_compared(check: Check, old: str) -> None:
+def test_terragrunt_unit_is_compared(check_change: Check, old: str) -> None:
     unit = """\
 remote_state { config = { key = "orders.tfstate" } }
 generate "provider" { contents = "provider \\"aws\\" { region = \\"eu-west-1\\" }" }
@@ -376,7 +373,7 @@ inputs = { ami = dependency.images.outputs.id }
 """
     files = terraform(placement="ami = var.ami", rack='"a"', rest='variable "ami" {}')
 
-    assert effects(edit(check, files | {"terragrunt.hcl": unit}, old, "other")) == POSSIBLE
+    assert effects(edit(check_change, files | {"terragrunt.hcl": unit}, old, "other")) == POSSIBLE
 
 
 @pytest.mark.parametrize(
@@ -405,11 +402,13 @@ inputs = { ami = dependency.images.outputs.id }
     ids=["resource", "data source", "module", "name", "in place", "ignored", "protected"],
 )
 def test_data_source_replaces_only_through_replacing_arguments(
-    check: Check, argument: str, rest: str, expected: str
+    check_change: Check, argument: str, rest: str, expected: str
 ) -> None:
     source = 'data "aws_vpc" "a" { tags = { Name = "OLD" } }'
 
-    result = edit(check, terraform(placement=argument, rest=f"{rest}\n{source}"), "OLD", "NEW")
+    result = edit(
+        check_change, terraform(placement=argument, rest=f"{rest}\n{source}"), "OLD", "NEW"
+    )
 
     assert (effects(result), result.status) == (expected, 0)
 
@@ -421,11 +420,11 @@ def test_data_source_replaces_only_through_replacing_arguments(
         ("{type: 'aws:ec2:Subnet', get: {id: OLD}}", "id"),
     ],
 )
-def test_pulumi_lookup(check: Check, resource: str, reference: str) -> None:
+def test_pulumi_lookup(check_change: Check, resource: str, reference: str) -> None:
     program = PULUMI.replace("subnet.id", f"network.{reference}")
     program = program.replace("resources:", f"resources:\n  network: {resource}")
 
-    assert effects(edit(check, {"Pulumi.yaml": program}, "OLD", "NEW")) == POSSIBLE
+    assert effects(edit(check_change, {"Pulumi.yaml": program}, "OLD", "NEW")) == POSSIBLE
 
 
 @pytest.mark.parametrize(
@@ -439,11 +438,11 @@ def test_pulumi_lookup(check: Check, resource: str, reference: str) -> None:
         ('name = "kafka"', "", ""),
     ],
 )
-def test_name_and_prefix_of_a_group(check: Check, old: str, new: str, expected: str) -> None:
+def test_name_and_prefix_of_a_group(check_change: Check, old: str, new: str, expected: str) -> None:
     base = MSK.replace('"Brokers"', f'"Brokers"\n{old}')
     head = MSK.replace('"Brokers"', f'"Brokers"\n{new}')
 
-    assert effects(check({"main.tf": base}, {"main.tf": head})) == expected
+    assert effects(check_change({"main.tf": base}, {"main.tf": head})) == expected
 
 
 @pytest.mark.parametrize(
@@ -456,8 +455,8 @@ def test_name_and_prefix_of_a_group(check: Check, old: str, new: str, expected: 
         ("m7g.large", "large", "stops-clients"),
     ],
 )
-def test_processor_architecture(check: Check, old: str, new: str, expected: str) -> None:
-    assert effects(edit(check, terraform(instance_type=old), old, new)) == expected
+def test_processor_architecture(check_change: Check, old: str, new: str, expected: str) -> None:
+    assert effects(edit(check_change, terraform(instance_type=old), old, new)) == expected
 
 
 SUBNETS = """
@@ -472,9 +471,8 @@ IN_SUBNETS = "subnet_id = aws_subnet.private[count.index].id"
 PROTECTED = "\n  lifecycle { prevent_destroy = true }"
 
 
-def advice(capsys: pytest.CaptureFixture[str]) -> str:
-    run(["check", "--since", "HEAD~", "--format=json"])
-    findings = json.loads(capsys.readouterr().out)["findings"]
+def fixes_of_last_commit() -> str:
+    findings = run_cli("check", "--since", "HEAD~", "--format=json").json["findings"]
     return "\n".join(finding["fix"] for finding in findings if finding["new"])
 
 
@@ -490,39 +488,35 @@ def advice(capsys: pytest.CaptureFixture[str]) -> str:
     ],
 )
 def test_advised_moved_blocks_prevent_the_replacement(
-    check: Check,
-    capsys: pytest.CaptureFixture[str],
-    files: dict[str, str],
-    names: str,
-    expected: str,
+    check_change: Check, files: dict[str, str], names: str, expected: str
 ) -> None:
     renamed = re.sub(rf'(aws_\w+(?:\.|" "))({names})\b', r"\1new_\2", files["main.tf"])
-    assert effects(check(files, {"main.tf": renamed})) == expected
+    assert effects(check_change(files, {"main.tf": renamed})) == expected
 
-    blocks = re.findall(r"moved \{.*?\}", advice(capsys), re.DOTALL)
+    blocks = re.findall(r"moved \{.*?\}", fixes_of_last_commit(), re.DOTALL)
 
-    assert effects(check(files, {"main.tf": "\n".join([renamed, *blocks])})) == ""
+    assert effects(check_change(files, {"main.tf": "\n".join([renamed, *blocks])})) == ""
 
 
 @pytest.mark.parametrize(("old", "new"), [("Brokers", "Kafka"), ("3.9.x", "3.8.x")])
 def test_move_is_not_advised_if_the_replacement_remains(
-    check: Check, capsys: pytest.CaptureFixture[str], old: str, new: str
+    check_change: Check, old: str, new: str
 ) -> None:
     renamed = MSK.replace('"kafka"', '"brokers"').replace("group.kafka", "group.brokers")
 
-    result = check({"main.tf": MSK}, {"main.tf": renamed.replace(old, new)})
+    result = check_change({"main.tf": MSK}, {"main.tf": renamed.replace(old, new)})
 
     assert effects(result) == "deletes-data"
-    assert "moved" not in advice(capsys)
+    assert "moved" not in fixes_of_last_commit()
 
 
-def test_advised_alias_prevents_the_replacement(
-    check: Check, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_advised_alias_prevents_the_replacement(check_change: Check) -> None:
     renamed = PULUMI.replace("subnet:", "private:").replace("subnet.id", "private.id")
-    assert effects(check({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": renamed})) == "deletes-data"
-    assert "name subnet to the `aliases` option of private" in advice(capsys)
+    assert (
+        effects(check_change({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": renamed})) == "deletes-data"
+    )
+    assert "name subnet to the `aliases` option of private" in fixes_of_last_commit()
 
     aliased = renamed.replace("private:", "private:\n    options: {aliases: [{name: subnet}]}")
 
-    assert effects(check({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": aliased})) == ""
+    assert effects(check_change({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": aliased})) == ""

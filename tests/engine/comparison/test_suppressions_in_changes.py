@@ -1,16 +1,15 @@
-"""A pull request accepts findings in files, with entries that also keep its base branch passing."""
+"""Suppressions that a pull request adds, including the entries that its comment suggests."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from directories import commit, git, write
+from directories import Tree, commit, git, write
+from invocation import run_cli
 from offered_entries import REASON, offered, paste
-
-from kafkalint.cli import run
 
 CONFIGURATION = ".kafkalint.yaml"
 KAFKA = """\
@@ -51,10 +50,9 @@ def topic(region: str, name: str, settings: str = "replicas: 3", file: str = "")
 
 
 class Repository:
-    """A repository with two clusters that have old findings, and a branch `change`."""
+    """A Git repository whose branch `base` has two Strimzi clusters with findings."""
 
-    def __init__(self, capsys: pytest.CaptureFixture[str]) -> None:
-        self._capsys = capsys
+    def __init__(self) -> None:
         files = topic("east", "orders")
         for region in ("east", "west"):
             files[f"{region}/kafka.yaml"] = KAFKA.replace("REGION", region)
@@ -68,28 +66,25 @@ class Repository:
         write(Path(), files)
         commit()
 
-    def check(self, *arguments: str) -> tuple[int, str]:
-        status = run(["check", "--env=production", *arguments])
-        output = self._capsys.readouterr()
-        return status, output.out + output.err
+    def run_check(self, *arguments: str) -> tuple[int, str]:
+        result = run_cli("check", "--env=production", *arguments)
+        return result.status, result.stdout + result.stderr
 
     def pull_request(self, *arguments: str) -> tuple[int, str]:
-        return self.check(
+        return self.run_check(
             "--since=base", "--suppressions-from=base", "--format=markdown", *arguments
         )
 
     def failures(self) -> set[str]:
-        """Return the fingerprints of the findings that fail a check without a base."""
-        findings = json.loads(self.check("--format=json")[1])["findings"]
+        """Return the fingerprints of the unsuppressed high and critical findings."""
+        findings = json.loads(self.run_check("--format=json")[1])["findings"]
         serious = [finding for finding in findings if finding["severity"] in ("high", "critical")]
         return {finding["fingerprint"] for finding in serious if not finding["suppressed"]}
 
 
 @pytest.fixture
-def repository(
-    tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixture[str]
-) -> Repository:
-    return Repository(capsys)
+def repository(tree: Tree) -> Repository:
+    return Repository()
 
 
 NEW_FINDINGS = {
@@ -301,4 +296,4 @@ def test_exclusion_keeps_the_base_branch_complete(repository: Repository) -> Non
     git("commit", "-m", "Kafkalint-Accept: incomplete audit/compose.yml: it is a template")
 
     assert repository.pull_request()[0] == 0
-    assert repository.check("--fail-on=never")[0] == 0
+    assert repository.run_check("--fail-on=never")[0] == 0

@@ -1,4 +1,4 @@
-"""Which edits beside a deployment that kafkalint cannot evaluate are reported as not checked."""
+"""Edits beside an unsupported deployment are reported as not checked, except documentation."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ NOT_CHECKED = "this edit was not checked"
 @pytest.mark.parametrize(
     "path", ["infra/README.md", "infra/LICENSE", "infra/docs/zones.png", "docs/kafka.rst"]
 )
-def test_documentation_is_not_an_unchecked_edit(check: Check, path: str) -> None:
-    result = check(UNREAD | {path: "before\n"}, {path: "after\n"})
+def test_documentation_is_not_an_unchecked_edit(check_change: Check, path: str) -> None:
+    result = check_change(UNREAD | {path: "before\n"}, {path: "after\n"})
     assert result.status == 0
     assert NOT_CHECKED not in result.comment
 
 
 @pytest.mark.parametrize("path", ["infra/prod.tfvars", "infra/topics.txt", "infra/docs/main.tf"])
-def test_possible_input_is_an_unchecked_edit(check: Check, path: str) -> None:
+def test_possible_input_is_an_unchecked_edit(check_change: Check, path: str) -> None:
     head = {path: "# after\n", "infra/README.md": "after\n"}
-    assert NOT_CHECKED in check(UNREAD | {path: "# before\n"}, head).comment
+    assert NOT_CHECKED in check_change(UNREAD | {path: "# before\n"}, head).comment

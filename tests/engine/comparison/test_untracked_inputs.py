@@ -1,4 +1,4 @@
-"""Fetched modules serve both revisions, and generated files are compared with neither."""
+"""How `check --since` treats downloaded Terraform modules and untracked generated files."""
 
 from __future__ import annotations
 
@@ -7,10 +7,9 @@ from pathlib import Path
 
 import pytest
 from checked_changes import Check
-from directories import commit, write
+from directories import Tree, commit, write
+from invocation import Cli
 from machine_stacks import instance_values, plan, terraform
-
-from kafkalint.cli import run
 
 SOURCE = "git::https://git.example.com/msk.git?ref=v2"
 CALL = f'module "kafka" {{\n  source = "{SOURCE}"\n  name = "orders"\n}}\n'
@@ -41,40 +40,39 @@ MOVED = "moved {\n  from = module.old_kafka\n  to = module.kafka\n}\n"
     ids=["same", "moved call", "renamed cluster", "other release", "renamed input"],
 )
 def test_fetched_module_serves_the_base(
-    check: Check, base: str, effects: set[str], status: int
+    check_change: Check, base: str, effects: set[str], status: int
 ) -> None:
     files = {".gitignore": ".terraform", "main.tf": base}
 
-    result = check(files, {"main.tf": CALL + MOVED, **FETCHED})
+    result = check_change(files, {"main.tf": CALL + MOVED, **FETCHED})
 
     assert (set(dict(result.effects)), result.status) == (effects, status)
 
 
-def test_module_that_the_change_commits_does_not_serve_the_base(check: Check) -> None:
-    assert "new cluster" in check({"main.tf": CALL}, FETCHED).comment
+def test_module_that_the_change_commits_does_not_serve_the_base(check_change: Check) -> None:
+    assert "new cluster" in check_change({"main.tf": CALL}, FETCHED).comment
 
 
-@pytest.mark.usefixtures("tree")
 @pytest.mark.parametrize("is_ignored", [True, False])
 def test_untracked_file_is_generated_only_if_git_ignores_it(
-    capsys: pytest.CaptureFixture[str], is_ignored: bool
+    tree: Tree, cli: Cli, is_ignored: bool
 ) -> None:
-    write(Path(), {".gitignore": "out" if is_ignored else ""})
+    tree({".gitignore": "out" if is_ignored else ""})
     commit()
     write(Path("out"), terraform())
 
-    status = run(["check", "out", "--no-gitignore", "--since", "HEAD", "--format=markdown"])
+    result = cli("check", "out", "--no-gitignore", "--since", "HEAD", "--format=markdown")
 
-    comment = capsys.readouterr().out
-    assert status == 1
-    assert ("was not compared" in comment) is is_ignored
-    assert ("new cluster" in comment) is not is_ignored
+    assert result.status == 1
+    assert ("was not compared" in result.stdout) is is_ignored
+    assert ("new cluster" in result.stdout) is not is_ignored
 
 
-@pytest.mark.usefixtures("tree")
-def test_effect_of_a_generated_plan_is_new_although_its_sources_are_unchanged() -> None:
-    write(Path(), {path: text.replace('"node"', '"kafka"') for path, text in terraform().items()})
+def test_effect_of_a_generated_plan_is_new_although_its_sources_are_unchanged(
+    tree: Tree, cli: Cli
+) -> None:
+    tree({path: text.replace('"node"', '"kafka"') for path, text in terraform().items()})
     commit()
-    write(Path(), plan(instance_values(), instance_values(), ["delete", "create"]))
+    tree(plan(instance_values(), instance_values(), ["delete", "create"]))
 
-    assert run(["check", "--select=changes", "--since=HEAD", "--suppressions-from=HEAD"]) == 1
+    assert cli("check", "--select=changes", "--since=HEAD", "--suppressions-from=HEAD").status == 1

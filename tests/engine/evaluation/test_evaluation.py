@@ -1,4 +1,4 @@
-"""The engine: verdicts, severities, what yields to what, where findings point, suppressions."""
+"""Evaluating rules: results, severities, locations, `yields-to` and suppression comments."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from kafkalint.model import Cluster, Entity, Listener, Node, Topic
 from kafkalint.model.inputs import UnreadInput
 
 FILE = "compose.yml"
-HEAD = """id: {id}
+RULE = """id: {id}
 title: Too few partitions to go round
 severity: {severity}
 for: {kind}
@@ -33,7 +33,7 @@ fix: Give {{topic.name}} six partitions.
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _facts() -> None:
+def _load_vocabulary() -> None:
     vocabulary.load()
 
 
@@ -46,7 +46,7 @@ def rule(
     **extra: str,
 ) -> Rule:
     lines = "".join(f"{key.replace('_', '-')}: {value}\n" for key, value in extra.items())
-    text = HEAD.format(
+    text = RULE.format(
         id=name, severity=severity, kind=kind, extra=lines, require=require, message=message
     )
     if kind != "topic":
@@ -62,7 +62,7 @@ def topic(name: str, partitions: Value[int], line: int = 1) -> Topic:
     return Topic(name, at(line), partitions=partitions)
 
 
-def written(data: Any, line: int) -> Value[Any]:
+def explicit(data: Any, line: int) -> Value[Any]:
     return Value(data, (at(line),))
 
 
@@ -70,25 +70,25 @@ def cluster(*topics: Topic, nodes: tuple[Node, ...] = ()) -> Cluster:
     return Cluster("main", at(1), id="compose.yml#kafka", nodes=nodes, declared_topics=topics)
 
 
-def judge(
+def evaluate_rules(
     *rules: Rule, of: Cluster, environment: str = "production", texts: dict[str, str] | None = None
 ) -> evaluation.Evaluation:
     return evaluation.evaluate([of], rules, environment, Suppressions((texts or {}).get))
 
 
-ORDERS = cluster(topic("orders", written(3, 5)))
-MANY = cluster(topic("orders", written(12, 5)))
-OPEN = cluster(topic("orders", unknown(verbatim("${PARTITIONS} is not resolved"), at(5))))
+ORDERS = cluster(topic("orders", explicit(3, 5)))
+MANY = cluster(topic("orders", explicit(12, 5)))
+UNRESOLVED = cluster(topic("orders", unknown(verbatim("${PARTITIONS} is not resolved"), at(5))))
 
 
 class TestVerdicts:
     def test_true_condition_passes(self) -> None:
-        judgement = judge(rule(), of=MANY)
-        assert (judgement.findings, judgement.undecided) == ([], [])
-        assert [passed.subject for passed in judgement.passed] == ["topic orders"]
+        result = evaluate_rules(rule(), of=MANY)
+        assert (result.findings, result.undecided) == ([], [])
+        assert [passed.subject for passed in result.passed] == ["topic orders"]
 
     def test_false_condition_produces_a_finding(self) -> None:
-        (finding,) = judge(rule(), of=ORDERS).findings
+        (finding,) = evaluate_rules(rule(), of=ORDERS).findings
         assert finding.rule.id == "too-few-partitions"
         assert finding.severity is Severity.HIGH
         assert finding.subject == "topic orders"
@@ -97,9 +97,9 @@ class TestVerdicts:
         assert finding.locations == (at(5),)
 
     def test_unknown_condition_is_undecided(self) -> None:
-        judgement = judge(rule(), of=OPEN)
-        assert (judgement.findings, judgement.passed) == ([], [])
-        (undecided,) = judgement.undecided
+        result = evaluate_rules(rule(), of=UNRESOLVED)
+        assert (result.findings, result.passed) == ([], [])
+        (undecided,) = result.undecided
         assert str(undecided.reason) == "${PARTITIONS} is not resolved"
         assert undecided.locations == (at(5),)
         assert undecided.subject == "topic orders"
@@ -120,8 +120,8 @@ class TestVerdicts:
     def test_when_and_require_follow_three_valued_logic(
         self, when: str, require: str, expected: str
     ) -> None:
-        judgement = judge(rule(require, when=when), of=OPEN)
-        counts = [len(judgement.passed), len(judgement.findings), len(judgement.undecided)]
+        result = evaluate_rules(rule(require, when=when), of=UNRESOLVED)
+        counts = [len(result.passed), len(result.findings), len(result.undecided)]
         assert (
             counts
             == {
@@ -134,22 +134,22 @@ class TestVerdicts:
 
     def test_absent_is_not_false(self) -> None:
         nothing = cluster(topic("orders", absent(at(4))))
-        (undecided,) = judge(rule("topic.partitions > 2"), of=nothing).undecided
+        (undecided,) = evaluate_rules(rule("topic.partitions > 2"), of=nothing).undecided
         assert str(undecided.reason) == "not set"
 
     def test_a_field_that_does_not_exist_is_a_mistake_in_the_rule(self) -> None:
         with pytest.raises(FileError, match="Topic has no 'partition'; did you mean 'partitions'"):
-            judge(rule("topic.partition > 2"), of=ORDERS)
+            evaluate_rules(rule("topic.partition > 2"), of=ORDERS)
 
     def test_a_kind_that_does_not_exist_is_a_mistake_in_the_rule(self) -> None:
         with pytest.raises(FileError, match="unknown kind 'queue'"):
-            judge(rule("true", kind="queue", message="none of this"), of=ORDERS)
+            evaluate_rules(rule("true", kind="queue", message="none of this"), of=ORDERS)
 
 
 class TestSeverity:
     def test_follows_the_environment(self) -> None:
         found = {
-            name: [f.severity for f in judge(rule(), of=ORDERS, environment=name).findings]
+            name: [f.severity for f in evaluate_rules(rule(), of=ORDERS, environment=name).findings]
             for name in ("production", "test", "development", "large-scale")
         }
         assert found == {
@@ -159,8 +159,8 @@ class TestSeverity:
             "large-scale": [Severity.HIGH],
         }
 
-    def test_off_means_not_judged(self) -> None:
-        assert judge(rule(), of=MANY, environment="development").passed == []
+    def test_rule_that_is_off_is_not_evaluated(self) -> None:
+        assert evaluate_rules(rule(), of=MANY, environment="development").passed == []
 
     def escalating(self, *cases: str) -> Rule:
         text = "\n" + "\n".join(cases)
@@ -175,7 +175,7 @@ class TestSeverity:
             "  - when: topic.partitions < 5",
             "    severity: {production: medium}",
         )
-        (finding,) = judge(escalating, of=ORDERS).findings
+        (finding,) = evaluate_rules(escalating, of=ORDERS).findings
         assert finding.severity is Severity.CRITICAL
 
     def test_environments_that_it_does_not_name_stay_as_they_are(self) -> None:
@@ -183,7 +183,7 @@ class TestSeverity:
             "  - when: true", "    severity: {production: critical, development: low}"
         )
         found = {
-            name: judge(escalating, of=ORDERS, environment=name).findings[0].severity
+            name: evaluate_rules(escalating, of=ORDERS, environment=name).findings[0].severity
             for name in ("production", "test", "development", "large-scale")
         }
         assert found == {
@@ -195,30 +195,30 @@ class TestSeverity:
 
     def test_severity_can_disable_a_finding(self) -> None:
         escalating = self.escalating("  - when: true", "    severity: {production: off}")
-        assert judge(escalating, of=ORDERS).findings == []
+        assert evaluate_rules(escalating, of=ORDERS).findings == []
 
     def test_an_unknown_escalation_does_not_hold(self) -> None:
         escalating = self.escalating(
             "  - when: topic.replicas > 1", "    severity: {production: critical}"
         )
-        (finding,) = judge(escalating, of=ORDERS).findings
+        (finding,) = evaluate_rules(escalating, of=ORDERS).findings
         assert finding.severity is Severity.HIGH
 
 
 class TestLocations:
     def test_location_falls_back_to_when_clause_evidence(self) -> None:
-        (finding,) = judge(rule("false", when="topic.partitions < 6"), of=ORDERS).findings
+        (finding,) = evaluate_rules(rule("false", when="topic.partitions < 6"), of=ORDERS).findings
         assert finding.locations == (at(5),)
 
     def test_without_any_evidence_the_subject_counts(self) -> None:
-        (finding,) = judge(rule("false"), of=ORDERS).findings
+        (finding,) = evaluate_rules(rule("false"), of=ORDERS).findings
         assert finding.locations == (at(1),)
 
     def test_default_reports_its_origin(self) -> None:
         defaulted = Value(
             1, (at(1),), Provenance.KAFKA, verbatim("Kafka 4.1 defaults to num.partitions=1")
         )
-        (finding,) = judge(rule(), of=cluster(topic("orders", defaulted))).findings
+        (finding,) = evaluate_rules(rule(), of=cluster(topic("orders", defaulted))).findings
         assert (
             finding.message == '"orders" has 1 partition (Kafka 4.1 defaults to num.partitions=1)'
         )
@@ -237,7 +237,7 @@ class TestLocations:
         self, message: str, expected: str
     ) -> None:
         node = Node("kafka", at(2), version=Value("4.1"))
-        (finding,) = judge(
+        (finding,) = evaluate_rules(
             rule('broker["min.insync.replicas"] > 1', kind="broker", message=message),
             of=cluster(nodes=(node,)),
         ).findings
@@ -247,7 +247,7 @@ class TestLocations:
     def test_secrets_are_hidden(self) -> None:
         secret = Value("s3cret", (at(3),), sensitive=True)
         node = Node("kafka", at(2), settings={"ssl.key.password": secret})
-        (finding,) = judge(
+        (finding,) = evaluate_rules(
             rule(
                 'broker["ssl.key.password"] == null',
                 kind="broker",
@@ -258,8 +258,8 @@ class TestLocations:
         assert finding.message == "‹hidden› is short"
 
 
-class TestOneFindingForOnePlace:
-    """Three brokers that take a value from one anchor have one finding."""
+class TestSharedLocation:
+    """Topics that take a value from the same line share one finding."""
 
     shared = cluster(
         *(
@@ -269,21 +269,23 @@ class TestOneFindingForOnePlace:
     )
 
     def test_subjects_are_listed(self) -> None:
-        (finding,) = judge(rule(), of=self.shared).findings
+        (finding,) = evaluate_rules(rule(), of=self.shared).findings
         assert finding.subject == "topics orders, bills and returns"
         assert finding.message == '"orders", "bills" and "returns" have 3 partitions'
         assert finding.locations == (at(5), at(10), at(20), at(30))
 
     def test_undecided_checks_are_merged_by_location(self) -> None:
-        open_ones = cluster(*(topic(name, unknown(verbatim("${P}"), at(5))) for name in ("a", "b")))
-        (undecided,) = judge(rule(), of=open_ones).undecided
+        unresolved = cluster(
+            *(topic(name, unknown(verbatim("${P}"), at(5))) for name in ("a", "b"))
+        )
+        (undecided,) = evaluate_rules(rule(), of=unresolved).undecided
         assert undecided.subject == "topics a and b"
 
     def test_different_severities_stay_apart(self) -> None:
         one = rule(
             escalate="\n  - when: topic.name == 'orders'\n    severity: {production: critical}"
         )
-        assert [finding.subject for finding in judge(one, of=self.shared).findings] == [
+        assert [finding.subject for finding in evaluate_rules(one, of=self.shared).findings] == [
             "topic orders",
             "topics bills and returns",
         ]
@@ -296,15 +298,15 @@ class TestYielding:
         )
 
     def test_rule_yields_to_finding_on_same_subject(self) -> None:
-        both = cluster(topic("orders", written(3, 5)), topic("bills", written(7, 6)))
-        findings = judge(self.yielding("too-few-partitions"), rule(), of=both).findings
+        both = cluster(topic("orders", explicit(3, 5)), topic("bills", explicit(7, 6)))
+        findings = evaluate_rules(self.yielding("too-few-partitions"), rule(), of=both).findings
         assert [(finding.rule.id, finding.subject) for finding in findings] == [
             ("too-few-partitions", "topic orders"),
             ("below-ten", "topic bills"),
         ]
 
     def test_rule_does_not_yield_to_an_unselected_rule(self) -> None:
-        findings = judge(self.yielding("too-few-partitions"), of=ORDERS).findings
+        findings = evaluate_rules(self.yielding("too-few-partitions"), of=ORDERS).findings
         assert [finding.rule.id for finding in findings] == ["below-ten"]
 
     def test_a_cluster_yields_to_a_finding_on_any_of_its_parts(self) -> None:
@@ -315,19 +317,19 @@ class TestYielding:
             message="too few topics",
             yields_to="[too-few-partitions]",
         )
-        findings = judge(whole, rule(), of=ORDERS).findings
+        findings = evaluate_rules(whole, rule(), of=ORDERS).findings
         assert [finding.rule.id for finding in findings] == ["too-few-partitions"]
 
     def test_parts_yield_to_a_finding_on_the_cluster(self) -> None:
         whole = rule(
             "size(cluster.declared_topics) > 5", "few-topics", kind="cluster", message="few topics"
         )
-        findings = judge(self.yielding("few-topics"), whole, of=ORDERS).findings
+        findings = evaluate_rules(self.yielding("few-topics"), whole, of=ORDERS).findings
         assert [finding.rule.id for finding in findings] == ["few-topics"]
 
     def test_rule_yields_to_suppressed_finding(self) -> None:
         texts = {FILE: "# kafkalint: ignore-file[too-few-partitions] measured"}
-        findings = judge(
+        findings = evaluate_rules(
             self.yielding("too-few-partitions"), rule(), of=ORDERS, texts=texts
         ).findings
         assert [(finding.rule.id, finding.suppressed) for finding in findings] == [
@@ -337,24 +339,26 @@ class TestYielding:
 
 class TestFingerprints:
     def one(self, line: int) -> Finding:
-        return judge(rule(), of=cluster(topic("orders", written(3, line)))).findings[0]
+        return evaluate_rules(rule(), of=cluster(topic("orders", explicit(3, line)))).findings[0]
 
     def test_do_not_depend_on_lines(self) -> None:
         assert self.one(5).fingerprint == self.one(50).fingerprint
 
     def test_depend_on_the_subject(self) -> None:
-        bills = judge(rule(), of=cluster(topic("bills", written(3, 5)))).findings[0]
+        bills = evaluate_rules(rule(), of=cluster(topic("bills", explicit(3, 5)))).findings[0]
         assert self.one(5).fingerprint != bills.fingerprint
 
     def test_group_fingerprint_is_order_independent(self) -> None:
-        pair = [topic("orders", written(3, 5)), topic("bills", written(3, 5))]
-        one, other = (judge(rule(), of=cluster(*each)) for each in (pair, pair[::-1]))
+        pair = [topic("orders", explicit(3, 5)), topic("bills", explicit(3, 5))]
+        one, other = (evaluate_rules(rule(), of=cluster(*each)) for each in (pair, pair[::-1]))
         assert one.findings[0].fingerprint == other.findings[0].fingerprint
 
 
 class TestSuppression:
     def suppressed(self, *lines: str) -> str | None:
-        return judge(rule(), of=ORDERS, texts={FILE: "\n".join(lines)}).findings[0].suppressed
+        return (
+            evaluate_rules(rule(), of=ORDERS, texts={FILE: "\n".join(lines)}).findings[0].suppressed
+        )
 
     def test_on_the_line(self) -> None:
         line = "partitions: 3  # kafkalint: ignore[too-few-partitions] one consumer"
@@ -408,13 +412,13 @@ def test_subjects_are_named_by_their_kind(kind: str, subject: Entity, expected: 
 
 
 def test_findings_are_sorted_by_severity_and_location() -> None:
-    many = cluster(*(topic(f"t{line}", written(3, line)) for line in (9, 8)))
+    many = cluster(*(topic(f"t{line}", explicit(3, line)) for line in (9, 8)))
     mild = rule(
         "topic.partitions > 4",
         "a-mild-one",
         severity="{production: low, test: low, development: low}",
     )
-    findings = judge(mild, rule(), of=many).findings
+    findings = evaluate_rules(mild, rule(), of=many).findings
     assert [(finding.rule.id, finding.locations[0].line) for finding in findings] == [
         ("too-few-partitions", 8),
         ("too-few-partitions", 9),
@@ -425,22 +429,25 @@ def test_findings_are_sorted_by_severity_and_location() -> None:
 
 def test_environment_and_cluster_are_bound() -> None:
     one = rule("environment != 'production' || size(cluster.nodes) > 0")
-    assert len(judge(one, of=ORDERS).findings) == 1
-    assert judge(one, of=ORDERS, environment="test").findings == []
+    assert len(evaluate_rules(one, of=ORDERS).findings) == 1
+    assert evaluate_rules(one, of=ORDERS, environment="test").findings == []
 
 
 def test_location_shared_by_clusters_produces_one_finding() -> None:
-    base, overlay = cluster(topic("orders", written(3, 5))), cluster(topic("orders", written(3, 5)))
-    judgement = evaluation.evaluate([base, overlay], [rule()], "production")
-    (finding,) = judgement.findings
+    base, overlay = (
+        cluster(topic("orders", explicit(3, 5))),
+        cluster(topic("orders", explicit(3, 5))),
+    )
+    result = evaluation.evaluate([base, overlay], [rule()], "production")
+    (finding,) = result.findings
     assert finding.clusters == (base, overlay)
 
 
 class TestBrokenNeedsProof:
     def evaluate(self, impact: str, *unread: UnreadInput) -> evaluation.Evaluation:
-        node = Node("kafka", at(1), settings={"num.partitions": written("0", 5)}, unread=unread)
+        node = Node("kafka", at(1), settings={"num.partitions": explicit("0", 5)}, unread=unread)
         positive = rule('node["num.partitions"] > 0', kind="node", message="Zero", impact=impact)
-        return judge(positive, of=cluster(nodes=(node,)))
+        return evaluate_rules(positive, of=cluster(nodes=(node,)))
 
     def test_overridable_setting_is_undecided_with_reason_and_hint(self) -> None:
         result = self.evaluate(

@@ -1,22 +1,19 @@
-"""A finding points at the line that its owner edits, and keeps the use as a further location."""
+"""A finding's first location is the input that supplies the value; its use comes after it."""
 
 from __future__ import annotations
 
 import json
 import textwrap
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from directories import commit, write
+from directories import Tree, commit, write
+from invocation import Cli, audit_files, run_cli
 
-from kafkalint.audit import Inputs, Options, audit_paths, audit_with_sources, with_edits
-from kafkalint.cli import run
+from kafkalint.audit import Inputs, Options, audit_with_sources, with_edits
 from kafkalint.engine.findings import Finding
-
-Tree = Callable[[Mapping[str, str]], Path]
-Capture = pytest.CaptureFixture[str]
 
 MIN_ISR = "min-isr-too-low"
 PLAINTEXT = "client-listener-plaintext"
@@ -24,7 +21,7 @@ UNCLEAN = "unclean-leader-election-enabled"
 ONE_REPLICA = "replication-factor-below-two"
 
 MODULE = "modules/bus/main.tf"
-BUS = """\
+MSK_MODULE = """\
 resource "aws_msk_configuration" "bus" {{
   server_properties = {properties}
 }}
@@ -137,7 +134,7 @@ Resources:
 """
 
 
-def bus(
+def msk_module(
     in_sync: str = "${var.in_sync}",
     *,
     copies: str = "3",
@@ -147,21 +144,22 @@ def bus(
 ) -> str:
     lines = f"<<-END\n    min.insync.replicas={in_sync}\n    default.replication.factor={copies}"
     properties = properties or f"{lines}\n  END"
-    return BUS.format(properties=properties, encryption=encryption, default=default)
+    return MSK_MODULE.format(properties=properties, encryption=encryption, default=default)
 
 
-def call(arguments: str = "", source: str = "../modules/bus", name: str = "bus") -> str:
+def module_call(arguments: str = "", source: str = "../modules/bus", name: str = "bus") -> str:
     return f'module "{name}" {{\n  source = "{source}"\n  {arguments}\n}}\n'
 
 
-BAD_INPUT = {MODULE: bus(), "prod/main.tf": call("in_sync = 1")}
-FROM_VARIABLE = {MODULE: bus(), "prod/main.tf": call("in_sync = var.isr") + 'variable "isr" {}\n'}
+BAD_INPUT = {MODULE: msk_module(), "prod/main.tf": module_call("in_sync = 1")}
+FROM_VARIABLE = {
+    MODULE: msk_module(),
+    "prod/main.tf": module_call("in_sync = var.isr") + 'variable "isr" {}\n',
+}
 
 
 def findings(rule: str, inputs: Inputs | None = None) -> list[Finding]:
-    options = Options("production", select=(rule,), inputs=inputs or Inputs())
-    report = audit_paths(["."], options)
-    assert not report.crashes
+    report = audit_files(select=(rule,), inputs=inputs or Inputs())
     return list(report.findings)
 
 
@@ -169,14 +167,16 @@ def lines(finding: Finding) -> list[str]:
     return [f"{location.path}:{location.line}" for location in finding.locations]
 
 
-def json_report(capsys: Capture, *arguments: str) -> Any:
-    capsys.readouterr()
-    run(["check", "--env", "production", "--format", "json", *arguments])
-    return json.loads(capsys.readouterr().out)
+def json_report(*arguments: str) -> Any:
+    return run_cli("check", "--env", "production", "--format", "json", *arguments).json
 
 
 class Supplied(NamedTuple):
-    """A deployment, the input and the use of its offending value, and the advised assignment."""
+    """A deployment in which a variable supplies a value that violates a rule.
+
+    `input` is the "path:line" that sets the variable, and `use` the one that reads it.
+    `assignment` is the line that the fix should advise.
+    """
 
     files: Mapping[str, str]
     input: str
@@ -189,24 +189,30 @@ SUPPLIED = {
     "module input": Supplied(BAD_INPUT, "prod/main.tf:3", USE, "in_sync = 2"),
     "nested modules": Supplied(
         {
-            MODULE: bus(),
-            "modules/platform/main.tf": call("in_sync = var.isr", "../bus") + 'variable "isr" {}',
-            "prod/main.tf": call("isr = 1", "../modules/platform"),
+            MODULE: msk_module(),
+            "modules/platform/main.tf": module_call("in_sync = var.isr", "../bus")
+            + 'variable "isr" {}',
+            "prod/main.tf": module_call("isr = 1", "../modules/platform"),
         },
         "prod/main.tf:3",
         USE,
         "isr = 2",
     ),
     "member of an object": Supplied(
-        {MODULE: bus("${var.options.isr}"), "prod/main.tf": call("options = {\n isr = 1\n }")},
+        {
+            MODULE: msk_module("${var.options.isr}"),
+            "prod/main.tf": module_call("options = {\n isr = 1\n }"),
+        },
         "prod/main.tf:4",
         USE,
         "isr = 2",
     ),
     "map of settings": Supplied(
         {
-            MODULE: bus(properties='join("\\n", [for k, v in var.options : "${k}=${v}"])'),
-            "prod/main.tf": call('options = {\n"num.partitions" = 6\n"min.insync.replicas" = 1\n}'),
+            MODULE: msk_module(properties='join("\\n", [for k, v in var.options : "${k}=${v}"])'),
+            "prod/main.tf": module_call(
+                'options = {\n"num.partitions" = 6\n"min.insync.replicas" = 1\n}'
+            ),
         },
         "prod/main.tf:5",
         f"{MODULE}:2",
@@ -214,9 +220,10 @@ SUPPLIED = {
     ),
     "locals": Supplied(
         {
-            MODULE: bus("${local.isr}") + "locals { isr = min(var.options.most, var.in_sync) }",
+            MODULE: msk_module("${local.isr}")
+            + "locals { isr = min(var.options.most, var.in_sync) }",
             "prod/main.tf": "locals {\n wanted = 1\n}\n"
-            + call("in_sync = local.wanted\n options = { most = 2 }"),
+            + module_call("in_sync = local.wanted\n options = { most = 2 }"),
         },
         "prod/main.tf:2",
         USE,
@@ -231,7 +238,9 @@ SUPPLIED = {
     "template file": Supplied(
         {
             **BAD_INPUT,
-            MODULE: bus(properties='templatefile("${path.module}/b.tftpl", { n = var.in_sync })'),
+            MODULE: msk_module(
+                properties='templatefile("${path.module}/b.tftpl", { n = var.in_sync })'
+            ),
             "modules/bus/b.tftpl": "default.replication.factor=3\nmin.insync.replicas=${n}\n",
         },
         "prod/main.tf:3",
@@ -240,8 +249,8 @@ SUPPLIED = {
     ),
     "argument of a resource": Supplied(
         {
-            MODULE: bus(encryption="var.options.transport"),
-            "prod/main.tf": call('options = {\n transport = "PLAINTEXT"\n }'),
+            MODULE: msk_module(encryption="var.options.transport"),
+            "prod/main.tf": module_call('options = {\n transport = "PLAINTEXT"\n }'),
         },
         "prod/main.tf:4",
         f"{MODULE}:17",
@@ -341,15 +350,15 @@ def test_full_fix_names_the_input(language: str, text: str, tree: Tree) -> None:
 @pytest.mark.parametrize(
     ("module", "advice"),
     [
-        (bus("${var.in_sync * 1 - 1}"), "min.insync.replicas=2 by changing in_sync"),
+        (msk_module("${var.in_sync * 1 - 1}"), "min.insync.replicas=2 by changing in_sync"),
         (
-            bus("${var.in_sync - 1}", copies="${var.in_sync + 1}"),
+            msk_module("${var.in_sync - 1}", copies="${var.in_sync + 1}"),
             "min.insync.replicas=2 through a new variable",
         ),
     ],
 )
 def test_input_gets_no_value_that_would_be_wrong(module: str, advice: str, tree: Tree) -> None:
-    tree({MODULE: module, "prod/main.tf": call("in_sync = 2")})
+    tree({MODULE: module, "prod/main.tf": module_call("in_sync = 2")})
 
     [finding] = findings(MIN_ISR)
 
@@ -357,10 +366,15 @@ def test_input_gets_no_value_that_would_be_wrong(module: str, advice: str, tree:
 
 
 def test_switch_is_an_input_but_a_compared_variable_is_not(tree: Tree) -> None:
-    module = bus(
+    module = msk_module(
         '${var.options.tier == "gold" ? 2 : 1}', encryption='var.options.tls ? "TLS" : "PLAINTEXT"'
     )
-    tree({MODULE: module, "prod/main.tf": call('options = {\n tier = "silver"\n tls = false\n }')})
+    tree(
+        {
+            MODULE: module,
+            "prod/main.tf": module_call('options = {\n tier = "silver"\n tls = false\n }'),
+        }
+    )
 
     assert lines(findings(MIN_ISR)[0])[0] == USE
     assert lines(findings(PLAINTEXT)[0])[0] == "prod/main.tf:5"
@@ -403,7 +417,10 @@ def test_missing_setting_is_not_reported_at_the_input_of_another(tree: Tree) -> 
 
 def test_callers_with_their_own_inputs_get_their_own_findings(tree: Tree) -> None:
     inputs = {"eu": "in_sync = 1", "us": "in_sync = 1", "ap": "in_sync = 2"}
-    tree({MODULE: bus()} | {f"{name}/main.tf": call(text) for name, text in inputs.items()})
+    tree(
+        {MODULE: msk_module()}
+        | {f"{name}/main.tf": module_call(text) for name, text in inputs.items()}
+    )
 
     reported = [(lines(finding)[0], finding.also_in) for finding in findings(MIN_ISR)]
 
@@ -411,9 +428,9 @@ def test_callers_with_their_own_inputs_get_their_own_findings(tree: Tree) -> Non
 
 
 def test_callers_that_rely_on_the_default_share_a_finding_and_its_fingerprint(tree: Tree) -> None:
-    tree({MODULE: bus("1"), "eu/main.tf": call(), "us/main.tf": call()})
+    tree({MODULE: msk_module("1"), "eu/main.tf": module_call(), "us/main.tf": module_call()})
     [hard_coded] = findings(MIN_ISR)
-    write(Path(), {MODULE: bus(default=1)})
+    tree({MODULE: msk_module(default=1)})
 
     [finding] = findings(MIN_ISR)
 
@@ -444,11 +461,7 @@ def test_ignored_variable_file_is_not_primary(tree: Tree) -> None:
     ],
 )
 def test_input_outside_the_repository_is_not_primary(
-    files: Mapping[str, str],
-    inputs: Inputs,
-    primary: str,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
+    tree: Tree, files: Mapping[str, str], inputs: Inputs, primary: str, tmp_path: Path
 ) -> None:
     settings = "default.replication.factor=3\nmin.insync.replicas=1\n"
     write(tmp_path, {"site.tfvars": "isr = 1\n", "site.yaml": "inSync: 1\n"})
@@ -456,8 +469,7 @@ def test_input_outside_the_repository_is_not_primary(
         tmp_path,
         {"site-kafka.yaml": "kafka:\n  extraConfig: |\n" + textwrap.indent(settings, "    ")},
     )
-    write(tmp_path / "repository", files)
-    monkeypatch.chdir(tmp_path / "repository")
+    tree(files)
     commit()
 
     [finding] = findings(MIN_ISR, inputs)
@@ -501,7 +513,7 @@ def test_comment_works_at_the_input_the_use_and_the_call(
 
 
 def test_comment_on_a_call_covers_no_other_call(tree: Tree) -> None:
-    calls = [call(f'name = "{name}"', "./topic", name) for name in ("cache", "orders")]
+    calls = [module_call(f'name = "{name}"', "./topic", name) for name in ("cache", "orders")]
     comment = "# kafkalint: ignore-block[replication] only a cache\n"
     tree({"topic/main.tf": TOPIC, "main.tf": comment + "".join(calls)})
 
@@ -514,12 +526,12 @@ def test_comment_on_a_call_covers_no_other_call(tree: Tree) -> None:
     ("pattern", "reason"), [("prod/", "a cache"), ("modules/", "a cache"), ("staging/", None)]
 )
 def test_configured_suppression_matches_the_input_or_the_use(
-    pattern: str, reason: str | None, tree: Tree, capsys: Capture
+    pattern: str, reason: str | None, tree: Tree
 ) -> None:
     entry = f"suppress: [{{rule: {MIN_ISR}, files: [{pattern}], reason: a cache}}]\n"
     tree({**BAD_INPUT, ".kafkalint.yaml": entry})
 
-    [finding] = json_report(capsys, "--select", MIN_ISR)["findings"]
+    [finding] = json_report("--select", MIN_ISR)["findings"]
 
     assert finding["suppressed"] == reason
 
@@ -527,38 +539,36 @@ def test_configured_suppression_matches_the_input_or_the_use(
 @pytest.mark.parametrize(
     ("place", "is_new"), [("prod/main.tf", False), (MODULE, False), ("README.md", True)]
 )
-def test_baseline_matches_the_input_or_the_use(
-    place: str, is_new: bool, tree: Tree, capsys: Capture
-) -> None:
+def test_baseline_matches_the_input_or_the_use(place: str, is_new: bool, tree: Tree) -> None:
     tree(BAD_INPUT)
-    json_report(capsys, "--select", MIN_ISR, "--write-baseline", "accepted.json")
+    json_report("--select", MIN_ISR, "--write-baseline", "accepted.json")
     baseline = json.loads(Path("accepted.json").read_text())
     for entry in baseline["findings"]:
         entry["place"] = place
     Path("accepted.json").write_text(json.dumps(baseline))
 
-    [finding] = json_report(capsys, "--select", MIN_ISR, "--baseline", "accepted.json")["findings"]
+    [finding] = json_report("--select", MIN_ISR, "--baseline", "accepted.json")["findings"]
 
     assert finding["new"] is is_new
 
 
-def test_moving_a_value_into_an_input_makes_no_finding_new(tree: Tree, capsys: Capture) -> None:
-    tree({MODULE: bus("1"), "eu/main.tf": call(), "us/main.tf": call()})
+def test_moving_a_value_into_an_input_makes_no_finding_new(tree: Tree) -> None:
+    tree({MODULE: msk_module("1"), "eu/main.tf": module_call(), "us/main.tf": module_call()})
     base = commit()
-    caller = call("in_sync = 1")
-    write(Path(), {MODULE: bus(), "eu/main.tf": caller, "us/main.tf": caller})
+    caller = module_call("in_sync = 1")
+    tree({MODULE: msk_module(), "eu/main.tf": caller, "us/main.tf": caller})
 
-    report = json_report(capsys, "--select", MIN_ISR, "--since", base)
+    report = json_report("--select", MIN_ISR, "--since", base)
 
     assert [finding["new"] for finding in report["findings"]] == [False, False]
 
 
-def test_annotations_are_at_the_input(tree: Tree, capsys: Capture) -> None:
+def test_annotations_are_at_the_input(cli: Cli, tree: Tree) -> None:
     tree(BAD_INPUT)
 
-    run(["check", "--select", MIN_ISR, "--format", "github", "--format", "sarif=report.sarif"])
+    output = cli("check", "--select", MIN_ISR, "--format=github", "--format=sarif=report.sarif")
 
-    assert "file=prod/main.tf,line=3," in capsys.readouterr().out
+    assert "file=prod/main.tf,line=3," in output.stdout
     [result] = json.loads(Path("report.sarif").read_text())["runs"][0]["results"]
     primary = result["locations"][0]["physicalLocation"]
     assert primary["artifactLocation"]["uri"] == "prod/main.tf"

@@ -1,27 +1,26 @@
-"""The findings of a running cluster's files stand unless the cluster refutes them."""
+"""`live --against` keeps the findings of the files unless the running cluster disproves them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from pathlib import Path
+from collections.abc import Mapping
 
 import pytest
+from directories import Tree
+from invocation import Audit
 from kraft_snapshots import configs, kraft
 from msgspec.structs import replace
 from msk_snapshots import HIDDEN, msk, topic
 from ready_clusters import example
 
-from kafkalint import audit
+from kafkalint.audit import Options, audit_against
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import Config, Snapshot
 
-Tree = Callable[[Mapping[str, str]], Path]
-
 
 def running_vms(changes: Mapping[str, Config] | None = None) -> Snapshot:
-    """Return the cluster that the unchanged files of `examples/vms` start."""
+    """Return a snapshot of `examples/vms` as a running cluster, with `changes` to its settings."""
     snapshot = kraft([1, 2, 3], [1, 2, 3], {}, is_dynamic=False)
     brokers = []
     for broker in snapshot.brokers or ():
@@ -44,8 +43,8 @@ def edited(name: str, old: str, new: str) -> dict[str, str]:
     return files | {path: files[path].replace(old, new, 1)}
 
 
-def compare(snapshot: Snapshot) -> Report:
-    report = audit.audit_against(model.cluster(snapshot), [], ["."], audit.Options())
+def compare_with_files(snapshot: Snapshot) -> Report:
+    report = audit_against(model.cluster(snapshot), [], ["."], Options())
     assert not report.crashes
     return report
 
@@ -85,12 +84,10 @@ def unmet(report: Report) -> set[str]:
     ],
 )
 def test_edit_that_fails_check_fails_the_running_cluster(
-    name: str, old: str, new: str, tree: Tree
+    audit: Audit, name: str, old: str, new: str
 ) -> None:
-    tree(edited(name, old, new))
-
-    in_files = audit.audit_paths(["."], audit.Options())
-    running = compare(SNAPSHOTS[name])
+    in_files = audit(edited(name, old, new))
+    running = compare_with_files(SNAPSHOTS[name])
 
     assert failures(in_files)
     assert failures(running) >= failures(in_files)
@@ -100,7 +97,7 @@ def test_edit_that_fails_check_fails_the_running_cluster(
 def test_file_that_left_its_cluster_makes_the_comparison_incomplete(tree: Tree) -> None:
     tree(edited("vms", "controller.quorum.voters=", "#"))
 
-    report = compare(running_vms())
+    report = compare_with_files(running_vms())
 
     assert report.incomplete
     assert "kafka-1/server.properties" in [notice.path for notice in report.notices]
@@ -109,7 +106,7 @@ def test_file_that_left_its_cluster_makes_the_comparison_incomplete(tree: Tree) 
 def test_running_value_refutes_the_file(tree: Tree) -> None:
     tree(edited("vms", "min.insync.replicas=2", "min.insync.replicas=1"))
 
-    (finding,) = compare(running_vms()).active
+    (finding,) = compare_with_files(running_vms()).active
 
     assert finding.rule.id == "change-never-applied"
     assert finding.fix.startswith("Do not deploy")
@@ -120,7 +117,7 @@ def test_topic_refutes_only_its_own_declaration(name: str, is_refuted: bool, tre
     arguments = f'name = "{name}"\npartitions = 1\nreplication_factor = 1'
     tree({"main.tf": f'resource "kafka_topic" "topic" {{\n{arguments}\n}}\n'})
 
-    assert ("replication" not in unmet(compare(running_vms()))) == is_refuted
+    assert ("replication" not in unmet(compare_with_files(running_vms()))) == is_refuted
 
 
 def test_running_node_does_not_refute_that_its_peers_cannot_reach_it(tree: Tree) -> None:
@@ -128,7 +125,7 @@ def test_running_node_does_not_refute_that_its_peers_cannot_reach_it(tree: Tree)
     files = example("vms")
     tree({path: text.replace("://:9093", "://localhost:9093") for path, text in files.items()})
 
-    report = compare(running_vms(configs({"listeners": listeners})))
+    report = compare_with_files(running_vms(configs({"listeners": listeners})))
 
     assert failures(report) == {"quorum-config-invalid/controller-binds-localhost"}
 
@@ -137,7 +134,7 @@ def test_problem_of_both_is_reported_once(tree: Tree) -> None:
     tree(edited("vms", "CLIENTS:SASL_SSL", "CLIENTS:SASL_PLAINTEXT"))
     protocols = "CLIENTS:SASL_PLAINTEXT,CONTROLLER:SSL,BROKERS:SSL"
 
-    report = compare(running_vms(configs({"listener.security.protocol.map": protocols})))
+    report = compare_with_files(running_vms(configs({"listener.security.protocol.map": protocols})))
 
     assert len([finding for finding in report.active if "tls" in finding.requirements]) == 1
 
@@ -145,7 +142,7 @@ def test_problem_of_both_is_reported_once(tree: Tree) -> None:
 def test_nothing_advises_loading_a_file_that_stops_the_broker(tree: Tree) -> None:
     tree(edited("vms", "num.partitions=6", "num.partitions=12\nnum.io.threads=many"))
 
-    report = compare(running_vms())
+    report = compare_with_files(running_vms())
 
     drift = [finding for finding in report.active if finding.rule.group == "drift"]
     assert len(drift) == 2
@@ -158,7 +155,7 @@ def test_nothing_advises_loading_a_file_that_stops_the_broker(tree: Tree) -> Non
 def test_drift_never_advises_keeping_a_violation(key: str, may_keep: bool, tree: Tree) -> None:
     tree(example("vms"))
 
-    report = compare(running_vms({key: Config("1", "DYNAMIC_DEFAULT_BROKER_CONFIG")}))
+    report = compare_with_files(running_vms({key: Config("1", "DYNAMIC_DEFAULT_BROKER_CONFIG")}))
 
     (drift,) = [finding for finding in report.active if finding.rule.group == "drift"]
     assert ("into the files" in drift.fix) == may_keep

@@ -1,4 +1,4 @@
-"""Values written on a line of a file, to see which of them decide a result."""
+"""Builders of values with a line number, to test which values an expression cites as evidence."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def line(number: int) -> Origin:
     return Origin(FILE, Span(number, 1, number, 20))
 
 
-def written(data: Any, number: int, sensitive: bool = False) -> Value[Any]:
+def explicit(data: Any, number: int, sensitive: bool = False) -> Value[Any]:
     return Value(data, (line(number),), Provenance.EXPLICIT, sensitive=sensitive)
 
 

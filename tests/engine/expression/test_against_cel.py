@@ -1,6 +1,6 @@
-"""On values that are fully known the language gives what CEL gives, by its C++ implementation.
+"""Compare the rule language with the C++ implementation of the Common Expression Language (CEL).
 
-Where CEL says "error", we say "unknown".
+Known inputs give the same result in both. Where CEL returns an error, kafkalint returns unknown.
 """
 
 from __future__ import annotations
@@ -43,16 +43,16 @@ VARIABLES = st.fixed_dictionaries(
         "any": SCALARS,
     }
 )
-# Expressions of a wanted type; `any` and `x` fit everywhere and are often of another one.
-OPEN = st.sampled_from(["any", "m.k", 'm["n"]', "l[1]"])
+# These operands have a random type, so they also exercise type errors.
+ANY_TYPE = st.sampled_from(["any", "m.k", 'm["n"]', "l[1]"])
 
 
-def kind(leaves: list[str], *grown: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def expressions(leaves: list[str], *compound: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     simple = st.sampled_from(leaves)
-    return st.one_of(simple, simple, OPEN, *grown)
+    return st.one_of(simple, simple, ANY_TYPE, *compound)
 
 
-def of(template: str, *parts: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def formatted(template: str, *parts: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     return st.builds(template.format, *parts)
 
 
@@ -65,38 +65,40 @@ OVER_X = st.sampled_from(
 )
 EQUALITY = st.sampled_from(["==", "!="])
 ORDER = st.sampled_from(["<", "<=", ">", ">="])
-_BOOLS = kind(
+_BOOLS = expressions(
     ["p", "q", "true", "false"],
-    of("({} {} {})", BOOLS, st.sampled_from(["&&", "||"]), BOOLS),
-    of("{} {} {}", BOOLS, st.sampled_from(["&&", "||"]), BOOLS),
-    of("!({})", BOOLS),
-    *(of("({} {} {})", one, EQUALITY, one) for one in (BOOLS, NUMBERS, STRINGS, LISTS)),
-    *(of("({} {} {})", one, ORDER, one) for one in (BOOLS, NUMBERS, STRINGS)),
-    *(of("({} in {})", one, LISTS) for one in (NUMBERS, STRINGS)),
-    of("({} in m)", STRINGS),
-    of("({}).{}({})", STRINGS, st.sampled_from(["startsWith", "endsWith", "contains"]), STRINGS),
-    of("({}).matches({})", STRINGS, st.sampled_from(["'^a+$'", "'a.?b'", "'[^.]$'"])),
-    of("{}.{}(x, {})", LISTS, st.sampled_from(["all", "exists", "exists_one"]), OVER_X),
-    of("({} ? {} : {})", BOOLS, BOOLS, BOOLS),
+    formatted("({} {} {})", BOOLS, st.sampled_from(["&&", "||"]), BOOLS),
+    formatted("{} {} {}", BOOLS, st.sampled_from(["&&", "||"]), BOOLS),
+    formatted("!({})", BOOLS),
+    *(formatted("({} {} {})", one, EQUALITY, one) for one in (BOOLS, NUMBERS, STRINGS, LISTS)),
+    *(formatted("({} {} {})", one, ORDER, one) for one in (BOOLS, NUMBERS, STRINGS)),
+    *(formatted("({} in {})", one, LISTS) for one in (NUMBERS, STRINGS)),
+    formatted("({} in m)", STRINGS),
+    formatted(
+        "({}).{}({})", STRINGS, st.sampled_from(["startsWith", "endsWith", "contains"]), STRINGS
+    ),
+    formatted("({}).matches({})", STRINGS, st.sampled_from(["'^a+$'", "'a.?b'", "'[^.]$'"])),
+    formatted("{}.{}(x, {})", LISTS, st.sampled_from(["all", "exists", "exists_one"]), OVER_X),
+    formatted("({} ? {} : {})", BOOLS, BOOLS, BOOLS),
 )
-_NUMBERS = kind(
+_NUMBERS = expressions(
     ["i", "j", "d", "e", "0", "1", "-7", "9223372036854775807", "2.5", "1e3", "0x1F"],
-    of("({} {} {})", NUMBERS, st.sampled_from("+-*/%"), NUMBERS),
-    of("{} {} {}", NUMBERS, st.sampled_from("+-*/%"), NUMBERS),
-    of("-({})", NUMBERS),
-    of("size({})", st.one_of(LISTS, STRINGS)),
-    of("({} ? {} : {})", BOOLS, NUMBERS, NUMBERS),
+    formatted("({} {} {})", NUMBERS, st.sampled_from("+-*/%"), NUMBERS),
+    formatted("{} {} {}", NUMBERS, st.sampled_from("+-*/%"), NUMBERS),
+    formatted("-({})", NUMBERS),
+    formatted("size({})", st.one_of(LISTS, STRINGS)),
+    formatted("({} ? {} : {})", BOOLS, NUMBERS, NUMBERS),
 )
-_STRINGS = kind(
+_STRINGS = expressions(
     ["s", "t", "'a'", '"\\u00e9"', "r'a\\b'"],
-    of("({} + {})", STRINGS, STRINGS),
-    of("({} ? {} : {})", BOOLS, STRINGS, STRINGS),
+    formatted("({} + {})", STRINGS, STRINGS),
+    formatted("({} ? {} : {})", BOOLS, STRINGS, STRINGS),
 )
-_LISTS = kind(
+_LISTS = expressions(
     ["l", "l", "[]", "[1, 'a', any]", "[i, j, d]"],
-    of("({} + {})", LISTS, LISTS),
-    of("{}.filter(x, {})", LISTS, OVER_X),
-    of("{}.map(x, {})", LISTS, OVER_X),
+    formatted("({} + {})", LISTS, LISTS),
+    formatted("{}.filter(x, {})", LISTS, OVER_X),
+    formatted("{}.map(x, {})", LISTS, OVER_X),
 )
 LONGEST = 200
 EXPRESSIONS = st.one_of(BOOLS, NUMBERS, STRINGS, LISTS).map(
@@ -104,15 +106,15 @@ EXPRESSIONS = st.one_of(BOOLS, NUMBERS, STRINGS, LISTS).map(
 )
 
 
-def ask_cel(text: str, variables: dict[str, Any]) -> Any:
-    """The plain result, or ERROR. Raises RuntimeError where CEL does not compile it."""
+def evaluate_with_cel(text: str, variables: dict[str, Any]) -> Any:
+    """Return CEL's result, or `ERROR`; raise RuntimeError if the text does not compile."""
     given = {name: list(v) if isinstance(v, tuple) else v for name, v in variables.items()}
     result = CEL.compile(text).eval(data=given)
     return ERROR if result.type() == cel.Type.ERROR else freeze(result.plain_value())
 
 
 def freeze(data: Any) -> Any:
-    """Data with its types, so that 1, 1.0 and true differ, and NaN is NaN."""
+    """Return the data tagged with its types, so that 1, 1.0 and true differ and NaN equals NaN."""
     if isinstance(data, (list, tuple)):
         return ("list", *map(freeze, data))
     if isinstance(data, dict):
@@ -129,19 +131,22 @@ def freeze(data: Any) -> Any:
 @example("i < d && any == 1.0", {**dict.fromkeys(NAMES, 0), "d": 0.5, "any": 1})
 def test_results_match_cel(text: str, variables: dict[str, Any]) -> None:
     try:
-        wanted = ask_cel(text, variables)
+        wanted = evaluate_with_cel(text, variables)
     except RuntimeError:
         return  # ill-typed for CEL's own checker
     result = Expression(text).evaluate(variables)
     if wanted is ERROR:
-        assert result.is_unknown or partial(text)
+        assert result.is_unknown or may_hide_an_error(text)
     else:
         assert result.is_known, result
         assert freeze(result.data) == wanted
 
 
-def partial(text: str) -> bool:
-    """A list may hold one unknown element and still have a known size: we say more than CEL."""
+def may_hide_an_error(text: str) -> bool:
+    """Return whether kafkalint may have a result where CEL has an error.
+
+    `map` turns an error into an unknown element, and the size of the list is still known.
+    """
     return ".map(" in text
 
 
@@ -150,13 +155,13 @@ def partial(text: str) -> bool:
 def test_result_independent_of_unknown_operand_is_known(
     text: str, variables: dict[str, Any], hidden: str
 ) -> None:
-    """A result that is known in spite of an unknown is the result for every value of it."""
+    """If a result is known despite an unknown variable, setting the variable cannot change it."""
     expression = Expression(text)
-    blind = expression.evaluate({**variables, hidden: unknown(verbatim("hidden from us"))})
-    if blind.is_known:
-        sighted = expression.evaluate(variables)
-        assert sighted.is_known
-        assert freeze(sighted.data) == freeze(blind.data)
+    with_unknown = expression.evaluate({**variables, hidden: unknown(verbatim("hidden from us"))})
+    if with_unknown.is_known:
+        with_value = expression.evaluate(variables)
+        assert with_value.is_known
+        assert freeze(with_value.data) == freeze(with_unknown.data)
 
 
 @settings(max_examples=400)
@@ -167,28 +172,27 @@ def test_result_independent_of_unknown_operand_is_known(
 def test_supported_patterns_match_like_re2(pattern: str, text: str) -> None:
     result = Expression("s.matches(t)").evaluate({"s": text, "t": pattern})
     if result.is_known:
-        assert ask_cel("s.matches(t)", {"s": text, "t": pattern}) == freeze(result.data)
+        assert evaluate_with_cel("s.matches(t)", {"s": text, "t": pattern}) == freeze(result.data)
 
 
 @settings(max_examples=300)
 @given(st.text(alphabet="ab1.\"'()[]&|!=<>+-*/%?:, \\", max_size=25))
-def test_text_that_we_take_cel_takes(text: str) -> None:
-    """The language is a subset: nothing is accepted that CEL's grammar refuses."""
+def test_accepted_syntax_is_valid_cel(text: str) -> None:
     try:
         Expression(text)
     except ExpressionError:
         return
     try:
         CEL.compile(text)
-    except RuntimeError as refusal:
-        assert "Syntax error" not in str(refusal)
+    except RuntimeError as error:
+        assert "Syntax error" not in str(error)
 
 
 @pytest.mark.parametrize(
     "text",
     ["1 +", "a.", "(1", "[1", "a ? b", "1 2", "'a", "for", "a && ", "x.all(x)", "f(", "a = b"],
 )
-def test_text_that_cel_refuses_we_refuse(text: str) -> None:
+def test_invalid_cel_is_rejected(text: str) -> None:
     with pytest.raises(RuntimeError):
         CEL.compile(text)
     with pytest.raises(ExpressionError):

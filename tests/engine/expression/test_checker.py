@@ -1,4 +1,4 @@
-"""Names, fields and types are checked against the model before anything runs."""
+"""The type checker validates the names, fields and types of rule expressions."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from kafkalint.model import Cluster, Container, Node, Topic
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _facts() -> None:
+def _load_vocabulary() -> None:
     vocabulary.load()
 
 
-def check(text: str, kind: str = "topic", wanted: str = "bool") -> str:
+def type_of(text: str, kind: str = "topic", wanted: str = "bool") -> str:
     scope = checker.scope(kind, kind)
     assert scope is not None
     return str(checker.check(Expression(text).tree, scope, wanted))
@@ -37,7 +37,7 @@ def check(text: str, kind: str = "topic", wanted: str = "bool") -> str:
     ],
 )
 def test_well_typed_condition_is_boolean(text: str) -> None:
-    assert check(text) == "bool"
+    assert type_of(text) == "bool"
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_well_typed_condition_is_boolean(text: str) -> None:
     ],
 )
 def test_types_follow_the_annotations(text: str, kind: str) -> None:
-    assert check(text, wanted="any") == kind
+    assert type_of(text, wanted="any") == kind
 
 
 @pytest.mark.parametrize(
@@ -96,20 +96,20 @@ def test_types_follow_the_annotations(text: str, kind: str) -> None:
 )
 def test_type_error_has_message_and_span(text: str, message: str, start: int, end: int) -> None:
     with pytest.raises(ExpressionError) as raised:
-        check(text)
+        type_of(text)
     assert raised.value.message.startswith(message)
     assert (raised.value.start, raised.value.end) == (start, end)
 
 
 def test_every_field_of_the_model_and_every_fact_has_a_type() -> None:
-    """Only what is annotated as `object` is, and records that facts alone look into."""
-    open_fields = {
+    """Only fields annotated as `object` and records that only Python code reads may be untyped."""
+    untyped_fields = {
         f"{kind.__name__}.{name}"
         for kind in (Cluster, Node, Topic, Container)
         for name, found in checker.field_types(kind).items()
         if found == checker.ANY
     }
-    assert open_fields <= {"Companion.container", "Cluster.managed", "Cluster.running"}
+    assert untyped_fields <= {"Companion.container", "Cluster.managed", "Cluster.running"}
 
 
 def test_every_kind_of_subject_has_a_type() -> None:
@@ -135,8 +135,8 @@ def test_every_kind_of_subject_has_a_type() -> None:
     ],
 )
 def test_reading_annotations(annotation: str, expected: str) -> None:
-    home = {"Container": Container, "Node": Node, "Value": Value}
-    assert str(checker.annotation_type(annotation, home)) == expected
+    namespace = {"Container": Container, "Node": Node, "Value": Value}
+    assert str(checker.annotation_type(annotation, namespace)) == expected
 
 
 def test_annotation_may_name_an_entity_that_its_module_does_not_import() -> None:

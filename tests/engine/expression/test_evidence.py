@@ -1,11 +1,11 @@
-"""A result points at just the values that decided it."""
+"""An expression's result cites the locations of only those values that determined it."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from at import default, line, lines, unresolved, unset, written
+from at import default, explicit, line, lines, unresolved, unset
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Provenance, Value
@@ -14,20 +14,20 @@ from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.cluster import Voter
 
 VALUES: dict[str, Any] = {
-    "t": written(True, 1),
-    "f": written(False, 2),
-    "g": written(False, 3),
+    "t": explicit(True, 1),
+    "f": explicit(False, 2),
+    "g": explicit(False, 3),
     "u": unresolved(4),
     "v": unresolved(5),
-    "three": written(3, 6),
+    "three": explicit(3, 6),
     "one": default(1, 7, "Kafka 4.1 defaults to 1"),
     "a": unset(8),
-    "l": tuple(written(number, number) for number in (11, 12, 13)),
-    "dirs": written(("/data", "/tmp/a", "/tmp/b"), 20),
+    "l": tuple(explicit(number, number) for number in (11, 12, 13)),
+    "dirs": explicit(("/data", "/tmp/a", "/tmp/b"), 20),
 }
 
 
-def decided(text: str) -> list[int]:
+def evidence_lines(text: str) -> list[int]:
     return lines(Expression(text).evaluate(VALUES).origins)
 
 
@@ -45,7 +45,7 @@ def decided(text: str) -> list[int]:
         ("!f", [2]),
         ("three < 2", [6]),
         ("three < one", [6, 7]),
-        ("one < three", [6, 7]),  # what is written comes before what is a default
+        ("one < three", [6, 7]),  # explicit values come before defaults
         ("t ? three == 1 : u", [6, 1]),
         ("f ? u : g", [3, 2]),
         ("size(dirs)", [20]),
@@ -53,7 +53,7 @@ def decided(text: str) -> list[int]:
     ],
 )
 def test_operators(text: str, expected: list[int]) -> None:
-    assert decided(text) == expected
+    assert evidence_lines(text) == expected
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_operators(text: str, expected: list[int]) -> None:
     ],
 )
 def test_unknown_result_cites_only_unknown_values(text: str, expected: list[int]) -> None:
-    assert decided(text)[: len(expected)] == expected
+    assert evidence_lines(text)[: len(expected)] == expected
 
 
 @pytest.mark.parametrize(
@@ -85,7 +85,7 @@ def test_unknown_result_cites_only_unknown_values(text: str, expected: list[int]
     ],
 )
 def test_list_evidence_is_the_deciding_elements(text: str, expected: list[int]) -> None:
-    assert decided(text) == expected
+    assert evidence_lines(text) == expected
 
 
 def test_defaults_bring_their_reason() -> None:
@@ -94,14 +94,14 @@ def test_defaults_bring_their_reason() -> None:
 
 
 def test_derived_values_keep_their_evidence() -> None:
-    worked_out = Value(1, (line(1),), Provenance.DERIVED, verbatim("KAFKA_HEAP_OPTS says so"))
-    assert str(Expression("d > 1").evaluate({"d": worked_out}).reason) == "KAFKA_HEAP_OPTS says so"
+    derived = Value(1, (line(1),), Provenance.DERIVED, verbatim("KAFKA_HEAP_OPTS says so"))
+    assert str(Expression("d > 1").evaluate({"d": derived}).reason) == "KAFKA_HEAP_OPTS says so"
 
 
 @pytest.fixture
 def cluster() -> Cluster:
     nodes = tuple(Node(f"kafka{number}", line(number), software="kafka") for number in (31, 32))
-    orders = Topic("orders", line(41), partitions=written(6, 42))
+    orders = Topic("orders", line(41), partitions=explicit(6, 42))
     return Cluster("main", line(30), id="main", nodes=nodes, declared_topics=(orders,))
 
 

@@ -1,11 +1,11 @@
-"""The functions of the language, and patterns that cannot take for ever."""
+"""The functions of the rule language, and the limits that keep regular expressions fast."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from at import written
+from at import explicit
 from effort import effort
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
@@ -117,32 +117,32 @@ def test_a_text_that_is_too_long_is_not_matched() -> None:
 
 
 class TestIsSet:
-    """Somebody wrote it: of a setting of a node that is asked of what stands there."""
+    """`is_set` is true only for a setting that the user's files set explicitly."""
 
     @staticmethod
-    def asked(node: Node, key: str) -> Value[Any]:
+    def is_set(node: Node, key: str) -> Value[Any]:
         return Expression(f'is_set(node["{key}"])').evaluate({"node": node})
 
     def node(self, incomplete_reason: Reason = NO_REASON) -> Node:
         unresolved = Value(None, (), Provenance.UNKNOWN, verbatim("${RACK} is not resolved"))
         settings = {
-            "node.id": written("1", 1),
+            "node.id": explicit("1", 1),
             "broker.rack": unresolved,
             "log.dirs": Value("/data", (), Provenance.IMAGE, verbatim("the image writes it")),
         }
         return Node("kafka", Origin("x"), settings=settings, incomplete_reason=incomplete_reason)
 
     def test_explicit_value_is_set(self) -> None:
-        assert self.asked(self.node(), "node.id").data is True
+        assert self.is_set(self.node(), "node.id").data is True
 
     def test_explicit_unknown_value_is_set(self) -> None:
-        assert self.asked(self.node(), "broker.rack").data is True
+        assert self.is_set(self.node(), "broker.rack").data is True
 
     def test_image_and_kafka_defaults_are_not_set(self) -> None:
-        assert self.asked(self.node(), "log.dirs").data is False
-        assert self.asked(self.node(), "num.partitions").data is False
+        assert self.is_set(self.node(), "log.dirs").data is False
+        assert self.is_set(self.node(), "num.partitions").data is False
 
     def test_value_omitted_by_partial_source_may_be_set(self) -> None:
-        found = self.asked(self.node(verbatim("an overlay without its base")), "num.partitions")
+        found = self.is_set(self.node(verbatim("an overlay without its base")), "num.partitions")
         assert found.is_unknown
         assert str(found.reason) == "num.partitions is not set here: an overlay without its base"

@@ -1,4 +1,4 @@
-"""The grammar: precedence, literals, and mistakes shown at their place."""
+"""Parsing rule expressions: precedence, literals, size limits and the positions of errors."""
 
 from __future__ import annotations
 

@@ -1,11 +1,11 @@
-"""Messages and fixes: texts with expressions in them."""
+"""Rendering a rule's message and fix templates: placeholders, lists and plural forms."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from at import unresolved, unset, written
+from at import explicit, unresolved, unset
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.sentences import defaults_to, joined_reasons
@@ -13,8 +13,8 @@ from kafkalint.engine.expression import ExpressionError, Template
 from kafkalint.engine.expression.expression import environment
 
 
-def filled(text: str, *each: dict[str, Any]) -> str:
-    return Template(text).render([environment(**variables) for variables in each or ({},)])
+def fill_in(text: str, *subjects: dict[str, Any]) -> str:
+    return Template(text).render([environment(**variables) for variables in subjects or ({},)])
 
 
 @pytest.mark.parametrize(
@@ -37,27 +37,27 @@ def filled(text: str, *each: dict[str, Any]) -> str:
 def test_placeholders_are_filled_in(text: str, expected: str) -> None:
     variables = {
         "name": "kafka1",
-        "dirs": written(("/a", "/b"), 1),
+        "dirs": explicit(("/a", "/b"), 1),
         "gone": unset(2),
         "open": unresolved(3),
         "yes": True,
         "half": 0.5,
         "whole": 2.0,
-        "options": (written("-Xmx1g", 5), written("-Dpw=s3cret", 6, sensitive=True)),
-        "secret": written("s3cret", 4, sensitive=True),
+        "options": (explicit("-Xmx1g", 5), explicit("-Dpw=s3cret", 6, sensitive=True)),
+        "secret": explicit("s3cret", 4, sensitive=True),
     }
-    assert filled(text, variables) == expected
+    assert fill_in(text, variables) == expected
 
 
 def test_several_subjects_are_listed_once_each() -> None:
-    each = [{"name": f"kafka{number}", "rack": "a"} for number in (1, 2)]
-    assert filled("{name} in {rack}", *each) == "kafka1 and kafka2 in a"
-    assert filled("in {rack}", {"rack": ""}, *each, {"rack": "b"}) == "in a and b"
+    subjects = [{"name": f"kafka{number}", "rack": "a"} for number in (1, 2)]
+    assert fill_in("{name} in {rack}", *subjects) == "kafka1 and kafka2 in a"
+    assert fill_in("in {rack}", {"rack": ""}, *subjects, {"rack": "b"}) == "in a and b"
 
 
 def test_two_phrases_are_joined_as_in_a_sentence() -> None:
-    each = [{"name": "committed offsets"}, {"name": "open transactions"}]
-    assert filled("loses {name}", *each) == "loses committed offsets and open transactions"
+    subjects = [{"name": "committed offsets"}, {"name": "open transactions"}]
+    assert fill_in("loses {name}", *subjects) == "loses committed offsets and open transactions"
 
 
 def test_defaults_of_one_origin_are_named_together() -> None:
@@ -68,34 +68,34 @@ def test_defaults_of_one_origin_are_named_together() -> None:
 
 def test_inline_name_cannot_inject_lines() -> None:
     for text in ("Largest: {name}", "{'Largest: ' + name}"):
-        assert filled(text, {"name": "a\n    $ reboot"}) == "Largest: a\\n    $ reboot"
+        assert fill_in(text, {"name": "a\n    $ reboot"}) == "Largest: a\\n    $ reboot"
 
 
 def test_many_subjects_are_counted() -> None:
-    each = [{"name": f"k{number}"} for number in range(1, 18, 2)]
-    assert filled("{name}", *each) == "k1, k3, k5 and 6 more"
+    subjects = [{"name": f"k{number}"} for number in range(1, 18, 2)]
+    assert fill_in("{name}", *subjects) == "k1, k3, k5 and 6 more"
 
 
 def test_verb_fits_its_subjects() -> None:
-    each = [{"node": {"name": name}, "racks": 1} for name in ("k-1", "k-2")]
+    subjects = [{"node": {"name": name}, "racks": 1} for name in ("k-1", "k-2")]
     text = "{node.name} {has|have} {racks} {rack|racks}"
-    assert filled(text, *each) == "k-1 and k-2 have 1 rack"
-    assert filled(text, each[0], each[0]) == "k-1 has 1 rack"
+    assert fill_in(text, *subjects) == "k-1 and k-2 have 1 rack"
+    assert fill_in(text, subjects[0], subjects[0]) == "k-1 has 1 rack"
     settings = [{"key": f"log.dirs of broker {number}"} for number in (1, 2, 3)]
-    assert filled("{key} {key:is|are} set", *settings) == "log.dirs of brokers 1 to 3 is set"
+    assert fill_in("{key} {key:is|are} set", *settings) == "log.dirs of brokers 1 to 3 is set"
 
 
 def test_noun_fits_the_names_after_it() -> None:
-    each = [{"node": "kafka", "listener": name} for name in ("A", "B")]
+    subjects = [{"node": "kafka", "listener": name} for name in ("A", "B")]
     text = "{node}: {listener:listener|listeners} {listener} {listener:accepts|accept} TLS 1.0"
-    assert filled(text, *each) == "kafka: listeners A and B accept TLS 1.0"
-    assert filled(text, each[0]) == "kafka: listener A accepts TLS 1.0"
+    assert fill_in(text, *subjects) == "kafka: listeners A and B accept TLS 1.0"
+    assert fill_in(text, subjects[0]) == "kafka: listener A accepts TLS 1.0"
 
 
 def test_names_that_read_as_words_are_in_quotes_in_messages() -> None:
     def message(text: str, *names: str) -> str:
-        each = [environment(node={"name": name}) for name in names]
-        return Template(text, is_message=True).render(each)
+        subjects = [environment(node={"name": name}) for name in names]
+        return Template(text, is_message=True).render(subjects)
 
     assert message("data of {node.name}", "broker") == 'data of "broker"'
     assert message("data of {node.name}", "pool broker") == 'data of pool "broker"'
@@ -105,23 +105,23 @@ def test_names_that_read_as_words_are_in_quotes_in_messages() -> None:
 
 
 def test_name_series_is_shown_as_a_range() -> None:
-    each = [{"name": f"kafka-{number}", "port": 9092 + number} for number in range(4)]
-    assert filled("{name}", *each) == "kafka-0 to kafka-3"
-    assert filled("{port}", *each) == "9092, 9093, 9094 and 9095"
+    subjects = [{"name": f"kafka-{number}", "port": 9092 + number} for number in range(4)]
+    assert fill_in("{name}", *subjects) == "kafka-0 to kafka-3"
+    assert fill_in("{port}", *subjects) == "9092, 9093, 9094 and 9095"
 
 
 def test_block_lines_are_aligned() -> None:
-    each = [{"mount": f"- {name}-data:/data"} for name in ("kafka1", "kafka2")]
+    subjects = [{"mount": f"- {name}-data:/data"} for name in ("kafka1", "kafka2")]
     block = "Mount them:\n\n    volumes:\n      {mount}\n"
-    assert filled(block, *each) == (
+    assert fill_in(block, *subjects) == (
         "Mount them:\n\n    volumes:\n      - kafka1-data:/data\n      - kafka2-data:/data\n"
     )
-    assert filled(block, each[0], {"mount": ""}).endswith("\n      - kafka1-data:/data\n")
+    assert fill_in(block, subjects[0], {"mount": ""}).endswith("\n      - kafka1-data:/data\n")
 
 
 def test_many_lines_are_counted_in_a_comment() -> None:
-    each = [{"key": f"k{number}"} for number in range(1, 10)]
-    assert filled("Drop:\n  {key}", *each) == "Drop:\n  k1\n  k2\n  k3\n  # and 6 more"
+    subjects = [{"key": f"k{number}"} for number in range(1, 10)]
+    assert fill_in("Drop:\n  {key}", *subjects) == "Drop:\n  k1\n  k2\n  k3\n  # and 6 more"
 
 
 def test_a_mistake_in_a_placeholder_is_shown_at_its_place() -> None:
@@ -144,7 +144,7 @@ def test_a_mistake_in_a_placeholder_is_shown_at_its_place() -> None:
     ],
 )
 def test_only_written_forms_follow_a_list(text: str, names: list[str], expected: str) -> None:
-    assert filled(text, *({"x": name, "y": "k"} for name in names)) == expected
+    assert fill_in(text, *({"x": name, "y": "k"} for name in names)) == expected
 
 
 @pytest.mark.parametrize(
@@ -218,10 +218,10 @@ def test_number_in_a_name_is_no_count() -> None:
 
 
 def test_list_is_part_of_the_sentence_unless_it_is_a_literal_value() -> None:
-    ports: dict[str, object] = {"ports": written((9092, 9094), 1)}
+    ports: dict[str, object] = {"ports": explicit((9092, 9094), 1)}
     assert sentence("uses {ports:port|ports} {ports}", ports) == "uses ports 9092 and 9094"
     assert sentence("has ports={ports}", ports) == "has ports=9092, 9094"
 
 
 def test_secret_list_is_hidden_in_a_message() -> None:
-    assert sentence("{users}", {"users": written(("a", "b"), 1, sensitive=True)}) == "‹hidden›"
+    assert sentence("{users}", {"users": explicit(("a", "b"), 1, sensitive=True)}) == "‹hidden›"

@@ -1,29 +1,29 @@
-"""Known, absent and unknown: what goes through, and what decides nevertheless."""
+"""How unknown and absent values propagate through rule expressions."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from at import default, unresolved, unset, written
+from at import default, explicit, unresolved, unset
 
 from kafkalint.engine.expression import Expression
 
-THINGS: dict[str, Any] = {
-    "t": written(True, 1),
-    "f": written(False, 2),
+VARIABLES: dict[str, Any] = {
+    "t": explicit(True, 1),
+    "f": explicit(False, 2),
     "u": unresolved(3),
     "a": unset(4),
-    "three": written(3, 5),
+    "three": explicit(3, 5),
     "one": default(1, 6),
-    "l": (written(1, 7), unresolved(8), written(3, 9)),
-    "s": (written("x", 10), unset(11)),
-    "m": {"k": written("v", 12)},
+    "l": (explicit(1, 7), unresolved(8), explicit(3, 9)),
+    "s": (explicit("x", 10), unset(11)),
+    "m": {"k": explicit("v", 12)},
 }
 
 
-def verdict(text: str) -> Any:
-    result = Expression(text).evaluate(THINGS)
+def value_or_reason(text: str) -> Any:
+    result = Expression(text).evaluate(VARIABLES)
     return result.data if result.is_known else str(result.reason)
 
 
@@ -59,7 +59,7 @@ UNRESOLVED = "${VAR} is not resolved"
     ],
 )
 def test_unknown_propagates_unless_other_operands_decide(text: str, expected: Any) -> None:
-    assert verdict(text) == expected
+    assert value_or_reason(text) == expected
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_unknown_propagates_unless_other_operands_decide(text: str, expected: An
     ],
 )
 def test_lists_may_hold_something_unknown(text: str, expected: Any) -> None:
-    assert verdict(text) == expected
+    assert value_or_reason(text) == expected
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_lists_may_hold_something_unknown(text: str, expected: Any) -> None:
     ],
 )
 def test_absent_equals_only_null(text: str, expected: Any) -> None:
-    assert verdict(text) == expected
+    assert value_or_reason(text) == expected
 
 
 @pytest.mark.parametrize(
@@ -138,10 +138,10 @@ def test_absent_equals_only_null(text: str, expected: Any) -> None:
     ],
 )
 def test_value_state_predicates(name: str, has: Any, absent: Any, known: Any, is_set: Any) -> None:
-    assert verdict(f"has({name})") == has
-    assert verdict(f"is_absent({name})") == absent
-    assert verdict(f"is_known({name})") == known
-    assert verdict(f"is_set({name})") == is_set
+    assert value_or_reason(f"has({name})") == has
+    assert value_or_reason(f"is_absent({name})") == absent
+    assert value_or_reason(f"is_known({name})") == known
+    assert value_or_reason(f"is_set({name})") == is_set
 
 
 @pytest.mark.parametrize(
@@ -164,7 +164,7 @@ def test_cel_errors_evaluate_to_unknown(text: str, reason: str) -> None:
 
 
 def test_secrets_stay_secret() -> None:
-    password = written("s3cret", 1, sensitive=True)
+    password = explicit("s3cret", 1, sensitive=True)
     result = Expression("p + '!'").evaluate({"p": password})
     assert result.sensitive
     assert "s3cret" not in repr(result)

@@ -1,15 +1,15 @@
-"""Hints for requirements that lack a variable or a file."""
+"""Hints for requirements that are unknown because a variable or a file is missing."""
 
 from __future__ import annotations
 
 import io
-import json
 
 import pytest
 import yaml
+from invocation import run_cli
 from ready_clusters import example
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 COMPOSE = """\
 services:
@@ -48,15 +48,10 @@ RELEASE = {
 }
 
 
-@pytest.fixture
-def hints(tree, capsys):
-    def by_requirement(files, argument="."):
-        tree(files)
-        run(["check", argument, "--format=json"])
-        (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
-        return {row["id"]: row["hint"] for row in cluster["requirements"]}
-
-    return by_requirement
+def hints_of(files, path="."):
+    """Return the hint of each requirement of the only cluster."""
+    (cluster,) = run_cli("check", path, "--format=json", files=files).json["clusters"]
+    return {row["id"]: row["hint"] for row in cluster["requirements"]}
 
 
 def entry_of(hint):
@@ -74,8 +69,8 @@ def entry_of(hint):
     ],
     ids=["Compose", "image", "Terraform", "CloudFormation", "Jinja"],
 )
-def test_hint_declares_the_missing_variables(hints, path, content, requirement, names):
-    assert entry_of(hints({path: content})[requirement]) == {
+def test_hint_declares_the_missing_variables(path, content, requirement, names):
+    assert entry_of(hints_of({path: content})[requirement]) == {
         "path": path.removesuffix("/main.tf"),
         "variables": dict.fromkeys(names, "VALUE"),
     }
@@ -92,38 +87,38 @@ def test_hint_declares_the_missing_variables(hints, path, content, requirement, 
         (RELEASE | {"FILE": "kafka: {}\n"}, "tls", ""),
     ],
 )
-def test_following_the_hint_decides_the_requirement(hints, files, requirement, value):
-    entry = hints(files)[requirement].split("`")[1].replace("VALUE", value)
-    assert hints({".kafkalint.yaml": entry})[requirement] is None
+def test_following_the_hint_decides_the_requirement(files, requirement, value):
+    entry = hints_of(files)[requirement].split("`")[1].replace("VALUE", value)
+    assert hints_of({".kafkalint.yaml": entry})[requirement] is None
 
 
-def test_piped_input_takes_a_variable_file(hints, monkeypatch):
+def test_piped_input_takes_a_variable_file(monkeypatch):
     monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(STACK.encode())))
-    assert "Brokers=VALUE" in hints({}, "-")["quorum"]
+    assert "Brokers=VALUE" in hints_of({}, "-")["quorum"]
 
 
-def test_hint_extends_an_existing_declaration(hints):
+def test_hint_extends_an_existing_declaration():
     files = {"stack.yaml": STACK, ".kafkalint.yaml": "clusters: {orders: {path: stack.yaml}}"}
-    assert "`variables: {Brokers: VALUE}` to the cluster orders" in hints(files)["quorum"]
+    assert "`variables: {Brokers: VALUE}` to the cluster orders" in hints_of(files)["quorum"]
 
 
-def test_path_is_relative_to_the_configuration(hints):
+def test_path_is_relative_to_the_configuration():
     files = {"a/stack.yaml": STACK, "a/.kafkalint.yaml": "fail-on: high"}
-    assert entry_of(hints(files, "a")["quorum"])["path"] == "stack.yaml"
+    assert entry_of(hints_of(files, "a")["quorum"])["path"] == "stack.yaml"
 
 
-def test_hint_repeats_the_variable_file(hints):
+def test_hint_repeats_the_variable_file():
     files = {"main.tf": MSK, "prod.tfvars": "copies = 3\n"}
-    assert entry_of(hints(files)["quorum"])["var-files"] == ["prod.tfvars"]
+    assert entry_of(hints_of(files)["quorum"])["var-files"] == ["prod.tfvars"]
 
 
-def test_hint_declares_the_missing_values_file(hints):
-    hint = hints(RELEASE)["tls"]
+def test_hint_declares_the_missing_values_file():
+    hint = hints_of(RELEASE)["tls"]
     assert "private.yaml" in hint
     assert entry_of(hint) == {"path": "bus", "values": ["base.yaml", "FILE"]}
 
 
-def test_chart_whose_values_a_script_selects_is_read_from_kubernetes(hints):
+def test_chart_whose_values_a_script_selects_is_read_from_kubernetes():
     files = {
         "bus/Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n",
         "bus/values.yaml": "brokers: 1\n",
@@ -133,12 +128,12 @@ def test_chart_whose_values_a_script_selects_is_read_from_kubernetes(hints):
         ),
         "deploy.sh": 'helm upgrade --install bus ./bus -f bus/values-prod.yaml -f "$EXTRA"\n',
     }
-    assert hints(files)["quorum"].startswith("run `kubectl get kafka,")
+    assert hints_of(files)["quorum"].startswith("run `kubectl get kafka,")
 
 
-def test_hint_names_a_missing_env_file(hints):
+def test_hint_names_a_missing_env_file():
     files = {"bus/compose.yml": COMPOSE + "    env_file: broker.env\n"}
-    assert "bus/broker.env" in hints(files)["acls"]
+    assert "bus/broker.env" in hints_of(files)["acls"]
 
 
 @pytest.mark.parametrize(
@@ -150,8 +145,8 @@ def test_hint_names_a_missing_env_file(hints):
     ],
     ids=["data source", "not substituted", "fact"],
 )
-def test_no_variable_is_suggested_that_would_not_help(hints, path, content, requirement):
-    assert "var" not in hints({path: content})[requirement]
+def test_no_variable_is_suggested_that_would_not_help(path, content, requirement):
+    assert "var" not in hints_of({path: content})[requirement]
 
 
 @pytest.mark.parametrize(
@@ -161,25 +156,25 @@ def test_no_variable_is_suggested_that_would_not_help(hints, path, content, requ
         ("listeners=APPS://:9092", "tls", "listener.security.protocol.map"),
     ],
 )
-def test_invalid_value_gets_a_correction(hints, lines, requirement, key):
+def test_invalid_value_gets_a_correction(lines, requirement, key):
     files = {"server.properties": f"{BROKER}/data\n{lines}\n"}
-    assert hints(files)[requirement] == f"correct the value of {key}"
+    assert hints_of(files)[requirement] == f"correct the value of {key}"
 
 
-def test_variable_behind_a_local_value_is_suggested(hints):
+def test_variable_behind_a_local_value_is_suggested():
     module = MSK.replace("${var.copies}", "${local.rf}") + "locals { rf = var.copies }"
-    assert "copies: VALUE" in hints({"main.tf": module})["replication"]
+    assert "copies: VALUE" in hints_of({"main.tf": module})["replication"]
 
 
-def test_plan_runs_in_the_root_module_with_its_variables(hints):
+def test_plan_runs_in_the_root_module_with_its_variables():
     module = MSK.replace("var.brokers", "data.aws_ssm_parameter.brokers.value")
-    hint = hints({"msk/main.tf": module, "msk/prod.tfvars": "copies = 3\nhours = 24"})["quorum"]
+    hint = hints_of({"msk/main.tf": module, "msk/prod.tfvars": "copies = 3\nhours = 24"})["quorum"]
     assert "(cd msk && terraform init >&2 && terraform plan -var-file=prod.tfvars " in hint
 
 
-def test_live_is_not_suggested_for_storage(hints):
+def test_live_is_not_suggested_for_storage():
     compose = COMPOSE.replace("apache/kafka:4.1.0", "acme/kafka:7") + "    volumes: ['./d:/data']"
-    assert hints({"compose.yaml": compose})["storage"] == (
+    assert hints_of({"compose.yaml": compose})["storage"] == (
         "verify the volumes, then set `declared: {storage: REASON}` in .kafkalint.yaml"
     )
 
@@ -192,6 +187,6 @@ def test_live_is_not_suggested_for_storage(hints):
         ("broker.id=1\nzookeeper.connect=ensemble:2181", False),
     ],
 )
-def test_files_of_other_hosts_are_requested_only_if_they_help(hints, lines, helps):
-    hint = hints({"server.properties": f"{lines}\nlog.dirs=/data\n"})["quorum"]
+def test_files_of_other_hosts_are_requested_only_if_they_help(lines, helps):
+    hint = hints_of({"server.properties": f"{lines}\nlog.dirs=/data\n"})["quorum"]
     assert ("check all hosts' files" in hint) is helps

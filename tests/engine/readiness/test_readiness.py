@@ -4,20 +4,26 @@ from __future__ import annotations
 
 import json
 import shutil
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from invocation import Cli, run_cli
 
-from kafkalint.cli import run
 from kafkalint.readers.live import snapshot
 
+pytestmark = pytest.mark.usefixtures("tree")
+
+EXAMPLES = Path(__file__).parents[3] / "examples"
+
 Edit = tuple[str, str, str]
-"""A glob of files, a text in each of them, and its replacement."""
+"""A file glob, the text to replace in each matching file, and the replacement."""
 
 
-class Result(NamedTuple):
+class ReadinessReport(NamedTuple):
+    """The exit status and JSON report of a check, with access to the requirements."""
+
     exit_status: int
     report: dict[str, Any]
 
@@ -37,35 +43,21 @@ class Result(NamedTuple):
         return {each["severity"] for each in self.report["findings"] if each["rule"] == rule}
 
 
-Check = Callable[..., Result]
-
-
-@pytest.fixture
-def check(
-    checkout: Path,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-) -> Check:
-    """Return a function that checks an edited copy of an example for production."""
-    monkeypatch.chdir(tmp_path)
-
-    def checked(
-        example: str, *edits: Edit, remove: Sequence[str] = (), options: Sequence[str] = ()
-    ) -> Result:
-        shutil.copytree(checkout / "examples" / example, tmp_path, dirs_exist_ok=True)
-        for pattern, old, new in edits:
-            paths = sorted(Path().glob(pattern))
-            assert paths
-            for path in paths:
-                assert old in path.read_text()
-                path.write_text(path.read_text().replace(old, new))
-        for name in remove:
-            Path(name).unlink()
-        status = run(["check", "--env", "production", "--format", "json", *options])
-        return Result(status, json.loads(capsys.readouterr().out))
-
-    return checked
+def check_example(
+    example: str, *edits: Edit, remove: Sequence[str] = (), options: Sequence[str] = ()
+) -> ReadinessReport:
+    """Copy a deployment from `examples/`, edit it, and check it for production."""
+    shutil.copytree(EXAMPLES / example, ".", dirs_exist_ok=True)
+    for pattern, old, new in edits:
+        paths = sorted(Path().glob(pattern))
+        assert paths
+        for path in paths:
+            assert old in path.read_text()
+            path.write_text(path.read_text().replace(old, new))
+    for name in remove:
+        Path(name).unlink()
+    result = run_cli("check", "--env", "production", "--format", "json", *options)
+    return ReadinessReport(result.status, result.json)
 
 
 def everywhere(old: str, new: str) -> Edit:
@@ -167,10 +159,10 @@ UNPROVEN = {"MSK with two brokers": ("replication", "min-isr")}
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", VIOLATIONS)
-def test_violation_is_not_met_and_has_a_serious_finding(name: str, check: Check) -> None:
+def test_violation_is_not_met_and_has_a_serious_finding(name: str) -> None:
     example, edits, violated = VIOLATIONS[name]
 
-    result = check(example, *edits)
+    result = check_example(example, *edits)
 
     unproven = dict.fromkeys(UNPROVEN.get(name, ()), "unknown")
     assert result.deviations() == dict.fromkeys(violated, "not-met") | unproven
@@ -209,31 +201,29 @@ UNKNOWNS: dict[str, tuple[str, Edit, str]] = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", UNKNOWNS)
-def test_unproven_requirement_is_unknown_with_a_hint(name: str, check: Check) -> None:
+def test_unproven_requirement_is_unknown_with_a_hint(name: str) -> None:
     example, edit, requirement = UNKNOWNS[name]
 
-    result = check(example, edit, options=["--require-ready"])
+    result = check_example(example, edit, options=["--require-ready"])
 
     assert result.deviations() == {requirement: "unknown"}
     assert result.requirement(requirement)["hint"]
     assert (result.cluster()["verdict"], result.exit_status) == ("unconfirmed", 3)
 
 
-def test_pods_that_may_run_in_three_zones_and_must_spread_are_met(check: Check) -> None:
-    assert check("strimzi", pinned_to("a, b, c")).deviations() == {}
+def test_pods_that_may_run_in_three_zones_and_must_spread_are_met() -> None:
+    assert check_example("strimzi", pinned_to("a, b, c")).deviations() == {}
 
 
-def test_lone_file_shows_neither_the_brokers_nor_their_zones(check: Check) -> None:
-    result = check("vms", remove=["kafka-2/server.properties", "kafka-3/server.properties"])
+def test_lone_file_shows_neither_the_brokers_nor_their_zones() -> None:
+    result = check_example("vms", remove=["kafka-2/server.properties", "kafka-3/server.properties"])
 
     assert result.deviations() == {"quorum": "unknown", "zones": "unknown"}
     assert result.exit_status == 0
 
 
 @pytest.mark.parametrize(("third_voter", "status"), [("c", "met"), ("a", "not-met")])
-def test_two_zones_need_four_replicas_and_a_voter_in_a_third(
-    third_voter: str, status: str, check: Check
-) -> None:
+def test_two_zones_need_four_replicas_and_a_voter_in_a_third(third_voter: str, status: str) -> None:
     voters = "controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093\n"
     replicas = "default.replication.factor=4\noffsets.topic.replication.factor=4\n"
     for number, zone in enumerate(["a", "b", third_voter, "a", "a", "b", "b"], 1):
@@ -243,19 +233,17 @@ def test_two_zones_need_four_replicas_and_a_voter_in_a_third(
             "min.insync.replicas=2\n"
         )
 
-    result = check("vms", remove=[f"kafka-{n}/server.properties" for n in (1, 2, 3)])
+    result = check_example("vms", remove=[f"kafka-{n}/server.properties" for n in (1, 2, 3)])
 
     assert result.requirement("zones")["status"] == status
     assert result.severities("brokers-in-too-few-zones") == ({"high"} if status != "met" else set())
 
 
-def test_alerts_that_name_one_cluster_do_not_count_for_its_neighbour(
-    check: Check, checkout: Path
-) -> None:
+def test_alerts_that_name_one_cluster_do_not_count_for_its_neighbour(checkout: Path) -> None:
     kafka = (checkout / "examples/strimzi/kafka.yaml").read_text()
     Path("audit.yaml").write_text(kafka.replace("events", "audit"))
 
-    result = check(
+    result = check_example(
         "strimzi", ("monitoring.yaml", "group_lag)", 'group_lag{strimzi_io_cluster="events"})')
     )
 
@@ -263,35 +251,38 @@ def test_alerts_that_name_one_cluster_do_not_count_for_its_neighbour(
     assert result.requirement("monitoring", "audit.yaml")["status"] == "not-met"
 
 
-def test_unused_transaction_topic_with_one_replica_is_medium(check: Check) -> None:
+def test_unused_transaction_topic_with_one_replica_is_medium() -> None:
     lowered = "num.partitions=6\ntransaction.state.log.replication.factor=1"
 
-    result = check("vms", everywhere("num.partitions=6", lowered))
+    result = check_example("vms", everywhere("num.partitions=6", lowered))
 
     assert result.cluster()["verdict"] == "ready"
     assert result.severities("internal-topic-durability") == {"medium"}
 
 
-def test_deselected_finding_leaves_the_requirement_not_met(check: Check) -> None:
-    result = check("vms", MIN_ISR_1, options=["--ignore", "min-isr-too-low"])
+def test_deselected_finding_leaves_the_requirement_not_met() -> None:
+    result = check_example("vms", MIN_ISR_1, options=["--ignore", "min-isr-too-low"])
 
     assert (result.cluster()["verdict"], result.exit_status) == ("not-ready", 0)
     assert not result.requirement("min-isr")["accepted"]
-    assert check("vms", MIN_ISR_1, options=["--ignore", "durability", "--require-ready"])[0] == 1
+    assert (
+        check_example("vms", MIN_ISR_1, options=["--ignore", "durability", "--require-ready"])[0]
+        == 1
+    )
 
 
-def test_requirements_are_evaluated_but_not_required_in_development(check: Check) -> None:
-    result = check("vms", MIN_ISR_1, options=["--env", "development", "--require-ready"])
+def test_requirements_are_evaluated_but_not_required_in_development() -> None:
+    result = check_example("vms", MIN_ISR_1, options=["--env", "development", "--require-ready"])
 
     assert result.deviations() == {"min-isr": "not-met"}
     assert not result.requirement("min-isr")["required"]
     assert (result.cluster()["verdict"], result.exit_status) == ("ready", 3)
 
 
-def test_declaration_applies_only_to_unknown_requirements(check: Check) -> None:
+def test_declaration_applies_only_to_unknown_requirements() -> None:
     Path(".kafkalint.yaml").write_text("declared: {monitoring: Datadog 4711, tls: a VPN}")
 
-    result = check("vms", PLAINTEXT_CONTROLLERS, remove=["alerts.yml"])
+    result = check_example("vms", PLAINTEXT_CONTROLLERS, remove=["alerts.yml"])
 
     assert result.deviations() == {"tls": "not-met"}
     assert result.requirement("monitoring")["declared"]
@@ -305,12 +296,10 @@ def test_declaration_applies_only_to_unknown_requirements(check: Check) -> None:
         (" # kafkalint: ignore[combined-mode] small", "it becomes part of the value"),
     ],
 )
-def test_suppression_that_cannot_work_gets_a_notice(
-    comment: str, message: str, check: Check
-) -> None:
+def test_suppression_that_cannot_work_gets_a_notice(comment: str, message: str) -> None:
     edit = ("kafka-1/*", "broker.rack=zone-a", f"broker.rack=zone-a{comment}")
 
-    notices = check("vms", edit, options=["--select", "storage"]).report["notices"]
+    notices = check_example("vms", edit, options=["--select", "storage"]).report["notices"]
 
     assert [message in notice["message"] for notice in notices] == [True]
 
@@ -318,15 +307,15 @@ def test_suppression_that_cannot_work_gets_a_notice(
 @pytest.mark.slow
 @pytest.mark.parametrize(("directory", "status"), [("/var/lib", "met"), ("/tmp", "not-met")])
 def test_files_decide_the_storage_of_a_running_cluster(
-    directory: str, status: str, check: Check, capsys: pytest.CaptureFixture[str]
+    cli: Cli, directory: str, status: str
 ) -> None:
-    check("vms", everywhere("/var/lib", directory))
+    check_example("vms", everywhere("/var/lib", directory))
     brokers = [{"id": number, "host": f"kafka-{number}"} for number in (1, 2, 3)]
-    Path("taken.json").write_text(json.dumps({"version": snapshot.VERSION, "brokers": brokers}))
+    Path("snapshot.json").write_text(json.dumps({"version": snapshot.VERSION, "brokers": brokers}))
 
     def storage(*options: str) -> dict[str, Any]:
-        run(["live", "--from-snapshot", "taken.json", "--format", "json", *options])
-        return Result(0, json.loads(capsys.readouterr().out)).requirement("storage")
+        result = cli("live", "--from-snapshot", "snapshot.json", "--format", "json", *options)
+        return ReadinessReport(result.status, result.json).requirement("storage")
 
     assert storage()["status"] == "unknown"
     assert (storage("--against", ".")["status"], storage("--against", ".")["accepted"]) == (
@@ -335,23 +324,24 @@ def test_files_decide_the_storage_of_a_running_cluster(
     )
 
 
-def test_explain_describes_a_requirement(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["explain", "zones"]) == 0
+def test_explain_describes_a_requirement(cli: Cli) -> None:
+    result = cli("explain", "zones")
 
-    page = capsys.readouterr().out
+    assert result.status == 0
+    page = result.stdout
     assert page.startswith("zones  readiness requirement, guide §4, §6\n")
     assert "broker-rack-missing" in page
 
 
 @pytest.mark.parametrize("reason", ["REASON", "<your reason>"])
-def test_placeholder_is_not_a_declaration(reason: str, check: Check) -> None:
+def test_placeholder_is_not_a_declaration(reason: str) -> None:
     Path(".kafkalint.yaml").write_text(f"declared: {{monitoring: {reason}}}")
 
-    assert check("vms", remove=["alerts.yml"]).deviations() == {"monitoring": "unknown"}
+    assert check_example("vms", remove=["alerts.yml"]).deviations() == {"monitoring": "unknown"}
 
 
-def test_useless_alert_beside_a_working_one_does_not_fail_the_check(check: Check) -> None:
-    result = check(
+def test_useless_alert_beside_a_working_one_does_not_fail_the_check() -> None:
+    result = check_example(
         "vms", ("alerts.yml", "underminisrpartitioncount > 0", "underminisrpartitioncount < 0")
     )
 
@@ -359,12 +349,10 @@ def test_useless_alert_beside_a_working_one_does_not_fail_the_check(check: Check
 
 
 @pytest.mark.parametrize(("datapoints", "status"), [(3, "met"), (4, "not-met")])
-def test_alarm_may_require_every_evaluated_period(
-    datapoints: int, status: str, check: Check
-) -> None:
+def test_alarm_may_require_every_evaluated_period(datapoints: int, status: str) -> None:
     periods = f"evaluation_periods = 3\n  datapoints_to_alarm = {datapoints}"
 
-    result = check("msk", ("alarms.tf", "evaluation_periods  = 5", periods))
+    result = check_example("msk", ("alarms.tf", "evaluation_periods  = 5", periods))
 
     assert result.requirement("monitoring")["status"] == status
     assert bool(result.severities("alert-ineffective")) is (status == "not-met")

@@ -1,13 +1,11 @@
-"""The same cluster gets the same status on every platform that can express it."""
+"""A cluster gets the same requirement statuses on every platform that can describe it."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
-from directories import write
+from invocation import Cli
 from portable_cluster import (
     ALLOW_EVERYONE,
     AUTHORIZER,
@@ -27,7 +25,6 @@ from portable_cluster import (
 )
 
 from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine import requirements
 
 MET, NOT_MET, UNKNOWN = "met", "not-met", "unknown"
@@ -181,11 +178,11 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "no alerts in the input": (Spec(alerts=()), UNKNOWN, ALL),
     },
 }
-"""The cluster, its status and the platforms that can express it, by requirement and case."""
+"""A cluster, its expected status and the platforms to test, by requirement and case name."""
 
 
 def all_cases() -> Iterator[object]:
-    """Yield the whole table. The quick tests have one case of each requirement and platform."""
+    """Yield every test case. Only the first for each requirement and platform is a quick test."""
     for requirement, cases in TABLE.items():
         covered = set()
         for case, (_, _, platforms) in cases.items():
@@ -196,22 +193,12 @@ def all_cases() -> Iterator[object]:
 
 
 @pytest.mark.parametrize(("requirement", "case", "platform"), list(all_cases()))
-def test_status(
-    requirement: str,
-    case: str,
-    platform: str,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_status(cli: Cli, requirement: str, case: str, platform: str) -> None:
     spec, expected, _ = TABLE[requirement][case]
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, WRITERS[platform](spec))
+    files = WRITERS[platform](spec)
     command = ["check"] if platform in FILES else ["live", "--from-snapshot", SNAPSHOT_FILE]
 
-    run([*command, "--env", "production", "--format", "json"])
-
-    report = json.loads(capsys.readouterr().out)
+    report = cli(*command, "--env", "production", "--format", "json", files=files).json
     (cluster,) = report["clusters"]
     row = next(row for row in cluster["requirements"] if row["id"] == requirement)
     assert row["status"] == expected, row["evidence"]

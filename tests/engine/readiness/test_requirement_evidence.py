@@ -1,13 +1,14 @@
-"""The sentence of a requirement claims no more and no less than was seen."""
+"""The evidence shown for each requirement states exactly what kafkalint found."""
 
 from __future__ import annotations
 
 import json
 
 import pytest
+from invocation import run_cli
 from ready_clusters import example
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 KRAFT = "process.roles=broker\nnode.id=4\ncontroller.listener.names=CONTROLLER\n"
 VOTERS = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\n"
@@ -27,14 +28,9 @@ resource "aws_msk_cluster" "bus" {
 """
 
 
-@pytest.fixture
-def report(tree, capsys):
-    def of(files, *command):
-        tree(files)
-        run([*(command or ["check"]), "--env=production", "--format=json"])
-        return json.loads(capsys.readouterr().out)
-
-    return of
+def production_report(files, *command):
+    """Return the JSON report of the command, which is `check` by default."""
+    return run_cli(*(command or ["check"]), "--env=production", "--format=json", files=files).json
 
 
 def requirement(report, name):
@@ -60,20 +56,20 @@ def edited(name, old, new):
         ("broker.id=1\nzookeeper.connect=a:2181,b:2181,c:2181", "3 ZooKeeper servers"),
     ],
 )
-def test_lone_file_shows_its_voters(report, text, shown):
-    status, evidence = row(report({"server.properties": text}), "quorum")
+def test_lone_file_shows_its_voters(text, shown):
+    status, evidence = row(production_report({"server.properties": text}), "quorum")
 
     assert status == "unknown"
     assert evidence.startswith(f"{shown}; one file")
 
 
-def test_exempt_listeners_are_not_claimed_to_be_secure(report):
+def test_exempt_listeners_are_not_claimed_to_be_secure():
     listeners = (
         "listeners=MAIN://:9092,LOCAL://127.0.0.1:9094\ninter.broker.listener.name=MAIN\n"
         "listener.security.protocol.map=MAIN:SSL,LOCAL:PLAINTEXT,CONTROLLER:SSL\n"
         "ssl.client.auth=required\n"
     )
-    result = report({"server.properties": KRAFT + VOTERS + listeners})
+    result = production_report({"server.properties": KRAFT + VOTERS + listeners})
 
     assert row(result, "tls") == ("met", "all listeners but LOCAL are encrypted")
     assert row(result, "authentication") == (
@@ -85,26 +81,28 @@ def test_exempt_listeners_are_not_claimed_to_be_secure(report):
 @pytest.mark.parametrize(
     ("is_fenced", "shown"), [(False, "3 brokers, 3 controllers"), (True, "2 of 3 brokers up, ")]
 )
-def test_running_quorum_counts_the_brokers_that_are_up(report, is_fenced, shown):
+def test_running_quorum_counts_the_brokers_that_are_up(is_fenced, shown):
     brokers = [{"id": 1}, {"id": 2}, {"id": 3, "fenced": is_fenced}]
     voters = [{"id": number, "log_end_offset": 9} for number in (1, 2, 3)]
     quorum = {"leader": 1, "epoch": 1, "high_watermark": 9, "voters": voters}
     snapshot = {"version": 1, "complete": True, "brokers": brokers, "quorum": quorum}
-    result = report({"cluster.json": json.dumps(snapshot)}, "live", "--from-snapshot=cluster.json")
+    result = production_report(
+        {"cluster.json": json.dumps(snapshot)}, "live", "--from-snapshot=cluster.json"
+    )
 
     status, evidence = row(result, "quorum")
     assert status == "met"
     assert evidence.startswith(shown)
 
 
-def test_messages_for_msk_have_no_internal_listener_names(report):
-    messages = [finding["message"] for finding in report({"main.tf": MSK})["findings"]]
+def test_messages_for_msk_have_no_internal_listener_names():
+    messages = [finding["message"] for finding in production_report({"main.tf": MSK})["findings"]]
 
     assert "Clients can connect without credentials." in messages
     assert not [message for message in messages if "CLIENT" in message or "REPLICATION" in message]
 
 
-def test_durability_is_that_of_the_weakest_topic(report):
+def test_durability_is_that_of_the_weakest_topic():
     files = example("strimzi")
     files["ledger.yaml"] = (
         "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\n"
@@ -112,7 +110,7 @@ def test_durability_is_that_of_the_weakest_topic(report):
         "spec: {partitions: 6, replicas: 4, config: {min.insync.replicas: 3}}\n"
     )
     files["kafka.yaml"] = files["kafka.yaml"].replace("replicas: 3", "replicas: 6")
-    result = report(files)
+    result = production_report(files)
 
     assert row(result, "replication") == ("met", "RF 3 or more")
     assert row(result, "min-isr") == ("met", "2, with RF 3")
@@ -145,25 +143,25 @@ EVIDENCE = {
 
 
 @pytest.mark.parametrize("name", EVIDENCE)
-def test_ready_example_shows_what_meets_each_requirement(report, name):
-    result = report(example(name))
+def test_ready_example_shows_what_meets_each_requirement(name):
+    result = production_report(example(name))
 
     for requirement_id, evidence in EVIDENCE[name].items():
         assert row(result, requirement_id) == ("met", evidence)
 
 
-def test_zones_from_the_list_of_a_region_are_only_counted(report):
+def test_zones_from_the_list_of_a_region_are_only_counted():
     files = edited("ec2", "local.zones[", "data.aws_availability_zones.here.names[")
     files["main.tf"] += 'data "aws_availability_zones" "here" {}\n'
 
-    assert row(report(files), "zones") == ("met", "brokers in 3 zones")
+    assert row(production_report(files), "zones") == ("met", "brokers in 3 zones")
 
 
-def test_bootstrap_brokers_of_msk_are_a_lower_bound(report):
+def test_bootstrap_brokers_of_msk_are_a_lower_bound():
     hosts = [f"b-{n}.orders.w8r2kd.c4.kafka.us-east-2.amazonaws.com:9098" for n in (1, 2, 3)]
     outputs = {"brokers": {"sensitive": False, "type": "string", "value": ",".join(hosts)}}
 
-    result = report({"outputs.json": json.dumps(outputs)}, "check", "outputs.json")
+    result = production_report({"outputs.json": json.dumps(outputs)}, "check", "outputs.json")
 
     assert row(result, "quorum") == ("met", "at least 3 brokers; MSK runs the quorum")
 
@@ -255,10 +253,10 @@ UNKNOWNS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", UNKNOWNS)
-def test_unknown_requirement_shows_why_and_how_to_decide_it(report, name):
+def test_unknown_requirement_shows_why_and_how_to_decide_it(name):
     files, requirement_ids, evidence, hint = UNKNOWNS[name]
 
-    result = report(files)
+    result = production_report(files)
 
     for requirement_id in requirement_ids:
         assert row(result, requirement_id) == ("unknown", evidence)

@@ -3,35 +3,30 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
 from typing import Any
 
 import pytest
+from invocation import run_cli
 from portable_cluster import SNAPSHOT_FILE, WRITERS, Spec
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 Snapshot = dict[str, Any]
-Hints = Callable[[], dict[str, str | None]]
 
 RETRY = "run `kafkalint live` again when all nodes respond"
 
 
 @pytest.fixture
 def snapshot() -> Snapshot:
-    """A cluster that meets every requirement that it can show."""
+    """Return the snapshot of a running cluster that violates no requirement."""
     return json.loads(WRITERS["snapshot"](Spec())[SNAPSHOT_FILE])
 
 
-@pytest.fixture
-def hints(snapshot: Snapshot, tree, capsys: pytest.CaptureFixture[str]) -> Hints:
-    def by_requirement() -> dict[str, str | None]:
-        tree({SNAPSHOT_FILE: json.dumps(snapshot)})
-        run(["live", "--from-snapshot", SNAPSHOT_FILE, "--format=json"])
-        (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
-        return {row["id"]: row["hint"] for row in cluster["requirements"]}
-
-    return by_requirement
+def hints_of(snapshot: Snapshot) -> dict[str, str | None]:
+    files = {SNAPSHOT_FILE: json.dumps(snapshot)}
+    result = run_cli("live", "--from-snapshot", SNAPSHOT_FILE, "--format=json", files=files)
+    (cluster,) = result.json["clusters"]
+    return {row["id"]: row["hint"] for row in cluster["requirements"]}
 
 
 @pytest.mark.parametrize(
@@ -43,23 +38,21 @@ def hints(snapshot: Snapshot, tree, capsys: pytest.CaptureFixture[str]) -> Hints
         ("error", "verify the setting, then set `declared: {acls: REASON}` in .kafkalint.yaml"),
     ],
 )
-def test_hint_depends_on_why_a_request_failed(
-    snapshot: Snapshot, hints: Hints, kind: str, hint: str
-) -> None:
+def test_hint_depends_on_why_a_request_failed(snapshot: Snapshot, kind: str, hint: str) -> None:
     snapshot["acls"] = None
     snapshot["refusals"] = [{"call": "DescribeAcls", "scope": "cluster", "kind": kind, "error": ""}]
 
-    assert hints()["acls"] == hint
+    assert hints_of(snapshot)["acls"] == hint
 
 
-def test_broker_that_is_down_is_waited_for(snapshot: Snapshot, hints: Hints) -> None:
+def test_broker_that_is_down_is_waited_for(snapshot: Snapshot) -> None:
     snapshot["brokers"][2] |= {"fenced": True, "configs": None}
     snapshot["acls"] = None
 
-    assert hints()["acls"] == RETRY
+    assert hints_of(snapshot)["acls"] == RETRY
 
 
-def test_hidden_topics_need_a_permission(snapshot: Snapshot, hints: Hints) -> None:
+def test_hidden_topics_need_a_permission(snapshot: Snapshot) -> None:
     everyone_denied = {
         "principal": "User:*",
         "host": "*",
@@ -71,13 +64,13 @@ def test_hidden_topics_need_a_permission(snapshot: Snapshot, hints: Hints) -> No
     }
     snapshot |= {"authorizer": True, "acls": [everyone_denied]}
 
-    assert hints()["replication"] == "allow this user Describe on all topics, and run again"
+    assert (
+        hints_of(snapshot)["replication"] == "allow this user Describe on all topics, and run again"
+    )
 
 
-def test_dynamic_client_authentication_belongs_in_the_file(
-    snapshot: Snapshot, hints: Hints
-) -> None:
+def test_dynamic_client_authentication_belongs_in_the_file(snapshot: Snapshot) -> None:
     for broker in snapshot["brokers"]:
         broker["configs"]["ssl.client.auth"]["source"] = "DYNAMIC_BROKER_CONFIG"
 
-    assert hints()["authentication"].startswith("set it in the broker's file")
+    assert hints_of(snapshot)["authentication"].startswith("set it in the broker's file")

@@ -1,4 +1,4 @@
-"""Finding rules: the built-in ones, the user's own, and what is wrong with the latter."""
+"""Loading and selecting built-in and custom rules, and the errors for invalid rule files."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ examples:
 """
 
 
-def save(directory: Path, text: str = RULE, name: str = "topic-unnamed") -> str:
+def write_rule(directory: Path, text: str = RULE, name: str = "topic-unnamed") -> str:
     directory.mkdir(exist_ok=True)
     (directory / f"{name}.yaml").write_text(text, encoding="utf-8")
     return str(directory)
 
 
-class TestChoosing:
+class TestSelection:
     def test_groups_and_ids_select_and_ignore(self) -> None:
         everything = catalogue.load()
         group, name = "encryption", "client-listener-plaintext"
@@ -68,7 +68,7 @@ class TestChoosing:
 
 class TestUserRules:
     def test_custom_rules_load_with_built_in_rules(self, tmp_path: Path) -> None:
-        directory = save(tmp_path / "house")
+        directory = write_rule(tmp_path / "house")
         rule = catalogue.find("topic-unnamed", catalogue.load([directory]))
         assert rule is not None
         assert rule.group == "house"
@@ -82,8 +82,8 @@ class TestUserRules:
         assert [example.verdict for example in rule.examples] == ["good", "bad"]
 
     def test_group_is_the_directory(self, tmp_path: Path) -> None:
-        save(tmp_path / "house")
-        save(tmp_path / "house" / "names")
+        write_rule(tmp_path / "house")
+        write_rule(tmp_path / "house" / "names")
         (tmp_path / "house" / "topic-unnamed.yaml").unlink()
         (rule,) = custom_rules.load([str(tmp_path / "house")])
         assert rule.group == "names"
@@ -91,7 +91,7 @@ class TestUserRules:
     def test_key_order_is_irrelevant(self, tmp_path: Path) -> None:
         lines = RULE.replace("severity: {production: low, test: low, development: off}\n", "")
         late = lines + "severity: {production: high, test: low, development: off}\n"
-        (rule,) = custom_rules.load([save(tmp_path / "house", late)])
+        (rule,) = custom_rules.load([write_rule(tmp_path / "house", late)])
         assert rule.severity["production"] is Severity.HIGH
 
     def test_a_directory_that_is_not_there(self, tmp_path: Path) -> None:
@@ -108,7 +108,7 @@ class TestUserRules:
         with pytest.raises(
             FileError, match=f"rule id '{taken.id}' is already used by {taken.path}"
         ):
-            catalogue.load([save(tmp_path / "house", text, taken.id)])
+            catalogue.load([write_rule(tmp_path / "house", text, taken.id)])
 
 
 @pytest.mark.parametrize(
@@ -149,15 +149,15 @@ def test_a_mistake_is_shown_inside_the_rule(
     tmp_path: Path, before: str, after: str, line: int, column: int, message: str
 ) -> None:
     assert before in RULE
-    directory = save(tmp_path / "house", RULE.replace(before, after, 1))
+    directory = write_rule(tmp_path / "house", RULE.replace(before, after, 1))
     with pytest.raises(FileError) as raised:
         catalogue.load([directory])
     errors = raised.value.errors if isinstance(raised.value, FileErrors) else [raised.value]
-    (mistake,) = [error for error in errors if error.message.startswith(message)]
-    assert mistake.path.endswith("topic-unnamed.yaml")
+    (error,) = [error for error in errors if error.message.startswith(message)]
+    assert error.path.endswith("topic-unnamed.yaml")
     if "YAML" not in message:
-        assert (mistake.line, mistake.column) == (line, column)
-        assert f"\n    {' ' * (column - 1)}^" in mistake.message
+        assert (error.line, error.column) == (line, column)
+        assert f"\n    {' ' * (column - 1)}^" in error.message
 
 
 def test_rule_schema_is_valid() -> None:
@@ -165,7 +165,7 @@ def test_rule_schema_is_valid() -> None:
 
 
 def test_caret_underlines_the_error(tmp_path: Path) -> None:
-    directory = save(
+    directory = write_rule(
         tmp_path / "house", RULE.replace("topic.partitions > 0", "topic.partition > 0")
     )
     with pytest.raises(FileError) as raised:
@@ -190,7 +190,7 @@ def test_caret_underlines_the_error(tmp_path: Path) -> None:
 )
 def test_rejects_documents_that_are_not_rules(tmp_path: Path, text: str) -> None:
     with pytest.raises(FileError):
-        catalogue.load([save(tmp_path / "house", text)])
+        catalogue.load([write_rule(tmp_path / "house", text)])
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp949"])
@@ -215,8 +215,10 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
     for _ in range(data.draw(st.integers(1, 4))):
         start = data.draw(st.integers(0, len(text)))
         end = data.draw(st.integers(start, min(len(text), start + 12)))
-        put = data.draw(st.text(alphabet=" \n:{}[]\"'|>-&*!#%@`,?abtopic.()=<1\t\x00é", max_size=6))
-        text = text[:start] + put + text[end:]
+        inserted = data.draw(
+            st.text(alphabet=" \n:{}[]\"'|>-&*!#%@`,?abtopic.()=<1\t\x00é", max_size=6)
+        )
+        text = text[:start] + inserted + text[end:]
     with tempfile.TemporaryDirectory() as directory:
         (Path(directory) / "topic-unnamed.yaml").write_text(text, encoding="utf-8")
         with contextlib.suppress(FileError):

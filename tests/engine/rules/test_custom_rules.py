@@ -1,4 +1,4 @@
-"""A custom rule needs four keys, and gets all its errors in one run."""
+"""A custom rule needs only four keys, and one run reports all errors in its file."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 import rule_examples
-from directories import write
+from directories import Tree, write
+from invocation import Cli
 from transcripts import output_of
 
-from kafkalint.cli import run
 from kafkalint.core.errors import FileError, FileErrors
 from kafkalint.engine.rules import custom_rules
 from kafkalint.syntax import checked_yaml
@@ -29,9 +29,8 @@ SELECTED = "--rules house --select few-partitions"
 
 
 @pytest.fixture(autouse=True)
-def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-    write(tmp_path, {RULE_PATH: RULE, "server.properties": BROKER})
+def project(tree: Tree) -> None:
+    tree({RULE_PATH: RULE, "server.properties": BROKER})
 
 
 def add_to_rule(text: str) -> None:
@@ -57,10 +56,10 @@ class TestMinimalRule:
         assert "medium[few-partitions]" in output_of(f"check --rules house --env {environment}")
 
     @pytest.mark.parametrize("environment", ["production", "test", "development", "large-scale"])
-    def test_one_severity_applies_everywhere(self, environment: str) -> None:
+    def test_one_severity_applies_everywhere(self, cli: Cli, environment: str) -> None:
         add_to_rule("severity: high\n")
 
-        assert run(["check", *SELECTED.split(), "--env", environment]) == 1
+        assert cli("check", *SELECTED.split(), "--env", environment).status == 1
 
     def test_escalation_takes_one_severity(self) -> None:
         add_to_rule("escalate: [{when: 'true', severity: critical}]\n")
