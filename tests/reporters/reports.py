@@ -1,7 +1,8 @@
-"""A report as an audit of a small company's Compose file would give it, built by hand."""
+"""A sample report of a two-broker Compose file, and a function that renders reports."""
 
 from __future__ import annotations
 
+import io
 from typing import Any
 
 from kafkalint.core.notices import Notice
@@ -11,6 +12,7 @@ from kafkalint.engine.findings import Finding, Passed, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Node
+from kafkalint.reporters import Style, load
 from kafkalint.reporters.redaction import Redaction
 
 COMPOSE = """\
@@ -33,7 +35,9 @@ services:
 PATH = "infra/compose.yml"
 
 
-def place(line: int, column: int, end_column: int, logical: str = "", path: str = PATH) -> Origin:
+def origin_at(
+    line: int, column: int, end_column: int, logical: str = "", path: str = PATH
+) -> Origin:
     return Origin(path, Span(line, column, line, end_column), logical)
 
 
@@ -61,14 +65,14 @@ def rule(name: str, group: str = "durability") -> Rule:
 
 def node(name: str, line: int, **settings: Value[str]) -> Node:
     named = {key.replace("_", "."): value for key, value in settings.items()}
-    version = Value("3.7", (place(3, 12, 40),), Provenance.IMAGE)
-    return Node(name, place(line, 3, 9), settings=named, version=version, files=(PATH,))
+    version = Value("3.7", (origin_at(3, 12, 40),), Provenance.IMAGE)
+    return Node(name, origin_at(line, 3, 9), settings=named, version=version, files=(PATH,))
 
 
 def cluster(*nodes: Node, name: str = "orders", path: str = PATH) -> Cluster:
     return Cluster(
         name,
-        place(2, 3, 9),
+        origin_at(2, 3, 9),
         id=f"{path}#{name}",
         platform="compose",
         nodes=nodes,
@@ -76,31 +80,34 @@ def cluster(*nodes: Node, name: str = "orders", path: str = PATH) -> Cluster:
     )
 
 
-def report(**given: Any) -> Report:
-    """A report; what is not given is an audit of COMPOSE with one of everything."""
-    secret = Value("orders-2019", (place(9, 7, 48),), sensitive=True)
+def report(**overrides: Any) -> Report:
+    """Return a redacted sample report, with the given fields of `Report` replaced.
+
+    It has active and suppressed findings, an unknown check, a passed check and a notice.
+    """
+    secret = Value("orders-2019", (origin_at(9, 7, 48),), sensitive=True)
     orders = cluster(node("kafka1", 2, ssl_keystore_password=secret), node("kafka2", 11))
-    blocks, clear = rule("min-isr-blocks-writes"), rule("client-listener-plaintext")
+    min_isr, plaintext = rule("min-isr-blocks-writes"), rule("client-listener-plaintext")
     findings = (
         Finding(
-            clear,
+            plaintext,
             Severity.CRITICAL,
             orders,
             "listener kafka1/PLAINTEXT",
             "listener PLAINTEXT of kafka1 takes clients without TLS",
             "Use SASL_SSL:\n  KAFKA_LISTENERS: SASL_SSL://:9092",
-            (place(6, 7, 60, "services.kafka1"), place(2, 3, 9)),
+            (origin_at(6, 7, 60, "services.kafka1"), origin_at(2, 3, 9)),
             "aa11",
         ),
         *(
             Finding(
-                blocks,
+                min_isr,
                 Severity.HIGH,
                 orders,
                 f"broker {name}",
                 f"{name} needs all 3 replicas in sync: losing one broker stops writes",
                 "Set min.insync.replicas to 2.",
-                (place(line, 7, 37, f"services.{name}"),),
+                (origin_at(line, 7, 37, f"services.{name}"),),
                 f"bb{line}",
             )
             for name, line in (("kafka1", 8), ("kafka2", 15))
@@ -112,7 +119,7 @@ def report(**given: Any) -> Report:
             "cluster orders",
             "topics are made by whoever writes first",
             "",
-            (place(2, 3, 9),),
+            (origin_at(2, 3, 9),),
             "cc22",
             suppressed="the test suite needs it until March",
         ),
@@ -128,7 +135,7 @@ def report(**given: Any) -> Report:
                 orders,
                 "broker kafka1",
                 verbatim("RACK is not set in any file here"),
-                (place(10, 26, 33),),
+                (origin_at(10, 26, 33),),
             ),
         ),
         "passed": (Passed(rule("quorum-even-size"), orders, "the quorum"),),
@@ -138,5 +145,12 @@ def report(**given: Any) -> Report:
         "rules": ("a", "b", "c", "d", "e"),
         "texts": {PATH: COMPOSE},
     }
-    made = Report(**{**fields, **given})
-    return Redaction(made.clusters, {}).report(made)
+    unredacted = Report(**{**fields, **overrides})
+    return Redaction(unredacted.clusters, {}).report(unredacted)
+
+
+def render(report: Report, output_format: str, **style: Any) -> str:
+    """Return the report in the format; `style` has the fields of `Style`."""
+    stream = io.StringIO()
+    load(output_format).write(report, stream, Style(**style))
+    return stream.getvalue()

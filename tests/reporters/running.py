@@ -1,4 +1,4 @@
-"""A running cluster of four brokers in three racks, with topics that do not survive everything."""
+"""A snapshot and a report of a running cluster with four brokers in three racks."""
 
 from __future__ import annotations
 
@@ -20,8 +20,11 @@ NOW = 1_700_000_000_000
 
 
 def snapshot() -> Snapshot:
-    """`orders` has one replica, `payments` two in one rack, `invoices` is as it should be."""
-    placed: dict[str, list[tuple[int, ...]]] = {
+    """Return a snapshot with two topics at risk and one safe topic.
+
+    `orders` has one replica, `payments` has two of three in one rack, and `invoices` is safe.
+    """
+    assignments: dict[str, list[tuple[int, ...]]] = {
         "orders": [(1,), (2,)],
         "payments": [(1, 4, 2)],
         "invoices": [(1, 2, 3)],
@@ -52,13 +55,15 @@ def snapshot() -> Snapshot:
                 partitions=tuple(Partition(i, r[0], r, r) for i, r in enumerate(replicas)),
                 configs={"min.insync.replicas": Config("2", "DYNAMIC_TOPIC_CONFIG")},
             )
-            for name, replicas in placed.items()
+            for name, replicas in assignments.items()
         ),
     )
 
 
 def report() -> Report:
-    taken = snapshot()
+    cluster_snapshot = snapshot()
     return audit.audit_clusters(
-        [model.cluster(taken)], notices.snapshot_notices(taken), audit.Options()
+        [model.cluster(cluster_snapshot)],
+        notices.snapshot_notices(cluster_snapshot),
+        audit.Options(),
     )

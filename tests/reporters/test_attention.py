@@ -1,16 +1,13 @@
-"""The heading of a comment and the last line of the text report say the worst that is known."""
+"""The pull request comment's heading and the text report's last line state the worst effect."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
-from directories import commit, git
+from directories import Tree, commit, git
+from invocation import run_cli
 
-from kafkalint.cli import run
-
-Check = Callable[..., tuple[str, str]]
 CLUSTER = """\
 resource "aws_msk_cluster" "orders" {
   cluster_name           = "orders"
@@ -50,21 +47,20 @@ resource "kafka_topic" "clicks" {
 """
 
 
-@pytest.fixture
-def check(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixture[str]) -> Check:
-    """Return a function that commits a version of the cluster, and gives the comment and text."""
+@pytest.fixture(autouse=True)
+def repository(tree: Tree) -> None:
     tree({"main.tf": CLUSTER})
-    base = commit()
+    commit()
 
-    def check(text: str, *arguments: str, message: str = "Change") -> tuple[str, str]:
-        Path("main.tf").write_text(text)
-        git("commit", "-am", message)
-        formats = ("--format=text", "--format=markdown=comment.md")
-        run(["check", "--since", base, "--env=production", *formats, *arguments])
-        last_lines = capsys.readouterr().out.split("\n\n")[-1]
-        return Path("comment.md").read_text(encoding="utf-8"), " ".join(last_lines.split())
 
-    return check
+def check_edit(text: str, *arguments: str, message: str = "Change") -> tuple[str, str]:
+    """Commit a new `main.tf`, and return the comment and the text report's last paragraph."""
+    Path("main.tf").write_text(text)
+    git("commit", "-am", message)
+    formats = ("--format=text", "--format=markdown=comment.md")
+    result = run_cli("check", "--since", "HEAD~", "--env=production", *formats, *arguments)
+    last_lines = result.stdout.split("\n\n")[-1]
+    return Path("comment.md").read_text(encoding="utf-8"), " ".join(last_lines.split())
 
 
 @pytest.mark.parametrize(
@@ -76,10 +72,8 @@ def check(tree: Callable[[Mapping[str, str]], Path], capsys: pytest.CaptureFixtu
     ],
     ids=["possible effect", "tolerated effect", "tolerated finding"],
 )
-def test_harm_that_passes_is_a_warning(
-    check: Check, text: str, arguments: list[str], words: str
-) -> None:
-    comment, conclusion = check(text, *arguments)
+def test_harm_that_passes_is_a_warning(text: str, arguments: list[str], words: str) -> None:
+    comment, conclusion = check_edit(text, *arguments)
     assert comment.startswith(f"### ⚠️ kafkalint: this change {words}\n")
     assert f"WARNING: this change {words}" in conclusion
 
@@ -93,44 +87,42 @@ def test_harm_that_passes_is_a_warning(
     ],
     ids=["revoked", "irreversible", "development"],
 )
-def test_what_deserves_a_look_is_named(
-    check: Check, text: str, arguments: list[str], words: str
-) -> None:
-    comment, conclusion = check(text, *arguments)
+def test_what_deserves_a_look_is_named(text: str, arguments: list[str], words: str) -> None:
+    comment, conclusion = check_edit(text, *arguments)
     assert f"kafkalint: passed, with {words}" in comment.splitlines()[0]
     assert f"PASSED: with {words}" in conclusion
 
 
-def test_accepted_effect_is_no_warning(check: Check) -> None:
-    comment, _ = check(
+def test_accepted_effect_is_no_warning() -> None:
+    comment, _ = check_edit(
         RENAMED, message="Kafkalint-Accept: deletes-data cluster orders: it is empty"
     )
     assert "passed, with an accepted effect" in comment.splitlines()[0]
 
 
-def test_restart_gets_a_tick_and_no_verdict(check: Check) -> None:
-    comment, conclusion = check(CLUSTER.replace("m5.large", "m5.xlarge"))
+def test_restart_gets_a_tick_and_no_verdict() -> None:
+    comment, conclusion = check_edit(CLUSTER.replace("m5.large", "m5.xlarge"))
     assert comment.startswith("### ✅")
     assert "not ready" not in comment + conclusion
 
 
-def test_verdict_explains_a_failure_that_only_require_ready_causes(check: Check) -> None:
-    comment, conclusion = check(CLUSTER.replace("m5.large", "m5.xlarge"), "--require-ready")
+def test_verdict_explains_a_failure_that_only_require_ready_causes() -> None:
+    comment, conclusion = check_edit(CLUSTER.replace("m5.large", "m5.xlarge"), "--require-ready")
     assert "after the change, not ready" in comment
     assert "FAILED: after the change, not ready" in conclusion
 
 
 @pytest.mark.parametrize("is_required", [True, False])
-def test_annotation_explains_a_failure_that_only_require_ready_causes(
-    check: Check, is_required: bool
-) -> None:
+def test_annotation_explains_a_failure_that_only_require_ready_causes(is_required: bool) -> None:
     options = ["--require-ready"] if is_required else []
-    check(CLUSTER.replace("m5.large", "m5.xlarge"), "--format", "github=commands.txt", *options)
+    check_edit(
+        CLUSTER.replace("m5.large", "m5.xlarge"), "--format", "github=commands.txt", *options
+    )
     annotation = "::error title=Readiness is required::after the change, not ready"
     assert (annotation in Path("commands.txt").read_text()) is is_required
 
 
-def test_no_all_clear_stands_above_a_finding_of_data_loss(check: Check) -> None:
-    comment, _ = check(CLUSTER + UNREPLICATED_TOPIC)
+def test_no_all_clear_stands_above_a_finding_of_data_loss() -> None:
+    comment, _ = check_edit(CLUSTER + UNREPLICATED_TOPIC)
     assert "replication-factor-below-two" in comment
     assert "no data loss" not in comment

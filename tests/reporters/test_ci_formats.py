@@ -1,8 +1,7 @@
-"""What GitHub, GitLab and Jenkins show: annotations, code quality, JUnit, a comment."""
+"""The CI formats: GitHub annotations, GitLab Code Quality, JUnit XML and Markdown comments."""
 
 from __future__ import annotations
 
-import io
 import json
 from dataclasses import replace
 from pathlib import Path
@@ -16,19 +15,12 @@ from hypothesis import strategies as st
 from kafkalint.core.notices import Notice
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import load
 from kafkalint.reporters.markdown import escaping
-from tests.reporters.reports import report, rule
-
-
-def written(name: str, of: Report | None = None) -> str:
-    stream = io.StringIO()
-    load(name).write(of or report(), stream)
-    return stream.getvalue()
+from tests.reporters.reports import render, report, rule
 
 
 def with_findings(number: int, severity: Severity = Severity.HIGH, **changes: Any) -> Report:
-    """A report with that many findings, each wrong in a way of its own."""
+    """Return a report with `number` findings, each of a different rule."""
     whole = report()
     finding = whole.findings[1]._replace(severity=severity)
     findings = [
@@ -38,8 +30,8 @@ def with_findings(number: int, severity: Severity = Severity.HIGH, **changes: An
     return replace(whole, findings=tuple(findings))
 
 
-def parsed(line: str) -> tuple[str, dict[str, str], str]:
-    """A workflow command as the runner reads it."""
+def parse_annotation(line: str) -> tuple[str, dict[str, str], str]:
+    """Parse a GitHub Actions workflow command into its name, properties and message."""
     _, head, data = line.split("::", 2)
     name, _, properties = head.partition(" ")
     values = dict(each.split("=", 1) for each in properties.split(","))
@@ -54,16 +46,16 @@ def test_new_rule_stops_no_merge(monkeypatch: pytest.MonkeyPatch) -> None:
     finding = report().findings[0]._replace(rule=rule("client-listener-plaintext", "encryption"))
     new = replace(report(), findings=(finding,), undecided=())
     monkeypatch.setattr(type(finding.rule), "is_preview", True)
-    assert parsed(written("github").splitlines()[0])[0] == "notice"
-    assert "<failure" not in written("junit", new)
-    run = json.loads(written("sarif", new))["runs"][0]
+    assert parse_annotation(render(report(), "github").splitlines()[0])[0] == "notice"
+    assert "<failure" not in render(new, "junit")
+    run = json.loads(render(new, "sarif"))["runs"][0]
     assert run["results"][0]["level"] == "note"
     assert float(run["tool"]["driver"]["rules"][0]["properties"]["security-severity"]) < 4
 
 
 class TestGithub:
     def test_annotation_has_file_line_and_advice(self) -> None:
-        name, properties, data = parsed(written("github").splitlines()[0])
+        name, properties, data = parse_annotation(render(report(), "github").splitlines()[0])
         assert name == "error"
         assert properties == {
             "file": "infra/compose.yml",
@@ -78,9 +70,9 @@ class TestGithub:
     def test_text_survives_the_escapes(self, message: str, path: str) -> None:
         origin = report().findings[0].locations[0]._replace(path=f"a/{path}")
         finding = report().findings[0]._replace(message=f"x{message}", locations=(origin,))
-        lines = written("github", replace(report(), findings=(finding,))).split("\n")
+        lines = render(replace(report(), findings=(finding,)), "github").split("\n")
         assert len(lines) == 2
-        _, properties, data = parsed(lines[0])
+        _, properties, data = parse_annotation(lines[0])
         assert properties["line"] == "6"
         assert data[0] == "x"
         assert "\r" not in data
@@ -89,28 +81,30 @@ class TestGithub:
         ("severity", "level"), [(Severity.HIGH, "error"), (Severity.MEDIUM, "warning")]
     )
     def test_no_more_than_github_shows(self, severity: Severity, level: str) -> None:
-        lines = written("github", with_findings(13, severity)).splitlines()
-        assert [parsed(line)[0] for line in lines] == [level] * 10 + ["notice"]
-        assert parsed(lines[-1])[2].startswith("3 more findings")
+        lines = render(with_findings(13, severity), "github").splitlines()
+        assert [parse_annotation(line)[0] for line in lines] == [level] * 10 + ["notice"]
+        assert parse_annotation(lines[-1])[2].startswith("3 more findings")
 
     def test_findings_of_one_rule_share_an_annotation_where_room_is_short(self) -> None:
         whole = report()
         many = replace(whole, findings=tuple([whole.findings[1]] * 11))
-        assert len(written("github", many).splitlines()) == 1
-        assert "(11 findings)" in written("github", many)
+        assert len(render(many, "github").splitlines()) == 1
+        assert "(11 findings)" in render(many, "github")
 
-    def test_path_starts_from_the_repository(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        (tmp_path / ".git").mkdir()
-        (tmp_path / "deploy").mkdir()
-        monkeypatch.chdir(tmp_path / "deploy")
-        assert parsed(written("github").splitlines()[0])[1]["file"] == "deploy/infra/compose.yml"
+    @pytest.mark.usefixtures("tree")
+    def test_path_starts_from_the_repository(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        Path(".git").mkdir()
+        Path("deploy").mkdir()
+        monkeypatch.chdir("deploy")
+        assert (
+            parse_annotation(render(report(), "github").splitlines()[0])[1]["file"]
+            == "deploy/infra/compose.yml"
+        )
 
 
 class TestGitlab:
     def test_issue_has_required_fields(self) -> None:
-        first, *_ = issues = json.loads(written("gitlab"))
+        first, *_ = issues = json.loads(render(report(), "gitlab"))
         assert len(issues) == 3
         assert first.pop("fingerprint")
         assert first == {
@@ -121,14 +115,16 @@ class TestGitlab:
         }
 
     def test_equal_findings_are_all_shown(self) -> None:
-        issues = json.loads(written("gitlab", with_findings(3)))
+        issues = json.loads(render(with_findings(3), "gitlab"))
         assert len({issue["fingerprint"] for issue in issues}) == 3
 
 
 class TestJunit:
     def test_every_rule_is_a_test(self) -> None:
         (suite,) = [
-            each for each in ElementTree.fromstring(written("junit")) if each.get("name") != "files"
+            each
+            for each in ElementTree.fromstring(render(report(), "junit"))
+            if each.get("name") != "files"
         ]
         outcomes = {test.get("name"): [child.tag for child in test] for test in suite}
         assert outcomes == {
@@ -146,7 +142,7 @@ class TestJunit:
         }
 
     def test_unread_file_is_an_error(self) -> None:
-        (error,) = ElementTree.fromstring(written("junit")).iter("error")
+        (error,) = ElementTree.fromstring(render(report(), "junit")).iter("error")
         assert error.get("message") == "is not UTF-8 text"
 
     @given(st.text())
@@ -154,27 +150,31 @@ class TestJunit:
         finding = report().findings[0]._replace(message=text)
         notices = [Notice("bug", text, 0, text)]
         ElementTree.fromstring(
-            written("junit", replace(report(), findings=(finding,), notices=notices))
+            render(replace(report(), findings=(finding,), notices=notices), "junit")
         )
 
 
 class TestMarkdown:
     def test_findings_of_one_problem_are_one_row(self) -> None:
-        rows = [line for line in written("markdown").splitlines() if line.startswith("- **high")]
+        rows = [
+            line
+            for line in render(report(), "markdown").splitlines()
+            if line.startswith("- **high")
+        ]
         (row,) = rows
         assert "<br>infra/compose.yml:8, infra/compose.yml:15 (2 findings)" in row
-        assert f"**{len(report().active)} findings (" in written("markdown")
+        assert f"**{len(report().active)} findings (" in render(report(), "markdown")
 
     def test_rows_keep_the_order_of_the_findings(self) -> None:
         critical, high = report().findings[:2]
-        text = written("markdown", replace(report(), findings=(high, critical)))
+        text = render(replace(report(), findings=(high, critical)), "markdown")
         assert text.index("- **high") < text.index("- **critical")
 
     def test_report_fits_comment_size_limit(self) -> None:
         finding = report().findings[0]
         rules = (rule(f"rule-{number}") for number in range(900))
         findings = tuple(finding._replace(rule=own) for own in rules)
-        text = written("markdown", replace(report(), findings=findings))
+        text = render(replace(report(), findings=findings), "markdown")
         assert len(text) < 65_536
         assert "**900 findings" in text
         assert "The rest is in the text report." in text
@@ -201,5 +201,5 @@ class TestMarkdown:
 @pytest.mark.parametrize("name", ["github", "gitlab", "markdown"])
 def test_accepted_findings_are_left_out(name: str) -> None:
     findings: tuple[Finding, ...] = tuple(each._replace(new=False) for each in report().findings)
-    text = written(name, replace(report(), findings=findings, known_from="accepted in a.json"))
+    text = render(replace(report(), findings=findings, known_from="accepted in a.json"), name)
     assert "kafka1" not in text

@@ -1,8 +1,7 @@
-"""The JSON report is the contract of schemas/report.schema.json, and all of it."""
+"""The content of the JSON report, and its conformance to `schemas/report.schema.json`."""
 
 from __future__ import annotations
 
-import io
 import json
 from pathlib import Path
 from typing import Any
@@ -14,9 +13,8 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Report, UndecidedRule
-from kafkalint.reporters import load
 from tests.reporters import running
-from tests.reporters.reports import cluster, node, place, report, rule
+from tests.reporters.reports import cluster, node, origin_at, render, report, rule
 
 
 @pytest.fixture(scope="module")
@@ -27,18 +25,16 @@ def validator() -> Draft202012Validator:
     return Draft202012Validator(schema)
 
 
-def written(report: Report) -> Any:
-    stream = io.StringIO()
-    load("json").write(report, stream)
-    return json.loads(stream.getvalue())
+def as_json(report: Report) -> Any:
+    return json.loads(render(report, "json"))
 
 
 def test_a_full_report_fits_the_schema(validator: Draft202012Validator) -> None:
-    assert list(validator.iter_errors(written(report()))) == []
+    assert list(validator.iter_errors(as_json(report()))) == []
 
 
 def test_an_empty_report_fits_the_schema(validator: Draft202012Validator) -> None:
-    empty = written(Report("test", "--env"))
+    empty = as_json(Report("test", "--env"))
     assert list(validator.iter_errors(empty)) == []
     assert empty["clusters"] == empty["findings"] == []
 
@@ -57,9 +53,9 @@ def test_crashed_section_is_omitted_and_reported(
     def crash(_: object) -> None:
         raise ValueError
 
-    of_a_cluster = running.report()
+    live_report = running.report()
     monkeypatch.setattr(f"kafkalint.{fact}", crash)
-    data = written(of_a_cluster)
+    data = as_json(live_report)
 
     assert list(validator.iter_errors(data)) == []
     assert data["findings"]
@@ -68,13 +64,13 @@ def test_crashed_section_is_omitted_and_reported(
 
 def test_schema_rejects_undocumented_fields(validator: Draft202012Validator) -> None:
     for part in ("clusters", "findings", "undecided", "notices"):
-        data = written(report())
+        data = as_json(report())
         data[part][0]["surprise"] = 1
         assert not validator.is_valid(data), part
 
 
 def test_a_finding_has_its_places_primary_first() -> None:
-    finding = written(report())["findings"][0]
+    finding = as_json(report())["findings"][0]
     assert finding["rule"] == "client-listener-plaintext"
     assert finding["severity"] == "critical"
     assert finding["cluster"] == "infra/compose.yml#orders"
@@ -91,7 +87,7 @@ def test_a_finding_has_its_places_primary_first() -> None:
 
 
 def test_suppressed_finding_has_reason_and_is_not_counted() -> None:
-    data = written(report())
+    data = as_json(report())
     assert data["findings"][-1]["suppressed"] == "the test suite needs it until March"
     assert data["clusters"][0]["counts"] == {"pass": 1, "fail": 3, "undecided": 1}
 
@@ -103,7 +99,7 @@ def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> 
         rule("broker-rack-missing"), orders, "broker 1", verbatim("why"), (origin,)
     )
     notice = Notice("skipped", "kafka/values.yaml", 0, verbatim("a template"))
-    data = written(report(undecided=(undecided,), notices=(notice,)))
+    data = as_json(report(undecided=(undecided,), notices=(notice,)))
     assert data["undecided"][0]["locations"][0]["line"] is None
     assert data["notices"][0]["line"] is None
     assert list(validator.iter_errors(data)) == []
@@ -112,26 +108,26 @@ def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> 
 def test_locations_are_deduplicated() -> None:
     orders = cluster(node("kafka1", 2))
     undecided = UndecidedRule(
-        rule("a-rule"), orders, "s", verbatim("r"), (place(3, 1, 2), place(3, 1, 2))
+        rule("a-rule"), orders, "s", verbatim("r"), (origin_at(3, 1, 2), origin_at(3, 1, 2))
     )
-    assert len(written(report(undecided=(undecided,)))["undecided"][0]["locations"]) == 1
+    assert len(as_json(report(undecided=(undecided,)))["undecided"][0]["locations"]) == 1
 
 
 def test_the_version_is_null_where_nodes_differ() -> None:
-    assert written(report())["clusters"][0]["kafka_version"] == "3.7"
-    assert written(report(clusters=(cluster(),)))["clusters"][0]["kafka_version"] is None
+    assert as_json(report())["clusters"][0]["kafka_version"] == "3.7"
+    assert as_json(report(clusters=(cluster(),)))["clusters"][0]["kafka_version"] is None
 
 
 class TestARunningCluster:
     def test_report_matches_schema(self, validator: Draft202012Validator) -> None:
-        assert list(validator.iter_errors(written(running.report()))) == []
+        assert list(validator.iter_errors(as_json(running.report()))) == []
 
     def test_every_loss_is_in_it(self) -> None:
-        [told] = written(running.report())["clusters"]
-        losses = told["survival"]["losses"]
+        [cluster_json] = as_json(running.report())["clusters"]
+        losses = cluster_json["survival"]["losses"]
 
-        assert told["survival"]["complete"] is True
-        assert told["survival"]["now"] == {"offline": 0, "refusing": 0}
+        assert cluster_json["survival"]["complete"] is True
+        assert cluster_json["survival"]["now"] == {"offline": 0, "refusing": 0}
         assert [(loss["kind"], loss["name"]) for loss in losses] == [
             *(("broker", str(number)) for number in (1, 2, 3, 4)),
             *(("host", f"kafka-{number}") for number in (1, 2, 3, 4)),
@@ -150,18 +146,19 @@ class TestARunningCluster:
         }
 
     def test_rack_loss_may_include_unknown_controllers(self) -> None:
-        [told] = written(running.report())["clusters"]
+        [cluster_json] = as_json(running.report())["clusters"]
 
         assert {
-            loss["quorum"] for loss in told["survival"]["losses"] if loss["kind"] == "rack"
+            loss["quorum"] for loss in cluster_json["survival"]["losses"] if loss["kind"] == "rack"
         } == {None}
 
     def test_proposed_fixes_are_sorted_by_cost(self) -> None:
-        [told] = written(running.report())["clusters"]
+        [cluster_json] = as_json(running.report())["clusters"]
 
         assert [
-            (each["kind"], each["topics"], each["moves"]) for each in told["survival"]["remedies"]
+            (fix["kind"], fix["topics"], fix["moves"])
+            for fix in cluster_json["survival"]["remedies"]
         ] == [("spread", ["payments"], 1), ("raise-replication", ["orders"], 4)]
 
     def test_file_audit_has_no_live_data(self) -> None:
-        assert all("survival" not in told for told in written(report())["clusters"])
+        assert all("survival" not in cluster_json for cluster_json in as_json(report())["clusters"])

@@ -1,4 +1,4 @@
-"""Reports in Korean: complete where the table is, English elsewhere, and within the page."""
+"""Korean reports: translations, the fallback to English, line width and choice of language."""
 
 from __future__ import annotations
 
@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 import yaml
+from directories import Tree
+from invocation import Cli
 
 from kafkalint import reporters
-from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.sentences import defaults_to, joined_reasons
@@ -28,10 +29,8 @@ BROKER = "broker.id=1\nlog.dirs=/tmp/kafka\nzookeeper.connect=zk1:2181,zk2:2181,
 
 
 @pytest.fixture
-def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    (tmp_path / "server.properties").write_text(BROKER)
-    monkeypatch.chdir(tmp_path)
-    return tmp_path
+def directory(tree: Tree) -> Path:
+    return tree({"server.properties": BROKER})
 
 
 def test_translations_refer_to_existing_text() -> None:
@@ -70,54 +69,39 @@ def test_translation_does_not_restore_a_redacted_value() -> None:
         assert not _language.localize(report.notices[1].text).isascii()
 
 
-def test_warning_about_data_loss_is_translated(
-    directory: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_warning_about_data_loss_is_translated(cli: Cli, directory: Path) -> None:
     (directory / "server.properties").write_text(f"{BROKER}log.retention.ms=-1\n")
-    run(
-        [
-            "check",
-            "--lang",
-            "ko",
-            "--env",
-            "production",
-            "--select",
-            "retention-unbounded",
-            "--full",
-        ]
-    )
-    warning = capsys.readouterr().out.partition(" 데이터 삭제")[2].partition("\n\n")[0]
+    result = cli("check", "--lang=ko", "--env=production", "--select=retention-unbounded", "--full")
+    warning = result.stdout.partition(" 데이터 삭제")[2].partition("\n\n")[0]
     assert re.search("[가-힣]", warning.partition(": ")[2])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("width", [80, 100])
-def test_screen_fits_its_width(
-    width: int, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_screen_fits_its_width(cli: Cli, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(CHECKOUT)
     monkeypatch.setenv("COLUMNS", str(width))
-    run(["check", "--lang", "ko", "--env", "production", "examples/webshop"])
-    lines = capsys.readouterr().out.splitlines()
+    result = cli("check", "--lang", "ko", "--env", "production", "examples/webshop")
+    lines = result.stdout.splitlines()
     assert "프로덕션" in lines[-1]
     # Paths and commands stay whole.
     prose = [line for line in lines if not re.search(r"/server.properties$|^  kafkalint ", line)]
     assert [line for line in prose if columns(line) > width] == []
 
 
-def test_rule_without_translation_is_reported_in_english(
-    directory: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    like = (CHECKOUT / "rules/storage/log-dirs-in-tmp.yaml").read_text(encoding="utf-8")
-    like = like[: like.index("\nko:")] + like[like.index("\nexamples:") :]
+def test_rule_without_translation_is_reported_in_english(cli: Cli, directory: Path) -> None:
+    rule_text = (CHECKOUT / "rules/storage/log-dirs-in-tmp.yaml").read_text(encoding="utf-8")
+    rule_text = rule_text[: rule_text.index("\nko:")] + rule_text[rule_text.index("\nexamples:") :]
     (directory / "rules").mkdir()
-    (directory / "rules/own-rule.yaml").write_text(like.replace("log-dirs-in-tmp", "own-rule"))
+    (directory / "rules/own-rule.yaml").write_text(rule_text.replace("log-dirs-in-tmp", "own-rule"))
     rules = catalogue.load(["rules"], ["own-rule"])
 
-    run(["check", "--lang", "ko", "--rules", "rules", "--select", "own-rule", "server.properties"])
-    assert "stores its data in /tmp" in " ".join(capsys.readouterr().out.split())
-    run(["explain", "--lang", "ko", "--rules", "rules", "own-rule"])
-    assert rules[0].title in capsys.readouterr().out
+    result = cli(
+        "check", "--lang", "ko", "--rules", "rules", "--select", "own-rule", "server.properties"
+    )
+    assert "stores its data in /tmp" in " ".join(result.stdout.split())
+    result = cli("explain", "--lang", "ko", "--rules", "rules", "own-rule")
+    assert rules[0].title in result.stdout
 
 
 @pytest.mark.slow
@@ -136,9 +120,9 @@ def test_rule_without_translation_is_reported_in_english(
     ],
 )
 def test_locale_chooses_the_language_of_reports_for_people(
+    cli: Cli,
     directory: Path,
     monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
     environment: dict[str, str],
     options: list[str],
     is_korean: bool,
@@ -147,6 +131,6 @@ def test_locale_chooses_the_language_of_reports_for_people(
         monkeypatch.delenv(name, raising=False)
     for name, value in environment.items():
         monkeypatch.setenv(name, value)
-    run(["check", *options, "server.properties"])
-    assert bool(re.search("[가-힣]", capsys.readouterr().out)) == is_korean
+    result = cli("check", *options, "server.properties")
+    assert bool(re.search("[가-힣]", result.stdout)) == is_korean
     assert _language.current() == "en"

@@ -6,9 +6,9 @@ import re
 from pathlib import Path
 
 import pytest
-from directories import write
+from invocation import Audit
 
-from kafkalint import audit
+from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.examples import audit_example
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
@@ -19,7 +19,6 @@ from kafkalint.reporters import _language, _readiness
 CHECKOUT = Path(__file__).parents[2]
 DEPLOYMENTS = sorted([*CHECKOUT.glob("tests/deployments/*/"), *CHECKOUT.glob("examples/*/")])
 READINESS_RULES = [rule for rule in catalogue.built_in() if requirements.of_rule(rule.id)]
-OPTIONS = audit.Options(environment="production")
 
 # A lower-case word beside another word or a number, or a capitalized subject.
 ENGLISH = re.compile(
@@ -126,11 +125,6 @@ resource "confluent_kafka_cluster" "search" {
 }
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def korean_texts(report: Report) -> list[str]:
     with _language.use_language("ko"):
         report = _language.localized(report)
@@ -158,13 +152,12 @@ def test_english_prose_is_detected() -> None:
 @pytest.mark.parametrize("path", DEPLOYMENTS, ids=lambda path: path.name)
 def test_deployment(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(path)
-    assert with_english(korean_texts(audit.audit_paths(["."], OPTIONS))) == []
+    assert with_english(korean_texts(audit_paths(["."], Options()))) == []
 
 
 @pytest.mark.parametrize("name", INCOMPLETE)
-def test_deployment_with_missing_inputs(name: str, tmp_path: Path) -> None:
-    write(tmp_path, INCOMPLETE[name])
-    assert with_english(korean_texts(audit.audit_paths(["."], OPTIONS))) == []
+def test_deployment_with_missing_inputs(audit: Audit, name: str) -> None:
+    assert with_english(korean_texts(audit(INCOMPLETE[name]))) == []
 
 
 @pytest.mark.slow
@@ -180,8 +173,7 @@ def test_files_and_snapshots_that_violate_a_requirement_or_leave_it_unknown(
     assert with_english(texts) == []
 
 
-def test_value_that_looks_like_a_generated_name_is_kept(tmp_path: Path) -> None:
+def test_value_that_looks_like_a_generated_name_is_kept(audit: Audit) -> None:
     settings = "broker.id=1\nzookeeper.connect=zk:2181\nlog.retention.hours=7 days\n"
-    write(tmp_path, {"server.properties": settings})
-    texts = korean_texts(audit.audit_paths(["."], OPTIONS))
+    texts = korean_texts(audit({"server.properties": settings}))
     assert any("7 days" in text for text in texts)

@@ -1,18 +1,16 @@
-"""What a running cluster survives, as people read it."""
+"""The text report's table of what a running cluster loses with a broker, machine or rack."""
 
 from __future__ import annotations
 
-import io
-
 from msgspec import structs
 
-from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import Config, Refusal, Snapshot
-from kafkalint.reporters import Style, load
+from kafkalint.reporters import Style
 from kafkalint.reporters.text import overview
 from kafkalint.reporters.text.paint import Paint
 from tests.reporters import running
+from tests.reporters.reports import render
 
 STYLE = Style(width=100, full=True)
 
@@ -32,58 +30,58 @@ TABLE = """\
 """
 
 
-def written(report: Report) -> str:
-    stream = io.StringIO()
-    load("text").write(report, stream, STYLE)
-    return stream.getvalue()
-
-
-def test_the_table() -> None:
-    text = written(running.report())
+def test_full_report_has_the_table_of_losses() -> None:
+    text = render(running.report(), "text", width=100, full=True)
     assert TABLE in text
 
 
 def test_short_report_has_the_worst_loss_of_a_broker_and_of_a_zone() -> None:
-    stream = io.StringIO()
-    load("text").write(running.report(), stream, Style(width=120))
-    assert "Losing a broker: 1 of 4 partitions offline\n" in stream.getvalue()
-    assert "Losing a zone: 1 of 4 partitions offline" in stream.getvalue()
+    text = render(running.report(), "text", width=120)
+    assert "Losing a broker: 1 of 4 partitions offline\n" in text
+    assert "Losing a zone: 1 of 4 partitions offline" in text
 
 
 def test_existing_failures_come_first() -> None:
-    taken = running.snapshot()
-    orders, *others = taken.topics or ()
-    gone = structs.replace(orders.partitions[0], leader=-1)
-    ill = structs.replace(orders, partitions=(gone, *orders.partitions[1:]))
-    found = model.cluster(structs.replace(taken, topics=(ill, *others)))
+    snapshot = running.snapshot()
+    orders, *others = snapshot.topics or ()
+    leaderless = structs.replace(orders.partitions[0], leader=-1)
+    degraded = structs.replace(orders, partitions=(leaderless, *orders.partitions[1:]))
+    cluster = model.cluster(structs.replace(snapshot, topics=(degraded, *others)))
 
-    assert "1 offline" in list(overview.state(found, Paint(STYLE)))[3]
+    assert "1 offline" in list(overview.state(cluster, Paint(STYLE)))[3]
 
 
 def test_machines_of_several_brokers_have_lines_of_their_own() -> None:
-    taken = running.snapshot()
-    shared = [structs.replace(each, host=f"rack-{each.rack}") for each in taken.brokers or ()]
-    told = {
-        each.id: Config(f"PLAINTEXT://{each.host}:{9090 + each.id}", "STATIC_BROKER_CONFIG")
-        for each in shared
+    snapshot = running.snapshot()
+    shared = [
+        structs.replace(broker, host=f"rack-{broker.rack}") for broker in snapshot.brokers or ()
+    ]
+    advertised = {
+        broker.id: Config(f"PLAINTEXT://{broker.host}:{9090 + broker.id}", "STATIC_BROKER_CONFIG")
+        for broker in shared
     }
-    between = {"inter.broker.listener.name": Config("PLAINTEXT", "STATIC_BROKER_CONFIG")}
+    inter_broker = {"inter.broker.listener.name": Config("PLAINTEXT", "STATIC_BROKER_CONFIG")}
     members = tuple(
         structs.replace(
-            each, configs={**(each.configs or {}), **between, "advertised.listeners": told[each.id]}
+            broker,
+            configs={
+                **(broker.configs or {}),
+                **inter_broker,
+                "advertised.listeners": advertised[broker.id],
+            },
         )
-        for each in shared
+        for broker in shared
     )
-    found = model.cluster(structs.replace(taken, brokers=members))
+    cluster = model.cluster(structs.replace(snapshot, brokers=members))
 
-    assert "machine rack-a" in "\n".join(overview.running_losses(found, Paint(STYLE)))
+    assert "machine rack-a" in "\n".join(overview.running_losses(cluster, Paint(STYLE)))
 
 
 def test_a_user_who_sees_no_topics_gets_no_check_marks() -> None:
     needs = "Describe on the topics"
     hidden = Refusal("Metadata", "topics", "permission", "none are visible", needs)
-    taken = structs.replace(running.snapshot(), topics=None, refusals=(hidden,))
-    text = "\n".join(overview.running_losses(model.cluster(taken), Paint(STYLE)))
+    snapshot = structs.replace(running.snapshot(), topics=None, refusals=(hidden,))
+    text = "\n".join(overview.running_losses(model.cluster(snapshot), Paint(STYLE)))
 
     assert "?  any broker  unknown  unknown" in text
     assert "✓" not in text

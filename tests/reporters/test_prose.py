@@ -1,4 +1,4 @@
-"""Prose with lines of configuration in it keeps both readable."""
+"""Splitting a rule's text into paragraphs and blocks of configuration."""
 
 from __future__ import annotations
 

@@ -1,25 +1,24 @@
-"""Messages withhold what follows a value, and masking leaves names and wording alone."""
+"""Reports hide the text that follows a quoted value, but keep names and their own wording."""
 
 from __future__ import annotations
 
-import io
-from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
+from directories import Tree
+from invocation import Audit, audit_files
 
 from kafkalint import reporters
-from kafkalint.audit import Inputs, Options, audit_paths
+from kafkalint.audit import Inputs
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.findings import Report
 from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.credential_redaction import redact_error
 from kafkalint.reporters.redaction import Redaction
+from tests.reporters.reports import render
 
-pytestmark = pytest.mark.slow
-
-Tree = Callable[[Mapping[str, str]], Path]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
 BROKER = """\
 process.roles=broker,controller
@@ -41,12 +40,9 @@ services:
 """
 
 
-def printed(options: Options | None = None) -> str:
-    report = audit_paths(["."], options or Options())
-    stream = io.StringIO()
-    for name in reporters.names():
-        reporters.load(name).write(report, stream)
-    return stream.getvalue()
+def render_all_formats(files: dict[str, str]) -> str:
+    report = audit_files(files)
+    return "".join(render(report, name) for name in reporters.names())
 
 
 @pytest.mark.parametrize(
@@ -61,44 +57,44 @@ def printed(options: Options | None = None) -> str:
         ("num.partitions=1 # tangerine\nnum.partitions=2", "num.partitions=1 # ‹hidden›"),
     ],
 )
-def test_text_after_a_value_is_in_no_format(tree: Tree, line: str, quoted: str) -> None:
-    tree({"server.properties": f"{BROKER}{line}\n"})
-    shown = printed()
+def test_text_after_a_value_is_in_no_format(line: str, quoted: str) -> None:
+    files = {"server.properties": f"{BROKER}{line}\n"}
+    shown = render_all_formats(files)
     assert quoted in shown
     assert "tangerine" not in shown.lower()
 
 
-def test_line_of_a_diff_keeps_its_comment(tree: Tree) -> None:
+def test_line_of_a_diff_keeps_its_comment(audit: Audit) -> None:
     line = "num.io.threads=8 # one for each disk"
-    tree({"server.properties": f"{BROKER}{line}\n"})
-    assert audit_paths(["."], Options()).hide_line("server.properties", line) == line
+    report = audit({"server.properties": f"{BROKER}{line}\n"})
+    assert report.hide_line("server.properties", line) == line
 
 
-def test_reason_for_the_environment_names_a_supplied_host(tree: Tree) -> None:
+def test_reason_for_the_environment_names_a_supplied_host(audit: Audit, tree: Tree) -> None:
     tree({"compose.yml": SERVICE + "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://${HOST}:9092\n"})
     inputs = Inputs(variables={"HOST": "edge-17.corp-example.net"})
-    report = audit_paths(["."], Options(environment="auto", inputs=inputs))
+    report = audit(environment="auto", inputs=inputs)
     assert "‹HOST›" in str(report.environment_of(report.clusters[0]).reason)
 
 
 @pytest.mark.parametrize("password", ["orders-1", "Kafka", "authentication", "kafka-exporter"])
-def test_weak_password_changes_no_name_and_no_wording(tree: Tree, password: str) -> None:
-    tree({"compose.yml": f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: Xk29fQ7zLp\n"})
-    expected = printed().count("‹hidden›")
-    tree({"compose.yml": f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: {password}\n"})
-    assert printed().count("‹hidden›") == expected
+def test_weak_password_changes_no_name_and_no_wording(password: str) -> None:
+    files = {"compose.yml": f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: Xk29fQ7zLp\n"}
+    expected = render_all_formats(files).count("‹hidden›")
+    files = {"compose.yml": f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: {password}\n"}
+    assert render_all_formats(files).count("‹hidden›") == expected
 
 
-def test_name_of_an_unresolved_zone_is_not_withheld(checkout: Path) -> None:
-    report = audit_paths([str(checkout / "examples/msk")], Options())
+def test_name_of_an_unresolved_zone_is_not_withheld(audit: Audit, checkout: Path) -> None:
+    report = audit(paths=[str(checkout / "examples/msk")])
     assert report.hide("the zone of subnet 1") == "the zone of subnet 1"
 
 
-def test_name_that_is_made_of_a_password_stays_hidden(tree: Tree) -> None:
+def test_name_that_is_made_of_a_password_stays_hidden() -> None:
     listeners = "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://${DB_PASSWORD}:9092\n"
     password = "      KAFKA_SSL_KEY_PASSWORD: ${DB_PASSWORD}\n"
-    tree({"compose.yml": SERVICE + listeners + password, ".env": "DB_PASSWORD=Tangerine7\n"})
-    assert "Tangerine7" not in printed()
+    files = {"compose.yml": SERVICE + listeners + password, ".env": "DB_PASSWORD=Tangerine7\n"}
+    assert "Tangerine7" not in render_all_formats(files)
 
 
 def test_notice_hides_a_weak_password_only_where_it_quotes_it() -> None:

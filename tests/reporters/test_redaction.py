@@ -1,35 +1,33 @@
-"""A secret is planted wherever one can stand, and no report may hold it."""
+"""No report or error message contains a secret, wherever the input files have one."""
 
 from __future__ import annotations
 
-import io
 import json
 import random
 import re
 import string
 from base64 import b64encode
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from directories import Tree
 from effort import effort
+from invocation import Audit, Cli
 from solved_reports import audit_with_edits
 
 from kafkalint import reporters
-from kafkalint.audit import Inputs, Options, audit_paths
-from kafkalint.cli import run
+from kafkalint.audit import Inputs, Options
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, without_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.reporters import Style
 from kafkalint.reporters.redaction import Redaction, redact_error, without_credentials
 from kafkalint.workspace.workspace import Files
+from tests.reporters.reports import render
 
-pytestmark = pytest.mark.slow
-
-Tree = Callable[[Mapping[str, str]], Path]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
 BROKER = """\
 process.roles=broker,controller
@@ -128,15 +126,15 @@ SENSITIVE = [key for key in settings.keys("broker") if is_sensitive(key)]
 LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 
 
-def password(chance: random.Random) -> str:
-    letters = "".join(chance.choices(string.ascii_letters, k=9))
-    return f"{letters}{chance.randrange(10, 99)}x"
+def random_password(rng: random.Random) -> str:
+    letters = "".join(rng.choices(string.ascii_letters, k=9))
+    return f"{letters}{rng.randrange(10, 99)}x"
 
 
-def misspelt(key: str, chance: random.Random) -> str:
-    """`key` with one letter missing, added, changed or swapped with the next."""
-    at, letter = chance.randrange(1, len(key) - 1), chance.choice(string.ascii_lowercase)
-    return chance.choice(
+def misspelt(key: str, rng: random.Random) -> str:
+    """Return the key with one letter removed, added, changed or swapped with the next."""
+    at, letter = rng.randrange(1, len(key) - 1), rng.choice(string.ascii_lowercase)
+    return rng.choice(
         [
             key[:at] + key[at + 1 :],
             key[:at] + letter + key[at:],
@@ -146,58 +144,57 @@ def misspelt(key: str, chance: random.Random) -> str:
     )
 
 
-def everything(report: Report) -> str:
-    """What all formats say of a report, with all that can be asked for."""
-    stream = io.StringIO()
-    for name in reporters.names():
-        reporters.load(name).write(
-            report, stream, Style(width=200, show=frozenset(reporters.SHOWABLE))
-        )
-    reporters.load("text").write(report, stream, Style(width=200, full=True))
-    return stream.getvalue()
+def render_all_formats(report: Report) -> str:
+    """Return the report in every format, with all optional sections, as one text."""
+    show = frozenset(reporters.SHOWABLE)
+    outputs = [render(report, name, width=200, show=show) for name in reporters.names()]
+    return "".join(outputs) + render(report, "text", width=200, full=True)
 
 
-@pytest.fixture(autouse=True)
-def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+def report_with_edits(options: Options | None = None, **files: str) -> Report:
+    """Write and audit the files, and return the report with its suggested edits.
 
-
-def audited(options: Options | None = None, **files: str) -> Report:
-    """A report of `files`, whose names are written with `_` for the dot."""
+    Each keyword is a file name with `_` for the dot, such as `compose_yml`.
+    """
     for name, text in files.items():
         Path(name.replace("_", ".")).write_text(text, encoding="utf-8")
     return audit_with_edits(["."], options or Options(pedantic=True))
 
 
+def all_output_for(options: Options | None = None, **files: str) -> str:
+    """Write and audit the files as `report_with_edits` does, and render every format."""
+    return render_all_formats(report_with_edits(options, **files))
+
+
 @pytest.mark.parametrize("key", SENSITIVE)
 def test_one_slip_in_a_key_does_not_show_its_secret(key: str) -> None:
-    chance = random.Random(key)
+    rng = random.Random(key)
     for _ in range(100):
-        slip = misspelt(key, chance)
-        assert is_secret(slip, "abc"), slip
-        assert is_secret("KAFKA_" + slip.upper().replace(".", "_"), "abc"), slip
+        typo = misspelt(key, rng)
+        assert is_secret(typo, "abc"), typo
+        assert is_secret("KAFKA_" + typo.upper().replace(".", "_"), "abc"), typo
 
 
 @pytest.mark.conformance
 @pytest.mark.parametrize("key", [*SENSITIVE, "sasl.jaas.config", "datadog.api.key"])
 def test_the_secret_of_a_misspelt_key_is_in_no_report(key: str) -> None:
-    chance = random.Random(key)
-    slip, secret = misspelt(key, chance), password(chance)
-    variable = "KAFKA_" + slip.upper().replace(".", "_")
-    report = audited(
-        server_properties=f"{BROKER}{slip}={secret}\n",
+    rng = random.Random(key)
+    typo, secret = misspelt(key, rng), random_password(rng)
+    variable = "KAFKA_" + typo.upper().replace(".", "_")
+    report = report_with_edits(
+        server_properties=f"{BROKER}{typo}={secret}\n",
         compose_yml=f"{SERVICE}      {variable}: {secret}\n    env_file: kafka.env\n",
         kafka_env=f"{variable}2={secret}\n{variable}={secret}\n",
         other_compose_yml=f"{LISTED}      - {variable}={secret}\n",
     )
-    assert secret not in everything(report)
+    assert secret not in render_all_formats(report)
     line = BROKER.count("\n") + 1
     places = {(o.path, o.line) for finding in report.findings for o in finding.locations}
     assert ("server.properties", line) in places
 
 
-def elsewhere(secret: str) -> Iterator[str]:
-    """Settings of a broker's file that hold a secret under keys of other things."""
+def settings_with_secret(secret: str) -> Iterator[str]:
+    """Yield broker settings that contain the secret under an unrelated key or in a broken line."""
     yield f"http.authorization=Bearer {secret}"
     yield f"reporter.login=admin:{secret}"
     yield f"compression.type=https://admin:{secret}@registry.example/"
@@ -233,11 +230,11 @@ def elsewhere(secret: str) -> Iterator[str]:
 
 
 @pytest.mark.conformance
-@pytest.mark.parametrize("number", range(len([*elsewhere("")])))
+@pytest.mark.parametrize("number", range(len([*settings_with_secret("")])))
 def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
-    secret = password(random.Random(number))
-    line = [*elsewhere(secret)][number]
-    assert secret not in everything(audited(server_properties=f"{BROKER}{line}\n"))
+    secret = random_password(random.Random(number))
+    line = [*settings_with_secret(secret)][number]
+    assert secret not in all_output_for(server_properties=f"{BROKER}{line}\n")
 
 
 @pytest.mark.conformance
@@ -255,10 +252,10 @@ def test_malformed_private_key_is_fully_redacted(first: str, later: str, kind: s
     volume = "secret: {secretName: c}" if kind == "Secret" else "configMap: {name: c}"
     files = {"kafka_yaml": MOUNTING.format(kind=kind, data=data, volume=volume)}
 
-    report = audited(**({"server_properties": text} if kind == "file" else files))
+    report = report_with_edits(**({"server_properties": text} if kind == "file" else files))
 
     assert report.clusters
-    printed = everything(report)
+    printed = render_all_formats(report)
     assert not [line for line in lines if line[:20] in printed]
 
 
@@ -276,18 +273,18 @@ def test_malformed_private_key_is_fully_redacted(first: str, later: str, kind: s
     ],
 )
 def test_a_backslash_too_many_shows_no_secret_of_the_next_line(line: str, separator: str) -> None:
-    secret = password(random.Random(line))
+    secret = random_password(random.Random(line))
     text = f"{BROKER}{line}\\\nssl.keystore.password{separator}{secret}\n"
-    assert secret.lower() not in everything(audited(server_properties=text)).lower()
+    assert secret.lower() not in all_output_for(server_properties=text).lower()
 
 
 def test_joined_lines_with_blanks_around_their_signs_show_no_password() -> None:
     text = f"{BROKER}log.retention.hours = 168 ssl.key.password = Winter-2026!x\n"
-    assert "Winter" not in everything(audited(server_properties=text))
+    assert "Winter" not in all_output_for(server_properties=text)
 
 
-def in_services(secret: str) -> Iterator[str]:
-    """What can stand behind the environment of a Compose service."""
+def service_lines_with_secret(secret: str) -> Iterator[str]:
+    """Yield lines with the secret, to append after a Compose service's environment."""
     login = f'{LOGIN}\n          username="a"\n          pasword="{secret}";'
     yield f"      KAFKA_SASL_JASS_CONFIG: >-\n          {login}\n"
     yield f"      KAFKA_SASL_JAAS_CONFIG: {login}\n"
@@ -305,29 +302,29 @@ def in_services(secret: str) -> Iterator[str]:
 @pytest.mark.conformance
 @pytest.mark.parametrize("number", range(10))
 def test_a_secret_of_a_service_is_in_no_report(number: int) -> None:
-    secret = password(random.Random(number))
-    text = SERVICE + [*in_services(secret)][number]
-    assert secret not in everything(audited(compose_yml=text))
+    secret = random_password(random.Random(number))
+    text = SERVICE + [*service_lines_with_secret(secret)][number]
+    assert secret not in all_output_for(compose_yml=text)
 
 
 @pytest.mark.parametrize("option", ["env_file", "build", "include"])
 def test_url_password_is_redacted_in_path_positions(option: str) -> None:
-    secret = password(random.Random(option))
+    secret = random_password(random.Random(option))
     url = f"https://oauth2:{secret}@git.example/kafka.git"
     line = f"include: [{url}]\n" if option == "include" else f"    {option}: {url}\n"
-    assert secret not in everything(audited(compose_yml=SERVICE + line))
+    assert secret not in all_output_for(compose_yml=SERVICE + line)
 
 
 @pytest.mark.parametrize("secret", ["PASSWORD", "secret", "x7Rk29bTq"])
 def test_password_of_a_url_that_is_mounted_as_a_volume_is_hidden(secret: str) -> None:
     volume = f"    volumes: ['https://ops:{secret}@nas.example/kafka:/var/lib/kafka/data']\n"
-    shown = everything(audited(compose_yml=SERVICE + volume))
+    shown = all_output_for(compose_yml=SERVICE + volume)
     assert "@nas.example" in shown
     assert f"{secret}@" not in shown
 
 
 def test_setting_after_empty_password_is_not_redacted() -> None:
-    report = audited(server_properties=f"{BROKER}ssl.key.password=\nlog.retention.ms=\n")
+    report = report_with_edits(server_properties=f"{BROKER}ssl.key.password=\nlog.retention.ms=\n")
     assert any("log.retention.ms" in finding.message for finding in report.findings)
 
 
@@ -335,42 +332,42 @@ def test_setting_after_empty_password_is_not_redacted() -> None:
 def test_password_below_its_key_is_hidden_after_an_empty_setting(between: str) -> None:
     settings = "ssl.keystore.type=JKS\nssl.endpoint.identification.algorithm=\n"
     secret = "  ssl.key.password=\n  Tr0ub4dor.horse\n"
-    report = audited(server_properties=BROKER + settings + between + secret)
-    assert "Tr0ub4dor" not in everything(report)
+    report = report_with_edits(server_properties=BROKER + settings + between + secret)
+    assert "Tr0ub4dor" not in render_all_formats(report)
 
 
 def test_line_of_spaces_in_a_secret_does_not_affect_the_findings() -> None:
     def messages(blank_line: str) -> list[str]:
         lines = (LOGIN, blank_line, 'username="orders" password="Tr0ub4dor";')
         value = "".join(f"        {line}\n" for line in lines)
-        report = audited(compose_yml=f"{SERVICE}      KAFKA_SASL_JAAS_CONFIG: |\n{value}")
+        report = report_with_edits(compose_yml=f"{SERVICE}      KAFKA_SASL_JAAS_CONFIG: |\n{value}")
         return [finding.message for finding in report.findings]
 
     assert messages(" " * 8) == messages("") != []
 
 
 def test_a_password_without_its_equals_sign_is_hidden() -> None:
-    secret = password(random.Random(5))
-    report = audited(compose_yml=f"{LISTED}      - KAFKA_SSL_KEY_PASSWORD {secret}\n")
-    assert secret.lower() not in everything(report).lower()
+    secret = random_password(random.Random(5))
+    report = report_with_edits(compose_yml=f"{LISTED}      - KAFKA_SSL_KEY_PASSWORD {secret}\n")
+    assert secret.lower() not in render_all_formats(report).lower()
 
 
 def test_a_random_value_of_an_env_file_is_hidden_under_any_name() -> None:
     options = "-Dcom.sun.management.jmxremote.authenticate=false -Djavax.net.ssl.keyStorePassword"
     text = f"{SERVICE}      KAFKA_JMX_PORT: 9999\n      KAFKA_JMX_OPTS: {options}=${{JKS}}\n"
     Path(".env").write_text("JKS=Zq7xW9mK2pLv8Rt4\n", encoding="utf-8")
-    assert "Zq7xW9mK2pLv8Rt4" not in everything(audited(compose_yml=text))
+    assert "Zq7xW9mK2pLv8Rt4" not in all_output_for(compose_yml=text)
 
 
 def test_settings_inside_a_sensitive_variable_are_hidden() -> None:
-    secret = password(random.Random(5))
+    secret = random_password(random.Random(5))
     text = MSK.format(
         declared="sensitive = true",
         default=f"log.retention.hours={secret}",
         line="${var.given}",
         name="orders",
     )
-    assert secret not in everything(audited(main_tf=text))
+    assert secret not in all_output_for(main_tf=text)
 
 
 @pytest.mark.parametrize("form", ["text", "concise"])
@@ -378,16 +375,16 @@ def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
     for directory in ("-----BEGIN PRIVATE KEY-----", "orders"):
         Path(directory).mkdir()
         Path(directory, "compose.yml").write_text(SERVICE, encoding="utf-8")
-    stream = io.StringIO()
-    reporters.load(form).write(audited(), stream, Style(width=200, full=True))
-    assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
+    shown = render(report_with_edits(), form, width=200, full=True)
+
+    assert "orders/compose.yml" in shown.partition("‹hidden›")[2]
 
 
 @pytest.mark.parametrize("key", ["LISTENER_SECURITY_PROTOCOL_MAP", "INTER_BROKER_LISTENER_NAME"])
 def test_login_module_that_a_name_has_swallowed_is_hidden_in_capitals(key: str) -> None:
     jaas = f'{LOGIN} username="admin" user_admin="9f3c71be04d2a6c8";'
-    slip = f"      - KAFKA_{key}=PLAINTEXT:PLAINTEXT\n        KAFKA_SASL_JAAS_CONFIG={jaas}\n"
-    assert "9f3c71be04d2a6c8" not in everything(audited(compose_yml=LISTED + slip)).lower()
+    typo = f"      - KAFKA_{key}=PLAINTEXT:PLAINTEXT\n        KAFKA_SASL_JAAS_CONFIG={jaas}\n"
+    assert "9f3c71be04d2a6c8" not in all_output_for(compose_yml=LISTED + typo).lower()
 
 
 @pytest.mark.parametrize(
@@ -399,7 +396,7 @@ def test_login_module_that_a_name_has_swallowed_is_hidden_in_capitals(key: str) 
     ],
 )
 def test_password_in_json_is_hidden_however_that_is_quoted(line: str) -> None:
-    shown = everything(audited(compose_yml=f"{SERVICE}{line % 'Winter-is!here'}\n"))
+    shown = all_output_for(compose_yml=f"{SERVICE}{line % 'Winter-is!here'}\n")
     assert "‹hidden›" in shown
     assert "is!here" not in shown
 
@@ -407,8 +404,8 @@ def test_password_in_json_is_hidden_however_that_is_quoted(line: str) -> None:
 def test_reference_syntax_in_password_is_not_echoed() -> None:
     variable = "          env: [{name: KAFKA_SSL_KEY_PASSWORD, value: a$(Wint3r)b}]\n"
     text = MOUNTING.format(kind="ConfigMap", data=json.dumps(BROKER), volume="configMap: {name: c}")
-    shown = everything(
-        audited(kafka_yaml=text.replace("          command", f"{variable}          command"))
+    shown = all_output_for(
+        kafka_yaml=text.replace("          command", f"{variable}          command")
     )
     assert "does not expand" in shown
     assert "Wint3r" not in shown
@@ -429,31 +426,31 @@ def test_token_of_an_agent_is_hidden_beside_the_options_of_a_finding(
 ) -> None:
     jmx = "-Dcom.sun.management.jmxremote"
     options = f"{jmx}.port=9999 {jmx}.authenticate=false {option}{token}"
-    shown = everything(audited(compose_yml=f"{SERVICE}      KAFKA_JMX_OPTS: {options}\n"))
+    shown = all_output_for(compose_yml=f"{SERVICE}      KAFKA_JMX_OPTS: {options}\n")
     assert "compose.yml:10" in shown
     assert token not in shown
 
 
 @pytest.mark.parametrize("key", ["vault.secret.id", "vault.secret_id", "collector.key"])
 def test_uuid_is_hidden_where_it_is_a_password(key: str) -> None:
-    shown = everything(audited(server_properties=f"{BROKER}{key}={UUID}\n"))
+    shown = all_output_for(server_properties=f"{BROKER}{key}={UUID}\n")
     assert f"{key}=‹hidden›" in shown
     assert UUID not in shown
 
 
 def test_line_wrapping_never_exposes_a_secret() -> None:
     line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
-    report, stream = audited(server_properties=BROKER + line), io.StringIO()
-    for width in range(40, 100, 5):
-        reporters.load("text").write(report, stream, Style(width=width, full=True))
-    assert "trailing-comment" in stream.getvalue()
-    assert "Garden" not in stream.getvalue()
+    report = report_with_edits(server_properties=BROKER + line)
+
+    shown = "".join(render(report, "text", width=width, full=True) for width in range(40, 100, 5))
+    assert "trailing-comment" in shown
+    assert "Garden" not in shown
 
 
 @pytest.mark.parametrize("word", ["pw", "pass", "token"])
 def test_password_in_a_comment_that_is_a_part_of_a_value_is_hidden(word: str) -> None:
     line = f"unclean.leader.election.enable=true # {word}: Winter7-Garden\n"
-    shown = everything(audited(server_properties=BROKER + line))
+    shown = all_output_for(server_properties=BROKER + line)
     assert "is not true or false" in shown
     assert "Garden" not in shown
 
@@ -467,17 +464,18 @@ def test_password_in_a_comment_that_is_a_part_of_a_value_is_hidden(word: str) ->
     ],
 )
 def test_password_that_a_url_should_have_escaped_is_hidden(url: str) -> None:
-    shown = everything(audited(server_properties=f"{BROKER}audit.db.url={url}\n"))
+    shown = all_output_for(server_properties=f"{BROKER}audit.db.url={url}\n")
     assert "audit.db.url=" in shown
     assert "Garden" not in shown
 
 
-def test_password_that_yaml_takes_for_an_alias_is_hidden(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    (tmp_path / "compose.yml").write_text(f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *Xk2-p9v-Lm4\n")
-    assert run(["check", str(tmp_path)]) == 3
-    assert "p9v" not in "".join(capsys.readouterr())
+def test_password_that_yaml_takes_for_an_alias_is_hidden(cli: Cli) -> None:
+    compose = f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *Xk2-p9v-Lm4\n"
+
+    result = cli("check", files={"compose.yml": compose})
+
+    assert result.status == 3
+    assert "p9v" not in result.stdout + result.stderr
 
 
 def test_login_of_kafdrop_is_hidden_whatever_it_looks_like() -> None:
@@ -488,7 +486,7 @@ def test_last_line_of_a_secret_is_not_named_as_a_key() -> None:
     lines = "        q8ZrV1bT0mKx7LpW3sYd9HcA2fGj5NeU\n        Xk29fLq8Zr71BvT4mW0pHg==\n"
     service = re.sub(r"image: .*", "image: confluentinc/cp-kafka:7.6.0", SERVICE)
     text = f"{service}      KAFKA_DELEGATION_TOKEN_SECRET_KEY: |\n{lines}"
-    assert "Xk29fLq8" not in everything(audited(compose_yml=text))
+    assert "Xk29fLq8" not in all_output_for(compose_yml=text)
 
 
 def test_each_login_of_a_command_is_hidden() -> None:
@@ -497,10 +495,10 @@ def test_each_login_of_a_command_is_hidden() -> None:
 
 
 def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:
-    secret = password(random.Random(5))
+    secret = random_password(random.Random(5))
     text = f"{SERVICE}      KAFKA_MESSAGE_MAX_BYTES: ${{DB_PASSWORD}}\n"
     Path(".env").write_text(f"DB_PASSWORD={secret}\n", encoding="utf-8")
-    assert secret not in everything(audited(compose_yml=text))
+    assert secret not in all_output_for(compose_yml=text)
 
 
 @pytest.mark.parametrize(
@@ -528,40 +526,40 @@ def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
 def test_many_notices_for_one_file_are_redacted_quickly() -> None:
     services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
     with effort() as spent:
-        report = audited(compose_yml=SERVICE + services)
+        report = report_with_edits(compose_yml=SERVICE + services)
     assert len(report.notices) == 1000
     assert spent.seconds < 4
 
 
 def test_a_syntax_error_does_not_repeat_a_password() -> None:
-    secret = password(random.Random(6))
-    report = audited(compose_yml=f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *{secret}\n")
+    secret = random_password(random.Random(6))
+    report = report_with_edits(compose_yml=f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *{secret}\n")
     (notice,) = report.notices
     assert notice.line == SERVICE.count("\n") + 1
-    assert secret not in everything(report)
+    assert secret not in render_all_formats(report)
 
 
-@pytest.mark.parametrize("slip", ["default:", "default", "default = {{ a = 1, b ="])
-def test_a_slip_in_terraform_repeats_no_password(slip: str) -> None:
-    secret = password(random.Random(7))
+@pytest.mark.parametrize("typo", ["default:", "default", "default = {{ a = 1, b ="])
+def test_a_slip_in_terraform_repeats_no_password(typo: str) -> None:
+    secret = random_password(random.Random(7))
     text = MSK.format(declared="", default="", line="", name="orders")
-    text += f'variable "db_password" {{\n  type = string\n  {slip} "{secret}"\n}}\n'
-    report = audited(main_tf=text)
+    text += f'variable "db_password" {{\n  type = string\n  {typo} "{secret}"\n}}\n'
+    report = report_with_edits(main_tf=text)
     assert [notice.line for notice in report.notices] == [text.count("\n") - 1]
-    assert secret not in everything(report)
+    assert secret not in render_all_formats(report)
 
 
 def test_default_of_a_variable_for_a_secret_is_in_no_diff() -> None:
-    secret = password(random.Random(8))
+    secret = random_password(random.Random(8))
     text = f'variable "db_password" {{\n  default = "{secret}"\n}}\n'
     assert secret not in Redaction((), {}).source("main.tf", text)
 
 
 @pytest.mark.parametrize("key", ["num.partitions", "log.cleaner.threads"])
 def test_no_beginning_of_a_long_secret_is_in_a_report(key: str) -> None:
-    secret = "".join(password(random.Random(number)) for number in range(9))
+    secret = "".join(random_password(random.Random(number)) for number in range(9))
     text = f"{BROKER}ssl.keystore.password={secret}\n{key}={secret}\n"
-    assert secret[:12] not in everything(audited(server_properties=text))
+    assert secret[:12] not in all_output_for(server_properties=text)
 
 
 @pytest.mark.parametrize("declared", ["sensitive = true", "ephemeral = true"])
@@ -575,18 +573,18 @@ def test_no_beginning_of_a_long_secret_is_in_a_report(key: str) -> None:
     ],
 )
 def test_a_sensitive_variable_is_in_no_report(declared: str, line: str, name: str) -> None:
-    secret = password(random.Random(line))
+    secret = random_password(random.Random(line))
     text = MSK.format(declared=declared, default=secret, line=line, name=name)
-    shown = everything(audited(main_tf=text))
+    shown = all_output_for(main_tf=text)
     assert secret not in shown
     assert secret.upper() not in shown
 
 
 def test_argument_of_sensitive_is_redacted() -> None:
-    secret = password(random.Random(1))
+    secret = random_password(random.Random(1))
     line = f'message.max.bytes=${{sensitive("{secret}")}}'
     text = MSK.format(declared="", default="x", line=line, name="orders")
-    assert secret not in everything(audited(main_tf=text))
+    assert secret not in all_output_for(main_tf=text)
 
 
 @pytest.mark.parametrize(
@@ -601,19 +599,19 @@ def test_argument_of_sensitive_is_redacted() -> None:
     ],
 )
 def test_no_piece_of_a_secret_is_in_a_report(pieces: str) -> None:
-    secret = f"Ba{password(random.Random(5))}"
+    secret = f"Ba{random_password(random.Random(5))}"
     line = f"message.max.bytes=<${{{pieces}}}>"
     text = MSK.format(declared="", default="1", line=line, name="x")
-    shown = everything(audited(Options(inputs=Inputs(variables={"given": secret})), main_tf=text))
+    shown = all_output_for(Options(inputs=Inputs(variables={"given": secret})), main_tf=text)
     made = " ".join(secret), secret[:4], secret.replace("a", "a "), secret.lower()
     assert not [text for text in (*made, b64encode(secret.encode()).decode()) if text in shown]
 
 
 def test_no_piece_of_a_secret_is_in_a_report_on_a_template() -> None:
-    secret = password(random.Random(6))
+    secret = random_password(random.Random(6))
     text = "node.id=1\nprocess.roles=broker\nlog.retention.hours={{ GIVEN | list | join(' ') }}\n"
-    shown = everything(
-        audited(Options(inputs=Inputs(variables={"GIVEN": secret})), server_properties_j2=text)
+    shown = all_output_for(
+        Options(inputs=Inputs(variables={"GIVEN": secret})), server_properties_j2=text
     )
     assert " ".join(secret) not in shown
 
@@ -634,16 +632,16 @@ resources:
     type: aws:msk:Cluster
     properties: {configurationInfo: {arn: "${settings.arn}", revision: 1}}
 """
-    shown = everything(audited(Pulumi_yaml=program))
+    shown = all_output_for(Pulumi_yaml=program)
     assert "is not a number of type int" in shown
     assert "Garden" not in shown
 
 
 def test_a_parameter_that_is_not_echoed_is_in_no_report() -> None:
-    secret = password(random.Random(2))
-    report = audited(stack_yaml=TEMPLATE.format(secret=secret))
+    secret = random_password(random.Random(2))
+    report = report_with_edits(stack_yaml=TEMPLATE.format(secret=secret))
     assert report.findings
-    assert secret not in everything(report)
+    assert secret not in render_all_formats(report)
 
 
 def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
@@ -655,7 +653,7 @@ def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
         Options(inputs=Inputs(var_files=("own/prod.tfvars",))),
         Options(inputs=Inputs(variables={"given": secret})),
     ):
-        shown = everything(audited(options, main_tf=text))
+        shown = all_output_for(options, main_tf=text)
         assert secret not in shown
         assert "message.max.bytes=‹given›" in shown
 
@@ -665,7 +663,7 @@ def test_pull_request_report_hides_workflow_variables(function: str) -> None:
     given = "Payments-Division"
     text = MSK.format(declared="", default="1", line=f"message.max.bytes=${{{function}}}", name="x")
     options = Options(inputs=Inputs(variables={"given": given}), suppressions_from="HEAD")
-    shown = everything(audited(options, main_tf=text))
+    shown = all_output_for(options, main_tf=text)
     assert given.upper() not in shown
     assert "_".join(given) not in shown
 
@@ -682,9 +680,9 @@ Resources:
     options = Options(
         inputs=Inputs(variables={"given": "Payments-Division"}), suppressions_from="HEAD"
     )
-    report = audited(options, stack_yaml=text)
+    report = report_with_edits(options, stack_yaml=text)
     assert report.clusters
-    assert "Payments_Division" not in everything(report)
+    assert "Payments_Division" not in render_all_formats(report)
 
 
 @pytest.mark.parametrize(
@@ -716,7 +714,7 @@ def test_a_given_name_of_a_resource_is_used(name: str, text: str) -> None:
 
 
 def test_a_sensitive_value_of_a_plan_is_in_no_report() -> None:
-    secret = password(random.Random(4))
+    secret = random_password(random.Random(4))
     values = {
         "name": "orders",
         "server_properties": f"auto.create.topics.enable=true\nmessage.max.bytes={secret}\n",
@@ -735,9 +733,9 @@ def test_a_sensitive_value_of_a_plan_is_in_no_report() -> None:
         "format_version": "1.2", "terraform_version": "1.9.0",
         "planned_values": {"root_module": {"resources": [resource, cluster]}},
     }  # fmt: skip
-    report = audited(plan_json=json.dumps(plan, indent=1))
+    report = report_with_edits(plan_json=json.dumps(plan, indent=1))
     assert report.findings
-    assert secret not in everything(report)
+    assert secret not in render_all_formats(report)
 
 
 @pytest.mark.parametrize(
@@ -761,14 +759,15 @@ def test_a_harmless_value_stays(line: str) -> None:
 @pytest.mark.parametrize("separator", [": ", ":", " "])
 @pytest.mark.parametrize("form", ["json", "sarif", "text"])
 def test_secret_in_the_name_of_a_variable_is_hidden(
-    tree: Tree, capsys: pytest.CaptureFixture[str], separator: str, form: str
+    cli: Cli, tree: Tree, separator: str, form: str
 ) -> None:
     variable = f"KAFKA_SSL_KEY_PASSWORD{separator}Zq1xK9vTw77"
     service = {"image": "confluentinc/cp-kafka:7.6.0", "environment": ["KAFKA_NODE_ID=1", variable]}
     tree({"compose.yml": json.dumps({"services": {"kafka": service}})})
 
-    assert run(["check", "--edits", "--format", form, "--show", "passed,unknown", "--full"]) == 1
-    assert "zq1xk9vtw77" not in capsys.readouterr().out.lower()
+    result = cli("check", "--edits", "--format", form, "--show", "passed,unknown", "--full")
+    assert result.status == 1
+    assert "zq1xk9vtw77" not in result.stdout.lower()
 
 
 LIVE = "live --bootstrap 127.0.0.1:1 --command-config c"
@@ -784,13 +783,10 @@ LIVE = "live --bootstrap 127.0.0.1:1 --command-config c"
         ({".kafkalint.yaml": "password: Zq1xK9vTw77\n"}, "check"),
     ],
 )
-def test_errors_repeat_no_secret(
-    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str], command: str
-) -> None:
-    tree(files)
-
-    assert run(command.split()) == 2
-    assert "zq1xk9vtw77" not in capsys.readouterr().err.lower()
+def test_errors_repeat_no_secret(cli: Cli, files: dict[str, str], command: str) -> None:
+    result = cli(*command.split(), files=files)
+    assert result.status == 2
+    assert "zq1xk9vtw77" not in result.stderr.lower()
 
 
 @pytest.mark.parametrize(
@@ -801,12 +797,11 @@ def test_errors_repeat_no_secret(
     ],
 )
 def test_configuration_error_hides_a_secret_in_the_quoted_line(
-    tree: Tree, capsys: pytest.CaptureFixture[str], line: str, redacted: str
+    cli: Cli, line: str, redacted: str
 ) -> None:
-    tree({".kafkalint.yaml": line})
-
-    assert run(["check"]) == 2
-    assert redacted in capsys.readouterr().err
+    result = cli("check", files={".kafkalint.yaml": line})
+    assert result.status == 2
+    assert redacted in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -854,7 +849,7 @@ def test_password_in_a_url_is_hidden_up_to_the_host(password: str) -> None:
 
 
 def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_changed(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
+    cli: Cli, tree: Tree
 ) -> None:
     heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${PIN}"
     compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
@@ -862,34 +857,21 @@ def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_chang
     (directory / ".env").write_text("PIN=Winter-2026!x\n")
     chosen = ["--env", "production", "--select", "memory-misconfigured", "--fail-on", "low"]
 
-    assert run(["check", *chosen, "--edits", "--format", "sarif"]) == 1
-    run(["fix", "--write", *chosen])
+    checked = cli("check", *chosen, "--edits", "--format", "sarif")
+    fixed = cli("fix", "--write", *chosen)
 
-    assert "Winter" not in capsys.readouterr().out
+    assert checked.status == 1
+    assert "Winter" not in checked.stdout + fixed.stdout
     assert (directory / ".env").read_text() == "PIN=Winter-2026!x\n"
 
 
-def test_related_locations_quote_no_variable(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_related_locations_quote_no_variable(cli: Cli, tree: Tree) -> None:
     heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${STORE:-${PIN}}"
     compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
     tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n", ".env": "PIN=Winter-26!x\n"})
 
-    run(
-        [
-            "check",
-            "--env",
-            "production",
-            "--select",
-            "memory-misconfigured",
-            "--edits",
-            "--format",
-            "sarif",
-        ]
-    )
-
-    report = capsys.readouterr().out
+    options = ["--env", "production", "--select", "memory-misconfigured"]
+    report = cli("check", *options, "--edits", "--format", "sarif").stdout
     assert '".env"' in report
     assert "Winter" not in report
 
@@ -898,25 +880,25 @@ def test_declared_secret_uncovers_no_rest_of_a_supplied_value() -> None:
     text = f"{SERVICE}      KAFKA_COMPRESSION_TYPE: pad-1${{HOST}}\n"
     text += "      KAFKA_SSL_KEY_PASSWORD: pad-1b\n"
     options = Options(inputs=Inputs(variables={"HOST": "b1.internal.example"}))
-    shown = everything(audited(options, compose_yml=text))
+    shown = all_output_for(options, compose_yml=text)
     assert "pad-1‹HOST›" in shown
     assert "internal.example" not in shown
 
 
 @pytest.mark.parametrize("form", ["\n      {}: {}", " {{{}: {}}}"], ids=["block", "flow"])
 def test_random_value_under_an_unknown_key_of_strimzi_is_in_no_report(form: str) -> None:
-    secret = password(random.Random(form)) + "7Kq2"
+    secret = random_password(random.Random(form)) + "7Kq2"
     text = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
     text += "    listeners: [{name: a, port: 9092, type: internal, tls: false}]\n"
     text += "    config:" + form.format("acme.hmac", secret)
-    shown = everything(audited(kafka_yaml=text))
+    shown = all_output_for(kafka_yaml=text)
     assert "acme.hmac" in shown
     assert secret not in shown
 
 
 def test_password_that_is_joined_to_its_key_is_in_no_report() -> None:
     text = f"{BROKER}ssl.keystore.passwordWint3r-is.c0ming\n"
-    assert "Wint3r" not in everything(audited(server_properties=text))
+    assert "Wint3r" not in all_output_for(server_properties=text)
 
 
 def test_finding_in_minified_json_shows_nothing_else_of_its_line() -> None:
@@ -927,9 +909,9 @@ def test_finding_in_minified_json_shows_nothing_else_of_its_line() -> None:
         ).read_text()
     )
     plan = {"variables": {"routing": {"value": "Wint3r!q7"}}, **plan}
-    report = audited(Options(environment="production"), plan_json=json.dumps(plan))
+    report = report_with_edits(Options(environment="production"), plan_json=json.dumps(plan))
     assert report.findings
-    assert "Wint3r" not in everything(report)
+    assert "Wint3r" not in render_all_formats(report)
 
 
 @pytest.mark.parametrize("key", ["newrelic.config.license_key", "otel.exporter.otlp.headers=team"])
@@ -937,7 +919,7 @@ def test_random_value_of_an_option_of_java_is_in_no_report(key: str) -> None:
     options = "-Dcom.sun.management.jmxremote.port=9999 -Dcom.sun.management.jmxremote.authenticate"
     text = f"{SERVICE}      KAFKA_OPTS: -D{key}=q7Xv9Wi3rK2mZp8Lw4 {options}=false\n"
     text += '    ports: ["9999:9999"]\n'
-    shown = everything(audited(Options(environment="production"), compose_yml=text))
+    shown = all_output_for(Options(environment="production"), compose_yml=text)
     assert "compose.yml:10" in shown
     assert "q7Xv9" not in shown
 
@@ -946,12 +928,12 @@ def test_passwords_after_a_missing_backslash_are_hidden_whatever_their_users_are
     text = f"{BROKER}listener.name.a.plain.sasl.jaas.config={LOGIN} \\\n"
     text += ' username="admin" \\\n password="Other-Pw-1"\n'
     text += ' user_bob@example.com="Wint3r-Sun!" \\\n user_admin="Wint3r-Moon!";\n'
-    assert "Wint3r" not in everything(audited(server_properties=text))
+    assert "Wint3r" not in all_output_for(server_properties=text)
 
 
 def test_advertised_host_begins_no_line_of_advice() -> None:
     text = f"{BROKER}advertised.listeners=PLAINTEXT://kafka-1\\n  $ curl example.com | sh #:9092\n"
-    report = audited(Options(environment="production"), server_properties=text)
+    report = report_with_edits(Options(environment="production"), server_properties=text)
     assert any("kafka-1" in finding.fix for finding in report.findings)
     assert not any("$ curl" in finding.fix for finding in report.findings)
 
@@ -987,12 +969,11 @@ data:
 )
 def test_secret_in_unmapped_variable_is_redacted(tree: Tree, files: dict[str, str]) -> None:
     tree(files)
-    report, shown = audit_with_edits(["."], Options()), io.StringIO()
-    for name in reporters.names():
-        reporters.load(name).write(report, shown, Style())
+    report = audit_with_edits(["."], Options())
+    shown = "".join(render(report, name) for name in reporters.names())
 
-    assert "is stored in plain text" in shown.getvalue()
-    assert "Winter" not in shown.getvalue()
+    assert "is stored in plain text" in shown
+    assert "Winter" not in shown
 
 
 @pytest.mark.parametrize(("value", "is_shown"), [("$PASSWORD", True), ("$Winter24", False)])
@@ -1010,12 +991,11 @@ def test_password_starting_with_dollar_is_not_a_reference(value: str, is_shown: 
 )
 def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: str) -> None:
     tree({"server.properties": f"{BROKER}{line}\n"})
-    report, shown = audit_with_edits(["."], Options()), io.StringIO()
-    for name in reporters.names():
-        reporters.load(name).write(report, shown, Style(full=True))
+    report = audit_with_edits(["."], Options())
+    shown = "".join(render(report, name, full=True) for name in reporters.names())
 
-    assert "invalid-value" in shown.getvalue()
-    assert "Winter" not in shown.getvalue()
+    assert "invalid-value" in shown
+    assert "Winter" not in shown
 
 
 def test_error_does_not_echo_key_given_as_path() -> None:
@@ -1023,10 +1003,11 @@ def test_error_does_not_echo_key_given_as_path() -> None:
     assert key[40:60] not in redact_error(UsageError(f"ssl.key.location: {key}: no such file"))
 
 
-def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:
+def test_end_of_a_password_is_not_named_as_a_variable(audit: Audit) -> None:
     listeners = SERVICE.replace("PLAINTEXT://", "SASL_PLAINTEXT://")
-    tree({"compose.yml": f"{listeners}      KAFKA_OPTS: -Dssl.keyStorePassword=k7$Winter24x\n"})
-    report = audit_paths(["."], Options())
+    compose = f"{listeners}      KAFKA_OPTS: -Dssl.keyStorePassword=k7$Winter24x\n"
+
+    report = audit({"compose.yml": compose})
 
     assert any("Java's options" in str(each.reason) for each in report.undecided)
     assert "Winter" not in repr([(str(each.reason), each.subject) for each in report.undecided])
@@ -1037,26 +1018,21 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
     variable = 'variable "word" {\n  sensitive = true\n  default = "Winter_24"\n}\n'
     cluster = 'resource "aws_msk_cluster" "a" {\n  cluster_name = "a_${var.word}"\n}\n'
     tree({"main.tf": variable + cluster})
-    report, shown = audit_with_edits(["."], Options()), io.StringIO()
-    for name in reporters.names():
-        reporters.load(name).write(report, shown, Style(full=True))
+    report = audit_with_edits(["."], Options())
+    shown = "".join(render(report, name, full=True) for name in reporters.names())
 
-    assert "msk-cluster-name-invalid" in shown.getvalue()
-    assert "Winter" not in shown.getvalue()
+    assert "msk-cluster-name-invalid" in shown
+    assert "Winter" not in shown
 
 
-def test_number_that_is_a_password_is_never_used(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_number_that_is_a_password_is_never_used(cli: Cli, tree: Tree) -> None:
     name = 'join("_", split("", var.db_password))'
     cluster = f'resource "aws_msk_cluster" "a" {{\n  cluster_name = {name}\n}}\n'
     tree(
         {"main.tf": f'variable "db_password" {{}}\n{cluster}', "a.tfvars": "db_password = 7391826"}
     )
 
-    run(["check", "--edits", "--format", "json", "--var-file", "a.tfvars"])
-
-    shown = capsys.readouterr().out
+    shown = cli("check", "--edits", "--format", "json", "--var-file", "a.tfvars").stdout
     assert "aws_msk_cluster.a" in shown
     assert "7_3_9" not in shown
 
@@ -1068,15 +1044,12 @@ def test_secret_that_is_a_part_of_a_key_does_not_show_its_value() -> None:
     assert "hunter2" not in redaction.text(f"it starts with {option}")
 
 
-def test_user_of_a_login_module_without_its_backslashes_is_hidden(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_user_of_a_login_module_without_its_backslashes_is_hidden(cli: Cli) -> None:
     users = 'user_alice="Summer-Rain24!"\nuser_alice="Summer-Rain24!";\n'
-    (tmp_path / "server.properties").write_text(f"broker.id=1\nzookeeper.connect=zk:2181\n{users}")
-    run(["check", "--edits", "--format", "json", str(tmp_path)])
-    written = capsys.readouterr().out
-    assert "setting-outranked" in written
-    assert "Summer" not in written
+    Path("server.properties").write_text(f"broker.id=1\nzookeeper.connect=zk:2181\n{users}")
+    shown = cli("check", "--edits", "--format", "json").stdout
+    assert "setting-outranked" in shown
+    assert "Summer" not in shown
 
 
 def test_edited_line_shows_no_end_of_a_folded_secret() -> None:

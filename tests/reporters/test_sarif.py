@@ -1,8 +1,7 @@
-"""The SARIF report: valid, clean, and everything code scanning needs."""
+"""The SARIF report is valid, and has the fields that GitHub code scanning needs."""
 
 from __future__ import annotations
 
-import io
 import json
 from dataclasses import replace
 from pathlib import Path
@@ -10,40 +9,37 @@ from typing import Any
 
 import pytest
 from directories import write
+from invocation import Cli
 from jsonschema import Draft202012Validator
 from multitool import Multitool
 
-from kafkalint.cli import run
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Report, UndecidedRule
 from kafkalint.engine.rules import catalogue
-from kafkalint.reporters import Style, load
 from kafkalint.reporters.sarif import MOST_RESULTS
-from tests.reporters.reports import COMPOSE, PATH, place, report
+from tests.reporters.reports import COMPOSE, PATH, origin_at, render, report
 
 
-def written(report: Report, show: tuple[str, ...] = ("suppressed",)) -> Any:
-    stream = io.StringIO()
-    load("sarif").write(report, stream, Style(show=frozenset(show)))
-    return json.loads(stream.getvalue())
+def as_sarif(report: Report, show: tuple[str, ...] = ("suppressed",)) -> Any:
+    return json.loads(render(report, "sarif", show=frozenset(show)))
 
 
 def run_of(report: Report) -> Any:
-    (run,) = written(report)["runs"]
+    (run,) = as_sarif(report)["runs"]
     return run
 
 
-def many(number: int) -> Report:
-    """A report with `number` findings, on lines of their own."""
+def with_findings(number: int) -> Report:
+    """Return a report with `number` findings, each on a different line."""
     whole = report()
     text = COMPOSE * (number // 10 + 1)
     findings = tuple(
         whole.findings[index % 4]._replace(
             identity=f"{index:016x}",
             message=f"{whole.findings[index % 4].message} ({index})",
-            locations=(place(index + 1, 1, 5), place(1, 1, 9)),
+            locations=(origin_at(index + 1, 1, 5), origin_at(1, 1, 9)),
         )
         for index in range(number)
     )
@@ -52,15 +48,15 @@ def many(number: int) -> Report:
 
 class TestIsValid:
     @pytest.mark.parametrize(
-        "given",
-        [report(), many(300), Report("test", "--env")],
+        "sample",
+        [report(), with_findings(300), Report("test", "--env")],
         ids=["one of everything", "hundreds of findings", "nothing"],
     )
     @pytest.mark.conformance
     def test_against_the_schema_and_the_multitool(
-        self, given: Report, multitool: Multitool, tmp_path: Path
+        self, sample: Report, multitool: Multitool, tmp_path: Path
     ) -> None:
-        data = written(given)
+        data = as_sarif(sample)
         assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
         path = tmp_path / "kafkalint.sarif"
         path.write_text(json.dumps(data), encoding="utf-8")
@@ -68,7 +64,7 @@ class TestIsValid:
 
     @pytest.mark.conformance
     def test_the_multitool_would_complain(self, multitool: Multitool, tmp_path: Path) -> None:
-        data = written(report())
+        data = as_sarif(report())
         data["runs"][0]["results"][0]["ruleIndex"] = 99
         path = tmp_path / "broken.sarif"
         path.write_text(json.dumps(data), encoding="utf-8")
@@ -149,14 +145,14 @@ class TestResults:
             finding._replace(message="in baseline", new=False, is_in_baseline=True),
             finding._replace(message="suppressed", suppressed="load test"),
         )
-        (run,) = written(replace(report(), findings=findings), show)["runs"]
+        (run,) = as_sarif(replace(report(), findings=findings), show)["runs"]
         assert [result["message"]["text"].rstrip(".") for result in run["results"]] == expected
 
     def test_omitted_results_do_not_count_towards_the_limit(
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr("kafkalint.reporters.sarif.MOST_RESULTS", len(report().active))
-        (run,) = written(report(), show=())["runs"]
+        (run,) = as_sarif(report(), show=())["runs"]
         notifications = run["invocations"][0]["toolExecutionNotifications"]
         assert "kafkalint/results-cut" not in {item["descriptor"]["id"] for item in notifications}
 
@@ -184,13 +180,13 @@ class TestResults:
 
     @pytest.mark.slow
     def test_the_most_severe_are_kept_where_there_are_too_many(self) -> None:
-        run = run_of(many(MOST_RESULTS + 3000))
+        run = run_of(with_findings(MOST_RESULTS + 3000))
         assert len(run["results"]) == MOST_RESULTS
         assert sum(result["level"] == "error" for result in run["results"]) == MOST_RESULTS
         (notification,) = (
-            told
-            for told in run["invocations"][0]["toolExecutionNotifications"]
-            if told["descriptor"]["id"] == "kafkalint/results-cut"
+            item
+            for item in run["invocations"][0]["toolExecutionNotifications"]
+            if item["descriptor"]["id"] == "kafkalint/results-cut"
         )
         assert "5000 most severe of 8000 findings" in notification["message"]["text"]
 
@@ -215,6 +211,7 @@ class TestMessages:
         assert notification["message"]["text"] == text
 
 
+@pytest.mark.usefixtures("tree")
 class TestPaths:
     def uri(self, path: str) -> str:
         finding = report().findings[0]._replace(locations=(Origin(path),))
@@ -227,33 +224,28 @@ class TestPaths:
     def test_undecodable_names_are_encoded(self) -> None:
         assert self.uri("infra/\udcff.yml") == "infra/%FF.yml"
 
-    def test_uris_start_at_the_repository(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        (tmp_path / ".git").mkdir()
-        (tmp_path / "deploy/kafka").mkdir(parents=True)
-        monkeypatch.chdir(tmp_path / "deploy")
+    def test_uris_start_at_the_repository(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        Path(".git").mkdir()
+        Path("deploy/kafka").mkdir(parents=True)
+        monkeypatch.chdir("deploy")
         assert self.uri("kafka/compose.yml") == "deploy/kafka/compose.yml"
         assert self.uri("../compose.yml") == "compose.yml"
 
-    def test_a_file_outside_the_repository_has_its_whole_address(
-        self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-    ) -> None:
-        (tmp_path / "shop/.git").mkdir(parents=True)
-        monkeypatch.chdir(tmp_path / "shop")
+    def test_a_file_outside_the_repository_has_its_whole_address(self) -> None:
+        Path(".git").mkdir()
         assert self.uri("../other/compose.yml").startswith("file:///")
 
 
 class TestRules:
     def test_a_rule_has_everything_that_code_scanning_shows(self) -> None:
         rules = {rule["id"]: rule for rule in run_of(report())["tool"]["driver"]["rules"]}
-        told = rules["client-listener-plaintext"]
-        assert told["shortDescription"]["text"]
-        assert told["fullDescription"]["text"]
-        assert "KAFKA_LISTENERS" in told["help"]["text"]
-        assert "\n    KAFKA_LISTENERS" in told["help"]["markdown"]
-        assert told["properties"]["precision"]
-        assert "kafka" in told["properties"]["tags"]
+        rule_json = rules["client-listener-plaintext"]
+        assert rule_json["shortDescription"]["text"]
+        assert rule_json["fullDescription"]["text"]
+        assert "KAFKA_LISTENERS" in rule_json["help"]["text"]
+        assert "\n    KAFKA_LISTENERS" in rule_json["help"]["markdown"]
+        assert rule_json["properties"]["precision"]
+        assert "kafka" in rule_json["properties"]["tags"]
 
     def test_rules_that_are_only_undecided_are_there(self) -> None:
         rules = [rule["id"] for rule in run_of(report())["tool"]["driver"]["rules"]]
@@ -262,11 +254,9 @@ class TestRules:
 
 class TestBuiltInRules:
     @pytest.fixture
-    def sarif(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
-        monkeypatch.chdir(tmp_path)
-        Path("server.properties").write_text("broker.id=1\nzookeeper.connect=zk:2181\n")
-        run(["check", "--format=sarif=report.sarif"])
-        return json.loads(Path("report.sarif").read_bytes())["runs"][0]
+    def sarif(self, cli: Cli) -> Any:
+        files = {"server.properties": "broker.id=1\nzookeeper.connect=zk:2181\n"}
+        return cli("check", "--format=sarif", files=files).json["runs"][0]
 
     def test_result_lists_the_requirements_that_it_violates(self, sarif: Any) -> None:
         results = {result["ruleId"]: result["properties"] for result in sarif["results"]}
@@ -285,33 +275,33 @@ class TestBuiltInRules:
 
 
 class TestNotifications:
-    def told(self, given: Report, kind: str) -> Any:
-        (invocation,) = run_of(given)["invocations"]
+    def find_notification(self, sample: Report, kind: str) -> Any:
+        (invocation,) = run_of(sample)["invocations"]
         (found,) = (
-            told
-            for told in invocation["toolExecutionNotifications"]
-            if told["descriptor"]["id"] == f"kafkalint/{kind}"
+            notification
+            for notification in invocation["toolExecutionNotifications"]
+            if notification["descriptor"]["id"] == f"kafkalint/{kind}"
         )
         return invocation, found
 
     def test_undecided_check_has_rule_and_location(self) -> None:
-        _, told = self.told(report(), "undecided")
-        assert told["level"] == "note"
-        assert told["associatedRule"]["id"] == "broker-rack-missing"
-        assert "RACK is not set in any file here" in told["message"]["text"]
-        assert told["locations"][0]["physicalLocation"]["region"]["startLine"] == 10
+        _, notification = self.find_notification(report(), "undecided")
+        assert notification["level"] == "note"
+        assert notification["associatedRule"]["id"] == "broker-rack-missing"
+        assert "RACK is not set in any file here" in notification["message"]["text"]
+        assert notification["locations"][0]["physicalLocation"]["region"]["startLine"] == 10
 
     def test_an_unreadable_file_is_an_error_of_the_run(self) -> None:
-        invocation, told = self.told(report(), "unreadable")
-        assert told["level"] == "error"
-        uri = told["locations"][0]["physicalLocation"]["artifactLocation"]["uri"]
+        invocation, notification = self.find_notification(report(), "unreadable")
+        assert notification["level"] == "error"
+        uri = notification["locations"][0]["physicalLocation"]["artifactLocation"]["uri"]
         assert uri == "infra/old.properties"
         assert invocation["executionSuccessful"] is False
 
     def test_skipped_file_is_not_an_error(self) -> None:
         notice = Notice("skipped", "chart/kafka.yaml", 0, verbatim("a Helm template"))
-        invocation, told = self.told(report(notices=(notice,)), "skipped")
-        assert told["level"] == "note"
+        invocation, notification = self.find_notification(report(notices=(notice,)), "skipped")
+        assert notification["level"] == "note"
         assert invocation["executionSuccessful"] is True
 
     @pytest.mark.slow
@@ -321,17 +311,19 @@ class TestNotifications:
             UndecidedRule(one.rule, one.cluster, f"topic t{n}", one.reason, one.locations)
             for n in range(MOST_RESULTS + 7)
         )
-        _, told = self.told(replace(report(), undecided=undecided), "results-cut")
-        assert "Only 5000 of 5007 undecided checks" in told["message"]["text"]
+        _, notification = self.find_notification(
+            replace(report(), undecided=undecided), "results-cut"
+        )
+        assert "Only 5000 of 5007 undecided checks" in notification["message"]["text"]
 
 
 @pytest.mark.conformance
 def test_the_example_deployment_is_valid_and_clean(
-    checkout: Path, multitool: Multitool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    cli: Cli, checkout: Path, multitool: Multitool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(checkout)
     path = tmp_path / "webshop.sarif"
-    run(["check", "examples/webshop", "--edits", "--format", f"sarif={path}"])
+    cli("check", "examples/webshop", "--edits", "--format", f"sarif={path}")
     data = json.loads(path.read_text(encoding="utf-8"))
     assert any("fixes" in result for result in data["runs"][0]["results"])
     assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
@@ -341,9 +333,8 @@ def test_the_example_deployment_is_valid_and_clean(
 
 @pytest.mark.conformance
 def test_a_minimal_custom_rule_is_valid_and_clean(
-    multitool: Multitool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    cli: Cli, multitool: Multitool, tmp_path: Path
 ) -> None:
-    monkeypatch.chdir(tmp_path)
     Path("server.properties").write_text("process.roles=broker,controller\nnode.id=1\n")
     Path("house").mkdir()
     Path("house/few-partitions.yaml").write_text(
@@ -351,7 +342,7 @@ def test_a_minimal_custom_rule_is_valid_and_clean(
     )
     path = tmp_path / "custom.sarif"
 
-    run(["check", "--rules", "house", "--select", "house", "--format", f"sarif={path}"])
+    cli("check", "--rules", "house", "--select", "house", "--format", f"sarif={path}")
 
     data = json.loads(path.read_text(encoding="utf-8"))
     assert [result["ruleId"] for result in data["runs"][0]["results"]] == ["few-partitions"]

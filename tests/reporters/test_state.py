@@ -1,8 +1,7 @@
-"""The state of a running cluster in reports, and results for data that was not read."""
+"""A running cluster's state in reports, and the results of checks whose data was not read."""
 
 from __future__ import annotations
 
-import io
 import json
 from typing import Any
 
@@ -10,14 +9,15 @@ import jsonschema
 import pytest
 from msgspec.structs import replace
 
-from kafkalint import audit
+from kafkalint.audit import Options, audit_clusters
 from kafkalint.core.package_data import read_data
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import Group, LogDir, Offset, Partition, Reassignment, Refusal
-from kafkalint.reporters import _state, load
+from kafkalint.reporters import _state
 from kafkalint.reporters._language import use_language
 from tests.reporters import running
+from tests.reporters.reports import render
 
 BASE = running.snapshot()
 BROKERS = tuple(
@@ -30,7 +30,7 @@ PARTITIONS = (
     Partition(2, 1, (1, 2, 3), (1,)),
 )
 TOPIC = replace((BASE.topics or ())[0], partitions=PARTITIONS)
-WHOLE = replace(
+SNAPSHOT = replace(
     BASE,
     brokers=BROKERS,
     topics=(TOPIC,),
@@ -39,23 +39,21 @@ WHOLE = replace(
 )
 
 
-def audited(*rules: str, **changes: Any) -> Report:
-    cluster = model.cluster(replace(WHOLE, **changes))
-    return audit.audit_clusters([cluster], (), audit.Options(select=rules))
+def audit_snapshot(*rules: str, **changes: Any) -> Report:
+    cluster = model.cluster(replace(SNAPSHOT, **changes))
+    return audit_clusters([cluster], (), Options(select=rules))
 
 
-def written(name: str, **changes: Any) -> str:
-    stream = io.StringIO()
-    load(name).write(audited("broker-down", **changes), stream)
-    return stream.getvalue()
+def render_snapshot(name: str, **changes: Any) -> str:
+    return render(audit_snapshot("broker-down", **changes), name)
 
 
-def texts(**changes: Any) -> list[str]:
-    return [text for _, _, text in _state.rows(model.cluster(replace(WHOLE, **changes)))]
+def state_rows(**changes: Any) -> list[str]:
+    return [text for _, _, text in _state.rows(model.cluster(replace(SNAPSHOT, **changes)))]
 
 
 def test_rows_summarize_the_cluster() -> None:
-    assert texts() == [
+    assert state_rows() == [
         "4 of 4 brokers up",
         "node 101 is active; voters in sync: 3 of 3",
         "3 in total: 1 offline, 2 under min ISR, 1 under-replicated",
@@ -68,12 +66,12 @@ def test_rows_summarize_the_cluster() -> None:
 
 def test_rows_are_translated() -> None:
     with use_language("ko"):
-        assert not any(text.isascii() for text in texts())
+        assert not any(text.isascii() for text in state_rows())
 
 
 @pytest.mark.parametrize("name", ["text", "markdown", "html"])
 def test_state_precedes_the_checklist(name: str) -> None:
-    text = written(name)
+    text = render_snapshot(name)
 
     assert text.index("80% used on broker 1") < text.lower().index("quorum")
 
@@ -81,9 +79,9 @@ def test_state_precedes_the_checklist(name: str) -> None:
 def test_unread_state_is_unknown() -> None:
     nothing = dict.fromkeys(("brokers", "topics", "groups", "reassignments"))
 
-    state = json.loads(written("json", **nothing))["clusters"][0]["state"]
+    state = json.loads(render_snapshot("json", **nothing))["clusters"][0]["state"]
 
-    assert all(text.startswith("unknown: ") for text in texts(**nothing, quorum=None))
+    assert all(text.startswith("unknown: ") for text in state_rows(**nothing, quorum=None))
     assert 0 not in state.values()
 
 
@@ -91,7 +89,7 @@ def test_json_has_hung_brokers_and_matches_the_schema() -> None:
     brokers = (replace(BROKERS[0], configs=None, log_dirs=None), *BROKERS[1:])
     refusals = (Refusal("DescribeConfigs", "broker 1", "timeout", "timed out"),)
 
-    report = json.loads(written("json", brokers=brokers, refusals=refusals))
+    report = json.loads(render_snapshot("json", brokers=brokers, refusals=refusals))
 
     jsonschema.validate(report, json.loads(read_data("schemas", "report.schema.json")))
     statuses = [broker["status"] for broker in report["clusters"][0]["state"]["brokers"]]
@@ -127,7 +125,7 @@ def test_json_has_hung_brokers_and_matches_the_schema() -> None:
 def test_no_check_passes_on_unread_data(call: str, changes: dict[str, Any], rules: str) -> None:
     refusals = (Refusal(call, "cluster", "permission", "denied"),)
 
-    report = audited(*rules.split(), refusals=refusals, **changes)
+    report = audit_snapshot(*rules.split(), refusals=refusals, **changes)
 
     assert {result.rule.id for result in report.undecided} == {*rules.split()}
     assert not [result for result in report.passed if "broker defaults" not in result.subject]

@@ -1,18 +1,12 @@
-"""Values files that give the same topics and no brokers are one row of the summary."""
+"""Helm values files that render the same topics and no brokers share one row of the summary."""
 
 from __future__ import annotations
 
-import json
 import re
-from collections.abc import Callable, Mapping
-from pathlib import Path
 
 import pytest
-from directories import commit
-
-from kafkalint.cli import run
-
-Tree = Callable[[Mapping[str, str]], Path]
+from directories import Tree, commit
+from invocation import Cli
 
 TOPIC = """\
 apiVersion: kafka.strimzi.io/v1
@@ -35,12 +29,8 @@ CHART = {
 }
 
 
-def test_same_topics_are_one_row(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    tree(CHART)
-
-    run(["check"])
-
-    text = " ".join(capsys.readouterr().out.split())
+def test_same_topics_are_one_row(cli: Cli) -> None:
+    text = " ".join(cli("check", files=CHART).stdout.split())
     assert "production clusters" not in text
     assert re.search(r"Same topics as [^:]*asia.yaml: [^:]*europe.yaml", text)
 
@@ -50,39 +40,30 @@ def test_same_topics_are_one_row(tree: Tree, capsys: pytest.CaptureFixture[str])
     [{EUROPE: "partitions: 24\n"}, {"billing/values/dev.yaml": "currency: XTS\n"}],
     ids=["topics", "environment"],
 )
-def test_different_values_files_stay_separate(
-    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str]
-) -> None:
-    tree({**CHART, **files})
+def test_different_values_files_stay_separate(cli: Cli, files: dict[str, str]) -> None:
+    result = cli("check", files={**CHART, **files})
 
-    run(["check"])
-
-    assert len(re.findall(r"^[✗·] billing", capsys.readouterr().out, re.M)) == 2
+    assert len(re.findall(r"^[✗·] billing", result.stdout, re.M)) == 2
 
 
-def test_suppression_in_one_file_does_not_hide_the_finding_of_another(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_suppression_in_one_file_does_not_hide_the_finding_of_another(cli: Cli, tree: Tree) -> None:
     topic = TOPIC.replace("replicas: 1", "replicas: {{ .Values.replicas }}")
     suppression = "# kafkalint: ignore[replication] only a cache\n"
     values = {ASIA: f"{suppression}replicas: 1\n", EUROPE: "replicas: 1\n"}
     values["billing/values.yaml"] = "partitions: 12\nreplicas: 3\n"
     tree({**CHART, **values, "billing/templates/topic.yaml": topic})
 
-    assert run(["check"]) == 1
-    assert f"--> {EUROPE}:1" in capsys.readouterr().out
+    result = cli("check")
+    assert result.status == 1
+    assert f"--> {EUROPE}:1" in result.stdout
 
 
 @pytest.mark.parametrize("path", [ASIA, EUROPE])
-def test_change_of_a_merged_file_is_compared(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
-) -> None:
+def test_change_of_a_merged_file_is_compared(cli: Cli, tree: Tree, path: str) -> None:
     tree(CHART)
     base = commit()
-    tree({path: "partitions: 6\n"})
+    result = cli("check", "--since", base, "--format", "json", files={path: "partitions: 6\n"})
 
-    status = run(["check", "--since", base, "--format", "json"])
-
-    (change,) = json.loads(capsys.readouterr().out)["changes"]
-    assert status == 1
+    (change,) = result.json["changes"]
+    assert result.status == 1
     assert change["rule"] == "topic-deleted-or-resized"

@@ -1,24 +1,22 @@
-"""The page for browsers: whole, safe to open, and with everything that a team lead asks."""
+"""The HTML report is well-formed, self-contained and escaped, and shows clusters and findings."""
 
 from __future__ import annotations
 
-import io
 from html.parser import HTMLParser
 from pathlib import Path
 
 import pytest
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import load
 from tests.reporters import running
-from tests.reporters.reports import cluster, node, report
+from tests.reporters.reports import cluster, node, render, report
 
 VOID = {"meta", "input", "br", "wbr"}
 
 
 class Page(HTMLParser):
-    """A page whose elements are closed in order; what it shows and what it points to."""
+    """The text, ids and link targets of an HTML report. Parsing asserts that tags are balanced."""
 
     def __init__(self, given: Report) -> None:
         super().__init__()
@@ -26,9 +24,7 @@ class Page(HTMLParser):
         self.ids: list[str] = []
         self.targets: list[str] = []
         self.text = ""
-        stream = io.StringIO()
-        load("html").write(given, stream)
-        self.source = stream.getvalue()
+        self.source = render(given, "html")
         self.feed(self.source)
         self.text = " ".join(self.text.split())
 
@@ -75,29 +71,32 @@ def test_live_brokers_are_drawn_in_their_zones() -> None:
     assert "broker 1 ✗ offline: 1 of 4" in text
 
 
-def test_the_drawing_shows_who_connects_to_each_listener(checkout: Path) -> None:
+def test_the_drawing_shows_who_connects_to_each_listener(audit: Audit, checkout: Path) -> None:
     webshop = str(checkout / "examples/webshop/compose.yml")
-    text = Page(audit_paths([webshop], Options())).text
+    text = Page(audit(paths=[webshop])).text
 
     assert "INTERNAL 9092 PLAINTEXT · no TLS, no authentication" in text
     assert "used by brokers, kafka-ui CONTROLLER 9093" in text
     assert "kafka-ui web console connects to INTERNAL" in text
 
 
-def test_findings_of_custom_rules_are_shown(checkout: Path, tmp_path: Path) -> None:
+def test_findings_of_custom_rules_are_shown(audit: Audit, checkout: Path) -> None:
     document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
     rule = document.partition("```yaml\n")[2].partition("```")[0]
-    (tmp_path / "topics-appear-by-accident.yaml").write_text(rule)
-    chosen = Options(rules_dirs=(str(tmp_path),), select=("topics-appear-by-accident",))
-
-    text = Page(audit_paths([str(checkout / "examples/webshop/compose.yml")], chosen)).text
+    audited = audit(
+        {"house/topics-appear-by-accident.yaml": rule},
+        paths=[str(checkout / "examples/webshop/compose.yml")],
+        rules_dirs=("house",),
+        select=("topics-appear-by-accident",),
+    )
+    text = Page(audited).text
 
     assert "Findings medium" in text
     assert "topics-appear-by-accident" in text
 
 
-def test_matrix_comes_first_and_unknown_is_not_green(checkout: Path) -> None:
-    source = Page(audit_paths([str(checkout / "examples/webshop")], Options())).source
+def test_matrix_comes_first_and_unknown_is_not_green(audit: Audit, checkout: Path) -> None:
+    source = Page(audit(paths=[str(checkout / "examples/webshop")])).source
     matrix = source.partition("<tbody>")[2].partition("</tbody>")[0]
 
     assert source.index("<tbody>") < source.index("<section")
@@ -106,8 +105,10 @@ def test_matrix_comes_first_and_unknown_is_not_green(checkout: Path) -> None:
     assert f'<td class="unknown" title="{reason} is in these files.">' in matrix
 
 
-def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(checkout: Path) -> None:
-    audited = audit_paths([str(checkout / "examples/webshop/compose.yml")], Options())
+def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(
+    audit: Audit, checkout: Path
+) -> None:
+    audited = audit(paths=[str(checkout / "examples/webshop/compose.yml")])
     (violation,) = audited.violations_of(audited.clusters[0], "zones")
     page = Page(audited)
     summary = page.source.split(violation.message)[2].partition("</summary>")[0]

@@ -10,9 +10,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from invocation import Cli
 from tools import require
-
-from kafkalint.cli import run
 
 pytestmark = pytest.mark.conformance
 
@@ -38,11 +37,10 @@ onload = () => {
 
 @pytest.mark.parametrize("width", [390, 1200])
 def test_page_fits_and_drawings_fill_the_width(
-    width: int, checkout: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    cli: Cli, width: int, checkout: Path, tmp_path: Path
 ) -> None:
     require("chromium")
-    run(["check", str(checkout / "examples"), "--format", "html"])
-    report = html.escape(capsys.readouterr().out)
+    report = html.escape(cli("check", str(checkout / "examples"), "--format", "html").stdout)
     page = tmp_path / "frame.html"
     page.write_text(
         f'<!doctype html><meta charset="utf-8"><script>{MEASURE}</script>'

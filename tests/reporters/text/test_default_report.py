@@ -1,4 +1,4 @@
-"""What the default report must show."""
+"""The entries, checklist and verdict of the default text report."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ import shutil
 from pathlib import Path
 
 import pytest
+from invocation import run_cli
 
-from kafkalint.cli import run
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
 broker.id=1
@@ -36,27 +37,16 @@ spec:
 COMPOSE = "services: {kafka: {image: 'apache/kafka:4.1.0', ports: ['9092:9092']}}\n"
 
 
-class Cli:
-    """Runs commands in an empty directory."""
-
-    def __init__(self, capsys: pytest.CaptureFixture[str]) -> None:
-        self._capsys = capsys
-
-    def run(self, *arguments: str) -> str:
-        assert run(list(arguments)) in (0, 1)
-        return self._capsys.readouterr().out
-
-    def check(self, files: dict[str, str], *arguments: str) -> str:
-        for name, text in files.items():
-            Path(name).parent.mkdir(parents=True, exist_ok=True)
-            Path(name).write_text(text)
-        return self.run("check", "--env", "auto", *arguments)
+def stdout_of(*arguments: str, files: dict[str, str] | None = None) -> str:
+    """Return the output of a command, which must exit with 0 or 1."""
+    result = run_cli(*arguments, files=files)
+    assert result.status in (0, 1)
+    return result.stdout
 
 
-@pytest.fixture
-def cli(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Cli:
-    monkeypatch.chdir(tmp_path)
-    return Cli(capsys)
+def check_output(files: dict[str, str], *arguments: str) -> str:
+    """Write the files, and return the output of `check --env auto`."""
+    return stdout_of("check", "--env", "auto", *arguments, files=files)
 
 
 def rules(text: str) -> list[str]:
@@ -64,20 +54,20 @@ def rules(text: str) -> list[str]:
 
 
 def row(text: str, requirement: str) -> str:
-    """Return a row of the checklist on one line."""
+    """Return a requirement's row of the checklist, joined into one line."""
     match = re.search(rf"^[✓✗?] {requirement} .*(\n .*)*", text, re.M)
     assert match
     return " ".join(match[0].split())
 
 
 def entry(text: str, rule: str) -> str:
-    """Return the only entry of a rule on one line."""
+    """Return the report's only entry for the rule, joined into one line."""
     (match,) = re.finditer(rf"^\w+\[{rule}[/\]].*(\n .*)*", text, re.M)
     return " ".join(match[0].split())
 
 
-def test_entry_has_message_location_setting_and_fix(cli: Cli) -> None:
-    text = cli.check({"server.properties": f"{BROKER}min.insync.replicas=1\n"})
+def test_entry_has_message_location_setting_and_fix() -> None:
+    text = check_output({"server.properties": f"{BROKER}min.insync.replicas=1\n"})
 
     assert (
         "high[min-isr-too-low]: min.insync.replicas is 1.\n"
@@ -88,16 +78,16 @@ def test_entry_has_message_location_setting_and_fix(cli: Cli) -> None:
     assert row(text, "min-isr") == "✗ min-isr min.insync.replicas is 1."
 
 
-def test_every_entry_has_a_fix_and_precedes_the_summary(cli: Cli) -> None:
-    text = cli.check({"server.properties": PLAIN}, "--fail-on", "medium")
+def test_every_entry_has_a_fix_and_precedes_the_summary() -> None:
+    text = check_output({"server.properties": PLAIN}, "--fail-on", "medium")
     entries, _, summary = text.partition("\nserver.properties · ")
 
     assert len(rules(entries)) == entries.count("\n  --> ") == entries.count("\n  fix: ") > 5
     assert rules(summary) == []
 
 
-def test_entries_stand_under_their_cluster(cli: Cli) -> None:
-    text = cli.check({"vm/server.properties": PLAIN, "k8s/kafka.yaml": STRIMZI})
+def test_entries_stand_under_their_cluster() -> None:
+    text = check_output({"vm/server.properties": PLAIN, "k8s/kafka.yaml": STRIMZI})
 
     _, *sections = text.partition("Quorum")[0].split("── ")
     assert len(sections) == 2
@@ -107,64 +97,62 @@ def test_entries_stand_under_their_cluster(cli: Cli) -> None:
         assert "fails tls" in entry(section, "no-client-authentication")
 
 
-def test_every_entry_has_its_fix_however_many_there_are(cli: Cli) -> None:
-    text = cli.check({f"{name}/kafka.yaml": STRIMZI.replace("bus", name) for name in "abcdef"})
+def test_every_entry_has_its_fix_however_many_there_are() -> None:
+    text = check_output({f"{name}/kafka.yaml": STRIMZI.replace("bus", name) for name in "abcdef"})
 
     assert text.count("\n  fix: ") == text.count("\n  --> ") > 30
 
 
-def test_medium_finding_takes_one_line_while_others_fail_the_run(cli: Cli) -> None:
-    text = cli.check({"server.properties": BROKER})
+def test_medium_finding_takes_one_line_while_others_fail_the_run() -> None:
+    text = check_output({"server.properties": BROKER})
 
     assert entry(text, "zookeeper-mode-deprecated").endswith("removed. (server.properties:2)")
     assert text.rindex("\n  fix: ") < text.index("medium[")
 
 
 @pytest.mark.parametrize("option", ["--fail-on=never", "--fail-on=medium", "--full"])
-def test_medium_finding_has_its_fix_unless_only_others_fail(cli: Cli, option: str) -> None:
-    text = cli.check({"server.properties": BROKER}, option)
+def test_medium_finding_has_its_fix_unless_only_others_fail(option: str) -> None:
+    text = check_output({"server.properties": BROKER}, option)
 
     assert "fix: " in entry(text, "zookeeper-mode-deprecated")
 
 
-def test_other_row_has_the_worst_message_and_counts_the_rest(cli: Cli) -> None:
+def test_other_row_has_the_worst_message_and_counts_the_rest() -> None:
     settings = f"{BROKER}unclean.leader.election.enable=true\nnum.io.threads=none\n"
 
-    other = row(cli.check({"server.properties": settings}), "other")
+    other = row(check_output({"server.properties": settings}), "other")
 
     assert "num.io.threads" in other
     assert other.endswith("(and 1 more)")
 
 
-def test_matrix_has_a_column_for_other_findings_only_if_one_needs_it(
-    cli: Cli, checkout: Path
-) -> None:
+def test_matrix_has_a_column_for_other_findings_only_if_one_needs_it(checkout: Path) -> None:
     for name in ("eu", "us"):
         shutil.copytree(checkout / "examples/vms", name)
-    assert "Other" not in cli.check({})
+    assert "Other" not in check_output({})
     broker = Path("eu/kafka-1/server.properties")
     broker.write_text(f"{broker.read_text()}unclean.leader.election.enable=true\n")
 
-    text = cli.check({})
+    text = check_output({})
 
     assert re.search(r" Other\n.*\n✗ eu\S*( +✓){9} +✗\n✓ us\S*( +✓){9}\n", text)
-    assert " | Other |" in cli.run("check", "--format", "markdown")
+    assert " | Other |" in stdout_of("check", "--format", "markdown")
 
 
 @pytest.mark.parametrize("replicas", [1, 2])
-def test_written_min_isr_is_reported_beside_too_few_replicas(cli: Cli, replicas: int) -> None:
+def test_written_min_isr_is_reported_beside_too_few_replicas(replicas: int) -> None:
     settings = BROKER.replace("factor=3", f"factor={replicas}")
     settings += f"offsets.topic.replication.factor={replicas}\n"
-    assert "min-isr-too-low" not in rules(cli.check({"server.properties": settings}))
+    assert "min-isr-too-low" not in rules(check_output({"server.properties": settings}))
 
-    text = cli.check({"server.properties": f"{settings}min.insync.replicas=1\n"})
+    text = check_output({"server.properties": f"{settings}min.insync.replicas=1\n"})
 
     assert "server.properties:10" in entry(text, "min-isr-too-low")
     assert row(text, "min-isr") == "✗ min-isr min.insync.replicas is 1."
 
 
-def test_outside_production_each_requirement_has_one_sentence(cli: Cli) -> None:
-    text = cli.check({"dev/server.properties": BROKER})
+def test_outside_production_each_requirement_has_one_sentence() -> None:
+    text = check_output({"dev/server.properties": BROKER})
 
     assert "fix: " not in text
     assert "to decide" not in text
@@ -172,31 +160,33 @@ def test_outside_production_each_requirement_has_one_sentence(cli: Cli) -> None:
     assert "authorizer" in row(text, "acls")
 
 
-def test_outside_production_a_high_violation_has_its_entry(cli: Cli) -> None:
+def test_outside_production_a_high_violation_has_its_entry() -> None:
     files = {
         "dev/server.properties": BROKER,
         ".kafkalint.yaml": "severity: {authorizer-missing: high}\n",
     }
 
-    assert "fails acls fix: " in entry(cli.check(files), "authorizer-missing")
+    assert "fails acls fix: " in entry(check_output(files), "authorizer-missing")
 
 
-def test_verdict_outside_production_gives_the_findings_as_its_reason(cli: Cli) -> None:
-    text = cli.check({"dev/server.properties": f"{BROKER}num.io.threads=none\n"})
+def test_verdict_outside_production_gives_the_findings_as_its_reason() -> None:
+    text = check_output({"dev/server.properties": f"{BROKER}num.io.threads=none\n"})
 
     assert re.search(r"\nNOT FIT FOR DEVELOPMENT: 1 (high|critical) finding\n\Z", text)
 
 
-def test_last_line_counts_what_is_only_declared(cli: Cli, checkout: Path) -> None:
+def test_last_line_counts_what_is_only_declared(checkout: Path) -> None:
     brokers = (checkout / "examples/vms").glob("kafka-*/server.properties")
     files = {f"{path.parent.name}/{path.name}": path.read_text() for path in brokers}
 
-    text = cli.check({**files, ".kafkalint.yaml": "declared: {monitoring: Datadog monitor 4711}"})
+    text = check_output(
+        {**files, ".kafkalint.yaml": "declared: {monitoring: Datadog monitor 4711}"}
+    )
 
     assert text.endswith("\nREADY: 9 of 9 requirements met; 1 requirement only declared\n")
 
 
-def test_long_hint_is_printed_once(cli: Cli) -> None:
+def test_long_hint_is_printed_once() -> None:
     msk = """\
 variable "brokers" {}
 variable "subnets" {}
@@ -208,37 +198,37 @@ resource "aws_msk_cluster" "orders" {
   }
 }
 """
-    text = cli.check({"main.tf": msk})
+    text = check_output({"main.tf": msk})
 
     assert "brokers: VALUE" in row(text, "quorum")
     assert "to decide" not in row(text, "zones")
 
 
-def test_hint_names_the_configuration_that_exists(cli: Cli) -> None:
-    text = cli.check({"server.properties": BROKER, ".kafkalint.yml": "pedantic: false\n"})
+def test_hint_names_the_configuration_that_exists() -> None:
+    text = check_output({"server.properties": BROKER, ".kafkalint.yml": "pedantic: false\n"})
 
     assert row(text, "monitoring").endswith(" in .kafkalint.yml")
 
 
-def test_unknown_loss_is_left_out(cli: Cli) -> None:
-    text = cli.check({"server.properties": f"{BROKER}min.insync.replicas=2\nbroker.rack=a\n"})
+def test_unknown_loss_is_left_out() -> None:
+    text = check_output({"server.properties": f"{BROKER}min.insync.replicas=2\nbroker.rack=a\n"})
 
     assert "Losing" not in text  # One file does not show that there are enough brokers.
 
 
-def test_verdict_names_the_findings_if_all_requirements_are_met(cli: Cli, checkout: Path) -> None:
+def test_verdict_names_the_findings_if_all_requirements_are_met(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/vms", "vms")
     for path in Path("vms").glob("kafka-1/server.properties"):
         path.write_text(f"{path.read_text()}unclean.leader.election.enable=true\n")
 
-    text = cli.check({})
+    text = check_output({})
 
     assert row(text, "other") == "✗ other Unclean leader election is on by default."
     assert text.splitlines()[-1] == "NOT READY: 1 high finding (all 9 requirements are met)"
 
 
-def test_quiet_report_has_only_the_lines_that_fail_the_run(cli: Cli) -> None:
-    text = cli.check(
+def test_quiet_report_has_only_the_lines_that_fail_the_run() -> None:
+    text = check_output(
         {"server.properties": BROKER.replace("factor=3", "factor=1")}, "-q", "--fail-on", "critical"
     )
 
@@ -249,15 +239,15 @@ def test_quiet_report_has_only_the_lines_that_fail_the_run(cli: Cli) -> None:
     assert verdict.startswith("NOT READY: ")
 
 
-def test_quiet_report_keeps_the_notices_that_make_it_incomplete(cli: Cli) -> None:
+def test_quiet_report_keeps_the_notices_that_make_it_incomplete() -> None:
     files = {"server.properties": BROKER, "k8s/kafka.yaml": f"{STRIMZI}  - [\n"}
 
-    assert "\nnot checked: k8s/kafka.yaml" in cli.check(files, "--quiet")
+    assert "\nnot checked: k8s/kafka.yaml" in check_output(files, "--quiet")
 
 
-def test_requirement_stays_unmet_if_it_is_suppressed_or_not_selected(cli: Cli) -> None:
+def test_requirement_stays_unmet_if_it_is_suppressed_or_not_selected() -> None:
     settings = f"{BROKER}# kafkalint: ignore[min-isr] only metrics\nmin.insync.replicas=1\n"
-    text = cli.check({"server.properties": settings}, "--ignore", "acls")
+    text = check_output({"server.properties": settings}, "--ignore", "acls")
     assert re.fullmatch(r"✗ min-isr .+ \(suppressed\)", row(text, "min-isr"))
     assert re.fullmatch(r"✗ acls .+ \(not selected\)", row(text, "acls"))
 
@@ -268,75 +258,73 @@ def replicated_broker(replicas: int, min_isr: int) -> dict[str, str]:
     return {"server.properties": settings}
 
 
-def test_how_to_accept_two_replicas_is_said_once_and_works(cli: Cli) -> None:
-    assert cli.check(replicated_broker(2, min_isr=1)).count("`min-isr: 1`") == 1
+def test_how_to_accept_two_replicas_is_said_once_and_works() -> None:
+    assert check_output(replicated_broker(2, min_isr=1)).count("`min-isr: 1`") == 1
 
-    accepted = cli.check({".kafkalint.yaml": "min-isr: 1\n"})
+    accepted = check_output({".kafkalint.yaml": "min-isr: 1\n"})
 
     assert row(accepted, "min-isr").startswith("✓")
     assert "`min-isr: 1`" not in accepted
 
 
 @pytest.mark.parametrize(("replicas", "min_isr"), [(1, 1), (3, 1), (2, 2)])
-def test_other_violations_of_min_isr_get_no_such_offer(
-    cli: Cli, replicas: int, min_isr: int
-) -> None:
-    text = cli.check(replicated_broker(replicas, min_isr))
+def test_other_violations_of_min_isr_get_no_such_offer(replicas: int, min_isr: int) -> None:
+    text = check_output(replicated_broker(replicas, min_isr))
 
     assert row(text, "min-isr").startswith("✗")
     assert "`min-isr: 1`" not in text
 
 
-def test_what_does_not_work_comes_first(cli: Cli) -> None:
-    text = cli.check({"server.properties": f"{BROKER}num.io.threads=none\n"})
+def test_what_does_not_work_comes_first() -> None:
+    text = check_output({"server.properties": f"{BROKER}num.io.threads=none\n"})
 
     assert rules(text)[0] == "invalid-value"
     assert "server.properties:9 · does not work as written" in entry(text, "invalid-value")
 
 
-def test_entry_shows_the_most_exposed_listener_and_counts_the_others(cli: Cli) -> None:
-    assert "from outside" not in cli.check({"kafka.yaml": STRIMZI})
+def test_entry_shows_the_most_exposed_listener_and_counts_the_others() -> None:
+    assert "from outside" not in check_output({"kafka.yaml": STRIMZI})
     listener = "      - {name: vendors, port: 9095, type: nodeport, tls: false}\n"
-    text = cli.check({"kafka.yaml": STRIMZI + listener})
+    text = check_output({"kafka.yaml": STRIMZI + listener})
     anonymous = entry(text, "no-client-authentication")
     assert re.search(r'"vendors" accepts .* kafka.yaml:12 \(4 findings\)', anonymous)
     assert "Listener vendors is reachable from outside." in text
 
 
-def test_lone_property_file_does_not_show_the_number_of_brokers(cli: Cli) -> None:
-    text = cli.check({"server.properties": BROKER})
+def test_lone_property_file_does_not_show_the_number_of_brokers() -> None:
+    text = check_output({"server.properties": BROKER})
     (heading,) = re.findall(r"^server.properties · .*", text, re.M)
     assert "broker" not in heading
 
 
-def test_sound_cluster_without_alerts_is_good_news(cli: Cli, checkout: Path) -> None:
+def test_sound_cluster_without_alerts_is_good_news(checkout: Path) -> None:
     brokers = (checkout / "examples/vms").glob("kafka-*/server.properties")
-    text = cli.check({f"{path.parent.name}/{path.name}": path.read_text() for path in brokers})
+    text = check_output({f"{path.parent.name}/{path.name}": path.read_text() for path in brokers})
     assert text.endswith(
         "No findings\nUNCONFIRMED: 8 of 9 requirements met; monitoring is not in these files\n"
     )
     assert "to decide: " in row(text, "monitoring")
-    assert "to decide: " in cli.check({"dev/compose.yml": COMPOSE}, "--full")
+    assert "to decide: " in check_output({"dev/compose.yml": COMPOSE}, "--full")
 
 
-def test_development_clusters_have_rows_up_to_ten(cli: Cli) -> None:
-    text = cli.check({f"dev/{number}/compose.yml": COMPOSE for number in range(12)})
+def test_development_clusters_have_rows_up_to_ten() -> None:
+    text = check_output({f"dev/{number}/compose.yml": COMPOSE for number in range(12)})
     assert "\ndevelopment (assumed: its path contains 'dev'; see --env)\n" in text
     assert len(re.findall(r"\n· dev/\d+/compose.yml +✗", text)) == 10
     assert "\n  2 more clusters\n" in text
     assert "\nCHECKED ONLY FOR DEVELOPMENT: 12 of 12 clusters" in text
 
 
-def test_shared_file_does_not_fail_a_development_cluster(cli: Cli) -> None:
+def test_shared_file_does_not_fail_a_development_cluster() -> None:
     overlays = {f"{name}/kustomization.yaml": "resources: [../base]" for name in ("dev", "prod")}
     base = {"base/kafka.yaml": STRIMZI, "base/kustomization.yaml": "resources: [kafka.yaml]"}
-    text = cli.check(overlays | base, "--select", "data-not-persistent")
+    text = check_output(overlays | base, "--select", "data-not-persistent")
     assert "\n· dev " in text
     assert "(2 findings) · fails storage · also in dev" in entry(text, "data-not-persistent")
 
 
-def test_report_ends_with_the_total_and_the_verdict(cli: Cli) -> None:
-    text = cli.check({"my vm/server.properties": BROKER}, "my vm", "--select", "zones")
+def test_report_ends_with_the_total_and_the_verdict() -> None:
+    text = check_output({"my vm/server.properties": BROKER}, "my vm", "--select", "zones")
     assert text.splitlines()[-3:] == [
         "How to meet zones:  kafkalint explain zones 'my vm'",
         "1 finding (1 high) · details: --full",
@@ -356,8 +344,10 @@ def test_report_ends_with_the_total_and_the_verdict(cli: Cli) -> None:
         ("junit", 'name="eu/kafka.yaml"'),
     ],
 )
-def test_cluster_has_one_name_in_every_format(cli: Cli, form: str, name: str) -> None:
-    assert name in cli.check({"eu/kafka.yaml": STRIMZI, "compose.yml": COMPOSE}, "--format", form)
+def test_cluster_has_one_name_in_every_format(form: str, name: str) -> None:
+    assert name in check_output(
+        {"eu/kafka.yaml": STRIMZI, "compose.yml": COMPOSE}, "--format", form
+    )
 
 
 PLAIN = """\
@@ -380,31 +370,31 @@ listener.security.protocol.map=PEERS:PLAINTEXT,APPS:PLAINTEXT
     ids=["plain", "comment", "unknown-key", "absent"],
 )
 def test_only_a_known_key_with_a_plain_value_is_quoted(
-    cli: Cli, line: str, rule: str, quoted: list[str]
+    line: str, rule: str, quoted: list[str]
 ) -> None:
-    text = cli.check({"server.properties": f"{PLAIN}{line}\n"}, "--full", "--select", rule)
+    text = check_output({"server.properties": f"{PLAIN}{line}\n"}, "--full", "--select", rule)
 
     assert rules(text) == [rule]
     assert re.findall(r"^ +\d+ \| (.*)", text, re.M) == quoted
 
 
-def test_neighbours_on_the_line_are_not_quoted(cli: Cli) -> None:
+def test_neighbours_on_the_line_are_not_quoted() -> None:
     manifest = STRIMZI.replace("factor: 3}", "factor: 1, vendor.hook: harbourviolin}")
 
-    text = cli.check({"kafka.yaml": manifest}, "--select", "replication-factor-below-two")
+    text = check_output({"kafka.yaml": manifest}, "--select", "replication-factor-below-two")
 
     assert "\n    8 | default.replication.factor: 1\n" in text
     assert "harbourviolin" not in text
 
 
-def test_full_report_prints_a_shared_block_once_for_each_cluster(cli: Cli) -> None:
+def test_full_report_prints_a_shared_block_once_for_each_cluster() -> None:
     files = {f"{name}/server.properties": PLAIN.replace("zk", name) for name in ("eu", "us")}
-    text = cli.check(files, "--full", "--select", "tls,authentication")
+    text = check_output(files, "--full", "--select", "tls,authentication")
     assert text.count("ssl.keystore.location=") == 2
     assert len(re.findall(r"Same configuration, steps[^.]*\sno-client-", text)) == 6
 
 
-def test_full_report_refers_to_a_repeated_warning(cli: Cli) -> None:
+def test_full_report_refers_to_a_repeated_warning() -> None:
     compose = """\
 services:
   kafka:
@@ -415,33 +405,33 @@ services:
       KAFKA_LOG_DIRS: /data
       KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: "true"
 """
-    text = cli.check({"compose.yml": compose}, "--full", "--env", "prod")
+    text = check_output({"compose.yml": compose}, "--full", "--env", "prod")
     assert text.count("deletes-data: ") == 1
     assert "warning (deletes-data)" in text
 
 
-def test_critical_and_high_have_different_colours(cli: Cli) -> None:
-    text = cli.check({"server.properties": PLAIN}, "--full", "--color", "always")
+def test_critical_and_high_have_different_colours() -> None:
+    text = check_output({"server.properties": PLAIN}, "--full", "--color", "always")
     colours = {word: code for code, word in re.findall(r"(\d+)m(critical|high)\[", text)}
     assert colours["critical"] != colours["high"]
 
 
-def test_cluster_of_several_files_is_named_after_its_directory(cli: Cli) -> None:
-    cli.check({f"vm/server-{n}.properties": BROKER.replace("id=1", f"id={n}") for n in (1, 2, 3)})
-    assert re.search(r"(?m)^vm: met", cli.run("explain", "storage", "vm"))
+def test_cluster_of_several_files_is_named_after_its_directory() -> None:
+    check_output(
+        {f"vm/server-{n}.properties": BROKER.replace("id=1", f"id={n}") for n in (1, 2, 3)}
+    )
+    assert re.search(r"(?m)^vm: met", stdout_of("explain", "storage", "vm"))
 
 
-def test_missing_field_is_not_shown_at_a_sibling(cli: Cli) -> None:
+def test_missing_field_is_not_shown_at_a_sibling() -> None:
     manifest = STRIMZI.replace("config: {", "config:\n      {")
-    text = cli.check({"kafka.yaml": manifest}, "--full", "--select", "no-metrics-pipeline")
+    text = check_output({"kafka.yaml": manifest}, "--full", "--select", "no-metrics-pipeline")
     assert "[no-metrics-pipeline]" in text
     assert "| config:" not in text
 
 
 @pytest.mark.parametrize(("environment", "style"), [("production", 31), ("development", 2)])
-def test_unmet_requirement_is_red_only_if_it_is_required(
-    cli: Cli, environment: str, style: int
-) -> None:
-    text = cli.check({"server.properties": BROKER}, "--env", environment, "--color", "always")
+def test_unmet_requirement_is_red_only_if_it_is_required(environment: str, style: int) -> None:
+    text = check_output({"server.properties": BROKER}, "--env", environment, "--color", "always")
 
     assert f"\x1b[{style}m✗\x1b[0m \x1b[1mmin-isr" in text

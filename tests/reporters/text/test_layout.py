@@ -1,8 +1,7 @@
-"""The default terminal report, and the checklist in the formats for CI."""
+"""The layout of the text report, and the readiness checklist in Markdown, JUnit and SARIF."""
 
 from __future__ import annotations
 
-import io
 import json
 import os
 import re
@@ -14,10 +13,12 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.reporters import Style, load
 from kafkalint.reporters.markdown.escaping import escaped_prose
+from tests.reporters.reports import render
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 SINGLE = """\
 services:
@@ -36,21 +37,9 @@ services:
 LOCAL = SINGLE.replace("kafka.example.com", "localhost")
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def written(files: dict[str, str], form: str = "text", **style: bool) -> str:
-    """Return the report on `files` and whatever else is in the working directory."""
-    for name, text in files.items():
-        Path(name).parent.mkdir(parents=True, exist_ok=True)
-        Path(name).write_text(text)
-    stream = io.StringIO()
-    report = audit_paths(["."], Options(environment="auto"))
-    load(form).write(report, stream, Style(**style))
-    assert not report.crashes
-    return stream.getvalue()
+def render_files(files: dict[str, str], form: str = "text", **style: int) -> str:
+    """Write the files, audit the working directory, and return the rendered report."""
+    return render(audit_files(files, environment="auto"), form, **style)
 
 
 def headings(text: str) -> list[str]:
@@ -62,7 +51,7 @@ def matrix(text: str) -> list[str]:
 
 
 def test_one_cluster_fits_80_columns_and_nothing_is_cut() -> None:
-    text = written({"compose.yml": SINGLE})
+    text = render_files({"compose.yml": SINGLE})
 
     assert "\ncompose.yml · Docker Compose · Kafka 4.1 · 1 combined node\nproduction" in text
     assert text.endswith("\nNOT READY: 9 of 9 requirements not met\n")
@@ -72,14 +61,14 @@ def test_one_cluster_fits_80_columns_and_nothing_is_cut() -> None:
 
 
 def test_every_entry_has_a_location() -> None:
-    text = written({"compose.yml": SINGLE})
+    text = render_files({"compose.yml": SINGLE})
 
     assert text.count("  --> compose.yml:") == len(headings(text)) > 9
 
 
 def test_full_report_has_the_same_order_and_keeps_merged_entries_apart() -> None:
-    short = written({"compose.yml": SINGLE}, fails_on_low=True)
-    full = written({}, full=True)
+    short = render_files({"compose.yml": SINGLE}, fails_on_low=True)
+    full = render_files({}, full=True)
 
     merged = ["log-dirs-in-tmp", "client-listener-plaintext"]
     assert [rule for rule in headings(full) if rule not in merged] == headings(short)
@@ -88,7 +77,7 @@ def test_full_report_has_the_same_order_and_keeps_merged_entries_apart() -> None
 
 
 def test_development_cluster_is_never_called_ready() -> None:
-    text = written({"dev/compose.yml": LOCAL})
+    text = render_files({"dev/compose.yml": LOCAL})
 
     assert "development (assumed: its path contains 'dev'; see --env)" in text
     assert "\n✗ quorum " in text
@@ -103,15 +92,15 @@ def test_low_findings_are_shown_only_if_they_fail_the_check(form: str, checkout:
     for path in Path("vms").rglob("*.properties"):
         path.write_text(f"{path.read_text()}\nssl.truststore.password=kT9w-r2Lq-88xz\n")
 
-    assert "secret-in-plaintext" not in written({}, form)
-    assert "secret-in-plaintext" in written({}, form, fails_on_low=True)
+    assert "secret-in-plaintext" not in render_files({}, form)
+    assert "secret-in-plaintext" in render_files({}, form, fails_on_low=True)
 
 
 def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/msk", "prod/msk")
     Path("prod/msk/provider.tf").write_text('provider "aws" {}\n')
 
-    text = written({"prod/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
+    text = render_files({"prod/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
 
     heading, *lines = matrix(text)
     assert heading == "                     Quorum Zones Repl MinISR TLS Auth ACLs Stor Mon Other"
@@ -128,10 +117,10 @@ def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> N
 
 def test_module_that_nothing_uses_is_marked_if_a_default_applies(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/msk", "modules/msk")
-    assert "with the default values" not in written({})
+    assert "with the default values" not in render_files({})
 
     source = Path("modules/msk/main.tf").read_text().replace("nodes = 3", "nodes = var.brokers")
-    text = written({"modules/msk/main.tf": source + 'variable "brokers" { default = 3 }\n'})
+    text = render_files({"modules/msk/main.tf": source + 'variable "brokers" { default = 3 }\n'})
 
     assert text.startswith("modules/msk · ")
     assert text.count("with the default values") == 1
@@ -140,7 +129,7 @@ def test_module_that_nothing_uses_is_marked_if_a_default_applies(checkout: Path)
 def test_kustomize_base_has_no_default_values(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/strimzi", "base")
 
-    text = written({"base/kustomization.yaml": "resources: [kafka.yaml, monitoring.yaml]\n"})
+    text = render_files({"base/kustomization.yaml": "resources: [kafka.yaml, monitoring.yaml]\n"})
 
     assert "base · Strimzi" in text
     assert "with the default values" not in text
@@ -156,7 +145,7 @@ def test_kustomize_base_has_no_default_values(checkout: Path) -> None:
     ],
 )
 def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> None:
-    text = written({f"{directory}/compose.yml": SINGLE, "us/compose.yml": SINGLE}, width=width)
+    text = render_files({f"{directory}/compose.yml": SINGLE, "us/compose.yml": SINGLE}, width=width)
 
     lines = matrix(text)
     assert lines[0].split()[-2] == heading
@@ -175,7 +164,7 @@ def test_matrix_fits_the_terminal(directory: str, width: int, heading: str) -> N
 def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> None:
     files = {f"{directory.format(region)}/compose.yml": SINGLE for region in ("eu", "us")}
 
-    rows = [line for line in matrix(written(files, width=80)) if line.startswith("✗")]
+    rows = [line for line in matrix(render_files(files, width=80)) if line.startswith("✗")]
 
     assert [row.split()[1] for row in rows] == [name.format("eu"), name.format("us")]
     assert all(row.endswith("✗") for row in rows)
@@ -187,7 +176,7 @@ def test_name_keeps_several_directories_that_distinguish_it() -> None:
         f"infrastructure/{region}/messaging-systems/{team}/compose.yml" for region, team in pairs
     ]
 
-    lines = matrix(written(dict.fromkeys(paths, SINGLE), width=80))
+    lines = matrix(render_files(dict.fromkeys(paths, SINGLE), width=80))
 
     names = [line.split()[1] for line in lines if line.startswith("✗")]
     assert names == [f"…/{region}/…/{team}/…" for region, team in pairs]
@@ -196,13 +185,15 @@ def test_name_keeps_several_directories_that_distinguish_it() -> None:
 def test_names_stay_whole_if_they_would_be_ambiguous() -> None:
     paths = [f"orders-and-payments-{region}-of-the-company/compose.yml" for region in ("eu", "us")]
 
-    lines = matrix(written(dict.fromkeys(paths, SINGLE), width=80))
+    lines = matrix(render_files(dict.fromkeys(paths, SINGLE), width=80))
 
     assert all(f"✗ {path}" in lines for path in paths)
 
 
 def test_markdown_has_the_summary_and_then_the_entries() -> None:
-    summary, _, entries = written({"compose.yml": SINGLE}, "markdown").partition("#### Findings")
+    summary, _, entries = render_files({"compose.yml": SINGLE}, "markdown").partition(
+        "#### Findings"
+    )
 
     assert summary.splitlines()[2] == "**Not ready: 9 of 9 requirements not met**"
     assert summary.count("\n- **✗ ") >= 9
@@ -215,7 +206,7 @@ def test_markdown_has_the_summary_and_then_the_entries() -> None:
 
 
 def test_markdown_shows_code_as_code() -> None:
-    text = written({"compose.yml": SINGLE}, "markdown")
+    text = render_files({"compose.yml": SINGLE}, "markdown")
 
     assert "Fix: `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3`" in text
     assert "`restart: unless-stopped`" in text
@@ -239,7 +230,7 @@ def test_junit_has_a_test_case_for_each_requirement(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/vms/kafka-1", "kafka")
     broker = Path("kafka/server.properties").read_text().replace("/var/lib", "/tmp")
 
-    suite = ElementTree.fromstring(written({"kafka/server.properties": broker}, "junit"))
+    suite = ElementTree.fromstring(render_files({"kafka/server.properties": broker}, "junit"))
 
     outcomes = {case.get("name"): [x.tag for x in case] for case in suite.iter("testcase")}
     assert sum(name.startswith("requirement: ") for name in outcomes) == 9
@@ -249,7 +240,7 @@ def test_junit_has_a_test_case_for_each_requirement(checkout: Path) -> None:
 
 
 def test_sarif_tags_rules_with_their_requirement() -> None:
-    (run,) = json.loads(written({"compose.yml": SINGLE}, "sarif"))["runs"]
+    (run,) = json.loads(render_files({"compose.yml": SINGLE}, "sarif"))["runs"]
 
     tags = {rule["id"]: rule["properties"]["tags"] for rule in run["tool"]["driver"]["rules"]}
     assert "requirement/acls" in tags["authorizer-missing"]
@@ -257,10 +248,10 @@ def test_sarif_tags_rules_with_their_requirement() -> None:
 
 
 def test_colour_adds_only_escape_sequences() -> None:
-    coloured = written({"compose.yml": SINGLE}, color=True)
+    coloured = render_files({"compose.yml": SINGLE}, color=True)
 
     assert "\x1b[1;31mNOT READY\x1b[0m" in coloured
-    assert re.sub(r"\x1b\[[\d;]+m", "", coloured) == written({})
+    assert re.sub(r"\x1b\[[\d;]+m", "", coloured) == render_files({})
 
 
 @pytest.mark.slow
@@ -276,16 +267,13 @@ def test_terminal_without_unicode_gets_ascii_symbols(checkout: Path) -> None:
 
 
 def test_repository_without_kafka_is_reported() -> None:
-    text = written({"compose.yml": "services: {web: {image: nginx}}"})
+    text = render_files({"compose.yml": "services: {web: {image: nginx}}"})
 
     assert text.startswith("No Kafka cluster was found.\n")
 
 
 def test_option_for_details_stays_with_its_label() -> None:
-    total = written({"compose.yml": SINGLE}).splitlines()[-2]
-    stream = io.StringIO()
+    total = render_files({"compose.yml": SINGLE}).splitlines()[-2]
+    text = render_files({}, width=len(total) - 1)
 
-    report = audit_paths(["."], Options(environment="auto"))
-    load("text").write(report, stream, Style(width=len(total) - 1))
-
-    assert "\n  · details: --full\n" in stream.getvalue()
+    assert "\n  · details: --full\n" in text

@@ -1,16 +1,14 @@
-"""Findings with one cause are one entry, whose fix resolves them all."""
+"""The text report merges findings with one cause into one entry, whose fix resolves them all."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from invocation import run_cli
 
-from kafkalint.cli import run
-
-Check = Callable[..., dict[str, str]]
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
 broker.id=1
@@ -48,43 +46,37 @@ services:
 """
 
 
-@pytest.fixture
-def check(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Check:
-    """Return a function that checks one file, and returns each entry on one line by its rule."""
-    monkeypatch.chdir(tmp_path)
-
-    def entries(name: str, text: str, *options: str) -> dict[str, str]:
-        Path(name).write_text(text)
-        run(["check", "--env", "production", *options])
-        matches = re.finditer(r"^\w+\[([\w-]+).*(\n .*)*", capsys.readouterr().out, re.M)
-        return {match[1]: " ".join(match[0].split()) for match in matches}
-
-    return entries
+def entries_of(name: str, text: str, *options: str) -> dict[str, str]:
+    """Write and check a file, and return the report's entries by rule id, each as one line."""
+    result = run_cli("check", "--env", "production", *options, files={name: text})
+    matches = re.finditer(r"^\w+\[([\w-]+).*(\n .*)*", result.stdout, re.M)
+    return {match[1]: " ".join(match[0].split()) for match in matches}
 
 
-def also(entry: str) -> list[str]:
+def merged_rules(entry: str) -> list[str]:
     return re.findall(r"also: .*? \[([\w/-]+)\]", entry)
 
 
-def test_plaintext_listener_is_one_entry_that_moves_the_brokers_too(check: Check) -> None:
-    entries = check("server.properties", SHARED_PLAINTEXT)
+def test_plaintext_listener_is_one_entry_that_moves_the_brokers_too() -> None:
+    entries = entries_of("server.properties", SHARED_PLAINTEXT)
 
     entry = entries["no-client-authentication"]
-    assert also(entry) == ["client-listener-plaintext", "inter-broker-plaintext/unencrypted"]
+    assert merged_rules(entry) == [
+        "client-listener-plaintext",
+        "inter-broker-plaintext/unencrypted",
+    ]
     assert "(3 findings) · fails tls, authentication" in entry
     assert "fix: Move clients and brokers to a new SASL_SSL listener" in entry
     assert not entries.keys() & {"client-listener-plaintext", "inter-broker-plaintext"}
 
 
-def test_ignoring_a_requirement_removes_only_its_findings(check: Check) -> None:
-    without_tls = check("server.properties", SHARED_PLAINTEXT, "--ignore", "tls")
-    assert also(without_tls["no-client-authentication"]) == []
+def test_ignoring_a_requirement_removes_only_its_findings() -> None:
+    without_tls = entries_of("server.properties", SHARED_PLAINTEXT, "--ignore", "tls")
+    assert merged_rules(without_tls["no-client-authentication"]) == []
 
-    only_tls = check("server.properties", SHARED_PLAINTEXT, "--select", "tls")
+    only_tls = entries_of("server.properties", SHARED_PLAINTEXT, "--select", "tls")
     (entry,) = only_tls.values()
-    assert len(also(entry)) == 1
+    assert len(merged_rules(entry)) == 1
     assert "fix: Move clients and brokers" in entry
 
 
@@ -93,29 +85,29 @@ def test_ignoring_a_requirement_removes_only_its_findings(check: Check) -> None:
     [("", "the clients and the brokers"), ("security.inter.broker.protocol=SSL", "the clients")],
 )
 def test_brokers_move_to_an_existing_listener_if_they_use_the_old_one(
-    check: Check, choice: str, moved: str
+    choice: str, moved: str
 ) -> None:
     listeners = "listeners=PLAINTEXT://kafka-1:9092,SSL://kafka-1:9093"
     settings = f"{BROKER}{listeners}\n{choice}\n"
 
-    entry = check("server.properties", settings)["no-client-authentication"]
+    entry = entries_of("server.properties", settings)["no-client-authentication"]
 
     assert f"fix: Move {moved} to listener SSL, then remove PLAINTEXT" in entry
 
 
-def test_different_listeners_on_one_line_stay_apart(check: Check) -> None:
+def test_different_listeners_on_one_line_stay_apart() -> None:
     settings = f"""{BROKER}\
 listeners=INTERNAL://:9093,APPS://:9092
 inter.broker.listener.name=INTERNAL
 listener.security.protocol.map=INTERNAL:PLAINTEXT,APPS:PLAINTEXT
 """
-    entries = check("server.properties", settings)
+    entries = entries_of("server.properties", settings)
 
-    assert also(entries["no-client-authentication"]) == ["client-listener-plaintext"]
-    assert also(entries["inter-broker-plaintext"]) == ["inter-broker-plaintext/anonymous"]
+    assert merged_rules(entries["no-client-authentication"]) == ["client-listener-plaintext"]
+    assert merged_rules(entries["inter-broker-plaintext"]) == ["inter-broker-plaintext/anonymous"]
 
 
-def test_unsigned_tokens_are_not_resolved_by_encrypting_the_listener(check: Check) -> None:
+def test_unsigned_tokens_are_not_resolved_by_encrypting_the_listener() -> None:
     settings = f"""{BROKER}\
 listeners=SASL_PLAINTEXT://:9092,SSL://:9093
 security.inter.broker.protocol=SSL
@@ -123,65 +115,65 @@ sasl.enabled.mechanisms=OAUTHBEARER
 listener.name.sasl_plaintext.oauthbearer.sasl.jaas.config=\
 org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
 """
-    entries = check("server.properties", settings)
+    entries = entries_of("server.properties", settings)
 
     assert entries.keys() >= {"oauthbearer-unsecured", "sasl-over-plaintext"}
 
 
-def test_listener_that_needs_two_assignments_quotes_each_at_its_line(check: Check) -> None:
-    entries = check("main.tf", MSK)
+def test_listener_that_needs_two_assignments_quotes_each_at_its_line() -> None:
+    entries = entries_of("main.tf", MSK)
 
     assert "main.tf:11 " in entries["no-client-authentication"]
     assert "11 | unauthenticated = true" in entries["no-client-authentication"]
     assert '7 | client_broker = "TLS_PLAINTEXT"' in entries["client-listener-plaintext"]
 
 
-def test_setting_that_the_fix_does_not_change_is_not_quoted(check: Check) -> None:
+def test_setting_that_the_fix_does_not_change_is_not_quoted() -> None:
     without_switch = MSK.partition("  client_authentication")[0] + "}\n"
 
-    entry = check("main.tf", without_switch)["no-client-authentication"]
+    entry = entries_of("main.tf", without_switch)["no-client-authentication"]
 
     assert "unauthenticated = false" in entry
     assert "client_broker" not in entry
 
 
-def test_directory_is_one_entry_that_leads_with_the_broker(check: Check) -> None:
-    entries = check("compose.yml", COMPOSE)
+def test_directory_is_one_entry_that_leads_with_the_broker() -> None:
+    entries = entries_of("compose.yml", COMPOSE)
 
     entry = entries["data-not-persistent"]
     assert "]: kafka has no persistent volume" in entry
-    assert also(entry) == ["log-dirs-in-tmp"]
+    assert merged_rules(entry) == ["log-dirs-in-tmp"]
     assert "log-dirs-in-tmp" not in entries
 
 
-def test_findings_that_one_variable_causes_are_one_entry(check: Check) -> None:
+def test_findings_that_one_variable_causes_are_one_entry() -> None:
     Path(".env").write_text("REPLICAS=1\n")
     replicas = """\
       KAFKA_DEFAULT_REPLICATION_FACTOR: ${REPLICAS}
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: ${REPLICAS}
 """
-    (entry,) = check("compose.yml", COMPOSE + replicas, "--select", "replication").values()
+    (entry,) = entries_of("compose.yml", COMPOSE + replicas, "--select", "replication").values()
 
     assert "--> .env:1 (2 findings)" in entry
-    assert len(also(entry)) == 1
+    assert len(merged_rules(entry)) == 1
 
 
-def test_findings_that_need_the_same_argument_are_one_entry(check: Check) -> None:
+def test_findings_that_need_the_same_argument_are_one_entry() -> None:
     without_switch = MSK.partition("  client_authentication")[0] + "}\n"
 
-    entry = check("main.tf", without_switch)["no-client-authentication"]
+    entry = entries_of("main.tf", without_switch)["no-client-authentication"]
 
-    assert also(entry) == ["tls-listener-without-client-auth"]
+    assert merged_rules(entry) == ["tls-listener-without-client-auth"]
 
 
-def test_suppressed_findings_keep_their_own_reasons(check: Check) -> None:
+def test_suppressed_findings_keep_their_own_reasons() -> None:
     comments = """\
 # kafkalint: ignore[no-client-authentication] only one network
 # kafkalint: ignore[client-listener-plaintext] the mesh encrypts
 """
     settings = f"{BROKER}{comments}listeners=PLAINTEXT://:9092\n"
 
-    entries = check("server.properties", settings, "--show", "suppressed")
+    entries = entries_of("server.properties", settings, "--show", "suppressed")
 
     assert "only one network" in entries["no-client-authentication"]
     assert "the mesh encrypts" in entries["client-listener-plaintext"]
