@@ -1,4 +1,4 @@
-"""Kafka's own command-line tools, each a JVM started as its script in `bin/` starts it."""
+"""Kafka's command-line tools, started with the same JVM options as the scripts in `bin/`."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from harness.installation import Kafka, cache
+from harness.installation import Kafka
+from harness.locks import cache_directory
 from harness.releases import COPY_PLUGIN
 
 RELEASE = "4.3.0"  # the newest whose tools are published beside the server
@@ -38,46 +39,46 @@ SCRIPTS = {
         *("--describe", "--all-groups"),
     ),
 }
-MARKS = {
+OUTPUT_MARKERS = {
     "kafka-topics --describe": "PartitionCount:",
     "kafka-configs, brokers": "All configs for broker",
     "kafka-configs, topics": "All configs for topic",
     "kafka-acls --list": "principal=",
     "kafka-consumer-groups": "GROUP ",
 }
-"""What stands once for each topic, broker, ACL and group in what the script prints."""
+"""The text that each script prints once per topic, broker, ACL or group."""
 
 
 def jars(maven_seconds: int = 600) -> Path:
-    """The directory of the tools' class path, fetched where it is not in the cache."""
-    directory = cache() / f"kafka-tools-{RELEASE}"
+    """Return the directory of the tools' jars, downloading them if they are not cached."""
+    directory = cache_directory() / f"kafka-tools-{RELEASE}"
     if directory.is_dir():
         return directory
     maven = shutil.which("mvn")
     if maven is None:
         raise SystemExit("Kafka's tools are not in the cache, and Maven (mvn) is not installed")
-    wanted = "".join(
+    dependencies = "".join(
         "<dependency><groupId>org.apache.kafka</groupId>"
         f"<artifactId>{artifact}</artifactId><version>{RELEASE}</version></dependency>"
         for artifact in ("kafka-tools", "kafka_2.13")
     )
-    with tempfile.TemporaryDirectory(dir=directory.parent) as scratch:
-        Path(scratch, "pom.xml").write_text(
+    with tempfile.TemporaryDirectory(dir=directory.parent) as temporary:
+        Path(temporary, "pom.xml").write_text(
             "<project><modelVersion>4.0.0</modelVersion><groupId>kafkalint</groupId>"
-            f"<artifactId>tools</artifactId><version>1</version><dependencies>{wanted}"
+            f"<artifactId>tools</artifactId><version>1</version><dependencies>{dependencies}"
             "</dependencies></project>",
             encoding="utf-8",
         )
-        made = Path(scratch, "jars")
+        downloaded = Path(temporary, "jars")
         command = [maven, "-B", "-q", "-C", f"{COPY_PLUGIN}:copy-dependencies"]
-        command += ["-DincludeScope=runtime", f"-DoutputDirectory={made}"]
-        subprocess.run(command, cwd=scratch, check=True, timeout=maven_seconds)
-        made.rename(directory)
+        command += ["-DincludeScope=runtime", f"-DoutputDirectory={downloaded}"]
+        subprocess.run(command, cwd=temporary, check=True, timeout=maven_seconds)
+        downloaded.rename(directory)
     return directory
 
 
 def commands(kafka: Kafka, bootstrap: str) -> dict[str, list[str]]:
-    """The command lines for all that `kafkalint live` reads and the scripts can tell."""
+    """Return the command lines that read the same facts as `kafkalint live`, by script name."""
     class_path = os.pathsep.join(str(path) for path in sorted(jars().glob("*.jar")))
     start = [str(kafka.java.program), *OPTIONS, "-cp", class_path]
     return {

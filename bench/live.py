@@ -1,13 +1,12 @@
-"""How long `kafkalint live` takes, and how much it holds, beside what it is measured against.
+"""Measure the time and memory of `kafkalint live`, and compare them with two baselines.
 
     python bench/live.py [--rounds N] [--topics N] [--partitions N] [--bootstrap HOST:PORT]
 
-Against a real cluster of three brokers with 2,000 topics and 10,000 partitions, ACLs and
-consumer groups. Every command is a fresh process; rounds are interleaved and medians are
-compared, so read the ratios. Yardsticks: the bare admin calls that the audit needs
-(`live_bare.py`), at most 1.5 times as long; Kafka's own scripts for the same facts, at least 10
-times as long; and 300 MB. Exit status 1 where one of
-them is not kept, or where the three did not see the same cluster.
+The cluster has three real brokers, 2,000 topics, 10,000 partitions, ACLs and consumer groups.
+Every command is a fresh process. Rounds are interleaved and medians are compared, so read the
+ratios. kafkalint may take at most 1.5 times as long as the bare admin calls (`live_bare.py`), must
+be at least 10 times as fast as Kafka's own scripts, and may use at most 300 MB. The exit status is
+1 if a target is missed, or if kafkalint and the bare calls read different data.
 """
 
 from __future__ import annotations
@@ -33,136 +32,139 @@ import kafka_scripts  # noqa: E402  isort: skip
 from harness.installation import install  # noqa: E402
 from harness.releases import NEWEST  # noqa: E402
 
-SLOWER_THAN_BARE, FASTER_THAN_SCRIPTS, MEGABYTES = 1.5, 10, 300
-SECONDS = 1800
+SLOWER_THAN_BARE, FASTER_THAN_SCRIPTS, MAX_MEGABYTES = 1.5, 10, 300
+TIMEOUT = 1800
 
 
 class Cost(NamedTuple):
-    """Seconds by the clock, and seconds of computing; in the latter brokers have no part."""
+    """The wall-clock and CPU seconds of a command. The CPU time excludes the brokers."""
 
     clock: float
-    computing: float
+    cpu: float
 
 
-def timed(command: list[str], wanted: tuple[int, ...]) -> tuple[Cost, str]:
-    """What one run costs and what it prints; ends all where its status is another."""
+def timed(command: list[str], expected_statuses: tuple[int, ...]) -> tuple[Cost, str]:
+    """Run a command, and return its cost and output. Exit if its status is unexpected."""
     before, started = os.times(), time.perf_counter()
-    done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=SECONDS)
+    result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=TIMEOUT)
     seconds, after = time.perf_counter() - started, os.times()
-    if done.returncode not in wanted:
-        raise SystemExit(f"{command} ended with {done.returncode}:\n{done.stderr[-2000:]}")
-    computing = sum(after[2:4]) - sum(before[2:4])
-    return Cost(seconds, computing), done.stdout
+    if result.returncode not in expected_statuses:
+        raise SystemExit(f"{command} ended with {result.returncode}:\n{result.stderr[-2000:]}")
+    cpu = sum(after[2:4]) - sum(before[2:4])
+    return Cost(seconds, cpu), result.stdout
 
 
-def kafkalint(bootstrap: str, *more: str) -> list[str]:
+def kafkalint(bootstrap: str, *extra: str) -> list[str]:
     start = [sys.executable, "-m", "kafkalint"]
-    return [*start, *audit(bootstrap, *more)]
+    return [*start, *live_arguments(bootstrap, *extra)]
 
 
-def audit(bootstrap: str, *more: str) -> list[str]:
-    return ["live", "--bootstrap", bootstrap, "--env", "production", *more]
+def live_arguments(bootstrap: str, *extra: str) -> list[str]:
+    return ["live", "--bootstrap", bootstrap, "--env", "production", *extra]
 
 
-def what_kafkalint_told(bootstrap: str, directory: Path) -> dict[str, int]:
-    """How much of everything is in a snapshot."""
-    kept = directory / "snapshot.json"
-    timed(kafkalint(bootstrap, "--no-probe", "--snapshot", str(kept)), (0, 1))
-    told = json.loads(kept.read_bytes())
-    groups = [group.get("offsets") or () for group in told["groups"]]
+def snapshot_counts(bootstrap: str, directory: Path) -> dict[str, int]:
+    """Return the numbers of topics, partitions and other objects in kafkalint's snapshot."""
+    path = directory / "snapshot.json"
+    timed(kafkalint(bootstrap, "--no-probe", "--snapshot", str(path)), (0, 1))
+    snapshot = json.loads(path.read_bytes())
+    groups = [group.get("offsets") or () for group in snapshot["groups"]]
     return {
-        "partitions": sum(len(topic["partitions"]) for topic in told["topics"]),
-        "topics": len(told["topics"]),
-        "groups": len(told["groups"]),
-        "acls": len(told["acls"]),
-        "topic settings": sum(len(topic["configs"]) for topic in told["topics"]),
+        "partitions": sum(len(topic["partitions"]) for topic in snapshot["topics"]),
+        "topics": len(snapshot["topics"]),
+        "groups": len(snapshot["groups"]),
+        "acls": len(snapshot["acls"]),
+        "topic settings": sum(len(topic["configs"]) for topic in snapshot["topics"]),
         "offsets": sum(map(len, groups)),
     }
 
 
 def watch(bootstrap: str, directory: Path) -> dict[str, Any]:
-    """Memory and requests of one whole audit."""
+    """Return the peak memory and the request counts of one audit."""
     target = directory / "watched.json"
     program = [sys.executable, str(HERE / "live_watched.py"), str(target)]
-    timed([*program, *audit(bootstrap)], (0, 1))
+    timed([*program, *live_arguments(bootstrap)], (0, 1))
     watched: dict[str, Any] = json.loads(target.read_text(encoding="utf-8"))
     return watched
 
 
 def compare(commands: dict[str, list[str]], rounds: int) -> dict[str, Cost]:
-    """Median cost of each command, run in turns."""
+    """Run the commands in interleaved rounds, and return the median cost of each."""
     costs: dict[str, list[Cost]] = {name: [] for name in commands}
     for _ in range(rounds):
         for name, command in commands.items():
             costs[name].append(timed(command, (0, 1))[0])
     return {
-        name: Cost(*map(statistics.median, zip(*each, strict=True))) for name, each in costs.items()
+        name: Cost(*map(statistics.median, zip(*samples, strict=True)))
+        for name, samples in costs.items()
     }
 
 
 def run_scripts(commands: dict[str, list[str]]) -> dict[str, tuple[float, int]]:
-    """Of each script, its seconds and how many things it told of."""
-    found = {}
+    """Return each script's duration in seconds and the number of objects that it lists."""
+    results = {}
     for name, command in commands.items():
         cost, printed = timed(command, (0,))
-        found[name] = cost.clock, printed.count(kafka_scripts.MARKS[name])
-    return found
+        results[name] = cost.clock, printed.count(kafka_scripts.OUTPUT_MARKERS[name])
+    return results
 
 
-def show(name: str, figure: str, more: str = "") -> None:
-    print(f"  {name:36} {figure:>12}   {more}".rstrip(), flush=True)
+def show(name: str, figure: str, extra: str = "") -> None:
+    print(f"  {name:36} {figure:>12}   {extra}".rstrip(), flush=True)
 
 
-def measure(kafka: Any, bootstrap: str, directory: Path, given: argparse.Namespace) -> list[str]:
-    """Print all figures; gives what was promised and is not kept."""
+def measure(
+    kafka: Any, bootstrap: str, directory: Path, arguments: argparse.Namespace
+) -> list[str]:
+    """Print all measurements, and return the targets that were missed."""
     bare_command = [sys.executable, str(HERE / "live_bare.py"), bootstrap]
     bare = json.loads(timed(bare_command, (0,))[1])
-    told = what_kafkalint_told(bootstrap, directory)
-    print("\nread: " + ", ".join(f"{number:,} {name}" for name, number in told.items()))
-    broken = [] if bare["told"] == told else [f"the bare calls told {bare['told']}"]
+    counts = snapshot_counts(bootstrap, directory)
+    print("\nread: " + ", ".join(f"{number:,} {name}" for name, number in counts.items()))
+    missed = [] if bare["counts"] == counts else [f"the bare calls read {bare['counts']}"]
 
-    without, probing = "kafkalint live --no-probe", "kafkalint live"
+    not_probing, probing = "kafkalint live --no-probe", "kafkalint live"
     medians = compare(
         {
             "bare admin calls": bare_command,
-            without: kafkalint(bootstrap, "--no-probe"),
+            not_probing: kafkalint(bootstrap, "--no-probe"),
             probing: kafkalint(bootstrap),
         },
-        given.rounds,
+        arguments.rounds,
     )
-    print(f"\ntime, medians of {given.rounds} rounds")
-    yardstick = medians["bare admin calls"]
+    print(f"\ntime, medians of {arguments.rounds} rounds")
+    baseline = medians["bare admin calls"]
     for name, cost in medians.items():
-        clock, computing = cost.clock / yardstick.clock, cost.computing / yardstick.computing
-        figures = f"{clock:.2f} x the bare calls; computing {cost.computing * 1000:,.0f} ms"
-        show(name, f"{cost.clock * 1000:,.0f} ms", f"{figures}, {computing:.2f} x")
-    for name in (without, probing):
-        if medians[name].clock > SLOWER_THAN_BARE * yardstick.clock:
-            broken.append(f"{name}: more than {SLOWER_THAN_BARE} times the bare calls")
+        clock, cpu = cost.clock / baseline.clock, cost.cpu / baseline.cpu
+        figures = f"{clock:.2f} x the bare calls; CPU {cost.cpu * 1000:,.0f} ms"
+        show(name, f"{cost.clock * 1000:,.0f} ms", f"{figures}, {cpu:.2f} x")
+    for name in (not_probing, probing):
+        if medians[name].clock > SLOWER_THAN_BARE * baseline.clock:
+            missed.append(f"{name}: more than {SLOWER_THAN_BARE} times the bare calls")
 
     watched = watch(bootstrap, directory)
-    print("\nmost memory held")
-    show("kafkalint live", f"{watched['memory']:,.0f} MB", f"bound {MEGABYTES} MB")
-    if watched["memory"] > MEGABYTES:
-        broken.append(f"more than {MEGABYTES} MB")
+    print("\npeak memory")
+    show("kafkalint live", f"{watched['memory']:,.0f} MB", f"bound {MAX_MEGABYTES} MB")
+    if watched["memory"] > MAX_MEGABYTES:
+        missed.append(f"more than {MAX_MEGABYTES} MB")
 
     requests, needed = watched["requests"], sum(bare["requests"].values())
     print(f"\nrequests of a whole audit: {sum(requests.values())} (the bare calls: {needed})")
     print("  " + ", ".join(f"{name} {requests[name]}" for name in sorted(requests)))
-    if sum(requests.values()) > told["topics"] / 10 + 100:
-        broken.append("requests grow with the topics")
+    if sum(requests.values()) > counts["topics"] / 10 + 100:
+        missed.append("requests grow with the topics")
 
-    if given.scripts:
+    if arguments.scripts:
         print("\nKafka's own scripts, once")
-        found = run_scripts(kafka_scripts.commands(kafka, bootstrap))
-        for name, (seconds, number) in found.items():
-            show(name, f"{seconds:,.1f} s", f"told of {number:,}")
-        seconds = sum(seconds for seconds, _ in found.values())
-        for name in (without, probing):
+        results = run_scripts(kafka_scripts.commands(kafka, bootstrap))
+        for name, (seconds, number) in results.items():
+            show(name, f"{seconds:,.1f} s", f"listed {number:,}")
+        seconds = sum(seconds for seconds, _ in results.values())
+        for name in (not_probing, probing):
             show("together", f"{seconds:,.1f} s", f"{seconds / medians[name].clock:.1f} x {name}")
         if seconds < FASTER_THAN_SCRIPTS * medians[probing].clock:
-            broken.append(f"not {FASTER_THAN_SCRIPTS} times as fast as the scripts")
-    return broken
+            missed.append(f"not {FASTER_THAN_SCRIPTS} times as fast as the scripts")
+    return missed
 
 
 def main() -> None:
@@ -175,24 +177,24 @@ def main() -> None:
     options.add_argument("--partitions", type=int, default=size.partitions)
     options.add_argument("--no-scripts", dest="scripts", action="store_false")
     options.add_argument("--directory", type=Path, help="where brokers keep their files and logs")
-    options.add_argument("--bootstrap", help="a cluster that is there already")
-    given = options.parse_args()
+    options.add_argument("--bootstrap", help="use an existing cluster")
+    arguments = options.parse_args()
     os.environ["PYTHONPATH"] = str(HERE.parent)
-    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # what is installed is compiled already
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # An installed package has its bytecode.
     kafka = install(NEWEST)
-    size = size._replace(topics=given.topics, partitions=given.partitions)
-    with tempfile.TemporaryDirectory(dir=given.directory) as scratch, ExitStack() as ending:
-        os.environ["PYTHONPYCACHEPREFIX"] = str(Path(scratch, "compiled"))
-        bootstrap = given.bootstrap
+    size = size._replace(topics=arguments.topics, partitions=arguments.partitions)
+    with tempfile.TemporaryDirectory(dir=arguments.directory) as temporary, ExitStack() as stack:
+        os.environ["PYTHONPYCACHEPREFIX"] = str(Path(temporary, "compiled"))
+        bootstrap = arguments.bootstrap
         if not bootstrap:
-            running = live_cluster.running(kafka, Path(scratch), size)
-            bootstrap = ending.enter_context(running).bootstrap_servers
+            running = live_cluster.running(kafka, Path(temporary), size)
+            bootstrap = stack.enter_context(running).bootstrap_servers
         print(f"Kafka {kafka.release} at {bootstrap}, Python {sys.version.split()[0]};")
         print(f"the scripts are Kafka's {kafka_scripts.RELEASE}", flush=True)
-        broken = measure(kafka, bootstrap, Path(scratch), given)
-    for line in broken:
-        print(f"NOT KEPT: {line}")
-    sys.exit(bool(broken))
+        missed = measure(kafka, bootstrap, Path(temporary), arguments)
+    for line in missed:
+        print(f"TARGET MISSED: {line}")
+    sys.exit(bool(missed))
 
 
 if __name__ == "__main__":

@@ -1,9 +1,9 @@
-"""Only the admin calls that `kafkalint live` needs, by kafka-python alone: no model, no rules.
+"""Send only the admin requests that `kafkalint live` needs, with kafka-python and no audit.
 
-    python bench/live_bare.py HOST:PORT
+Usage: python bench/live_bare.py HOST:PORT
 
-The answers are decoded, as kafka-python does, counted, and dropped. What does not need another
-answer is asked at once, two requests to a broker at a time.
+The responses are decoded, counted and dropped. Independent requests are sent concurrently, two per
+broker at a time.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from kafka.admin import KafkaAdminClient
 from kafka.protocol.consumer import ListOffsetsRequest, OffsetFetchRequest
 from kafka.protocol.metadata import ApiVersionsRequest
 
-AT_ONCE = 2
+REQUESTS_PER_BROKER = 2
 BATCH = 100
 BROKER, TOPIC, ANY = 4, 2, 1
 LATEST, EARLIEST, NEWEST = -1, -2, -3
@@ -26,7 +26,7 @@ MILLISECONDS = 60_000
 
 
 class Calls:
-    """The calls of one run, and what they told by its number."""
+    """Sends the requests of one run, and counts the requests and the objects in the responses."""
 
     def __init__(self, bootstrap: str) -> None:
         self.client = KafkaAdminClient(
@@ -37,7 +37,7 @@ class Calls:
         )
         self.manager = self.client._manager
         self.requests: Counter[str] = Counter()
-        self.told: Counter[str] = Counter()
+        self.counts: Counter[str] = Counter()
         self.brokers: list[int] = []
         self.topics: list[Any] = []
         self.groups: dict[int, list[str]] = {}
@@ -47,92 +47,95 @@ class Calls:
         self.manager.run(self._run)
 
     async def _run(self) -> None:
-        answer = await self._ask(
+        response = await self._send(
             messages.DescribeClusterRequest(
                 include_cluster_authorized_operations=True, include_fenced_brokers=True
             )
         )
-        self.brokers = [broker.broker_id for broker in answer.brokers]
-        await self._together([self._placement, self._listing, self._brokers, self._others])
-        await self._together([self._topic_configs, self._offsets])
+        self.brokers = [broker.broker_id for broker in response.brokers]
+        await self._run_concurrently(
+            [self._placement, self._groups, self._brokers, self._quorum_acls_and_quotas]
+        )
+        await self._run_concurrently([self._topic_configs, self._offsets])
 
-    async def _together(self, coroutines: Any) -> None:
-        going = [self.manager.call_soon(each) for each in coroutines]
-        for each in going:
-            await each
+    async def _run_concurrently(self, coroutines: Any) -> None:
+        tasks = [self.manager.call_soon(coroutine) for coroutine in coroutines]
+        for task in tasks:
+            await task
 
-    async def _ask(self, request: Any, broker: int | None = None) -> Any:
+    async def _send(self, request: Any, broker: int | None = None) -> Any:
         self.requests[type(request).__name__.removesuffix("Request")] += 1
         future = self.manager.send(request, broker, request_timeout_ms=MILLISECONDS)
-        answer = await self.manager.wait_for(future, MILLISECONDS)
-        if getattr(answer, "error_code", 0):
-            raise SystemExit(f"{request} was refused: {answer}")
-        return answer
+        response = await self.manager.wait_for(future, MILLISECONDS)
+        if getattr(response, "error_code", 0):
+            raise SystemExit(f"{request} failed: {response}")
+        return response
 
-    async def _ask_all(self, requests: list[tuple[int, Any]]) -> list[Any]:
-        answers: list[Any] = [None] * len(requests)
+    async def _send_all(self, requests: list[tuple[int, Any]]) -> list[Any]:
+        responses: list[Any] = [None] * len(requests)
         lanes: dict[tuple[int, int], list[int]] = {}
         for index, (broker, _) in enumerate(requests):
-            lanes.setdefault((broker, index // len(self.brokers) % AT_ONCE), []).append(index)
+            slot = index // len(self.brokers) % REQUESTS_PER_BROKER
+            lanes.setdefault((broker, slot), []).append(index)
 
-        async def go_through(indexes: list[int]) -> None:
+        async def send_lane(indexes: list[int]) -> None:
             for index in indexes:
                 broker, request = requests[index]
-                answers[index] = await self._ask(request, broker)
+                responses[index] = await self._send(request, broker)
 
-        going = [self.manager.call_soon(go_through, lane) for lane in lanes.values()]
-        for lane in going:
+        tasks = [self.manager.call_soon(send_lane, lane) for lane in lanes.values()]
+        for lane in tasks:
             await lane
-        return answers
+        return responses
 
     async def _placement(self) -> None:
         request = messages.DescribeTopicPartitionsRequest
         cursor = None
         while True:
-            answer = await self._ask(
+            response = await self._send(
                 request(topics=[], response_partition_limit=2000, cursor=cursor)
             )
-            self.topics += answer.topics
-            self.told["partitions"] += sum(len(topic.partitions) for topic in answer.topics)
-            if answer.next_cursor is None:
+            self.topics += response.topics
+            self.counts["partitions"] += sum(len(topic.partitions) for topic in response.topics)
+            if response.next_cursor is None:
                 break
             cursor = request.Cursor(
-                topic_name=answer.next_cursor.topic_name,
-                partition_index=answer.next_cursor.partition_index,
+                topic_name=response.next_cursor.topic_name,
+                partition_index=response.next_cursor.partition_index,
             )
-        self.told["topics"] = len({topic.name for topic in self.topics})
+        self.counts["topics"] = len({topic.name for topic in self.topics})
 
-    async def _listing(self) -> None:
-        asked = [(broker, messages.ListGroupsRequest()) for broker in self.brokers]
-        answers = await self._ask_all(asked)
-        for broker, answer in zip(self.brokers, answers, strict=True):
-            self.groups[broker] = [group.group_id for group in answer.groups]
-        self.told["groups"] = sum(map(len, self.groups.values()))
-        asked = [
-            (broker, messages.DescribeGroupsRequest(groups=names[at : at + BATCH]))
+    async def _groups(self) -> None:
+        requests = [(broker, messages.ListGroupsRequest()) for broker in self.brokers]
+        responses = await self._send_all(requests)
+        for broker, response in zip(self.brokers, responses, strict=True):
+            self.groups[broker] = [group.group_id for group in response.groups]
+        self.counts["groups"] = sum(map(len, self.groups.values()))
+        requests = [
+            (broker, messages.DescribeGroupsRequest(groups=names[start : start + BATCH]))
             for broker, names in self.groups.items()
-            for at in range(0, len(names), BATCH)
+            for start in range(0, len(names), BATCH)
         ]
-        await self._ask_all(asked)
+        await self._send_all(requests)
 
     async def _brokers(self) -> None:
         versions = ApiVersionsRequest(
             client_software_name="bare", client_software_version="1", min_version=0
         )
-        asked: list[tuple[int, Any]] = [(broker, versions) for broker in self.brokers]
+        requests: list[tuple[int, Any]] = [(broker, versions) for broker in self.brokers]
         directories = messages.DescribeLogDirsRequest(topics=None)
-        asked += [(broker, directories) for broker in self.brokers]
-        asked += [(self.brokers[0], _configs(BROKER, [""], True))]
-        asked += [(broker, _configs(BROKER, [str(broker)], True)) for broker in self.brokers]
-        await self._ask_all(asked)
+        requests += [(broker, directories) for broker in self.brokers]
+        requests += [(self.brokers[0], _configs(BROKER, [""], True))]
+        requests += [(broker, _configs(BROKER, [str(broker)], True)) for broker in self.brokers]
+        await self._send_all(requests)
 
-    async def _others(self) -> None:
+    async def _quorum_acls_and_quotas(self) -> None:
         topic = messages.DescribeQuorumRequest.TopicData
         quorum = topic(
             topic_name="__cluster_metadata", partitions=[topic.PartitionData(partition_index=0)]
         )
-        await self._ask(messages.DescribeQuorumRequest(topics=[quorum]))
-        acls = await self._ask(
+        await self._send(messages.DescribeQuorumRequest(topics=[quorum]))
+        acls = await self._send(
             messages.DescribeAclsRequest(
                 resource_type_filter=ANY,
                 resource_name_filter=None,
@@ -143,58 +146,65 @@ class Calls:
                 permission_type=ANY,
             )
         )
-        self.told["acls"] = sum(len(resource.acls) for resource in acls.resources)
-        await self._ask(messages.DescribeClientQuotasRequest(components=[], strict=False))
-        await self._ask(
+        self.counts["acls"] = sum(len(resource.acls) for resource in acls.resources)
+        await self._send(messages.DescribeClientQuotasRequest(components=[], strict=False))
+        await self._send(
             messages.ListPartitionReassignmentsRequest(timeout_ms=MILLISECONDS, topics=None)
         )
 
     async def _topic_configs(self) -> None:
         names = sorted({topic.name for topic in self.topics})
-        asked = [
+        requests = [
             (
-                self.brokers[at // BATCH % len(self.brokers)],
-                _configs(TOPIC, names[at : at + BATCH], False),
+                self.brokers[start // BATCH % len(self.brokers)],
+                _configs(TOPIC, names[start : start + BATCH], False),
             )
-            for at in range(0, len(names), BATCH)
+            for start in range(0, len(names), BATCH)
         ]
-        for answer in await self._ask_all(asked):
-            self.told["topic settings"] += sum(len(each.configs) for each in answer.results)
+        for response in await self._send_all(requests):
+            self.counts["topic settings"] += sum(len(result.configs) for result in response.results)
 
     async def _offsets(self) -> None:
-        one = OffsetFetchRequest.OffsetFetchRequestGroup
-        asked = [
+        group_request = OffsetFetchRequest.OffsetFetchRequestGroup
+        requests = [
             (
                 broker,
                 OffsetFetchRequest(
-                    groups=[one(group_id=name, topics=None) for name in names[at : at + BATCH]],
+                    groups=[
+                        group_request(group_id=name, topics=None)
+                        for name in names[start : start + BATCH]
+                    ],
                     min_version=8,
                     max_version=8,
                 ),
             )
             for broker, names in self.groups.items()
-            for at in range(0, len(names), BATCH)
+            for start in range(0, len(names), BATCH)
         ]
-        for answer in await self._ask_all(asked):
-            for group in answer.groups:
+        for response in await self._send_all(requests):
+            for group in response.groups:
                 for topic in group.topics:
-                    self.told["offsets"] += len(topic.partitions)
+                    self.counts["offsets"] += len(topic.partitions)
                     numbers = self.committed.setdefault(topic.name, set())
-                    numbers |= {each.partition_index for each in topic.partitions}
+                    numbers |= {partition.partition_index for partition in topic.partitions}
         leaders = self._leaders(self.committed).items()
         times = (LATEST, EARLIEST, NEWEST)
-        await self._ask_all(
-            [(leader, _offsets(of, time)) for time in times for leader, of in leaders]
+        await self._send_all(
+            [
+                (leader, _offsets(partitions, time))
+                for time in times
+                for leader, partitions in leaders
+            ]
         )
 
-    def _leaders(self, only: dict[str, set[int]]) -> dict[int, dict[str, list[int]]]:
-        at: dict[int, dict[str, list[int]]] = {}
+    def _leaders(self, selected: dict[str, set[int]]) -> dict[int, dict[str, list[int]]]:
+        by_leader: dict[int, dict[str, list[int]]] = {}
         for topic in self.topics:
-            for each in topic.partitions:
-                if each.partition_index in only.get(topic.name, ()):
-                    of = at.setdefault(each.leader_id, {})
-                    of.setdefault(topic.name, []).append(each.partition_index)
-        return at
+            for partition in topic.partitions:
+                if partition.partition_index in selected.get(topic.name, ()):
+                    partitions = by_leader.setdefault(partition.leader_id, {})
+                    partitions.setdefault(topic.name, []).append(partition.partition_index)
+        return by_leader
 
 
 def _configs(kind: int, names: list[str], synonyms: bool) -> Any:
@@ -209,7 +219,7 @@ def _configs(kind: int, names: list[str], synonyms: bool) -> Any:
     )
 
 
-def _offsets(of: dict[str, list[int]], time: int) -> Any:
+def _offsets(partitions: dict[str, list[int]], time: int) -> Any:
     topic = ListOffsetsRequest.ListOffsetsTopic
     partition = topic.ListOffsetsPartition
     return ListOffsetsRequest(
@@ -223,7 +233,7 @@ def _offsets(of: dict[str, list[int]], time: int) -> Any:
                     for number in numbers
                 ],
             )
-            for name, numbers in of.items()
+            for name, numbers in partitions.items()
         ],
         min_version=7 if time == NEWEST else 1,
     )
@@ -232,7 +242,7 @@ def _offsets(of: dict[str, list[int]], time: int) -> Any:
 def main() -> None:
     calls = Calls(sys.argv[1])
     calls.run()
-    print(json.dumps({"told": calls.told, "requests": calls.requests}))
+    print(json.dumps({"counts": calls.counts, "requests": calls.requests}))
     calls.client.close()
 
 

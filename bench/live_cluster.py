@@ -1,6 +1,6 @@
 """A real cluster of many topics: three brokers in three racks, with ACLs and consumer groups.
 
-The Kafka is the one that the tests run (`tests/kafka/harness`): fetched by Maven, on loopback.
+It runs on loopback with the tests' harness (`tests/kafka/harness`).
 """
 
 from __future__ import annotations
@@ -25,13 +25,13 @@ from confluent_kafka.admin import (  # noqa: E402
     ResourcePatternType,
     ResourceType,
 )
-from harness import shapes  # noqa: E402
+from harness import topologies  # noqa: E402
 from harness.acls import allow  # noqa: E402
 from harness.cluster import Cluster  # noqa: E402
 from harness.installation import Kafka  # noqa: E402
 
-SECONDS = 120
-TOPICS_AT_ONCE = 100
+TIMEOUT = 120
+TOPICS_PER_REQUEST = 100
 SETTINGS = {
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     "super.users": "User:ANONYMOUS",
@@ -43,19 +43,19 @@ SETTINGS = {
 
 
 class Size(NamedTuple):
-    """How much of everything there is; every `flawed`-th topic may lose what it was told."""
+    """The numbers of objects in the cluster; every `unsafe_every`-th topic has a min ISR of 1."""
 
     topics: int = 2000
     partitions: int = 10_000
     acls: int = 200
     groups: int = 100
     offsets: int = 50  # of each group
-    flawed: int = 40
+    unsafe_every: int = 40
 
 
 @dataclass(frozen=True)
-class Roomy(Kafka):
-    """Kafka with memory for ten thousand replicas."""
+class LargeHeapKafka(Kafka):
+    """Kafka with enough heap for ten thousand replicas."""
 
     def command(self, main: str, *options: str) -> list[str]:
         return super().command(main, "-Xmx1g", *options)
@@ -63,15 +63,15 @@ class Roomy(Kafka):
 
 @contextmanager
 def running(kafka: Kafka, directory: Path, size: Size) -> Iterator[Cluster]:
-    """The cluster, started and furnished."""
-    roomy = Roomy(kafka.release, kafka.java, kafka.jars, kafka.archive)
-    with shapes.three_racks(roomy, directory, SETTINGS) as cluster:
-        _make_topics(cluster, size, range(TOPICS_AT_ONCE))
-        _make_groups(cluster, size, range(1))  # with the topic that keeps offsets
-        _make_topics(cluster, size, range(TOPICS_AT_ONCE, size.topics))
-        _make_groups(cluster, size, range(1, size.groups))
-        _make_acls(cluster, size)
-        _settle(cluster, size)
+    """Run the cluster with its topics, consumer groups and ACLs."""
+    large_kafka = LargeHeapKafka(kafka.release, kafka.java, kafka.jars, kafka.archive)
+    with topologies.three_racks(large_kafka, directory, SETTINGS) as cluster:
+        _create_topics(cluster, size, range(TOPICS_PER_REQUEST))
+        _create_groups(cluster, size, range(1))  # This creates __consumer_offsets.
+        _create_topics(cluster, size, range(TOPICS_PER_REQUEST, size.topics))
+        _create_groups(cluster, size, range(1, size.groups))
+        _create_acls(cluster, size)
+        _wait_until_ready(cluster, size)
         yield cluster
 
 
@@ -79,24 +79,24 @@ def _topic(number: int) -> str:
     return f"team-{number % 40:02}.events-{number:04}"
 
 
-def _make_topics(cluster: Cluster, size: Size, numbers: range) -> None:
-    each, more = divmod(size.partitions, size.topics)
-    wanted = []
+def _create_topics(cluster: Cluster, size: Size, numbers: range) -> None:
+    per_topic, remainder = divmod(size.partitions, size.topics)
+    topics = []
     for number in numbers[: size.topics]:
         config = {"retention.ms": "86400000"} if number % 3 == 0 else {}
-        if number % size.flawed == 0:
+        if number % size.unsafe_every == 0:
             config["min.insync.replicas"] = "1"
-        wanted.append(NewTopic(_topic(number), each + (number < more), 3, config=config))
-    for at in range(0, len(wanted), TOPICS_AT_ONCE):
-        some = wanted[at : at + TOPICS_AT_ONCE]
-        _finish(
+        topics.append(NewTopic(_topic(number), per_topic + (number < remainder), 3, config=config))
+    for index in range(0, len(topics), TOPICS_PER_REQUEST):
+        batch = topics[index : index + TOPICS_PER_REQUEST]
+        _wait_for_all(
             cluster.admin.create_topics(
-                some, operation_timeout=SECONDS, request_timeout=SECONDS
+                batch, operation_timeout=TIMEOUT, request_timeout=TIMEOUT
             ).values()
         )
 
 
-def _make_acls(cluster: Cluster, size: Size) -> None:
+def _create_acls(cluster: Cluster, size: Size) -> None:
     acls = [
         allow(
             f"User:application-{number:03}",
@@ -107,25 +107,27 @@ def _make_acls(cluster: Cluster, size: Size) -> None:
         )
         for number in range(size.acls)
     ]
-    _finish(cluster.admin.create_acls(acls, request_timeout=SECONDS).values())
+    _wait_for_all(cluster.admin.create_acls(acls, request_timeout=TIMEOUT).values())
 
 
-def _make_groups(cluster: Cluster, size: Size, numbers: range) -> None:
-    each = size.partitions // size.topics
-    some = size.topics if numbers.start else min(size.topics, TOPICS_AT_ONCE)
+def _create_groups(cluster: Cluster, size: Size, numbers: range) -> None:
+    per_topic = size.partitions // size.topics
+    topic_count = size.topics if numbers.start else min(size.topics, TOPICS_PER_REQUEST)
     for number in numbers:
         partitions = [
-            TopicPartition(_topic((number * 7 + at // each) % some), at % each, 0)
-            for at in range(size.offsets)
+            TopicPartition(
+                _topic((number * 7 + index // per_topic) % topic_count), index % per_topic, 0
+            )
+            for index in range(size.offsets)
         ]
-        consumer = Consumer({**cluster.settings, "group.id": f"application-{number:03}"})
+        consumer = Consumer({**cluster.client_config, "group.id": f"application-{number:03}"})
         _commit(consumer, partitions)
         consumer.close()
 
 
 def _commit(consumer: Consumer, offsets: list[TopicPartition]) -> None:
-    """A first commit makes the topic of offsets, which takes a while."""
-    deadline = time.monotonic() + SECONDS
+    """Commit offsets, retrying while Kafka creates __consumer_offsets."""
+    deadline = time.monotonic() + TIMEOUT
     while True:
         try:
             consumer.commit(offsets=offsets, asynchronous=False)
@@ -136,24 +138,24 @@ def _commit(consumer: Consumer, offsets: list[TopicPartition]) -> None:
             time.sleep(0.5)
 
 
-def _settle(cluster: Cluster, size: Size) -> None:
-    """Wait until every broker knows all, and all replicas are in sync."""
-    deadline = time.monotonic() + SECONDS
-    while not _has_all(cluster, size):
+def _wait_until_ready(cluster: Cluster, size: Size) -> None:
+    """Wait until every broker knows all topics and ACLs, and all replicas are in sync."""
+    deadline = time.monotonic() + TIMEOUT
+    while not _is_ready(cluster, size):
         if time.monotonic() > deadline:
-            raise SystemExit(f"the cluster does not tell all within {SECONDS} s")
+            raise SystemExit(f"the cluster was not ready within {TIMEOUT} s")
         time.sleep(1)
-    cluster.agree()
+    cluster.wait_for_metadata()
 
 
-def _has_all(cluster: Cluster, size: Size) -> bool:
-    topics = cluster.admin.list_topics(timeout=SECONDS).topics.values()
-    partitions = [each for topic in topics for each in topic.partitions.values()]
-    in_sync = all(len(each.isrs) == len(each.replicas) for each in partitions)
+def _is_ready(cluster: Cluster, size: Size) -> bool:
+    topics = cluster.admin.list_topics(timeout=TIMEOUT).topics.values()
+    partitions = [partition for topic in topics for partition in topic.partitions.values()]
+    in_sync = all(len(partition.isrs) == len(partition.replicas) for partition in partitions)
     has_acls = len(cluster.acls()) == size.acls
     return in_sync and len(partitions) >= size.partitions and has_acls
 
 
-def _finish(asked: Sequence[Future[Any]] | Any) -> None:
-    for future in asked:
-        future.result(timeout=SECONDS + 10)
+def _wait_for_all(futures: Sequence[Future[Any]] | Any) -> None:
+    for future in futures:
+        future.result(timeout=TIMEOUT + 10)

@@ -1,9 +1,9 @@
-"""`kafkalint live` with its memory and its requests counted.
+"""Run `kafkalint live`, and record its peak memory and its requests.
 
     python bench/live_watched.py FILE ARGUMENT…
 
-FILE takes JSON: `memory`, the most that the process held, in megabytes, and `requests`, how many
-of each kind went over the wire.
+FILE receives JSON with `memory`, the peak resident memory in megabytes, and `requests`, the number
+of requests of each type.
 """
 
 from __future__ import annotations
@@ -21,21 +21,21 @@ def main() -> None:
     from kafkalint.cli import main as kafkalint
     from kafkalint.network.client.single_connection import BrokerConnection
 
-    target, fetch, leave = Path(sys.argv[1]), BrokerConnection.fetch, os._exit
+    target, fetch, real_exit = Path(sys.argv[1]), BrokerConnection.fetch, os._exit
     requests: Counter[str] = Counter()
 
-    def counting(self: BrokerConnection, request: Any) -> Any:
+    def counting_fetch(self: BrokerConnection, request: Any) -> Any:
         requests[type(request).__name__.removesuffix("Request").split("_v")[0]] += 1
         return fetch(self, request)
 
-    def leaving(status: int) -> None:
+    def record_and_exit(status: int) -> None:
         memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
-        found = {"memory": memory, "requests": requests}
-        target.write_text(json.dumps(found), encoding="utf-8")
-        leave(status)
+        measurements = {"memory": memory, "requests": requests}
+        target.write_text(json.dumps(measurements), encoding="utf-8")
+        real_exit(status)
 
-    BrokerConnection.fetch = counting  # type: ignore[method-assign]
-    os._exit = leaving  # type: ignore[assignment]
+    BrokerConnection.fetch = counting_fetch  # type: ignore[method-assign]
+    os._exit = record_and_exit  # type: ignore[assignment]
     sys.argv = ["kafkalint", *sys.argv[2:]]
     kafkalint()
 

@@ -26,11 +26,11 @@ from confluent_kafka.admin import AclOperation, NewTopic, ResourcePatternType, R
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "kafka"))
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "support"))
 
-from harness import consuming, shapes
+from harness import consuming, topologies
 from harness.acls import allow
-from harness.cluster import FAST, SECONDS, STOP_SECONDS, Cluster, Node, wait_until
-from harness.host import Host
+from harness.cluster import FAST_SETTINGS, STOP_SECONDS, TIMEOUT, Cluster, Node, wait_until
 from harness.installation import Kafka
+from harness.jvm import Jvm
 from harness.ports import LOOPBACK, free_port
 from harness.zookeeper import start_zookeeper
 from recorded_cluster import RECORDINGS, RecordedCluster, Recording
@@ -46,7 +46,7 @@ class Recorder(RecordedCluster):
 
     def answer(self, broker: int, name: str, request: Any) -> bytes:
         host, _, port = self.recording.addresses[broker - 1].partition(":")
-        with socket.create_connection((host, int(port)), SECONDS) as connection:
+        with socket.create_connection((host, int(port)), TIMEOUT) as connection:
             connection.sendall(request.encode(header=True, framed=True))
             with connection.makefile("rb") as stream:
                 size = int.from_bytes(stream.read(4), "big")
@@ -56,19 +56,19 @@ class Recorder(RecordedCluster):
 
 
 def _kraft_nodes(directory: Path) -> list[Node]:
-    places = [
-        shapes.Place(number, "broker,controller" if number == 1 else "broker", rack)
+    specs = [
+        topologies.NodeSpec(number, "broker,controller" if number == 1 else "broker", rack)
         for number, rack in RACKS.items()
     ]
     settings = {**SETTINGS, "authorizer.class.name": KRAFT_AUTHORIZER}
-    return shapes.kraft_nodes(directory, places, settings)
+    return topologies.kraft_nodes(directory, specs, settings)
 
 
 def _zookeeper_brokers(directory: Path, connect: str) -> Iterator[Node]:
     for number, rack in RACKS.items():
         port = free_port()
         settings = {
-            **FAST,
+            **FAST_SETTINGS,
             **SETTINGS,
             "broker.id": str(number),
             "broker.rack": rack,
@@ -86,20 +86,20 @@ def _running(kafka: Kafka) -> Iterator[Cluster]:
         if kafka.release.is_at_least("3.3"):
             nodes = _kraft_nodes(directory)
         else:
-            host = stack.enter_context(closing(Host(kafka, directory / "log", *JVM_OPTIONS)))
-            nodes = list(_zookeeper_brokers(directory, start_zookeeper(host, directory)))
-        yield stack.enter_context(shapes.running(Cluster(kafka, nodes)))
+            jvm = stack.enter_context(closing(Jvm(kafka, directory / "log", *JVM_OPTIONS)))
+            nodes = list(_zookeeper_brokers(directory, start_zookeeper(jvm, directory)))
+        yield stack.enter_context(topologies.running(Cluster(kafka, nodes)))
 
 
 def record(kafka: Kafka) -> Recording:
     """Start a cluster, give it a topic, an ACL and a consumer, and read it."""
     with _running(kafka) as cluster:
-        cluster.make_topics(NewTopic("orders", 1, replica_assignment=[[2, 3, 1]]))
+        cluster.create_topics(NewTopic("orders", 1, replica_assignment=[[2, 3, 1]]))
         prefixed = ResourcePatternType.PREFIXED
         acl = allow("User:billing", AclOperation.READ, ResourceType.TOPIC, "ord", prefixed)
-        cluster.make_acls([acl])
+        cluster.create_acls([acl])
         consuming.produce(cluster, "orders", records=10)
-        with closing(consuming.member(cluster, "billing", "classic", "orders", records=4)):
+        with closing(consuming.join_group(cluster, "billing", "classic", "orders", records=4)):
             _stop_third_broker(cluster)
             addresses = cluster.bootstrap_servers.split(",")[:2]
             recording = Recording(kafka.release.version, addresses)
@@ -109,12 +109,11 @@ def record(kafka: Kafka) -> Recording:
 
 
 def _stop_third_broker(cluster: Cluster) -> None:
-    host = cluster.nodes[3].host
-    assert host is not None
-    host.must("stop", STOP_SECONDS)
-    host.close()
-    wait_until(lambda: cluster.brokers_seen() == {1, 2}, "broker 3 has left")
-    cluster.agree()
+    jvm = cluster.jvm_of(3)
+    jvm.execute("stop", STOP_SECONDS)
+    jvm.close()
+    wait_until(lambda: cluster.live_brokers() == {1, 2}, "broker 3 has left")
+    cluster.wait_for_metadata()
 
 
 def main() -> None:

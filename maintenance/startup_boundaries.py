@@ -39,9 +39,9 @@ sys.path[:0] = [str(HERE / "kafka_settings"), str(TESTS / "kafka"), str(TESTS / 
 
 import generate  # noqa: E402
 from harness.archive import CLUSTER_ID  # noqa: E402
-from harness.host import Host, HostError  # noqa: E402
 from harness.installation import Kafka, install  # noqa: E402
 from harness.java import UnavailableError  # noqa: E402
+from harness.jvm import HarnessError, Jvm  # noqa: E402
 from harness.ports import LOOPBACK, free_port  # noqa: E402
 from harness.releases import NEWEST, Release  # noqa: E402
 from harness.zookeeper import start_zookeeper  # noqa: E402
@@ -161,12 +161,12 @@ class Trial:
 
 @cache
 def fetch(release: str) -> Kafka:
-    """Return a release with the host and the logger of the tests; raise UnavailableError."""
+    """Return a release with the driver and the logger of the tests; raise UnavailableError."""
     class_path = generate.class_path("core", release, generate.CACHE)
     if not class_path:
         raise UnavailableError(f"Maven cannot fetch Kafka {release}")
     pinned = install(NEWEST)
-    helpers = [jar for jar in pinned.jars if jar.name.startswith(("host-", "slf4j-"))]
+    helpers = [jar for jar in pinned.jars if jar.name.startswith(("driver-", "slf4j-"))]
     if release_numbers(release) < (2, 4):  # Its ZooKeeper 3.4 cannot connect on JDK 17.
         helpers += [jar for jar in fetch("2.4").jars if jar.name.startswith("zookeeper")]
     return replace(
@@ -236,32 +236,32 @@ class Runner:
     def __init__(self, log: Path) -> None:
         """Send the output of Kafka to `log`."""
         self._log = log
-        self._hosts: dict[str, Host] = {}
+        self._jvms: dict[str, Jvm] = {}
 
     def close(self) -> None:
         """End the JVM."""
-        for host in self._hosts.values():
-            host.kill()
-        self._hosts.clear()
+        for jvm in self._jvms.values():
+            jvm.kill()
+        self._jvms.clear()
 
-    def _host(self, release: str) -> Host:
-        if release not in self._hosts or not self._hosts[release].is_running:
+    def _jvm(self, release: str) -> Jvm:
+        if release not in self._jvms or not self._jvms[release].is_running:
             self.close()
             options = [*JVM_OPTIONS]
             if release_numbers(release) >= (4, 0):  # Without the list, 3.9 allows every URL.
                 options.append(f"-D{ALLOWED_URLS}=http://{LOOPBACK}:{_jwks_port()}/allowed")
-            self._hosts[release] = Host(fetch(release), self._log, *options)
-        return self._hosts[release]
+            self._jvms[release] = Jvm(fetch(release), self._log, *options)
+        return self._jvms[release]
 
     def run(self, trial: Trial, directory: Path, addresses: dict[str, object]) -> str:
         """Validate, format and start the node; return Kafka's error, `TRUSTED` or ""."""
         if trial.previous and (error := self.run(trial.previous, directory, addresses)):
             raise SystemExit(f"Kafka {trial.previous.release} did not write its data: {error}")
-        host = self._host(trial.release)
-        if error := host.refusals([_properties(trial.settings, addresses)])[0]:
+        jvm = self._jvm(trial.release)
+        if error := jvm.config_errors([_properties(trial.settings, addresses)])[0]:
             return error
         if trial.uses_zookeeper:
-            address = start_zookeeper(host, Path(tempfile.mkdtemp(dir=directory)))
+            address = start_zookeeper(jvm, Path(tempfile.mkdtemp(dir=directory)))
             addresses = addresses | {"zookeeper": address}
 
         peer = TABLE.bases[trial.boundary.base].peer | trial.boundary.peer_settings
@@ -270,15 +270,15 @@ class Runner:
             file = directory / f"{name}.properties"
             complete = settings | SMALL_NODE | {"log.dirs": str(directory / name)}
             file.write_text(_properties(complete, addresses))
-            if error := _format(host, trial, file):
+            if error := _format(jvm, trial, file):
                 return error
         if "formats" in trial.boundary.releases.values():
             return ""
-        return self._start(host, trial, directory, addresses, has_peer=bool(peer))
+        return self._start(jvm, trial, directory, addresses, has_peer=bool(peer))
 
     def _start(
         self,
-        host: Host,
+        jvm: Jvm,
         trial: Trial,
         directory: Path,
         addresses: dict[str, object],
@@ -286,24 +286,24 @@ class Runner:
     ) -> str:
         """Start and stop the formatted node; return Kafka's error, `TRUSTED` or ""."""
         if has_peer:  # It may wait for the node, and then continues in the background.
-            host.fetch("start", directory / "peer.properties", 5)
-        error = host.fetch("start", directory / "node.properties", START_SECONDS)
+            jvm.request("start", directory / "peer.properties", 5)
+        error = jvm.request("start", directory / "node.properties", START_SECONDS)
         is_probed = trial.offers_oauth and not error
         is_trusting = is_probed and accepts_unsigned_token(int(str(addresses["spare"])))
-        is_stopped = not error and not host.fetch("stop", START_SECONDS)
+        is_stopped = not error and not jvm.request("stop", START_SECONDS)
         if not is_stopped or has_peer or trial.uses_zookeeper:
             self.close()
         return TRUSTED if is_trusting else error
 
 
-def _format(host: Host, trial: Trial, file: Path) -> str:
+def _format(jvm: Jvm, trial: Trial, file: Path) -> str:
     if trial.uses_zookeeper:
         return ""
     options = ("--ignore-formatted", *trial.boundary.format_options)
     try:
-        return host.fetch("format", "-t", trial.boundary.cluster_id, "-c", file, *options)
-    except HostError as error:  # Old releases print their reason and end the JVM.
-        host.kill()
+        return jvm.request("format", "-t", trial.boundary.cluster_id, "-c", file, *options)
+    except HarnessError as error:  # Old releases print their reason and end the JVM.
+        jvm.kill()
         return str(error).strip().splitlines()[-1]
 
 

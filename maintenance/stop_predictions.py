@@ -52,21 +52,21 @@ from confluent_kafka.admin import (
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "kafka"))
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "tests" / "support"))
 
-from harness.cluster import SECONDS, STOP_SECONDS, Cluster, wait_until
+from harness.cluster import STOP_SECONDS, TIMEOUT, Cluster, wait_until
 from harness.installation import install
 from harness.java import UnavailableError
 from harness.ports import LOOPBACK
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, TOOLS
-from harness.shapes import Place, kraft
 from harness.tools import Tools
+from harness.topologies import NodeSpec, kraft
 
 RELEASES = {release.minor: release for release in (NEWEST, LAST_WITH_ZOOKEEPER)}
 NODES = (
-    Place(1, "broker,controller"),
-    Place(2, "broker,controller"),
-    Place(3, "broker"),
-    Place(4, "broker"),
-    Place(5, "controller"),
+    NodeSpec(1, "broker,controller"),
+    NodeSpec(2, "broker,controller"),
+    NodeSpec(3, "broker"),
+    NodeSpec(4, "broker"),
+    NodeSpec(5, "controller"),
 )
 BROKERS = frozenset(node.id for node in NODES if "broker" in node.roles)
 VOTERS = frozenset(node.id for node in NODES if "controller" in node.roles)
@@ -236,7 +236,7 @@ def _has_majority(running: frozenset[int]) -> bool:
 def running_nodes(cluster: Cluster) -> frozenset[int]:
     """Return the IDs of the nodes whose process runs."""
     nodes = cluster.nodes.values()
-    return frozenset(node.id for node in nodes if node.host and node.host.is_running)
+    return frozenset(node.id for node in nodes if node.jvm and node.jvm.is_running)
 
 
 def _running_addresses(cluster: Cluster) -> str:
@@ -246,17 +246,16 @@ def _running_addresses(cluster: Cluster) -> str:
 
 def stop_node(cluster: Cluster, node_id: int, *, is_kill: bool) -> None:
     """End the process of a node, after a controlled shutdown unless `is_kill`."""
-    host = cluster.nodes[node_id].host
-    assert host is not None
+    jvm = cluster.jvm_of(node_id)
     if not is_kill:
-        host.must("stop", STOP_SECONDS)
-    host.kill()
+        jvm.execute("stop", STOP_SECONDS)
+    jvm.kill()
 
 
 def fetch_placements(cluster: Cluster) -> dict[PartitionId, Placement]:
     """Return the placement of every partition in the cluster."""
     placements = {}
-    for name, topic in cluster.admin.list_topics(timeout=SECONDS).topics.items():
+    for name, topic in cluster.admin.list_topics(timeout=TIMEOUT).topics.items():
         for number, partition in topic.partitions.items():
             placement = Placement(
                 partition.leader, tuple(partition.replicas), frozenset(partition.isrs)
@@ -270,13 +269,13 @@ def wait_until_settled(cluster: Cluster) -> None:
     running = running_nodes(cluster)
 
     def is_settled() -> bool:
-        if cluster.brokers_seen() != running & BROKERS:
+        if cluster.live_brokers() != running & BROKERS:
             return False
         placements = fetch_placements(cluster).values()
         return all(placement.is_settled(running) for placement in placements)
 
     wait_until(is_settled, "the running replicas are in sync", lambda: fetch_placements(cluster))
-    cluster.agree()
+    cluster.wait_for_metadata()
 
 
 def start_nodes(cluster: Cluster, node_ids: Collection[int]) -> None:
@@ -292,8 +291,8 @@ def start_nodes(cluster: Cluster, node_ids: Collection[int]) -> None:
         if placement.leader == NO_LEADER and running.issuperset(placement.replicas)
     ]
     if stuck:
-        cluster.admin.elect_leaders(ElectionType.UNCLEAN, stuck).result(SECONDS)
-        cluster.agree()
+        cluster.admin.elect_leaders(ElectionType.UNCLEAN, stuck).result(TIMEOUT)
+        cluster.wait_for_metadata()
         wait_until_settled(cluster)
 
 
@@ -329,7 +328,7 @@ def write_once(cluster: Cluster, partitions: Collection[PartitionId]) -> dict[Pa
             errors[partition] = error.name()
 
     settings = {
-        **cluster.settings,
+        **cluster.client_config,
         "bootstrap.servers": _running_addresses(cluster),
         "acks": "all",
         "retries": 0,
@@ -344,7 +343,7 @@ def write_once(cluster: Cluster, partitions: Collection[PartitionId]) -> dict[Pa
             partition.topic, b"probe", partition=partition.partition, on_delivery=callback
         )
     for producer in producers.values():
-        producer.flush(SECONDS)
+        producer.flush(TIMEOUT)
     return errors
 
 
@@ -403,7 +402,7 @@ class Scenario:
                 for _ in range(PARTITIONS_PER_TOPIC)
             ]
             topic = NewTopic(name, PARTITIONS_PER_TOPIC, replica_assignment=assignment)
-            self._cluster.make_topics(topic)
+            self._cluster.create_topics(topic)
         wait_until_settled(self._cluster)
 
     def apply_operation(self) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from concurrent.futures import Future
 from contextlib import closing
@@ -12,13 +11,13 @@ from typing import Any
 import pytest
 from confluent_kafka import Consumer, KafkaError, Producer, TopicCollection, TopicPartition
 from confluent_kafka.admin import AclBinding, AdminClient, ConfigResource, NewTopic
-from harness import looking
-from harness.cluster import SECONDS
+from harness import auditing
+from harness.cluster import TIMEOUT, properties_text
 from harness.installation import Kafka
 from harness.ports import LOOPBACK
-from harness.secured import PASSWORD, Secured, secured
+from harness.secured import PASSWORD, SecuredCluster, secured_cluster
+from invocation import Cli
 
-from kafkalint.cli import run
 from kafkalint.readers.live.snapshot import to_json
 
 USERS = ("shop", "billing", "owner", "remote", "stranger")
@@ -49,14 +48,15 @@ TOPIC news LITERAL User:remote 192.0.2.1 READ DENY"""
 
 
 @pytest.fixture(scope="module")
-def kafka(newest: Kafka, directory: Path) -> Iterator[Secured]:
+def secured(newest_kafka: Kafka, directory: Path) -> Iterator[SecuredCluster]:
     users = " ".join(f'user_{name}="{PASSWORD}"' for name in USERS)
-    login = f"org.apache.kafka.common.security.plain.PlainLoginModule required {users};"
-    with secured(newest, directory, {"listener.name.sasl.plain.sasl.jaas.config": login}) as shape:
-        shape.cluster.make_topics(*(NewTopic(name, 1, 1) for name in TOPICS))
-        shape.cluster.make_acls(AclBinding(*line.split()) for line in ACLS.splitlines())
-        (directory / "snapshot.json").write_bytes(to_json(looking.take(shape.admin)))
-        yield shape
+    jaas_config = f"org.apache.kafka.common.security.plain.PlainLoginModule required {users};"
+    settings = {"listener.name.sasl.plain.sasl.jaas.config": jaas_config}
+    with secured_cluster(newest_kafka, directory, settings) as secured:
+        secured.cluster.create_topics(*(NewTopic(name, 1, 1) for name in TOPICS))
+        secured.cluster.create_acls(AclBinding(*line.split()) for line in ACLS.splitlines())
+        (directory / "snapshot.json").write_bytes(to_json(auditing.snapshot_of(secured.admin)))
+        yield secured
 
 
 def is_authorized(error: KafkaError | None) -> bool:
@@ -66,7 +66,7 @@ def is_authorized(error: KafkaError | None) -> bool:
 
 
 def succeeds(request: Future[Any]) -> bool:
-    failure = request.exception(SECONDS)
+    failure = request.exception(TIMEOUT)
     return is_authorized(failure.args[0] if failure else None)
 
 
@@ -74,15 +74,15 @@ def can_write(client: dict[str, str], topic: str) -> bool:
     errors: list[KafkaError | None] = []
     producer = Producer(client | {"acks": "all"})
     producer.produce(topic, b"record", on_delivery=lambda error, _: errors.append(error))
-    producer.flush(SECONDS)
+    producer.flush(TIMEOUT)
     return is_authorized(errors[0])
 
 
 def can_read(client: dict[str, str], topic: str) -> bool:
-    own = {"group.id": "access", "enable.partition.eof": "true", "enable.auto.commit": "false"}
-    with closing(Consumer(client | own | {"fetch.wait.max.ms": "10"})) as consumer:
+    options = {"group.id": "access", "enable.partition.eof": "true", "enable.auto.commit": "false"}
+    with closing(Consumer(client | options | {"fetch.wait.max.ms": "10"})) as consumer:
         consumer.assign([TopicPartition(topic, 0, 0)])
-        message = consumer.poll(SECONDS)
+        message = consumer.poll(TIMEOUT)
         assert message is not None
         return is_authorized(message.error())
 
@@ -90,18 +90,19 @@ def can_read(client: dict[str, str], topic: str) -> bool:
 @pytest.mark.parametrize("topic", TOPICS)
 @pytest.mark.parametrize("user", USERS)
 def test_access_agrees_with_clients(
-    kafka: Secured, directory: Path, capsys: pytest.CaptureFixture[str], user: str, topic: str
+    secured: SecuredCluster, directory: Path, cli: Cli, user: str, topic: str
 ) -> None:
     source = f"--from-snapshot={directory / 'snapshot.json'}"
-    assert run(["access", "--topic", topic, "--format=json", source]) == 0
-    result = json.loads(capsys.readouterr().out)
+    command = cli("access", "--topic", topic, "--format=json", source)
+    assert command.status == 0
+    result = command.json
     rows = {row["principal"]: row for row in result["principals"]}
     rows |= {name: {} for name in result["denied"]}
     row = rows.get(f"User:{user}", rows.get("User:*", {}))
     hosts = row.get("hosts", {"*": row.get("operations", [])})
     predicted = set(hosts.get(LOOPBACK, hosts.get("127.0.0.0/24", hosts["*"])))
 
-    client = kafka.operator | {"sasl.username": user, "log_level": "0"}
+    client = secured.operator | {"sasl.username": user, "log_level": "0"}
     admin = AdminClient(client)
     [configs] = admin.describe_configs([ConfigResource("TOPIC", topic)]).values()
     assert succeeds(configs) == ("DescribeConfigs" in predicted)
@@ -114,17 +115,17 @@ def test_access_agrees_with_clients(
         assert can_read(client, topic) == ("Read" in predicted)
 
 
-def test_can_stop_detects_a_hidden_topic(
-    kafka: Secured, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    def answer(client: dict[str, str]) -> str:
-        config = tmp_path / "client.properties"
-        config.write_text("".join(f"{key}={text}\n" for key, text in client.items()))
-        connection = [f"--bootstrap={client['bootstrap.servers']}", f"--command-config={config}"]
-        assert run(["can-stop", "--no-config", *connection, "1"]) == 1  # the only node
-        return capsys.readouterr().out
+def test_can_stop_detects_a_hidden_topic(secured: SecuredCluster, cli: Cli) -> None:
+    def can_stop_output(client: dict[str, str]) -> str:
+        files = {"client.properties": properties_text(client)}
+        address = client["bootstrap.servers"]
+        connection = [f"--bootstrap={address}", "--command-config=client.properties"]
+        result = cli("can-stop", "--no-config", *connection, "1", files=files)
+        assert result.status == 1  # the only node
+        return result.stdout
 
-    complete, filtered = answer(kafka.admin), answer(kafka.auditor)
+    complete = can_stop_output(secured.admin)
+    filtered = can_stop_output(secured.auditor)
 
     assert "payroll: 0" in complete
     assert "cannot see" not in complete

@@ -10,13 +10,11 @@ from urllib.request import urlopen
 import prometheus_alerts
 import pytest
 from confluent_kafka.admin import NewTopic
-from conftest import give_up
 from harness.cluster import wait_until
-from harness.installation import Kafka, jars_of
-from harness.java import UnavailableError
+from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
-from harness.releases import JMX_EXPORTER
-from harness.shapes import Place, kraft
+from harness.pytest_support import require_jmx_exporter
+from harness.topologies import NodeSpec, kraft
 
 from kafkalint.knowledge import signals, targets
 from kafkalint.syntax import promql
@@ -26,50 +24,53 @@ PROPOSED = [
     for signal in signals.load().values()
     if "jmx" in signal.expressions and signal.name != "ZooKeeper sessions"
 ]
-MISSED = {"under-replicated partitions", "fenced brokers"}
-FLAT = targets.fragment("prometheus", "agent-configuration")
-STYLES = {"flat": (FLAT, ""), "labelled": ("{}", "kafka_server_ReplicaManager_Value{name}")}
-"""What configures the JMX exporter, and the name of a metric that it then reports."""
+BROKER_LOSS_SIGNALS = {"under-replicated partitions", "fenced brokers"}
+FLAT_EXPORTER_CONFIG = targets.fragment("prometheus", "agent-configuration")
+STYLES = {
+    "flat": (FLAT_EXPORTER_CONFIG, ""),
+    "labelled": ("{}", "kafka_server_ReplicaManager_Value{name}"),
+}
+"""For each naming style, the JMX exporter's configuration and an example of a metric name."""
 
 Series = Mapping[str, str]
-"""The values of metrics with their labels, as the exporter writes both."""
+"""Sample values by metric name and labels, both as the exporter prints them."""
 
 
 @pytest.fixture(scope="module")
-def scraped(newest: Kafka, directory: Path) -> Iterator[dict[str, tuple[Series, Series]]]:
-    """By style, what a broker reports before and after another one is gone."""
-    try:
-        (agent,) = jars_of(JMX_EXPORTER, newest.java).glob("*.jar")
-    except UnavailableError as reason:
-        give_up(f"the JMX exporter was not run, because {reason}")
+def scraped(newest_kafka: Kafka, directory: Path) -> Iterator[dict[str, tuple[Series, Series]]]:
+    """Yield a broker's metrics before and after another broker is killed, by naming style."""
+    agent = require_jmx_exporter(newest_kafka)
     ports = {style: free_port() for style in STYLES}
-    places = []
-    for number, (style, port) in enumerate(ports.items(), 1):
+    specs = []
+    for node_id, (style, port) in enumerate(ports.items(), 1):
         rules = directory / f"{style}.yml"
         rules.write_text(STYLES[style][0])
         option = f"-javaagent:{agent}={LOOPBACK}:{port}:{rules}"
-        places.append(Place(number, "broker,controller", java_options=(option,)))
-    lost = len(places) + 1
-    with kraft(newest, directory, [*places, Place(lost, "broker")]) as cluster:
-        cluster.make_topics(NewTopic("orders", lost, lost))  # each leads a partition
-        cluster.settle()
+        specs.append(NodeSpec(node_id, "broker,controller", java_options=(option,)))
+    lost_broker = len(specs) + 1
+    with kraft(newest_kafka, directory, [*specs, NodeSpec(lost_broker, "broker")]) as cluster:
+        # Every broker leads one partition.
+        cluster.create_topics(NewTopic("orders", lost_broker, lost_broker))
+        cluster.wait_until_in_sync()
         before = {style: _scrape(port) for style, port in ports.items()}
-        cluster.kill(lost)
+        cluster.kill(lost_broker)
         for style, port in ports.items():
-            wait_until(partial(_is_missed, style, port), f"broker {lost} is missed")
+            wait_until(partial(_shows_broker_loss, style, port), "the metrics show a lost broker")
         yield {style: (before[style], _scrape(port)) for style, port in ports.items()}
 
 
-def _is_missed(style: str, port: int) -> bool:
-    """Whether a node reports what the loss of another one means to it."""
+def _shows_broker_loss(style: str, port: int) -> bool:
+    """Return whether a node's metrics show that another broker is down."""
     series = _scrape(port)
-    expressions = (signals.load()[name].expression("jmx", STYLES[style][1]) for name in MISSED)
+    expressions = (
+        signals.load()[name].expression("jmx", STYLES[style][1]) for name in BROKER_LOSS_SIGNALS
+    )
     return all(series[text.removesuffix(" > 0")] != "0.0" for text in expressions)
 
 
 def _scrape(port: int) -> Series:
-    with urlopen(f"http://{LOOPBACK}:{port}/metrics") as answer:
-        lines = answer.read().decode().splitlines()
+    with urlopen(f"http://{LOOPBACK}:{port}/metrics") as response:
+        lines = response.read().decode().splitlines()
     pairs = (line.rpartition(" ") for line in lines if line.startswith("kafka_"))
     return {name.replace(",}", "}"): value for name, _, value in pairs if value != "NaN"}
 
@@ -91,14 +92,15 @@ def test_a_lost_broker_raises_the_alert(
     scraped: dict[str, tuple[Series, Series]], style: str, tmp_path: Path
 ) -> None:
     before, after = scraped[style]
-    expressions = {each.name: each.expression("jmx", STYLES[style][1]) for each in PROPOSED}
+    expressions = {signal.name: signal.expression("jmx", STYLES[style][1]) for signal in PROPOSED}
     metrics = {term.metric for text in expressions.values() for term in promql.read(text)}
     series = {
         name: f"{before[name]}x10 {after[name]}x50"
         for name in before.keys() & after.keys()
         if name.partition("{")[0] in metrics
     }
-    alerts = [prometheus_alerts.alert(*each) for each in expressions.items()]
+    alerts = [prometheus_alerts.alert(name, text) for name, text in expressions.items()]
     firing = prometheus_alerts.firing(series, tmp_path, *alerts)
     raised = {signal.name for signal, fires in zip(PROPOSED, firing, strict=True) if fires}
-    assert raised - {"the active controller"} == MISSED  # all controllers together tell that one
+    # The alert on the active controller needs the metrics of all controllers.
+    assert raised - {"the active controller"} == BROKER_LOSS_SIGNALS

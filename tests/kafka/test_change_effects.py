@@ -17,10 +17,10 @@ from uuid import uuid4
 import pytest
 from confluent_kafka import KafkaException
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
-from harness import looking, shapes
-from harness.cluster import SECONDS, Cluster, wait_until
-from harness.host import HostError
+from harness import auditing, topologies
+from harness.cluster import TIMEOUT, Cluster, describe_config, properties_text, wait_until
 from harness.installation import Kafka
+from harness.jvm import HarnessError
 from harness.ports import free_port
 from harness.workload import RECORD_BYTES, Workload, workload
 
@@ -52,13 +52,13 @@ OUTAGE_SECONDS = 3
 
 @pytest.fixture
 def topic() -> str:
-    """Return a new name: a restarted broker can apply the settings of a deleted namesake."""
+    """Return a unique topic name, because a restarted broker can reuse a deleted topic's config."""
     return f"orders-{uuid4().hex}"
 
 
 @pytest.fixture(scope="module")
-def shared_node(newest: Kafka, directory: Path) -> Iterator[Cluster]:
-    with shapes.one_node(newest, directory, SETTINGS) as cluster:
+def shared_node(newest_kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    with topologies.one_node(newest_kafka, directory, SETTINGS) as cluster:
         yield cluster
 
 
@@ -67,36 +67,38 @@ def cluster(shared_node: Cluster, topic: str) -> Iterator[Cluster]:
     """Yield a single node with an empty topic, and restore its properties afterwards."""
     node = shared_node.nodes[1]
     original = dict(node.properties)
-    shared_node.make_topics(NewTopic(topic, PARTITIONS, 1))
+    shared_node.create_topics(NewTopic(topic, PARTITIONS, 1))
     yield shared_node
     if node.properties != original:
         node.properties = original
         shared_node.restart(1)
-    if topic in shared_node.admin.list_topics(timeout=SECONDS).topics:
-        shared_node.drop_topic(topic)
+    if topic in shared_node.admin.list_topics(timeout=TIMEOUT).topics:
+        shared_node.delete_topic(topic)
 
 
 @pytest.fixture(scope="module")
-def shared_nodes(either: Kafka, directory: Path) -> Iterator[Cluster]:
-    places = [shapes.Place(1, "broker"), shapes.Place(2, "broker"), shapes.Place(9, "controller")]
+def shared_nodes(kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    specs = [
+        topologies.NodeSpec(1, "broker"),
+        topologies.NodeSpec(2, "broker"),
+        topologies.NodeSpec(9, "controller"),
+    ]
     settings = SETTINGS | {"default.replication.factor": "2", MIN_ISR: "1"}
-    with shapes.kraft(either, directory / either.release.version, places, settings) as cluster:
+    with topologies.kraft(kafka, directory / kafka.release.version, specs, settings) as cluster:
         yield cluster
 
 
 @pytest.fixture
 def replicated(shared_nodes: Cluster, topic: str) -> Iterator[Cluster]:
     """Yield two brokers and a controller, with an empty topic on both brokers."""
-    shared_nodes.make_topics(NewTopic(topic, PARTITIONS, 2))
+    shared_nodes.create_topics(NewTopic(topic, PARTITIONS, 2))
     yield shared_nodes
-    shared_nodes.drop_topic(topic)
+    shared_nodes.delete_topic(topic)
 
 
 def property_files(cluster: Cluster, changed: Texts) -> Texts:
     return {
-        f"node-{node.id}.properties": "".join(
-            f"{key}={value}\n" for key, value in {**node.properties, **changed}.items()
-        )
+        f"node-{node.id}.properties": properties_text({**node.properties, **changed})
         for node in cluster.nodes.values()
     }
 
@@ -132,7 +134,7 @@ def predict(cluster: Cluster, before: Texts, after: Texts) -> tuple[Effect | Non
 
     The latter is None for a restart or an ignored setting, which `live` reports as drift.
     """
-    snapshot = looking.take(cluster.settings)
+    snapshot = auditing.snapshot_of(cluster.client_config)
     with TemporaryDirectory() as directory, chdir(directory):
         for path, text in after.items():
             Path(path).write_text(text)
@@ -147,40 +149,40 @@ def predict_properties(cluster: Cluster, changed: Texts) -> tuple[Effect | None,
 def deploy(cluster: Cluster, changed: Texts) -> None:
     """Change the properties of all nodes in a rolling restart."""
     for node in cluster.nodes.values():
-        cluster.settle()
+        cluster.wait_until_in_sync()
         node.properties |= changed
         cluster.restart(node.id)
 
 
 def broker_settings(cluster: Cluster) -> dict[str, str]:
-    cluster.settle()
-    (future,) = cluster.admin.describe_configs([ConfigResource(BROKER, "1")]).values()
-    return {key: entry.value for key, entry in future.result(SECONDS).items()}
+    cluster.wait_until_in_sync()
+    config = describe_config(cluster.admin, BROKER, "1")
+    return {key: entry.value for key, entry in config.items()}
 
 
 def resize(cluster: Cluster, topic: str, partitions: int) -> None:
-    cluster.admin.create_partitions([NewPartitions(topic, partitions)])[topic].result(SECONDS)
-    cluster.agree()
+    cluster.admin.create_partitions([NewPartitions(topic, partitions)])[topic].result(TIMEOUT)
+    cluster.wait_for_metadata()
 
 
-def assert_unharmed(clients: Workload) -> None:
+def assert_clients_unaffected(clients: Workload) -> None:
     assert clients.makes_progress(), clients
     assert not clients.failures
-    assert clients.lost() == 0
+    assert clients.count_lost_records() == 0
 
 
 def wait_for_failure(clients: Workload, error: str) -> None:
     wait_until(lambda: error in clients.failures, f"writes fail: {error}", lambda: clients.failures)
 
 
-def assert_experience(clients: Workload, effect: Effect | None) -> None:
+def assert_clients_see(clients: Workload, effect: Effect | None) -> None:
     if effect is Effect.DELETES_DATA:
-        wait_until(lambda: clients.lost() > 0, "acknowledged records are deleted")
+        wait_until(lambda: clients.count_lost_records() > 0, "acknowledged records are deleted")
     elif effect is Effect.STOPS_CLIENTS:
         wait_until(lambda: bool(clients.failures), "writes fail")
         assert not clients.makes_progress()
     else:
-        assert_unharmed(clients)
+        assert_clients_unaffected(clients)
 
 
 @pytest.mark.parametrize(
@@ -200,7 +202,7 @@ def test_broker_setting(
     with workload(cluster, topic) as clients:
         predicted = predict_properties(cluster, {key: value})
         deploy(cluster, {key: value})
-        assert_experience(clients, effect)
+        assert_clients_see(clients, effect)
     assert (broker_settings(cluster) == before) is (effect is None)
     assert predicted == (effect, None if effect is Effect.RESTARTS else effect)
 
@@ -222,7 +224,7 @@ def test_topic_setting(
     with workload(cluster, topic) as clients:
         predicted = predict(cluster, topic_file(topic, {key: old}), topic_file(topic, {key: new}))
         cluster.configure(TOPIC, topic, key, new)
-        assert_experience(clients, effect)
+        assert_clients_see(clients, effect)
     assert predicted == (effect, effect)
 
 
@@ -234,15 +236,15 @@ def test_added_partitions_cannot_be_removed(cluster: Cluster, topic: str) -> Non
         shrinking = predict(cluster, more, fewer)
         with pytest.raises(KafkaException, match="INVALID_PARTITIONS"):
             resize(cluster, topic, PARTITIONS)
-        assert_unharmed(clients)
+        assert_clients_unaffected(clients)
     assert growing == (Effect.IRREVERSIBLE,) * 2
     assert shrinking == (Effect.REFUSED,) * 2
 
 
 def test_deleted_topic_loses_all_records(cluster: Cluster, topic: str) -> None:
     with workload(cluster, topic) as clients:
-        cluster.drop_topic(topic)
-    assert clients.lost() == len(clients.acknowledged) > 0
+        cluster.delete_topic(topic)
+    assert clients.count_lost_records() == len(clients.acknowledged) > 0
     before = {**topic_file(topic, {}), **topic_file("returns", {})}
     report = compare_files(cluster, before, {f"{topic}.yaml": ""})
     assert worst_effect(report) is Effect.DELETES_DATA
@@ -255,7 +257,7 @@ def test_moved_log_directory_loses_all_records(
     with workload(cluster, topic) as clients:
         predicted = predict_properties(cluster, changed)
         deploy(cluster, changed)
-    assert clients.lost() == len(clients.acknowledged) > 0
+    assert clients.count_lost_records() == len(clients.acknowledged) > 0
     assert predicted == (Effect.DELETES_DATA,) * 2
 
 
@@ -269,7 +271,7 @@ def test_moved_listener_stops_clients_until_it_is_restored(cluster: Cluster, top
         assert not clients.makes_progress(OUTAGE_SECONDS)
         node.properties["listeners"] = listeners
         cluster.restart(1)
-        assert_unharmed(clients)
+        assert_clients_unaffected(clients)
     assert predicted == (Effect.STOPS_CLIENTS,) * 2
 
 
@@ -279,7 +281,7 @@ def test_authorizer_that_allows_everyone_only_restarts(cluster: Cluster, topic: 
     with workload(cluster, topic) as clients:
         _, live_effect = predict_properties(cluster, changed)
         deploy(cluster, changed)
-        assert_unharmed(clients)
+        assert_clients_unaffected(clients)
     # Between revisions, every changed security setting is also listed for the reviewer.
     assert {change.effect for change in report.changes} == {Effect.RESTARTS, Effect.UNCHECKED}
     assert live_effect is None
@@ -289,7 +291,7 @@ def test_authorizer_without_acls_stops_clients(cluster: Cluster, topic: str) -> 
     changed = AUTHORIZER | {"initial.broker.registration.timeout.ms": "2000"}
     with workload(cluster, topic) as clients:
         predicted = predict_properties(cluster, changed)
-        with pytest.raises(HostError):  # the broker itself may not register
+        with pytest.raises(HarnessError):  # the broker itself may not register
             deploy(cluster, changed)
         assert not clients.makes_progress(OUTAGE_SECONDS)
     assert "ClusterAuthorizationException" in (cluster.nodes[1].directory / "log").read_text()
@@ -304,12 +306,12 @@ def test_topic_override_protects_records_from_shorter_broker_retention(
     with workload(cluster, topic) as clients:
         predicted = predict_properties(cluster, changed)
         deploy(cluster, changed)
-        cluster.settle()
-        cluster.make_topics(NewTopic("unprotected", 1, 1))
+        cluster.wait_until_in_sync()
+        cluster.create_topics(NewTopic("unprotected", 1, 1))
         with workload(cluster, "unprotected") as control:
-            assert_experience(control, Effect.DELETES_DATA)
-        cluster.drop_topic("unprotected")
-        assert_unharmed(clients)
+            assert_clients_see(control, Effect.DELETES_DATA)
+        cluster.delete_topic("unprotected")
+        assert_clients_unaffected(clients)
     # Only the running cluster shows that no topic uses the brokers' default.
     assert predicted == (Effect.DELETES_DATA, None)
 
@@ -324,7 +326,7 @@ def test_static_min_isr_is_ignored_since_kafka_4_1(replicated: Cluster, topic: s
         assert broker_settings(replicated)[MIN_ISR] == ("1" if is_ignored else "2")
         with replicated.stopped(2):
             if is_ignored:
-                assert_unharmed(clients)
+                assert_clients_unaffected(clients)
             else:
                 wait_for_failure(clients, "NOT_ENOUGH_REPLICAS")
     assert predicted[1] is (None if is_ignored else Effect.STOPS_CLIENTS)

@@ -1,7 +1,7 @@
-"""Settings that stand in the brokers' files alone: which of them hold where controllers decide.
+"""Which settings take effect if they are in the brokers' files but not in the controller's.
 
-Two brokers and a controller of their own; what kafkalint makes of the three files has to be what
-becomes of topics.
+The cluster has two brokers and a dedicated controller. kafkalint's model of the three files must
+match how real topics behave.
 """
 
 from __future__ import annotations
@@ -18,127 +18,126 @@ from confluent_kafka import (
     TopicPartition,
 )
 from confluent_kafka.admin import ConfigResource, NewTopic
-from conftest import Say
-from harness.cluster import Cluster, wait_until
+from harness.auditing import parse_cluster
+from harness.cluster import TIMEOUT, Cluster, describe_config, wait_until
 from harness.installation import Kafka
-from harness.shapes import Place, kraft
+from harness.pytest_support import add_to_summary
+from harness.topologies import NodeSpec, kraft
 
-from kafkalint import audit
 from kafkalint.checks.durability import mismatched_on_controllers
 from kafkalint.core.values import known
-from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
 from kafkalint.model.facts import topics
 
-SECONDS = 60
 BROKERS, CONTROLLER = (1, 2), 101
-ON_BROKERS = {
+BROKER_ONLY_SETTINGS = {
     "min.insync.replicas": "2",
     "unclean.leader.election.enable": "true",
     "num.partitions": "7",
 }
-QUICK = {"broker.session.timeout.ms": "3000", "broker.heartbeat.interval.ms": "500"}
+SHORT_SESSIONS = {"broker.session.timeout.ms": "3000", "broker.heartbeat.interval.ms": "500"}
 
-Partition = tuple[int, list[int]]  # the leader, and who is in sync
+Partition = tuple[int, list[int]]  # the leader and the ISR
 
 
 @pytest.fixture(scope="module")
-def cluster(either: Kafka, directory: Path, say: Say) -> Iterator[Cluster]:
-    places = [Place(number, "broker") for number in BROKERS] + [Place(CONTROLLER, "controller")]
-    own = dict.fromkeys(BROKERS, ON_BROKERS)
-    with kraft(either, directory / str(either.release), places, QUICK, own) as cluster:
+def cluster(kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    specs = [NodeSpec(node_id, "broker") for node_id in BROKERS] + [
+        NodeSpec(CONTROLLER, "controller")
+    ]
+    node_settings = dict.fromkeys(BROKERS, BROKER_ONLY_SETTINGS)
+    with kraft(
+        kafka, directory / str(kafka.release), specs, SHORT_SESSIONS, node_settings
+    ) as cluster:
         yield cluster
-    say(f"Kafka {either.release}: two brokers and a controller whose files differ")
+    add_to_summary(f"Kafka {kafka.release}: two brokers and a controller whose files differ")
 
 
 @pytest.fixture(scope="module")
 def model(cluster: Cluster) -> Model:
-    """What kafkalint reads out of the three files, with a topic that sets nothing."""
-    vocabulary.load()
-    paths = [str(node.file) for node in cluster.nodes.values()]
-    options = audit.Options(kafka_version=cluster.kafka.release.minor)
-    [found], notices, _ = audit.read_clusters(paths, options)
-    assert not notices
-    return replace(found, declared_topics=(Topic("paid", found.anchor, replicas=known(2)),))
+    """Return kafkalint's model of the three files, with a topic that overrides no setting."""
+    parsed = parse_cluster((node.file for node in cluster.nodes.values()), cluster.kafka)
+    return replace(parsed, declared_topics=(Topic("paid", parsed.anchor, replicas=known(2)),))
 
 
-def declared(model: Model) -> Topic:
+def declared_topic(model: Model) -> Topic:
     return topics.topics(model)[0]
 
 
 def partitions(cluster: Cluster, name: str) -> list[Partition]:
-    """What one of the brokers says; none where it does not know the topic."""
+    """Return the leader and the ISR of each partition, or none if the topic is unknown."""
     try:
-        told = cluster.admin.list_topics(timeout=10).topics.get(name)
-    except KafkaException:  # nobody is there for a moment
+        topic = cluster.admin.list_topics(timeout=10).topics.get(name)
+    except KafkaException:  # No broker responds at the moment.
         return []
-    return [(p.leader, p.isrs) for p in told.partitions.values()] if told else []
+    return [(part.leader, part.isrs) for part in topic.partitions.values()] if topic else []
 
 
-def wait_for(cluster: Cluster, name: str, wanted: Callable[[list[Partition]], bool]) -> None:
-    """Wait until the topic is as it is wanted, to every broker."""
+def wait_for_partitions(
+    cluster: Cluster, name: str, condition: Callable[[list[Partition]], bool]
+) -> None:
+    """Wait until the topic's partitions satisfy a condition on every broker."""
     wait_until(
-        lambda: wanted(partitions(cluster, name)),
-        f"{name} is as it is wanted",
+        lambda: condition(partitions(cluster, name)),
+        f"{name} has the expected leaders and ISRs",
         lambda: partitions(cluster, name),
     )
-    cluster.agree()
+    cluster.wait_for_metadata()
 
 
-def test_the_keys_that_kafkalint_names(cluster: Cluster, model: Model) -> None:
-    """A topic that is made without a number gets the controller's; kafkalint names the key."""
-    cluster.make_topics(NewTopic("counted"))
-    assert len(partitions(cluster, "counted")) == 1
-    assert topics.partition_count(declared(model)).data == 1
-    assert set(mismatched_on_controllers(model).data) == ON_BROKERS.keys()
+def test_created_topic_uses_controller_defaults(cluster: Cluster, model: Model) -> None:
+    """A topic created without a partition count gets the controller's `num.partitions`."""
+    cluster.create_topics(NewTopic("defaults"))
+    assert len(partitions(cluster, "defaults")) == 1
+    assert topics.partition_count(declared_topic(model)).data == 1
+    assert set(mismatched_on_controllers(model).data) == BROKER_ONLY_SETTINGS.keys()
 
 
-def test_topics_that_clients_make_by_asking(cluster: Cluster, model: Model) -> None:
-    """The broker that is asked orders them, with its own numbers."""
-    producer = Producer({**cluster.settings, "allow.auto.create.topics": True})
-    producer.produce("asked", b"is it there?")
-    assert producer.flush(SECONDS) == 0
-    wait_for(cluster, "asked", bool)
+def test_auto_created_topic_uses_broker_defaults(cluster: Cluster, model: Model) -> None:
+    """A broker auto-creates topics with its own `num.partitions`, not with the controller's."""
+    producer = Producer({**cluster.client_config, "allow.auto.create.topics": True})
+    producer.produce("auto-created", b"record")
+    assert producer.flush(TIMEOUT) == 0
+    wait_for_partitions(cluster, "auto-created", bool)
     default = next(topic for topic in topics.topics(model) if topic.kind == "default")
-    assert len(partitions(cluster, "asked")) == topics.partition_count(default).data == 7
+    assert len(partitions(cluster, "auto-created")) == topics.partition_count(default).data == 7
 
 
 def test_min_insync_replicas(cluster: Cluster, model: Model) -> None:
-    cluster.make_topics(NewTopic("kept", 1, 2))
-    resource = ConfigResource(ConfigResource.Type.TOPIC, "kept")
-    asked = cluster.admin.describe_configs([resource], request_timeout=SECONDS)
-    holds = int(asked[resource].result(timeout=SECONDS)["min.insync.replicas"].value)
-    said = topics.min_isr(declared(model))
+    cluster.create_topics(NewTopic("payments", 1, 2))
+    config = describe_config(cluster.admin, ConfigResource.Type.TOPIC, "payments")
+    actual = int(config["min.insync.replicas"].value)
+    predicted = topics.min_isr(declared_topic(model))
     if cluster.kafka.release.is_at_least("4.1"):
-        assert holds == 1, "eligible leader replicas are on, and the controller keeps it"
-        assert said.is_unknown, "kafkalint cannot see whether they are"
+        assert actual == 1, "with eligible leader replicas, the controller's value applies"
+        assert predicted.is_unknown, "the files do not show whether that feature is enabled"
     else:
-        assert holds == said.data == 2
+        assert actual == predicted.data == 2
 
 
 def test_unclean_election(cluster: Cluster, model: Model) -> None:
-    """The last one in sync is lost, and the other one comes back: does it lead?"""
+    """An out-of-sync replica becomes the leader only if the controller allows unclean elections."""
     first, second = BROKERS
-    own = {"min.insync.replicas": "1"}
-    cluster.make_topics(NewTopic("paid", 1, replica_assignment=[[first, second]], config=own))
-    wait_for(cluster, "paid", lambda found: found == [(first, [first, second])])
+    config = {"min.insync.replicas": "1"}
+    cluster.create_topics(NewTopic("paid", 1, replica_assignment=[[first, second]], config=config))
+    wait_for_partitions(cluster, "paid", lambda state: state == [(first, [first, second])])
     cluster.kill(second)
-    wait_for(cluster, "paid", lambda found: found == [(first, [first])])
-    producer = Producer({**cluster.settings, "acks": "all"})
-    producer.produce("paid", b"alone", partition=0)
-    assert producer.flush(SECONDS) == 0
+    wait_for_partitions(cluster, "paid", lambda state: state == [(first, [first])])
+    producer = Producer({**cluster.client_config, "acks": "all"})
+    producer.produce("paid", b"record", partition=0)
+    assert producer.flush(TIMEOUT) == 0
     cluster.kill(first)
     cluster.start_nodes([second])
-    wait_for(cluster, "paid", lambda found: bool(found) and found[0][0] != first)
-    leads = partitions(cluster, "paid")[0][0] == second
-    assert leads is topics.unclean_election(declared(model)).data is False
-    elect(cluster, "paid")
-    wait_for(cluster, "paid", lambda found: found == [(second, [second])])
+    wait_for_partitions(cluster, "paid", lambda state: bool(state) and state[0][0] != first)
+    is_elected = partitions(cluster, "paid")[0][0] == second
+    assert is_elected is topics.unclean_election(declared_topic(model)).data is False
+    force_unclean_election(cluster, "paid")
+    wait_for_partitions(cluster, "paid", lambda state: state == [(second, [second])])
 
 
-def elect(cluster: Cluster, name: str) -> None:
-    """What an administrator can order, whatever the settings."""
-    wanted = [TopicPartition(name, 0)]
-    asked = cluster.admin.elect_leaders(ElectionType.UNCLEAN, wanted)
-    asked.result(timeout=SECONDS)
+def force_unclean_election(cluster: Cluster, name: str) -> None:
+    """Trigger an unclean election, which an administrator can do regardless of the settings."""
+    targets = [TopicPartition(name, 0)]
+    future = cluster.admin.elect_leaders(ElectionType.UNCLEAN, targets)
+    future.result(timeout=TIMEOUT)

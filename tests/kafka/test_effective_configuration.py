@@ -1,4 +1,4 @@
-"""What kafkalint says that a key is, against what the running broker answers to DescribeConfigs."""
+"""Compare kafkalint's effective value of each setting with a real broker's DescribeConfigs."""
 
 from __future__ import annotations
 
@@ -11,240 +11,240 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from configurations import FILES, Placed, drawn, names, placed, written
 from confluent_kafka import KafkaException
 from confluent_kafka.admin import AdminClient, ConfigEntry, ConfigResource
-from conftest import Say
 from harness.archive import CLUSTER_ID
-from harness.cluster import wait_until
-from harness.host import Hosting
+from harness.auditing import parse_cluster
+from harness.cluster import describe_config, wait_until
 from harness.installation import Kafka
+from harness.jvm import JvmOwner
 from harness.ports import LOOPBACK
+from harness.pytest_support import add_to_summary
 from harness.releases import Release
-from harness.zookeeper import zookeeper
+from harness.zookeeper import zookeeper_server
+from sample_configurations import (
+    PROPERTIES_DIRECTORY,
+    RenderedConfig,
+    load_sample,
+    render,
+    sample_names,
+    with_random_settings,
+)
 
-from kafkalint import audit
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Node
 from kafkalint.model.facts.settings import effective
 
-SECONDS = 120
-SOME_PORTS = (9092, 9094, 9093)  # where nothing is started
-DRAWN = 4  # configurations drawn by lot, for each mode of each version
+TIMEOUT = 120
+DUMMY_PORTS = (9092, 9094, 9093)  # only validated, never bound
+RANDOM_CONFIGURATIONS = 4  # for each mode of each release
 
-LIMITS = {
+KNOWN_DEVIATIONS = {
     "set by formatting": (
-        "Where eligible leader replicas are on (new clusters since 4.1), the controller makes "
-        "min.insync.replicas a setting of the whole cluster when its storage is formatted, with "
-        "what stands in its own file: the value is the same, and no default any more."
+        "With eligible leader replicas (new clusters since 4.1), the controller stores the "
+        "min.insync.replicas of its file as a cluster-wide setting when its storage is formatted. "
+        "The value is the same, but it is no longer a default."
     ),
     "no definition": (
-        "Kafka hides what no ConfigDef has; kafkalint knows some of these keys (super.users), "
-        "and that they are no secrets."
+        "Kafka hides the values of keys that have no ConfigDef. kafkalint knows that some of "
+        "them, such as super.users, are not secrets."
     ),
-    "each item once": (
-        "Kafka drops repeated items of a list since 4.2 (KIP-1161); kafkalint shows the list as "
-        "it is written, so that rules can speak of it."
+    "duplicates removed": (
+        "Kafka removes duplicate list items since 4.2 (KIP-1161). kafkalint keeps them, so that "
+        "rules can report them."
     ),
-    "lists that were texts": (
-        "listeners, log.dirs and their like became lists in 4.2; kafkalint gives lists for every "
-        "version, without the blanks between the items."
+    "string parsed as list": (
+        "Keys such as listeners and log.dirs became lists in 4.2. kafkalint parses them as lists "
+        "in every release, and drops the spaces between the items."
     ),
 }
-"""Where kafkalint says something else on purpose, and why."""
+"""The intentional differences between kafkalint and Kafka, each with its reason."""
 
-BEYOND_DEFINITIONS = frozenset(
+KEYS_WITHOUT_CONFIG_DEF = frozenset(
     "allow.everyone.if.no.acl.found config.providers metrics.jmx.exclude metrics.jmx.include "
     "super.users".split()
 )
 
 
-def limit(entry: ConfigEntry, said: Value[Any], release: Release) -> str:
-    """The name of the limit that a difference falls under; "" where it is a mistake."""
+def known_deviation(entry: ConfigEntry, predicted: Value[Any], release: Release) -> str:
+    """Return the name of the known deviation that explains a difference, or "" if none does."""
     if entry.is_sensitive:
-        return "no definition" if entry.name in BEYOND_DEFINITIONS else ""
-    if isinstance(said.data, tuple) and entry.value is not None:
+        return "no definition" if entry.name in KEYS_WITHOUT_CONFIG_DEF else ""
+    if isinstance(predicted.data, tuple) and entry.value is not None:
         if release.is_at_least("4.2"):
-            once = ",".join(dict.fromkeys(said.data))
-            return "each item once" if entry.value == once else ""
+            deduplicated = ",".join(dict.fromkeys(predicted.data))
+            return "duplicates removed" if entry.value == deduplicated else ""
         items = tuple(item.strip() for item in entry.value.split(","))
-        return "lists that were texts" if items == said.data else ""
-    if entry.name == "min.insync.replicas" and is_same(said, entry.value):
+        return "string parsed as list" if items == predicted.data else ""
+    if entry.name == "min.insync.replicas" and is_same_value(predicted, entry.value):
         return "set by formatting" if release.is_at_least("4.1") else ""
     return ""
 
 
 @dataclass
-class Bench(Hosting):
-    """One JVM in which configurations are tried one after the other, and how often we agreed."""
+class Comparison(JvmOwner):
+    """Starts configurations one by one in a single JVM, and counts how often kafkalint agrees."""
 
     kafka: Kafka
     mode: str  # "kraft" or "zookeeper"
     directory: Path
     zookeeper: str = ""
-    configurations: int = 0
-    keys: int = 0
-    written: set[str] = field(default_factory=set)
-    limits: Counter[str] = field(default_factory=Counter)
-    wrong: list[str] = field(default_factory=list)
+    configuration_count: int = 0
+    key_count: int = 0
+    explicit_keys: set[str] = field(default_factory=set)
+    deviations: Counter[str] = field(default_factory=Counter)
+    differences: list[str] = field(default_factory=list)
 
     def accepts(self, text: str) -> bool:
-        """Whether Kafka's config classes take it."""
-        [refusal] = self.host.refusals([placed(text, self.directory, ports=SOME_PORTS).text])
-        return not refusal
+        """Return whether KafkaConfig accepts the properties."""
+        [error] = self.jvm.config_errors([render(text, self.directory, ports=DUMMY_PORTS).text])
+        return not error
 
-    def compare(self, asked: Placed, directory: Path) -> list[str]:
-        """Start a broker with the configuration; where kafkalint and it differ."""
+    def compare(self, config: RenderedConfig, directory: Path) -> list[str]:
+        """Start a broker with a configuration, and return its differences from kafkalint."""
         file = directory / "server.properties"
-        file.write_text(asked.text, encoding="latin-1")
-        node = read(file, self.kafka)
+        file.write_text(config.text, encoding="latin-1")
+        [node] = parse_cluster([file], self.kafka).nodes
         if self.mode == "kraft":
-            self.host.must("format", "-t", CLUSTER_ID, "-c", file)
+            self.jvm.execute("format", "-t", CLUSTER_ID, "-c", file)
         try:
-            self.host.must("start", file, SECONDS)
-            answers = describe(asked.port)
-            self.host.must("stop", SECONDS)
+            self.jvm.execute("start", file, TIMEOUT)
+            entries = describe_broker(config.port)
+            self.jvm.execute("stop", TIMEOUT)
         except BaseException:
-            self.host.kill()
+            self.jvm.kill()
             raise
-        self.configurations += 1
-        self.written |= node.settings.keys() & answers.keys()
-        self.keys += len(answers)
-        wrong = [line for entry in answers.values() if (line := self._judge(node, entry))]
-        self.wrong += wrong
-        return wrong
+        self.configuration_count += 1
+        self.explicit_keys |= node.settings.keys() & entries.keys()
+        self.key_count += len(entries)
+        descriptions = (self._unexplained_difference(node, entry) for entry in entries.values())
+        differences = list(filter(None, descriptions))
+        self.differences += differences
+        return differences
 
-    def _judge(self, node: Node, entry: ConfigEntry) -> str:
-        """What is wrong with kafkalint's word on one key; "" where nothing is."""
-        said = effective(node, entry.name)
-        wrong = difference(entry, said, self.kafka.release)
-        name = limit(entry, said, self.kafka.release) if wrong else ""
+    def _unexplained_difference(self, node: Node, entry: ConfigEntry) -> str:
+        """Describe how kafkalint differs for a key; return "" for a match or a known deviation."""
+        predicted = effective(node, entry.name)
+        description = difference(entry, predicted, self.kafka.release)
+        name = known_deviation(entry, predicted, self.kafka.release) if description else ""
         if not name:
-            return wrong
-        assert LIMITS[name]
-        self.limits[name] += 1
+            return description
+        assert KNOWN_DEVIATIONS[name]
+        self.deviations[name] += 1
         return ""
 
     def __str__(self) -> str:
-        agreed = self.keys - len(self.wrong)
+        agreed = self.key_count - len(self.differences)
+        deviations = ", ".join(f"{name} ({count})" for name, count in self.deviations.items())
         return (
-            f"Kafka {self.kafka.release} ({self.mode}): {self.configurations} configurations "
-            f"that set {len(self.written)} different keys: "
-            f"{agreed} of {self.keys} keys are what kafkalint says ({agreed / self.keys:.2%}); "
-            f"limits: {', '.join(f'{name} ({times})' for name, times in self.limits.items())}"
+            f"Kafka {self.kafka.release} ({self.mode}): {self.configuration_count} configurations "
+            f"that set {len(self.explicit_keys)} different keys: "
+            f"{agreed} of {self.key_count} keys match kafkalint ({agreed / self.key_count:.2%}); "
+            f"deviations: {deviations}"
         )
 
 
-def difference(entry: ConfigEntry, said: Value[Any], release: Release) -> str:
-    """In what kafkalint's word is not Kafka's: hidden or not, the value, set or a default."""
+def difference(entry: ConfigEntry, predicted: Value[Any], release: Release) -> str:
+    """Describe how kafkalint differs in sensitivity, value or being a default, or return ""."""
     if entry.is_sensitive:
         is_defined = settings.definition(entry.name, release.minor)
-        hides = is_sensitive(entry.name) or not is_defined
-        return "" if hides else f"{entry.name} is hidden by Kafka, and not by kafkalint"
-    if said.is_unknown or not is_same(said, entry.value):
-        return f"{entry.name} is {entry.value!r}, and kafkalint says {said!r}"
+        is_hidden = is_sensitive(entry.name) or not is_defined
+        return "" if is_hidden else f"{entry.name} is hidden by Kafka, and not by kafkalint"
+    if predicted.is_unknown or not is_same_value(predicted, entry.value):
+        return f"{entry.name} is {entry.value!r}, but kafkalint has {predicted!r}"
     is_default = entry.is_default
-    if is_default != (said.is_default or said.is_absent):
-        return f"{entry.name} is {'a default' if is_default else 'set'}; kafkalint says {said!r}"
+    if is_default != (predicted.is_default or predicted.is_absent):
+        return (
+            f"{entry.name} is {'a default' if is_default else 'set'}; kafkalint has {predicted!r}"
+        )
     return ""
 
 
-def read(file: Path, kafka: Kafka) -> Node:
-    """The node that kafkalint reads out of the file."""
-    options = audit.Options(kafka_version=kafka.release.minor)
-    clusters, notices, _ = audit.read_clusters([str(file)], options)
-    assert not notices
-    [cluster] = clusters
-    [node] = cluster.nodes
-    return node
-
-
-def describe(port: int) -> dict[str, ConfigEntry]:
-    """What the broker on `port` answers about itself."""
+def describe_broker(port: int) -> dict[str, ConfigEntry]:
+    """Return the configuration that the broker on `port` reports for itself."""
     admin = AdminClient({"bootstrap.servers": f"{LOOPBACK}:{port}"})
     brokers: list[int] = []
 
-    def is_told() -> bool:
+    def is_responding() -> bool:
         with contextlib.suppress(KafkaException):
             brokers[:] = admin.list_topics(timeout=10).brokers
         return bool(brokers)
 
-    wait_until(is_told, f"the broker at {port} tells of itself")
+    wait_until(is_responding, f"the broker at {port} responds")
     [broker] = brokers
-    resource = ConfigResource(ConfigResource.Type.BROKER, str(broker))
-    asked = admin.describe_configs([resource], request_timeout=SECONDS)
-    answers: dict[str, ConfigEntry] = asked[resource].result(timeout=SECONDS)
-    return answers
+    return describe_config(admin, ConfigResource.Type.BROKER, str(broker))
 
 
-def is_same(said: Value[Any], theirs: str | None) -> bool:
-    """Whether a typed value is what Kafka writes as `theirs` (ConfigDef.convertToString)."""
-    if not said.is_known or theirs is None:
-        return said.is_absent and theirs is None
-    if isinstance(said.data, bool):
-        return theirs == str(said.data).lower()
-    if isinstance(said.data, float):
-        return float(theirs) == said.data
-    if isinstance(said.data, tuple):
-        return theirs == ",".join(said.data)
-    return theirs == str(said.data)
+def is_same_value(predicted: Value[Any], kafka_value: str | None) -> bool:
+    """Return whether a typed value equals Kafka's string for it (ConfigDef.convertToString)."""
+    if not predicted.is_known or kafka_value is None:
+        return predicted.is_absent and kafka_value is None
+    if isinstance(predicted.data, bool):
+        return kafka_value == str(predicted.data).lower()
+    if isinstance(predicted.data, float):
+        return float(kafka_value) == predicted.data
+    if isinstance(predicted.data, tuple):
+        return kafka_value == ",".join(predicted.data)
+    return kafka_value == str(predicted.data)
 
 
-def bench(kafka: Kafka, mode: str, directory: Path, say: Say) -> Iterator[Bench]:
+def open_comparison(kafka: Kafka, mode: str, directory: Path) -> Iterator[Comparison]:
     directory = directory / f"{kafka.release}-{mode}"
     directory.mkdir()
     with ExitStack() as stack:
         address = ""
         if mode == "zookeeper":
-            address = stack.enter_context(zookeeper(kafka, directory / "zookeeper"))
-        yield (made := stack.enter_context(closing(Bench(kafka, mode, directory, address))))
-        say(str(made))
+            address = stack.enter_context(zookeeper_server(kafka, directory / "zookeeper"))
+        comparison = stack.enter_context(closing(Comparison(kafka, mode, directory, address)))
+        yield comparison
+        add_to_summary(str(comparison))
 
 
 @pytest.fixture(scope="module")
-def kraft(either: Kafka, directory: Path, say: Say) -> Iterator[Bench]:
-    yield from bench(either, "kraft", directory, say)
+def kraft(kafka: Kafka, directory: Path) -> Iterator[Comparison]:
+    yield from open_comparison(kafka, "kraft", directory)
 
 
 @pytest.fixture(scope="module")
-def with_zookeeper(kafka39: Kafka, directory: Path, say: Say) -> Iterator[Bench]:
-    yield from bench(kafka39, "zookeeper", directory, say)
+def zookeeper_mode(kafka39: Kafka, directory: Path) -> Iterator[Comparison]:
+    yield from open_comparison(kafka39, "zookeeper", directory)
 
 
-def judge_file(bench: Bench, name: str, directory: Path) -> None:
-    wrong = bench.compare(written(bench.mode, name, directory, bench.zookeeper), directory)
-    assert not wrong
+def assert_sample_matches(comparison: Comparison, name: str, directory: Path) -> None:
+    config = load_sample(comparison.mode, name, directory, comparison.zookeeper)
+    assert not comparison.compare(config, directory)
 
 
-def judge_lot(bench: Bench, seed: int, directory: Path) -> None:
-    start = (FILES / bench.mode / "small.properties").read_text(encoding="ascii")
-    text = drawn(start, seed, bench.kafka.release.minor, bench.accepts)
-    assert text.count("\n") > start.count("\n") + 20
-    wrong = bench.compare(placed(text, directory, bench.zookeeper), directory)
-    assert not wrong
+def assert_random_config_matches(comparison: Comparison, seed: int, directory: Path) -> None:
+    base = (PROPERTIES_DIRECTORY / comparison.mode / "small.properties").read_text(encoding="ascii")
+    text = with_random_settings(base, seed, comparison.kafka.release.minor, comparison.accepts)
+    assert text.count("\n") > base.count("\n") + 20
+    assert not comparison.compare(render(text, directory, comparison.zookeeper), directory)
 
 
-@pytest.mark.parametrize("name", names("kraft"))
-def test_handwritten_kraft_config_matches_broker(kraft: Bench, name: str, tmp_path: Path) -> None:
-    judge_file(kraft, name, tmp_path)
+@pytest.mark.parametrize("name", sample_names("kraft"))
+def test_handwritten_kraft_config_matches_broker(
+    kraft: Comparison, name: str, tmp_path: Path
+) -> None:
+    assert_sample_matches(kraft, name, tmp_path)
 
 
-@pytest.mark.parametrize("seed", range(DRAWN))
-def test_random_kraft_config_matches_broker(kraft: Bench, seed: int, tmp_path: Path) -> None:
-    judge_lot(kraft, seed, tmp_path)
+@pytest.mark.parametrize("seed", range(RANDOM_CONFIGURATIONS))
+def test_random_kraft_config_matches_broker(kraft: Comparison, seed: int, tmp_path: Path) -> None:
+    assert_random_config_matches(kraft, seed, tmp_path)
 
 
-@pytest.mark.parametrize("name", names("zookeeper"))
+@pytest.mark.parametrize("name", sample_names("zookeeper"))
 def test_handwritten_zookeeper_mode_config_matches_broker(
-    with_zookeeper: Bench, name: str, tmp_path: Path
+    zookeeper_mode: Comparison, name: str, tmp_path: Path
 ) -> None:
-    judge_file(with_zookeeper, name, tmp_path)
+    assert_sample_matches(zookeeper_mode, name, tmp_path)
 
 
-@pytest.mark.parametrize("seed", range(DRAWN))
+@pytest.mark.parametrize("seed", range(RANDOM_CONFIGURATIONS))
 def test_random_zookeeper_mode_config_matches_broker(
-    with_zookeeper: Bench, seed: int, tmp_path: Path
+    zookeeper_mode: Comparison, seed: int, tmp_path: Path
 ) -> None:
-    judge_lot(with_zookeeper, seed, tmp_path)
+    assert_random_config_matches(zookeeper_mode, seed, tmp_path)

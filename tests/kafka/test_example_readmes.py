@@ -20,18 +20,15 @@ from urllib.request import urlopen
 
 import pytest
 from confluent_kafka.admin import AdminClient, NewTopic
-from conftest import give_up
-from harness.cluster import SECONDS, START_SECONDS, wait_until
-from harness.host import Host
-from harness.installation import Kafka, jars_of
-from harness.java import UnavailableError
+from harness.cluster import START_SECONDS, TIMEOUT, wait_until
+from harness.installation import Kafka
+from harness.jvm import Jvm
 from harness.ports import LOOPBACK, free_port
-from harness.releases import JMX_EXPORTER
+from harness.pytest_support import require_jmx_exporter
 from harness.tools import Tools
+from invocation import run_cli
 from ready_clusters import EXAMPLES
 from tools import require
-
-from kafkalint.cli import run
 
 NODES = (1, 2, 3)
 CLIENT_PORT = 9092
@@ -146,17 +143,17 @@ def user_data(directory: Path) -> list[str]:
 @contextlib.contextmanager
 def servers(kafka: Kafka, site: Site, start_commands: Mapping[int, str]) -> Iterator[None]:
     with contextlib.ExitStack() as cleanup:
-        hosts = []
+        jvms = []
         for node, text in start_commands.items():
             command = site.relocated(text, node)
             (agent,) = re.findall(r"KAFKA_OPTS=(\S+)", command)
             (file,) = re.findall(r"kafka-server-start\.sh (\S+)", command)
-            host = Host(kafka, site.root(node) / "log", agent)
-            cleanup.callback(host.kill)
-            host.publish("start", file, START_SECONDS)
-            hosts.append(host)
-        for host in hosts:
-            host.expect_yes("start", host.answer())
+            jvm = Jvm(kafka, site.root(node) / "log", agent)
+            cleanup.callback(jvm.kill)
+            jvm.send("start", file, START_SECONDS)
+            jvms.append(jvm)
+        for jvm in jvms:
+            jvm.expect_ok("start", jvm.read_reply())
         yield
 
 
@@ -164,50 +161,48 @@ SET_UP = {"vms": set_up_vms, "ec2": set_up_ec2}
 
 
 @pytest.fixture(scope="module", params=SET_UP)
-def site(request: pytest.FixtureRequest, newest: Kafka, tools: Tools, kept: Path) -> Iterator[Site]:
-    try:
-        (agent,) = jars_of(JMX_EXPORTER, newest.java).glob("*.jar")
-    except UnavailableError as reason:
-        give_up(f"the JMX exporter was not run, because {reason}")
+def site(
+    request: pytest.FixtureRequest, newest_kafka: Kafka, tools: Tools, persistent_directory: Path
+) -> Iterator[Site]:
+    agent = require_jmx_exporter(newest_kafka)
     name = request.param
-    copy = shutil.copytree(EXAMPLES / name, kept / name / name)
+    copy = shutil.copytree(EXAMPLES / name, persistent_directory / name / name)
     ports = {(node, port): free_port() for node in NODES for port in PORTS}
     site = Site(copy, ports, tools, agent)
 
     site.execute(site.block("openssl req"))
-    with servers(newest, site, SET_UP[name](site)):
+    with servers(newest_kafka, site, SET_UP[name](site)):
         site.execute(site.block("kafka-acls.sh"))
         yield site
 
 
 def test_exporter_sees_a_topic_that_the_administrator_creates(site: Site) -> None:
     admin = site.client("admin", "admin-password")
-    admin.create_topics([NewTopic("orders")])["orders"].result(SECONDS)
+    admin.create_topics([NewTopic("orders")])["orders"].result(TIMEOUT)
 
     exporter = site.client("kafka-exporter", "exporter-password")
-    wait_until(lambda: "orders" in exporter.list_topics(timeout=SECONDS).topics, "orders is listed")
+    wait_until(lambda: "orders" in exporter.list_topics(timeout=TIMEOUT).topics, "orders is listed")
 
 
 def test_nodes_publish_the_metrics_of_the_alerts(site: Site) -> None:
     alerts = (site.directory / "alerts.yml").read_text()
-    needed = set(re.findall(r"kafka_(?:server|controller)_\w+", alerts))
-    assert needed
+    alert_metrics = set(re.findall(r"kafka_(?:server|controller)_\w+", alerts))
+    assert alert_metrics
 
     for node in NODES:
         with urlopen(f"http://{site.address(node, METRICS_PORT)}/metrics") as response:
-            assert needed <= set(re.findall(r"(?m)^\w+", response.read().decode()))
+            assert alert_metrics <= set(re.findall(r"(?m)^\w+", response.read().decode()))
 
 
 def test_cluster_meets_the_requirements_and_differs_only_in_hosts_ports_and_paths(
-    site: Site, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+    site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(EXAMPLES / site.directory.name)
     command = site.relocated(site.block("kafkalint live"))
     command = command.replace("secrets/", f"{site.directory}/secrets/")
 
-    run([*shlex.split(command)[1:], "--format=json"])
+    report = run_cli(*shlex.split(command)[1:], "--format=json").json
 
-    report = json.loads(capsys.readouterr().out)
     subjects = " ".join(finding["subject"] for finding in report["findings"])
     keys = set(re.findall(r"difference (\S+)", subjects))
     # Where the files identify each machine, these two differences are effects of deploying them.

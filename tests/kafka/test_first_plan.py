@@ -1,7 +1,8 @@
-"""The node of Kafka's quickstart follows its plans up to security, and then loses nodes.
+"""Grow Kafka's quickstart node into a cluster by following kafkalint's plans, then stop nodes.
 
-It is the only voter of a dynamic quorum, advertises localhost, and has a temporary directory, no
-rack, and eligible leader replicas. The tests share the cluster, and run in order.
+The node is the only voter of a dynamic quorum, advertises localhost, and has a temporary directory,
+no rack, and eligible leader replicas. The plans are followed up to the security step. The tests
+share the cluster, and run in order.
 """
 
 from __future__ import annotations
@@ -19,8 +20,8 @@ import plans
 import pytest
 from confluent_kafka import Producer
 from confluent_kafka.admin import NewTopic
-from harness import consuming, shapes
-from harness.cluster import SECONDS, Cluster, Node, wait_until
+from harness import consuming, topologies
+from harness.cluster import TIMEOUT, Cluster, Node, wait_until
 from harness.installation import Kafka
 from harness.ports import LOOPBACK
 from harness.tools import Tools
@@ -37,19 +38,21 @@ SETTINGS = {
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, directory: Path, kept: Path) -> Iterator[Cluster]:
-    (node,) = shapes.kraft_nodes(directory, [shapes.Place(1, "broker,controller")], SETTINGS)
+def cluster(newest_kafka: Kafka, directory: Path, persistent_directory: Path) -> Iterator[Cluster]:
+    (node,) = topologies.kraft_nodes(
+        directory, [topologies.NodeSpec(1, "broker,controller")], SETTINGS
+    )
     voter = node.properties.pop("controller.quorum.voters").replace(LOOPBACK, "localhost")
     node.properties["controller.quorum.bootstrap.servers"] = voter.removeprefix("1@")
     listeners = node.properties["listeners"].replace(LOOPBACK, "localhost")
     node.properties |= {"listeners": listeners, "advertised.listeners": listeners}
     node.format_options = ("--standalone",)
-    with shapes.running(Cluster(newest, [node])) as running:
+    with topologies.running(Cluster(newest_kafka, [node])) as running:
         yield running
 
 
-class Audit:
-    """The reports of `kafkalint live`."""
+class LiveReport:
+    """Runs `kafkalint live` on a cluster, and holds the text and JSON reports."""
 
     def __init__(self, cluster: Cluster, directory: Path, *options: str) -> None:
         formats = [f"--format={name}={directory / name}" for name in ("json", "text")]
@@ -74,17 +77,17 @@ def settings_in(step: str) -> list[dict[str, str]]:
 
 def assert_available(cluster: Cluster) -> None:
     """Assert that a new producer can write everywhere, and that every partition has a leader."""
-    settings = {"acks": "all", "enable.idempotence": True, "message.timeout.ms": SECONDS * 1000}
-    producer = Producer({**cluster.settings, **settings})
+    settings = {"acks": "all", "enable.idempotence": True, "message.timeout.ms": TIMEOUT * 1000}
+    producer = Producer({**cluster.client_config, **settings})
     errors: list[object] = []
     for partition in range(PARTITIONS):
         producer.produce(
             "probes", b"", partition=partition, on_delivery=lambda error, _: errors.append(error)
         )
-    producer.flush(SECONDS)
+    producer.flush(TIMEOUT)
     assert errors == [None] * PARTITIONS
-    cluster.agree()  # A broker that cannot find the new controller falls behind.
-    for topic in producer.list_topics(timeout=SECONDS).topics.values():
+    cluster.wait_for_metadata()  # A broker that cannot find the new controller falls behind.
+    for topic in producer.list_topics(timeout=TIMEOUT).topics.values():
         assert all(partition.leader != -1 for partition in topic.partitions.values()), topic
 
 
@@ -118,8 +121,8 @@ class Operator:
             if label == "On each new node":
                 self._add_nodes(step, format_storage=script)
             elif label == "Run on its host":
-                for number in re.findall(r"of (?:controller )?(\d)", step):
-                    self._run(script, self._cluster.nodes[int(number)].directory)
+                for node_id in re.findall(r"of (?:controller )?(\d)", step):
+                    self._run(script, self._cluster.nodes[int(node_id)].directory)
             elif label == "Before each node":
                 self._restart_nodes(step, can_stop=script)
             elif label != "Roll back":
@@ -129,24 +132,24 @@ class Operator:
         source = self._cluster.nodes[1]
         added = {}
         for settings in settings_in(step):
-            number = int(settings["node.id"])
-            directory = self._disk / f"node-{number}"
+            node_id = int(settings["node.id"])
+            directory = self._disk / f"node-{node_id}"
             properties = source.properties | settings | {"log.dirs": str(directory / "data")}
-            node = Node(number, properties, directory, source.port)
-            node.address = with_hosts(f"HOST{number}")
+            node = Node(node_id, properties, directory, source.port)
+            node.address = with_hosts(f"HOST{node_id}")
             node.format_options = ("--no-initial-controllers",)  # The harness repeats the command.
             node.write()
             self._run(format_storage, directory)
-            added[number] = node
+            added[node_id] = node
         self._cluster.nodes.update(added)
         self._cluster.start_nodes(added)
 
     def _restart_nodes(self, step: str, can_stop: str) -> None:
         (order,) = re.findall(r"in the order ([\d, ]+), with", step)
-        for number in map(int, order.split(",")):
-            self._run(f"ID={number}\n{can_stop}", self._plan)
-            with self._cluster.stopped(number):
-                self._edit(self._cluster.nodes[number], step)
+        for node_id in map(int, order.split(",")):
+            self._run(f"ID={node_id}\n{can_stop}", self._plan)
+            with self._cluster.stopped(node_id):
+                self._edit(self._cluster.nodes[node_id], step)
                 assert_available(self._cluster)
             self.restarts += 1
 
@@ -168,50 +171,49 @@ class Operator:
 
 
 def test_steps_run_in_order_and_lose_no_write(
-    cluster: Cluster, tools: Tools, kept: Path, tmp_path: Path
+    cluster: Cluster, tools: Tools, persistent_directory: Path, tmp_path: Path
 ) -> None:
-    operator = Operator(cluster, tools, tmp_path / "plan", kept)
-    cluster.make_topics(NewTopic("orders", PARTITIONS, 1), NewTopic("probes", PARTITIONS, 1))
+    operator = Operator(cluster, tools, tmp_path / "plan", persistent_directory)
+    cluster.create_topics(NewTopic("orders", PARTITIONS, 1), NewTopic("probes", PARTITIONS, 1))
     consuming.produce(cluster, "probes", records=1)
-    consuming.member(cluster, "billing", "classic", "probes").close()
+    consuming.join_group(cluster, "billing", "classic", "probes").close()
 
-    advertise, *growth = operator.plan()
+    advertise, *growth_steps = operator.plan()
     assert "The cluster is down" in advertise
     operator.follow(advertise)
     with workload(cluster, "orders") as clients:
-        for step in growth:
+        for step in growth_steps:
             operator.follow(step)
         *steps, security = operator.plan()
         for step in steps:
             operator.follow(step)
             assert clients.makes_progress(), clients
     assert not clients.failures
-    assert clients.lost() == 0
+    assert clients.count_lost_records() == 0
     assert operator.restarts == 3
 
-    cluster.settle()
-    audit = Audit(cluster, tmp_path)
-    met = {name for name, status in audit.statuses.items() if status == "met"}
+    cluster.wait_until_in_sync()
+    live = LiveReport(cluster, tmp_path)
+    met = {name for name, status in live.statuses.items() if status == "met"}
     assert met == {"quorum", "zones", "replication", "min-isr"}
-    assert cluster.brokers_seen() == {1, 2, 3}
-    assert audit.cluster["state"]["controllers"]["voters"] == [1, 2, 3]
+    assert cluster.live_brokers() == {1, 2, 3}
+    assert live.cluster["state"]["controllers"]["voters"] == [1, 2, 3]
     assert operator.plan() == [security]
 
 
-def test_frozen_active_controller_is_no_lost_quorum(cluster: Cluster, tmp_path: Path) -> None:
-    active = Audit(cluster, tmp_path).cluster["state"]["controllers"]["active"]
-    host = cluster.nodes[active].host
-    assert host is not None
-    host.signal(signal.SIGSTOP)
+def test_frozen_active_controller_is_not_a_lost_quorum(cluster: Cluster, tmp_path: Path) -> None:
+    active = LiveReport(cluster, tmp_path).cluster["state"]["controllers"]["active"]
+    jvm = cluster.jvm_of(active)
+    jvm.signal(signal.SIGSTOP)
     try:
-        audit = Audit(cluster, tmp_path)
+        live = LiveReport(cluster, tmp_path)
     finally:
-        host.signal(signal.SIGCONT)
+        jvm.signal(signal.SIGCONT)
 
-    assert "broker-down" in audit.rules, audit.text
-    assert "no-active-controller" not in audit.rules
-    assert audit.statuses["quorum"] != "not-met"
-    assert "kafka-plan" not in audit.text
+    assert "broker-down" in live.rules, live.text
+    assert "no-active-controller" not in live.rules
+    assert live.statuses["quorum"] != "not-met"
+    assert "kafka-plan" not in live.text
 
 
 def test_two_stopped_nodes_are_a_lost_quorum(cluster: Cluster, tmp_path: Path) -> None:
@@ -220,7 +222,7 @@ def test_two_stopped_nodes_are_a_lost_quorum(cluster: Cluster, tmp_path: Path) -
     cluster.kill(2, 3)
 
     def reports_lost_quorum() -> bool:
-        return Audit(cluster, tmp_path, "--timeout=10").statuses["quorum"] == "not-met"
+        return LiveReport(cluster, tmp_path, "--timeout=10").statuses["quorum"] == "not-met"
 
     # A leader resigns only after its fetch timeout.
     wait_until(reports_lost_quorum, "the quorum is reported as lost")

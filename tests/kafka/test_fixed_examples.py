@@ -1,6 +1,6 @@
-"""Bad examples of all rules after their fixes: Compose's own loader and Kafka take what is left.
+"""Compose's loader and Kafka accept the rules' bad examples after kafkalint has fixed them.
 
-Each example is fixed by its own rule, and once more by all rules together.
+Each example is fixed once by its own rule, and once by all rules together.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 import compose_loader
 import pytest
-from conftest import Say, kafka_of
 from fixes.deployments import EVERYTHING, Deployment, deployments
-from harness.host import Host
+from harness.jvm import Jvm
+from harness.pytest_support import add_to_summary, require_kafka
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
 from kafkalint import audit
@@ -24,14 +24,14 @@ from kafkalint.fixes import rounds
 from kafkalint.model import Node
 
 COMPOSE_FILES = ("compose.yml", "compose.override.yml", "stack.yml")
-SOME_ZOOKEEPER = "zookeeper.connect=zk.example.com:2181\n"
-"""What a broker without KRaft needs to start; many examples leave it out."""
-FILE_OF_THE_EXAMPLE = "Could not read properties from file"
-"""Kafka resolves references to files, which are not on this machine."""
+ZOOKEEPER_CONNECT = "zookeeper.connect=zk.example.com:2181\n"
+"""The setting that a broker without KRaft needs to start, which many examples omit."""
+MISSING_FILE_ERROR = "Could not read properties from file"
+"""Kafka's error when an example refers to a file that does not exist on this machine."""
 
 
-class State(NamedTuple):
-    """An example as it is in a directory: "before", "fixed" by its rule, or "all fixed"."""
+class Variant(NamedTuple):
+    """A copy of an example on disk: "before" any fix, "fixed" by its rule, or "all fixed"."""
 
     deployment: Deployment
     name: str
@@ -42,18 +42,18 @@ class State(NamedTuple):
 
 
 @pytest.fixture(scope="module")
-def states(directory: Path) -> list[State]:
-    """Every example before and after its fixes."""
+def variants(directory: Path) -> list[Variant]:
+    """Write every example before and after its fixes, and return the copies."""
     return [
-        state
+        variant
         for number, deployment in enumerate(deployments(catalogue.built_in()))
-        for state in _states(deployment, directory / str(number))
+        for variant in _variants(deployment, directory / str(number))
     ]
 
 
-def _states(deployment: Deployment, directory: Path) -> Iterator[State]:
+def _variants(deployment: Deployment, directory: Path) -> Iterator[Variant]:
     files = {path: text.encode() for path, text in deployment.files.items()}
-    before = _written(State(deployment, "before", directory / "before"), files)
+    before = _write_files(Variant(deployment, "before", directory / "before"), files)
     yield before
     selections = {"fixed": (deployment.rule.id,)}
     if deployment.is_as_written:
@@ -62,67 +62,71 @@ def _states(deployment: Deployment, directory: Path) -> Iterator[State]:
         with contextlib.chdir(before.directory):
             fixed = rounds.fix(lambda new, ids=select: deployment.audit(new, *ids), EVERYTHING)
         if fixed.contents:
-            state = State(deployment, name, directory / name)
-            yield _written(state, {**files, **fixed.contents})
+            variant = Variant(deployment, name, directory / name)
+            yield _write_files(variant, {**files, **fixed.contents})
 
 
-def _written(state: State, files: Mapping[str, bytes]) -> State:
+def _write_files(variant: Variant, files: Mapping[str, bytes]) -> Variant:
     for path, content in files.items():
-        target = state.directory / path
+        target = variant.directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_bytes(content)
-    return state
+    return variant
 
 
-def test_compose_loads_examples_before_and_after_fixes(states: list[State], say: Say) -> None:
+def test_compose_loads_examples_before_and_after_fixes(variants: list[Variant]) -> None:
     projects = {
-        str(state): files
-        for state in states
-        if (files := [path for name in COMPOSE_FILES if (path := state.directory / name).exists()])
+        str(variant): files
+        for variant in variants
+        if (
+            files := [path for name in COMPOSE_FILES if (path := variant.directory / name).exists()]
+        )
     }
 
     assert len(projects) > 300
-    refusals = zip(projects, compose_loader.refusals(projects.values()), strict=True)
+    errors = zip(projects, compose_loader.refusals(projects.values()), strict=True)
 
-    assert {name: refusal for name, refusal in refusals if refusal} == {}
-    say(f"Compose's own loader takes {len(projects)} examples before and after their fixes")
+    assert {name: error for name, error in errors if error} == {}
+    add_to_summary(f"Compose's loader accepts {len(projects)} original and fixed examples")
 
 
 @pytest.mark.parametrize("release", [NEWEST, LAST_WITH_ZOOKEEPER], ids=str)
 def test_fixes_cause_no_new_kafka_startup_error(
-    states: list[State], release: Release, tmp_path: Path, say: Say
+    variants: list[Variant], release: Release, tmp_path: Path
 ) -> None:
     nodes = [
-        (state, _properties(node))
-        for state in states
-        for node in _nodes(state)
-        if _release(node) == release
+        (variant, _properties_text(node))
+        for variant in variants
+        for node in _fully_known_nodes(variant)
+        if _release_for(node) == release
     ]
     texts = list(dict.fromkeys(text for _, text in nodes))
     assert len(texts) > 30
-    with closing(Host(kafka_of(release), tmp_path / "log")) as host:
-        refusal_of = dict(zip(texts, host.refusals(texts), strict=True))
-    refused = [(state, refusal_of[text]) for state, text in nodes if refusal_of[text]]
-    before = {
-        (state.deployment.name, refusal) for state, refusal in refused if state.name == "before"
+    with closing(Jvm(require_kafka(release), tmp_path / "log")) as jvm:
+        error_by_text = dict(zip(texts, jvm.config_errors(texts), strict=True))
+    rejected = [(variant, error_by_text[text]) for variant, text in nodes if error_by_text[text]]
+    original_errors = {
+        (variant.deployment.name, error) for variant, error in rejected if variant.name == "before"
     }
 
     assert [
-        f"{state}: {refusal}"
-        for state, refusal in refused
-        if state.name != "before"
-        and (state.deployment.name, refusal) not in before
-        and FILE_OF_THE_EXAMPLE not in refusal
+        f"{variant}: {error}"
+        for variant, error in rejected
+        if variant.name != "before"
+        and (variant.deployment.name, error) not in original_errors
+        and MISSING_FILE_ERROR not in error
     ] == []
-    left = {text for state, text in nodes if state.name != "before" and not refusal_of[text]}
-    say(f"Kafka {release} takes {len(left)} configurations that fixes leave")
+    accepted = {
+        text for variant, text in nodes if variant.name != "before" and not error_by_text[text]
+    }
+    add_to_summary(f"Kafka {release} accepts {len(accepted)} fixed configurations")
 
 
-def _nodes(state: State) -> Iterator[Node]:
-    """The Kafka nodes whose settings are all known."""
-    options = audit.Options(kafka_version=state.deployment.example.kafka_version or None)
-    with contextlib.chdir(state.directory):
-        clusters, _, _ = audit.read_clusters([state.deployment.example.check or "."], options)
+def _fully_known_nodes(variant: Variant) -> Iterator[Node]:
+    """Yield the self-managed Kafka nodes whose settings are all known."""
+    options = audit.Options(kafka_version=variant.deployment.example.kafka_version or None)
+    with contextlib.chdir(variant.directory):
+        clusters, _, _ = audit.read_clusters([variant.deployment.example.check or "."], options)
     for cluster in clusters:
         for node in cluster.nodes if not cluster.managed else ():
             is_known = not any(value.is_unknown for value in node.settings.values())
@@ -130,13 +134,13 @@ def _nodes(state: State) -> Iterator[Node]:
                 yield node
 
 
-def _release(node: Node) -> Release:
-    """The Kafka that is asked: the last one with ZooKeeper for nodes without KRaft."""
+def _release_for(node: Node) -> Release:
+    """Return the release to validate a node with: 3.9 for ZooKeeper mode or Kafka 2 and 3."""
     version = node.version.or_else("4")
     is_old = "process.roles" not in node.settings or version.startswith(("2", "3"))
     return LAST_WITH_ZOOKEEPER if is_old else NEWEST
 
 
-def _properties(node: Node) -> str:
+def _properties_text(node: Node) -> str:
     lines = [f"{key}={value.data}\n" for key, value in node.settings.items() if value.is_known]
-    return "".join(lines if "process.roles" in node.settings else [SOME_ZOOKEEPER, *lines])
+    return "".join(lines if "process.roles" in node.settings else [ZOOKEEPER_CONNECT, *lines])

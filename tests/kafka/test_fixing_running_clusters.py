@@ -1,7 +1,7 @@
-"""Clusters take all their fixes, one broker after the other, while clients write and read.
+"""Apply fixes to running clusters in rolling restarts, while clients produce and consume.
 
-The clusters are those of tests/deployments. A node runs with what kafkalint says that it is set
-to, before the fixes and after, but on loopback and with its data where it was. Another cluster
+The clusters come from tests/deployments. Each node runs with the settings that kafkalint parses
+before and after the fixes, but on loopback and with an unchanged data directory. Another cluster
 follows the security runbook from PLAINTEXT to SASL_SSL with ACLs, and two start from `fix --new`.
 """
 
@@ -20,15 +20,17 @@ from textwrap import dedent
 import pytest
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
-from conftest import Say, kafka_of
-from harness import looking, zookeeper
+from harness import auditing
 from harness.archive import CLUSTER_ID
-from harness.cluster import FAST, Cluster, Node, wait_until
+from harness.cluster import FAST_SETTINGS, Cluster, Node, wait_until
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
+from harness.pytest_support import add_to_summary, require_kafka
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
-from harness.shapes import running
 from harness.tools import Tools
+from harness.topologies import running
+from harness.zookeeper import zookeeper_server
+from invocation import audit_files, run_cli
 
 from kafkalint import audit
 from kafkalint.cli import run
@@ -37,7 +39,7 @@ from kafkalint.engine.requirements import Status
 DEPLOYMENTS = Path(__file__).parents[1] / "deployments"
 RELEASES = {"kraft": NEWEST, "confluent": LAST_WITH_ZOOKEEPER}
 TOPIC = "orders"
-PAUSE = 0.05  # seconds between records
+RECORD_INTERVAL_SECONDS = 0.05
 ENDPOINT = re.compile(r"(\w+)://[^,]*:(\d+)")
 VOTER = re.compile(r"(\d+)@[^,]*:(\d+)")
 
@@ -45,99 +47,103 @@ Settings = dict[str, str]
 
 
 class Traffic:
-    """A producer that waits for all replicas in sync, and a consumer; to be closed."""
+    """An acks=all producer and a consumer that run in threads until they are closed."""
 
     def __init__(self, cluster: Cluster, name: str = "") -> None:
         self.acknowledged: set[bytes] = set()
-        self.refused: list[str] = []
-        self.read: set[bytes] = set()
-        self._settings = cluster.settings
+        self.failures: list[str] = []
+        self.consumed: set[bytes] = set()
+        self._settings = cluster.client_config
         self._name = name
-        self._is_written = threading.Event()
-        self._is_over = threading.Event()
+        self._stop_producer = threading.Event()
+        self._stop_consumer = threading.Event()
         self._producer = threading.Thread(target=self._produce)
         self._consumer = threading.Thread(target=self._consume)
         self._producer.start()
         self._consumer.start()
 
     def close(self) -> None:
-        """Stop both."""
-        self._is_written.set()
+        """Stop the producer and the consumer."""
+        self._stop_producer.set()
         self._producer.join()
-        self._is_over.set()
+        self._stop_consumer.set()
         self._consumer.join()
 
-    def flow(self) -> None:
-        """Wait until more records go through."""
-        some = len(self.read) + 20
-        wait_until(lambda: len(self.read) >= some, "records are written and read")
+    def wait_for_progress(self) -> None:
+        """Wait until 20 more records have been consumed."""
+        target = len(self.consumed) + 20
+        wait_until(lambda: len(self.consumed) >= target, "records are written and read")
 
-    def end(self) -> None:
-        """Write no more, and wait until all that was acknowledged is read."""
-        self._is_written.set()
+    def drain(self) -> None:
+        """Stop the producer, and wait until every acknowledged record has been consumed."""
+        self._stop_producer.set()
         self._producer.join()
-        wait_until(lambda: self.acknowledged <= self.read, "no acknowledged record is lost")
+        wait_until(lambda: self.acknowledged <= self.consumed, "no acknowledged record is lost")
 
     def _produce(self) -> None:
         producer = Producer({**self._settings, "acks": "all"})
         number = 0
-        while not self._is_written.wait(PAUSE):
-            producer.produce(TOPIC, f"{self._name}{number}".encode(), on_delivery=self._note)
+        while not self._stop_producer.wait(RECORD_INTERVAL_SECONDS):
+            producer.produce(
+                TOPIC, f"{self._name}{number}".encode(), on_delivery=self._record_delivery
+            )
             producer.poll(0)
             number += 1
         producer.flush()
 
-    def _note(self, error: KafkaError | None, message: Message) -> None:
+    def _record_delivery(self, error: KafkaError | None, message: Message) -> None:
         if error is None:
             self.acknowledged.add(message.value())
         else:
-            self.refused.append(str(error))
+            self.failures.append(str(error))
 
     def _consume(self) -> None:
         group = {"group.id": f"readers {self._name}", "auto.offset.reset": "earliest"}
         with closing(Consumer({**self._settings, **group})) as consumer:
             consumer.subscribe([TOPIC])
-            while not self._is_over.is_set():
+            while not self._stop_consumer.is_set():
                 message = consumer.poll(0.1)
                 if message is not None and not message.error():
-                    self.read.add(message.value())
+                    self.consumed.add(message.value())
 
 
-class Surroundings:
-    """Where the nodes of a deployment stand here: each port of each has one on loopback."""
+class LocalMapping:
+    """Maps the addresses and directories of a deployment's nodes to this machine."""
 
     def __init__(self, directory: Path, zookeeper_address: str) -> None:
         self._directory = directory
         self._zookeeper = zookeeper_address
         self.ports: dict[tuple[int, str], int] = defaultdict(free_port)
 
-    def node(self, described: Settings) -> Node:
-        """The node with its settings, but for its addresses and directories."""
-        told = {**FAST, **described}
-        number = int(told.get("node.id") or told["broker.id"])
-        ports = {name: self.ports[number, port] for name, port in _endpoints(told["listeners"])}
+    def node(self, settings: Settings) -> Node:
+        """Return a node with the given settings, but with local addresses and directories."""
+        properties = {**FAST_SETTINGS, **settings}
+        node_id = int(properties.get("node.id") or properties["broker.id"])
+        ports = {
+            name: self.ports[node_id, port] for name, port in _endpoints(properties["listeners"])
+        }
         for key in ("listeners", "advertised.listeners"):
-            names = [name for name, _ in _endpoints(told[key])]
-            told[key] = ",".join(f"{name}://{LOOPBACK}:{ports[name]}" for name in names)
-        if "process.roles" in told:
-            told["controller.quorum.voters"] = ",".join(
+            names = [name for name, _ in _endpoints(properties[key])]
+            properties[key] = ",".join(f"{name}://{LOOPBACK}:{ports[name]}" for name in names)
+        if "process.roles" in properties:
+            properties["controller.quorum.voters"] = ",".join(
                 f"{voter}@{LOOPBACK}:{self.ports[int(voter), port]}"
-                for voter, port in VOTER.findall(told["controller.quorum.voters"])
+                for voter, port in VOTER.findall(properties["controller.quorum.voters"])
             )
         else:
-            told["zookeeper.connect"] = self._zookeeper
-        told.pop("log.dirs", None)
-        port = int(_endpoints(told["advertised.listeners"])[-1][1])
-        return Node(number, told, self._directory / f"node-{number}", port)
+            properties["zookeeper.connect"] = self._zookeeper
+        properties.pop("log.dirs", None)
+        port = int(_endpoints(properties["advertised.listeners"])[-1][1])
+        return Node(node_id, properties, self._directory / f"node-{node_id}", port)
 
 
 def _endpoints(listeners: str) -> list[tuple[str, str]]:
-    """The names of listeners and their ports."""
+    """Return the name and the port of each listener."""
     return ENDPOINT.findall(listeners)
 
 
-def _described(project: Path) -> dict[str, Settings]:
-    """The settings of each Kafka node of the only cluster in a directory."""
+def _parse_node_settings(project: Path) -> dict[str, Settings]:
+    """Return the settings of each Kafka node of the only cluster in a directory."""
     with chdir(project):
         [cluster], _, _ = audit.read_clusters(["."], audit.Options())
     return {
@@ -147,50 +153,47 @@ def _described(project: Path) -> dict[str, Settings]:
     }
 
 
-def _roll(cluster: Cluster, nodes: Iterable[Node]) -> None:
-    """Restart one node after the other with its new settings, each when all are in sync."""
+def _rolling_restart(cluster: Cluster, nodes: Iterable[Node]) -> None:
+    """Restart the nodes one by one with their new settings, waiting for the ISRs in between."""
     for node in nodes:
         cluster.nodes[node.id].properties = node.properties
         cluster.restart(node.id)
-        cluster.settle()
+        cluster.wait_until_in_sync()
 
 
 @contextmanager
-def _fixed(deployment: str, release: Release, directory: Path) -> Iterator[Traffic]:
-    """A deployment that has run without its fixes and runs with them now, and its traffic.
-
-    Its files are in `directory / "project"`.
-    """
-    kafka, project = kafka_of(release), directory / "project"
+def _running_with_fixes(deployment: str, release: Release, directory: Path) -> Iterator[Traffic]:
+    """Run a deployment, apply all fixes in a rolling restart, and yield its client traffic."""
+    kafka, project = require_kafka(release), directory / "project"
     shutil.copytree(DEPLOYMENTS / deployment, project)
-    before = _described(project)
+    before = _parse_node_settings(project)
     with chdir(project):
         run(["fix", "--write", "--unsafe", "--env", "production"])
-    after = _described(project)
+    after = _parse_node_settings(project)
     assert after != before
 
     with ExitStack() as stack:
         address = ""
         if not any("process.roles" in settings for settings in before.values()):
-            address = stack.enter_context(zookeeper.zookeeper(kafka, directory / "zookeeper"))
-        here = Surroundings(directory, address)
-        cluster = stack.enter_context(running(Cluster(kafka, map(here.node, before.values()))))
-        cluster.make_topics(NewTopic(TOPIC, num_partitions=3))
+            address = stack.enter_context(zookeeper_server(kafka, directory / "zookeeper"))
+        mapping = LocalMapping(directory, address)
+        cluster = stack.enter_context(running(Cluster(kafka, map(mapping.node, before.values()))))
+        cluster.create_topics(NewTopic(TOPIC, num_partitions=3))
         traffic = stack.enter_context(closing(Traffic(cluster)))
-        traffic.flow()
-        _roll(cluster, map(here.node, after.values()))
-        traffic.flow()
+        traffic.wait_for_progress()
+        _rolling_restart(cluster, map(mapping.node, after.values()))
+        traffic.wait_for_progress()
         yield traffic
 
 
 @pytest.mark.parametrize(("deployment", "release"), RELEASES.items(), ids=map(str, RELEASES))
 def test_all_fixes_lose_no_acknowledged_record(
-    deployment: str, release: Release, tmp_path: Path, say: Say
+    deployment: str, release: Release, tmp_path: Path
 ) -> None:
-    with _fixed(deployment, release, tmp_path) as traffic:
-        traffic.end()
-    assert traffic.refused == []
-    say(f"{deployment} takes its fixes while {len(traffic.read)} records are written and read")
+    with _running_with_fixes(deployment, release, tmp_path) as traffic:
+        traffic.drain()
+    assert traffic.failures == []
+    add_to_summary(f"{deployment} was fixed while {len(traffic.consumed)} records were delivered")
 
 
 class Operator:
@@ -201,62 +204,64 @@ class Operator:
 
     def __init__(self, directory: Path, tools: Tools) -> None:
         self._directory, self._tools = directory, tools
-        self._here = Surroundings(directory, "")
+        self._mapping = LocalMapping(directory, "")
         self._verifications: set[str] = set()
         self.project = directory / "project"
         shutil.copytree(DEPLOYMENTS / "kraft", self.project)
-        for name in _described(self.project):
+        for name in _parse_node_settings(self.project):
             self._write(name, ["offsets.topic.replication.factor=3", "min.insync.replicas=2"])
 
     def nodes(self) -> list[Node]:
         """Return the nodes as the files describe them now."""
         nodes = []
-        for name, settings in _described(self.project).items():
+        for name, settings in _parse_node_settings(self.project).items():
             stores = str(self._directory / "tls" / Path(name).parent)
-            own = {key: text.replace("/etc/kafka/tls", stores) for key, text in settings.items()}
-            nodes.append(self._here.node(own))
+            local_settings = {
+                key: text.replace("/etc/kafka/tls", stores) for key, text in settings.items()
+            }
+            nodes.append(self._mapping.node(local_settings))
         return nodes
 
     def follow(self, step: str, cluster: Cluster) -> None:
         """Apply the blocks of a step, restart the nodes if their settings change, and verify it."""
         step, _, verification = step.partition("\n  Verify ")
-        before = _described(self.project)
-        for block in _blocks(step):
+        before = _parse_node_settings(self.project)
+        for block in _code_blocks(step):
             if not re.match(r"# |[\w.-]+=", block):
                 self.output([block])
                 self._extend_timeouts()
-                cluster.agree()
+                cluster.wait_for_metadata()
                 continue
             lines = block.splitlines()
             for name in lines[0][2:].split(", ") if block.startswith("# ") else before:
                 self._write(name, lines)
         for name in before:
             self._write(name, [], re.findall(r"Remove\s+(\S+)\s+from\s+every\s+node", step))
-        if _described(self.project) != before:
+        if _parse_node_settings(self.project) != before:
             for node in self.nodes():
                 assert self._can_stop(node, cluster)
-                _roll(cluster, [node])
-        commands = set(_blocks(verification)) - self._verifications  # Each one starts a JVM.
+                _rolling_restart(cluster, [node])
+        commands = set(_code_blocks(verification)) - self._verifications  # Each one starts a JVM.
         assert "Partition:" not in self.output(commands)
         self._verifications |= commands
 
     def output(self, blocks: Iterable[str]) -> str:
         """Run commands, and return what they print."""
-        return self._tools.run(f"set -e\n{self.local(''.join(blocks))}", self._directory)
+        return self._tools.run(f"set -e\n{self.localize(''.join(blocks))}", self._directory)
 
     def _can_stop(self, node: Node, cluster: Cluster) -> bool:
-        options = ["--bootstrap", cluster.settings["bootstrap.servers"], "--wait", "120"]
-        if cluster.client:
+        options = ["--bootstrap", cluster.client_config["bootstrap.servers"], "--wait", "120"]
+        if cluster.client_security:
             options += ["--command-config", "tls/admin.properties"]
         with chdir(self._directory):
             return run(["can-stop", str(node.id), *options]) == 0
 
-    def local(self, text: str) -> str:
+    def localize(self, text: str) -> str:
         """Return `text` with the addresses that the nodes have on loopback."""
         text = re.sub(r"DNS:kafka-\d\.example\.com", f"IP:{LOOPBACK}", text)
         return re.sub(
             r"kafka-(\d)\.example\.com:(\d+)",
-            lambda match: f"{LOOPBACK}:{self._here.ports[int(match[1]), match[2]]}",
+            lambda match: f"{LOOPBACK}:{self._mapping.ports[int(match[1]), match[2]]}",
             text,
         )
 
@@ -269,140 +274,143 @@ class Operator:
     def _write(self, name: str, lines: list[str], removed: Iterable[str] = ()) -> None:
         file = self.project / name
         keys = {line.partition("=")[0] for line in lines}.union(removed)
-        kept = [
+        unchanged_lines = [
             line for line in file.read_text().splitlines() if line.partition("=")[0] not in keys
         ]
-        file.write_text("\n".join([*kept, *lines, ""]))
+        file.write_text("\n".join([*unchanged_lines, *lines, ""]))
 
 
-def _blocks(step: str) -> list[str]:
+def _code_blocks(step: str) -> list[str]:
     names = {"user": "shop", "topic": TOPIC, "group": "readers secure"}
     filled = re.sub(r"<([\w-]+)>", lambda match: names.get(match[1], f"x7-{match[1]}"), step)
     return [dedent(block) for block in re.findall(r"(?m)(?:^    .*\n)+", filled)]
 
 
-def _administrator(directory: Path) -> Settings:
+def _admin_credentials(directory: Path) -> Settings:
     password = (directory / "tls/admin.secret").read_text().strip()
     return {"sasl.username": "kafka-admin", "sasl.password": password}
 
 
 def test_security_runbook_loses_no_acknowledged_record(
-    newest: Kafka, tools: Tools, tmp_path: Path, say: Say, capsys: pytest.CaptureFixture[str]
+    newest_kafka: Kafka, tools: Tools, tmp_path: Path
 ) -> None:
     operator = Operator(tmp_path, tools)
     with chdir(operator.project):
-        run(["explain", "no-client-authentication", "."])
-    _, *steps = re.split(r"(?m)^\d+\. ", capsys.readouterr().out)
-    [move] = [index for index, step in enumerate(steps) if "bootstrap.servers=" in step]
+        runbook = run_cli("explain", "no-client-authentication", ".").stdout
+    _, *steps = re.split(r"(?m)^\d+\. ", runbook)
+    [client_step] = [index for index, step in enumerate(steps) if "bootstrap.servers=" in step]
 
     with ExitStack() as stack:
-        cluster = stack.enter_context(running(Cluster(newest, operator.nodes())))
-        cluster.make_topics(NewTopic(TOPIC, 3, 3), NewTopic("payments", 1, 3))
-        old = stack.enter_context(closing(Traffic(cluster)))
-        old.flow()
-        for step in steps[:move]:
+        cluster = stack.enter_context(running(Cluster(newest_kafka, operator.nodes())))
+        cluster.create_topics(NewTopic(TOPIC, 3, 3), NewTopic("payments", 1, 3))
+        plaintext_traffic = stack.enter_context(closing(Traffic(cluster)))
+        plaintext_traffic.wait_for_progress()
+        for step in steps[:client_step]:
             operator.follow(step, cluster)
-            old.flow()
+            plaintext_traffic.wait_for_progress()
 
-        printed = operator.local("".join(_blocks(steps[move])))
+        printed = operator.localize("".join(_code_blocks(steps[client_step])))
         client = dict(re.findall(r"(?m)^([\w.]+)=(.*)", printed))
-        cluster.client = {  # without the settings that only Java clients have
+        cluster.client_security = {  # without the settings that only Java clients have
             key: text for key, text in client.items() if not re.search("jaas|truststore", key)
         } | {"ssl.ca.location": str(tmp_path / client["ssl.ca.location"])}
-        new = stack.enter_context(closing(Traffic(cluster, "secure")))
-        application = AdminClient(cluster.settings)
-        cluster.client |= _administrator(tmp_path)
-        del cluster.admin  # which has the old addresses
-        new.flow()
-        old.end()
-        old.close()
-        for step in steps[move + 1 :]:
+        secure_traffic = stack.enter_context(closing(Traffic(cluster, "secure")))
+        application = AdminClient(cluster.client_config)
+        cluster.client_security |= _admin_credentials(tmp_path)
+        del cluster.admin  # The cached client has the old addresses.
+        secure_traffic.wait_for_progress()
+        plaintext_traffic.drain()
+        plaintext_traffic.close()
+        for step in steps[client_step + 1 :]:
             operator.follow(step, cluster)
-            new.flow()
-        new.end()
+            secure_traffic.wait_for_progress()
+        secure_traffic.drain()
 
         with closing(Traffic(cluster, "afterwards")) as reread:
-            reread.acknowledged |= old.acknowledged | new.acknowledged
-            reread.end()
+            reread.acknowledged |= plaintext_traffic.acknowledged | secure_traffic.acknowledged
+            reread.drain()
         assert set(application.list_topics(timeout=60).topics) == {TOPIC}
         for node in cluster.nodes.values():
             with pytest.raises(ConnectionRefusedError):
                 socket.create_connection((LOOPBACK, node.port))
-        live = looking.judge(looking.take(cluster.settings))
+        live = auditing.audit_running(cluster.client_config)
 
     assert live.checklist_of(*live.clusters)["acls"].status is Status.MET
-    assert old.refused == new.refused == []
-    report = audit.audit_paths([str(operator.project)], audit.Options())
+    assert plaintext_traffic.failures == secure_traffic.failures == []
+    report = audit_files(paths=[str(operator.project)])
     checklist = report.checklist_of(*report.clusters)
     assert {checklist[name].status for name in ("tls", "authentication", "acls")} == {Status.MET}
-    say(f"kraft follows the security runbook while {len(new.read)} records are written and read")
+    add_to_summary(f"kraft was secured while {len(secure_traffic.consumed)} records were delivered")
 
 
 class Installer:
     """Runs `fix --new` on a deployment, and then the commands that it lists."""
 
-    def __init__(
-        self, deployment: str, directory: Path, tools: Tools, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def __init__(self, deployment: str, directory: Path, tools: Tools) -> None:
         self.project, self._tools = directory / "project", tools
-        self._here = Surroundings(directory, "")
+        self._mapping = LocalMapping(directory, "")
         shutil.copytree(DEPLOYMENTS / deployment, self.project)
         with chdir(self.project):
-            run(["fix", "--new", "--write"])
+            instructions = run_cli("fix", "--new", "--write").stderr
         for script in self.project.rglob("create-certificates.sh"):
             names = r"DNS:kafka-\d\.example\.com"
             script.write_text(re.sub(names, f"IP:{LOOPBACK}", script.read_text()))
-        items = re.split(r"(?m)^ +\d+\. ", capsys.readouterr().err)
-        self._items = [re.sub(r"(?m)^ {5}(?! )", "", item) for item in items]
+        steps = re.split(r"(?m)^ +\d+\. ", instructions)
+        self._steps = [re.sub(r"(?m)^ {5}(?! )", "", step) for step in steps]
 
-    def commands(self, words: str) -> str:
-        """Return the commands of the only item with these words."""
-        [item] = [item for item in self._items if words in item]
-        return "".join(_blocks(item))
+    def commands(self, phrase: str) -> str:
+        """Return the commands of the only printed step that contains `phrase`."""
+        [step] = [step for step in self._steps if phrase in step]
+        return "".join(_code_blocks(step))
 
     def run(self, commands: str) -> None:
         self._tools.run(f"set -e\n{commands}", self.project)
 
-    def local(self, text: str, node: str) -> str:
+    def localize(self, text: str, node: str) -> str:
         """Return `text` with the directory in which the files of a node were created."""
         return text.replace("/etc/kafka/tls", str(self.project / "tls" / node.partition("/")[0]))
 
     def nodes(self) -> list[Node]:
         return [
-            self._here.node({key: self.local(text, name) for key, text in settings.items()})
-            for name, settings in _described(self.project).items()
+            self._mapping.node({key: self.localize(text, name) for key, text in settings.items()})
+            for name, settings in _parse_node_settings(self.project).items()
         ]
 
-    def admit_application(self, cluster: Cluster, commands: str, file: str) -> None:
+    def grant_application_access(self, cluster: Cluster, commands: str, file: str) -> None:
         """Run commands against the cluster, with the client settings in tls/`file`."""
         path = self.project / "tls" / file
         timeout = "socket.connection.setup.timeout.ms=30000\n"  # for a busy machine
-        path.write_text(self.local(path.read_text(), file) + timeout)
+        path.write_text(self.localize(path.read_text(), file) + timeout)
         options = f"--bootstrap-server {cluster.bootstrap_servers} --command-config {path}"
         self.run(re.sub(r"--bootstrap-server \S+ --command-config \S+", options, commands))
-        cluster.make_topics(NewTopic(TOPIC, 3), NewTopic("payments", 1))
+        cluster.create_topics(NewTopic(TOPIC, 3), NewTopic("payments", 1))
         first_write = re.sub(r"docker compose .*/bin/", "", self.commands("A first topic"))
         connection = rf"--bootstrap-server {cluster.bootstrap_servers} \1 {path}"
         self.run(re.sub(r"--bootstrap-server \S+ (--\S+config) \S+", connection, first_write))
 
 
 def _assert_only_application_has_access(cluster: Cluster, credentials: Settings) -> None:
-    application = Cluster(cluster.kafka, cluster.nodes.values(), cluster.client | credentials)
+    application = Cluster(
+        cluster.kafka, cluster.nodes.values(), cluster.client_security | credentials
+    )
     with closing(Traffic(application, "secure")) as traffic:
-        traffic.flow()
-        traffic.end()
-    assert traffic.refused == []
+        traffic.wait_for_progress()
+        traffic.drain()
+    assert traffic.failures == []
     assert set(application.admin.list_topics(timeout=60).topics) == {TOPIC}
-    trusting = {"security.protocol": "SSL", "ssl.ca.location": cluster.client["ssl.ca.location"]}
-    for anonymous in ({}, trusting):
+    tls_only = {
+        "security.protocol": "SSL",
+        "ssl.ca.location": cluster.client_security["ssl.ca.location"],
+    }
+    for anonymous in ({}, tls_only):
         with pytest.raises(KafkaException):
             Cluster(cluster.kafka, cluster.nodes.values(), anonymous).admin.list_topics(timeout=3)
 
 
 def test_new_cluster_from_property_files_is_secure(
-    newest: Kafka, tools: Tools, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    newest_kafka: Kafka, tools: Tools, tmp_path: Path
 ) -> None:
-    installer = Installer("kraft", tmp_path, tools, capsys)
+    installer = Installer("kraft", tmp_path, tools)
     installer.run(installer.commands("needs OpenSSL"))
     for number in "123":
         with (installer.project / f"kafka-{number}/server.properties").open("a") as file:
@@ -412,21 +420,21 @@ def test_new_cluster_from_property_files_is_secure(
         node.write()
         command = installer.commands("Formatted storage").replace("x7-cluster-id", CLUSTER_ID)
         installer.run(command.replace("x7-file", str(node.file)))
-    client = _administrator(installer.project) | {
+    client = _admin_credentials(installer.project) | {
         "security.protocol": "SASL_SSL",
         "sasl.mechanism": "SCRAM-SHA-512",
         "ssl.ca.location": str(installer.project / "tls/ca.crt"),
     }
 
-    with running(Cluster(newest, nodes, client)) as cluster:
-        installer.admit_application(
+    with running(Cluster(newest_kafka, nodes, client)) as cluster:
+        installer.grant_application_access(
             cluster, installer.commands("each application"), "admin.properties"
         )
         credentials = {"sasl.username": "shop", "sasl.password": "x7-user-password"}
         _assert_only_application_has_access(cluster, credentials)
-        live = looking.judge(looking.take(cluster.settings))
+        live = auditing.audit_running(cluster.client_config)
 
-    for report in (live, audit.audit_paths([str(installer.project)], audit.Options())):
+    for report in (live, audit_files(paths=[str(installer.project)])):
         checklist = report.checklist_of(*report.kafka_clusters)
         unmet = {name for name, item in checklist.items() if item.status is not Status.MET}
         # A running cluster shows neither its alerts nor whether its disks outlive it.
@@ -434,19 +442,19 @@ def test_new_cluster_from_property_files_is_secure(
 
 
 def test_new_cluster_with_the_settings_from_compose_is_secure(
-    newest: Kafka, tools: Tools, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    newest_kafka: Kafka, tools: Tools, tmp_path: Path
 ) -> None:
-    installer = Installer("apache", tmp_path, tools, capsys)
+    installer = Installer("apache", tmp_path, tools)
     certificate, _, grant = installer.commands("each application").partition("docker compose")
     installer.run(installer.commands("needs OpenSSL") + certificate)
-    tls, broker = installer.project / "tls", next(iter(_described(installer.project)))
+    tls, broker = installer.project / "tls", next(iter(_parse_node_settings(installer.project)))
 
     def credentials(name: str) -> Settings:
         files = {"ca": "ca.crt", "certificate": "tls.crt", "key": "tls.key"}
         return {f"ssl.{key}.location": str(tls / name / file) for key, file in files.items()}
 
     client = {"security.protocol": "SSL", **credentials(broker)}
-    with running(Cluster(newest, installer.nodes(), client)) as cluster:
+    with running(Cluster(newest_kafka, installer.nodes(), client)) as cluster:
         grant = grant.partition("/opt/kafka/bin/")[2]
-        installer.admit_application(cluster, grant, f"{broker}/client.properties")
+        installer.grant_application_access(cluster, grant, f"{broker}/client.properties")
         _assert_only_application_has_access(cluster, credentials("shop"))

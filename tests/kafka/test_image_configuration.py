@@ -1,7 +1,7 @@
-"""The program that apache/kafka starts with is in Kafka's own jars: it is run, on files.
+"""Compare kafkalint's model of the apache/kafka image with the image's real entry point.
 
-KafkaDockerWrapper makes server.properties of what is mounted, of the environment and of the
-file that the image ships. Here it does so, and kafkalint's word is held against its file.
+KafkaDockerWrapper, which is in Kafka's jars, builds server.properties from a mounted file, the
+environment and the image's default file. The tests run it and compare the result.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 import pytest
-from conftest import Say
 from harness.installation import Kafka
+from harness.pytest_support import add_to_summary
 
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge import images
@@ -23,26 +23,27 @@ from kafkalint.knowledge.images import naming
 from kafkalint.syntax import properties
 from kafkalint.syntax.text import Text
 
-SHIPPED = "process.roles=broker,controller\nnode.id=1\nnum.partitions=1\n"
-MOUNTED = "node.id=7\nnum.partitions=3\nlog.dirs=/mounted\n"
-PARTS = "A B AB NAME SSL SASL KAFKA CFG 256 SCRAM JMX OPTS VERSION LOG4J HEAP".split()
-ODD_NAMES = 1500
-VALUES = ["told", " padded ", "a=b", "a:b", "#no comment", "c:\\\\dir", "\\u0041", "tab\\there", ""]
+DEFAULT_FILE = "process.roles=broker,controller\nnode.id=1\nnum.partitions=1\n"
+MOUNTED_FILE = "node.id=7\nnum.partitions=3\nlog.dirs=/mounted\n"
+NAME_PARTS = "A B AB NAME SSL SASL KAFKA CFG 256 SCRAM JMX OPTS VERSION LOG4J HEAP".split()
+ODD_NAME_COUNT = 1500
+LOG_CONFIGS = ("log4j.properties", "tools-log4j.properties", "log4j2.yaml", "tools-log4j2.yaml")
+VALUES = ["text", " padded ", "a=b", "a:b", "#no comment", "c:\\\\dir", "\\u0041", "tab\\there", ""]
+IMAGE_FAMILY = images.recognise("apache/kafka")
+assert IMAGE_FAMILY is not None
 
 
 class Wrapper:
-    """KafkaDockerWrapper of one release, with directories as the image has them."""
+    """Runs KafkaDockerWrapper with the same directory layout as in the image."""
 
     def __init__(self, kafka: Kafka, directory: Path) -> None:
         self._kafka = kafka
         self._directories = {name: directory / name for name in ("default", "mounted", "final")}
         for path in self._directories.values():
             path.mkdir(parents=True)
-        for name in ("log4j.properties", "tools-log4j.properties", "log4j2.yaml"):
+        for name in LOG_CONFIGS:
             (self._directories["default"] / name).write_text("")
-        for name in ("tools-log4j2.yaml",):
-            (self._directories["default"] / name).write_text("")
-        (self._directories["default"] / "server.properties").write_text(SHIPPED)
+        (self._directories["default"] / "server.properties").write_text(DEFAULT_FILE)
 
     def setup(
         self, variables: Mapping[str, str], mounted: str = ""
@@ -60,30 +61,30 @@ class Wrapper:
         )
 
     def settings(self, variables: Mapping[str, str], mounted: str = "") -> dict[str, str]:
-        """What Kafka would read; that the wrapper fails to format storage then is no matter."""
-        done = self.setup(variables, mounted)
-        written = self._directories["final"] / "server.properties"
-        assert written.is_file(), done.stderr[-2000:]
-        return read(written.read_text(encoding="utf-8"))
+        """Return the settings that the wrapper writes, even if it then fails to format storage."""
+        result = self.setup(variables, mounted)
+        file = self._directories["final"] / "server.properties"
+        assert file.is_file(), result.stderr[-2000:]
+        return parse_properties(file.read_text(encoding="utf-8"))
 
 
-def read(text: str) -> dict[str, str]:
-    """Properties as Java reads them, and Kafka after it: without space around values."""
-    found = properties.read(Text("server.properties", text))
-    return {entry.key: entry.value.strip() for entry in found}
+def parse_properties(text: str) -> dict[str, str]:
+    """Parse properties as Java does, and strip the values as Kafka does."""
+    entries = properties.read(Text("server.properties", text))
+    return {entry.key: entry.value.strip() for entry in entries}
 
 
-def told(kafka: Kafka, variables: Mapping[str, str], mounted: str = "") -> dict[str, str]:
-    """What kafkalint says that Kafka reads."""
-    family = images.recognise("apache/kafka")
-    assert family is not None
-    here = Origin("compose.yml")
+def predicted_settings(
+    kafka: Kafka, variables: Mapping[str, str], mounted: str = ""
+) -> dict[str, str]:
+    """Return the settings that kafkalint predicts for the variables and the mounted file."""
+    origin = Origin("compose.yml")
     file = properties.read(Text("server.properties", mounted)) if mounted else []
     applied = images.apply(
-        family,
-        {name: Value(text, (here,)) for name, text in variables.items()},
+        IMAGE_FAMILY,
+        {name: Value(text, (origin,)) for name, text in variables.items()},
         version=Value(kafka.release.minor),
-        anchor=here,
+        anchor=origin,
         mounted={"/mnt/shared/config/server.properties": file} if file else {},
     )
     assert all(value.is_known for value in applied.settings.values())
@@ -91,95 +92,93 @@ def told(kafka: Kafka, variables: Mapping[str, str], mounted: str = "") -> dict[
 
 
 def real_names(kafka: Kafka) -> Iterator[str]:
-    """The variable of every setting of brokers."""
-    family = images.recognise("apache/kafka")
-    assert family is not None
+    """Yield the variable for each broker setting, and the image's special variables."""
     version = kafka.release.minor
     for key in settings.keys("broker"):
         if settings.definition(key, version):
-            yield naming.variable_of(family, key, Value(version))
-    yield from family.excluded
-    yield from family.own
+            yield naming.variable_of(IMAGE_FAMILY, key, Value(version))
+    yield from IMAGE_FAMILY.excluded
+    yield from IMAGE_FAMILY.own
 
 
 def odd_names() -> Iterator[str]:
-    """Names as nobody writes them: many underscores, prefixes twice, lower case."""
-    dice = random.Random(4)
-    for _ in range(ODD_NAMES):
-        parts = dice.choices(PARTS, k=dice.randint(1, 5))
-        name = "".join(f"{part}{'_' * dice.randint(1, 5)}" for part in parts).rstrip("_")
-        name = name.lower() if dice.random() < 0.05 else name
-        yield f"{dice.choice(['KAFKA_', 'KAFKA_', 'KAFKA_', '', 'kafka_', 'MY_KAFKA_'])}{name}"
+    """Yield unusual variable names: with many underscores, repeated prefixes or lower case."""
+    rng = random.Random(4)
+    for _ in range(ODD_NAME_COUNT):
+        parts = rng.choices(NAME_PARTS, k=rng.randint(1, 5))
+        name = "".join(f"{part}{'_' * rng.randint(1, 5)}" for part in parts).rstrip("_")
+        name = name.lower() if rng.random() < 0.05 else name
+        yield f"{rng.choice(['KAFKA_', 'KAFKA_', 'KAFKA_', '', 'kafka_', 'MY_KAFKA_'])}{name}"
 
 
 def key_of(kafka: Kafka, name: str) -> str | None:
-    family = images.recognise("apache/kafka")
-    assert family is not None
-    return images.property_of(family, name, Value(kafka.release.minor))
+    return images.property_of(IMAGE_FAMILY, name, Value(kafka.release.minor))
 
 
-def meaningless(kafka: Kafka) -> set[str | None]:
-    """What the image reads for itself becomes keys too, which kafkalint leaves out."""
-    family = images.recognise("apache/kafka")
-    assert family is not None
-    made = {key_of(kafka, name) for name in family.own}
-    assert not any(key and settings.exists_in_any_version(key) for key in made)
-    return made
+def image_only_keys(kafka: Kafka) -> set[str | None]:
+    """Return the keys derived from the image's own variables, which kafkalint omits."""
+    keys = {key_of(kafka, name) for name in IMAGE_FAMILY.own}
+    assert not any(key and settings.exists_in_any_version(key) for key in keys)
+    return keys
 
 
 @pytest.fixture
-def wrapper(either: Kafka, tmp_path: Path) -> Wrapper:
-    return Wrapper(either, tmp_path)
+def wrapper(kafka: Kafka, tmp_path: Path) -> Wrapper:
+    return Wrapper(kafka, tmp_path)
 
 
-def test_the_names(either: Kafka, wrapper: Wrapper, say: Say) -> None:
-    """Each variable has its own name as its value, so that the file tells what became of it."""
-    names = {*real_names(either), *odd_names()} - {""}
-    # the image's own script, which runs before, makes listeners of advertised ones
+def test_variable_names_map_to_keys(kafka: Kafka, wrapper: Wrapper) -> None:
+    """Each variable's value is its own name, so the file shows which key it became."""
+    names = {*real_names(kafka), *odd_names()} - {""}
+    # Skip listeners: the image's shell script derives them before the wrapper runs.
     variables = {name: name for name in sorted(names) if "LISTENERS" not in name}
-    by_kafka, by_us = wrapper.settings(variables), told(either, variables)
-    assert by_us.keys() == by_kafka.keys() - meaningless(either)
-    apart = {by_us[key]: by_kafka[key] for key in by_us if by_us[key] != by_kafka[key]}
-    for ours, theirs in apart.items():  # two names of one key: the JVM takes them in any order
-        assert key_of(either, ours) == key_of(either, theirs)
-    say(
-        f"Kafka {either.release}: apache/kafka's own program made {len(by_kafka)} keys of "
-        f"{len(variables)} variables, and so did kafkalint"
+    actual = wrapper.settings(variables)
+    predicted = predicted_settings(kafka, variables)
+    assert predicted.keys() == actual.keys() - image_only_keys(kafka)
+    conflicts = {predicted[key]: actual[key] for key in predicted if predicted[key] != actual[key]}
+    # Of two variables for one key, either one may win.
+    for predicted_name, actual_name in conflicts.items():
+        assert key_of(kafka, predicted_name) == key_of(kafka, actual_name)
+    add_to_summary(
+        f"Kafka {kafka.release}: KafkaDockerWrapper and kafkalint agree on "
+        f"{len(actual)} keys from {len(variables)} variables"
     )
 
 
-def test_the_prefix_inside_of_a_name(either: Kafka, wrapper: Wrapper) -> None:
+def test_prefix_inside_a_variable_name(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {"KAFKA_KAFKA_METRICS_REPORTERS": "twice", "KAFKA_A_KAFKA_B": "inside"}
-    by_kafka = wrapper.settings(variables)
-    assert told(either, variables) == by_kafka
-    assert ("kafka.metrics.reporters" in by_kafka) == either.release.is_at_least("4.0")
+    actual = wrapper.settings(variables)
+    assert predicted_settings(kafka, variables) == actual
+    assert ("kafka.metrics.reporters" in actual) == kafka.release.is_at_least("4.0")
 
 
-def test_the_values(either: Kafka, wrapper: Wrapper) -> None:
+def test_variable_values_are_parsed_as_properties(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {f"KAFKA_VALUE_{number}": text for number, text in enumerate(VALUES)}
-    assert told(either, variables) == wrapper.settings(variables)
+    assert predicted_settings(kafka, variables) == wrapper.settings(variables)
 
 
-def test_variables_over_a_mounted_file(either: Kafka, wrapper: Wrapper) -> None:
+def test_variables_over_a_mounted_file(kafka: Kafka, wrapper: Wrapper) -> None:
     variables = {"KAFKA_NUM_PARTITIONS": "12", "KAFKA_BROKER_RACK": "r1"}
-    assert told(either, variables, MOUNTED) == wrapper.settings(variables, MOUNTED)
+    actual = wrapper.settings(variables, MOUNTED_FILE)
+    assert predicted_settings(kafka, variables, MOUNTED_FILE) == actual
 
 
-def test_a_mounted_file_alone(either: Kafka, wrapper: Wrapper) -> None:
-    assert told(either, {}, MOUNTED) == wrapper.settings({}, MOUNTED)
+def test_a_mounted_file_alone(kafka: Kafka, wrapper: Wrapper) -> None:
+    assert predicted_settings(kafka, {}, MOUNTED_FILE) == wrapper.settings({}, MOUNTED_FILE)
 
 
-def test_one_variable_drops_the_shipped_file(either: Kafka, wrapper: Wrapper) -> None:
-    """Even one that the image reads for itself, of which the wrapper makes a key all the same."""
+def test_one_variable_drops_the_shipped_file(kafka: Kafka, wrapper: Wrapper) -> None:
+    """This holds even for one of the image's own variables, which the wrapper turns into a key."""
     variables = {"KAFKA_JMX_PORT": "9999"}
     assert wrapper.settings(variables) == {"jmx.port": "9999"}
-    assert told(either, variables) == {}
+    assert predicted_settings(kafka, variables) == {}
 
 
-def test_without_any_the_shipped_file_holds(either: Kafka, wrapper: Wrapper) -> None:
-    """What is in it is the image's own; that it is taken at all is what is held here."""
-    assert wrapper.settings({"KAFKA_OPTS": "-Dx=y"}) == read(SHIPPED)
-    assert told(either, {"KAFKA_OPTS": "-Dx=y"})["process.roles"] == "broker,controller"
+def test_default_file_applies_without_setting_variables(kafka: Kafka, wrapper: Wrapper) -> None:
+    """The test's default file differs from the image's, so only its use is compared."""
+    variables = {"KAFKA_OPTS": "-Dx=y"}
+    assert wrapper.settings(variables) == parse_properties(DEFAULT_FILE)
+    assert predicted_settings(kafka, variables)["process.roles"] == "broker,controller"
 
 
 def test_dynamic_quorum_fails_even_on_formatted_storage(wrapper: Wrapper, tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The very client.properties that Kafka's own tools take connect, in every way to log in."""
+"""kafkalint connects with a Java client.properties file, for each authentication method."""
 
 from __future__ import annotations
 
@@ -10,59 +10,61 @@ from pathlib import Path
 import pytest
 from confluent_kafka import ConsumerGroupState
 from confluent_kafka.admin import NewTopic
-from conftest import Say
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import (
     BestAvailableEncryption,
     load_pem_private_key,
     pkcs12,
 )
-from harness import looking
-from harness.cluster import FAST, Cluster, Node
-from harness.consuming import member, produce
+from harness import auditing
+from harness.cluster import FAST_SETTINGS, Cluster, Node
+from harness.consuming import join_group, produce
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
-from harness.secured import PASSWORD, Secured
-from harness.shapes import running
+from harness.pytest_support import add_to_summary
+from harness.secured import PASSWORD, SecuredCluster
+from harness.topologies import running, single_node_settings
 
 from kafkalint.network.client import properties
 from kafkalint.network.client import settings as client_settings
 from kafkalint.network.cluster_reading import UnreachableCluster
 from kafkalint.readers.live.snapshot import Snapshot
 
-LOGIN = "org.apache.kafka.common.security"
-STORE = "store-word"
+SECURITY_PACKAGE = "org.apache.kafka.common.security"
+STORE_PASSWORD = "store-word"
 
 
-def look(text: str, bootstrap: str, directory: Path) -> Snapshot:
+def snapshot_with_properties(text: str, bootstrap: str, directory: Path) -> Snapshot:
     path = directory / "client.properties"
     path.write_text(text)
-    given = properties.load(str(path), ())
-    return looking.take_by(client_settings.settings((bootstrap,), given))
+    loaded = properties.load(str(path), ())
+    return auditing.take_snapshot(client_settings.settings((bootstrap,), loaded))
 
 
 @pytest.fixture(scope="module")
-def shape(newest: Kafka, untouched: Secured, say: Say) -> Secured:
-    say(f"Kafka {newest.release}: Java's client.properties, with JKS, PKCS12 and PEM stores")
-    return untouched
+def secured(newest_kafka: Kafka, shared_secured: SecuredCluster) -> SecuredCluster:
+    add_to_summary(
+        f"Kafka {newest_kafka.release}: Java's client.properties, with JKS, PKCS12 and PEM stores"
+    )
+    return shared_secured
 
 
 @pytest.fixture
-def truststores(shape: Secured, tmp_path: Path) -> dict[str, Path]:
-    """The authority's certificate as each kind of store."""
-    pem = Path(shape.admin["ssl.ca.location"])
-    made = {"PEM": pem, "PKCS12": tmp_path / "trust.p12", "JKS": tmp_path / "trust.jks"}
+def truststores(secured: SecuredCluster, tmp_path: Path) -> dict[str, Path]:
+    """Return the CA certificate as a PEM, a PKCS12 and a JKS truststore."""
+    pem = Path(secured.admin["ssl.ca.location"])
+    stores = {"PEM": pem, "PKCS12": tmp_path / "trust.p12", "JKS": tmp_path / "trust.jks"}
     certificate = x509.load_pem_x509_certificate(pem.read_bytes())
     entry = pkcs12.PKCS12Certificate(certificate, b"ca")
-    made["PKCS12"].write_bytes(
-        pkcs12.serialize_java_truststore([entry], BestAvailableEncryption(STORE.encode()))
+    stores["PKCS12"].write_bytes(
+        pkcs12.serialize_java_truststore([entry], BestAvailableEncryption(STORE_PASSWORD.encode()))
     )
     keytool = shutil.which("keytool")
     if keytool:
         command = [keytool, "-importcert", "-noprompt", "-alias", "ca", "-file", str(pem)]
-        store = ["-storetype", "JKS", "-keystore", str(made["JKS"]), "-storepass", STORE]
+        store = ["-storetype", "JKS", "-keystore", str(stores["JKS"]), "-storepass", STORE_PASSWORD]
         subprocess.run([*command, *store], check=True, capture_output=True, timeout=60)
-    return made
+    return stores
 
 
 @pytest.mark.parametrize("kind", ["PEM", "PKCS12", "JKS"])
@@ -74,7 +76,7 @@ def truststores(shape: Secured, tmp_path: Path) -> dict[str, Path]:
     ],
 )
 def test_passwords_over_tls(
-    shape: Secured,
+    secured: SecuredCluster,
     truststores: dict[str, Path],
     tmp_path: Path,
     kind: str,
@@ -84,15 +86,15 @@ def test_passwords_over_tls(
 ) -> None:
     store = truststores[kind]
     if not store.exists():
-        pytest.skip("there is no keytool that makes a JKS store")
-    secret = "" if kind == "PEM" else f"ssl.truststore.password={STORE}\n"
+        pytest.skip("keytool is needed to create a JKS store")
+    password_line = "" if kind == "PEM" else f"ssl.truststore.password={STORE_PASSWORD}\n"
 
-    snapshot = look(
+    snapshot = snapshot_with_properties(
         f"security.protocol=SASL_SSL\nsasl.mechanism={mechanism}\n"
-        f'sasl.jaas.config={LOGIN}.{module} required username="{user}" \\\n'
+        f'sasl.jaas.config={SECURITY_PACKAGE}.{module} required username="{user}" \\\n'
         f'  password="{PASSWORD}";\n'
-        f"ssl.truststore.type={kind}\nssl.truststore.location={store}\n{secret}",
-        shape.admin["bootstrap.servers"],
+        f"ssl.truststore.type={kind}\nssl.truststore.location={store}\n{password_line}",
+        secured.admin["bootstrap.servers"],
         tmp_path,
     )
 
@@ -102,40 +104,39 @@ def test_passwords_over_tls(
 
 
 @pytest.mark.parametrize("kind", ["PEM", "PKCS12"])
-def test_a_certificate_of_the_client(
-    shape: Secured, truststores: dict[str, Path], tmp_path: Path, kind: str
+def test_client_certificate(
+    secured: SecuredCluster, truststores: dict[str, Path], tmp_path: Path, kind: str
 ) -> None:
-    pem = Path(shape.application["ssl.certificate.location"])
+    pem = Path(secured.application["ssl.certificate.location"])
     store = pem
     if kind == "PKCS12":
         store = tmp_path / "own.p12"
         key = load_pem_private_key(pem.read_bytes(), None)
         certificate = x509.load_pem_x509_certificates(pem.read_bytes())[0]
-        locked = BestAvailableEncryption(STORE.encode())
+        encryption = BestAvailableEncryption(STORE_PASSWORD.encode())
         store.write_bytes(
-            pkcs12.serialize_key_and_certificates(b"own", key, certificate, None, locked)  # type: ignore[arg-type]
+            pkcs12.serialize_key_and_certificates(b"own", key, certificate, None, encryption)  # type: ignore[arg-type]
         )
-    secret = "" if kind == "PEM" else f"ssl.keystore.password={STORE}\n"
+    password_line = "" if kind == "PEM" else f"ssl.keystore.password={STORE_PASSWORD}\n"
 
-    snapshot = look(
-        f"security.protocol=SSL\nssl.keystore.type={kind}\nssl.keystore.location={store}\n{secret}"
-        f"ssl.truststore.location={truststores['PKCS12']}\nssl.truststore.password={STORE}\n",
-        shape.application["bootstrap.servers"],
+    snapshot = snapshot_with_properties(
+        f"security.protocol=SSL\nssl.keystore.type={kind}\nssl.keystore.location={store}\n{password_line}"
+        f"ssl.truststore.location={truststores['PKCS12']}\nssl.truststore.password={STORE_PASSWORD}\n",
+        secured.application["bootstrap.servers"],
         tmp_path,
     )
 
-    assert {each.kind for each in snapshot.refusals} == {"permission"}  # it is let in
+    assert {refusal.kind for refusal in snapshot.refusals} == {"permission"}  # authenticated
 
 
 @pytest.fixture(scope="module")
-def bearers(newest: Kafka, directory: Path, say: Say) -> Iterator[tuple[Cluster, str]]:
-    """A cluster with a listener that takes bearer tokens, as Kafka does for development."""
-    port, plain, controller = free_port(), free_port(), free_port()
-    module = f"{LOGIN}.oauthbearer.OAuthBearerLoginModule"
+def oauth_cluster(newest_kafka: Kafka, directory: Path) -> Iterator[tuple[Cluster, str]]:
+    """Yield a cluster and the address of its listener for unsecured OAUTHBEARER tokens."""
+    port, plaintext_port, controller_port = free_port(), free_port(), free_port()
+    module = f"{SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule"
     settings = {
-        "listeners": f"PLAINTEXT://{LOOPBACK}:{plain},TOKENS://{LOOPBACK}:{port},"
-        f"CONTROLLER://{LOOPBACK}:{controller}",
-        "controller.quorum.voters": f"1@{LOOPBACK}:{controller}",
+        "listeners": f"PLAINTEXT://{LOOPBACK}:{plaintext_port},TOKENS://{LOOPBACK}:{port},"
+        f"CONTROLLER://{LOOPBACK}:{controller_port}",
         "listener.security.protocol.map": (
             "PLAINTEXT:PLAINTEXT,TOKENS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT"
         ),
@@ -144,29 +145,28 @@ def bearers(newest: Kafka, directory: Path, say: Say) -> Iterator[tuple[Cluster,
         "listener.name.tokens.oauthbearer.sasl.jaas.config": (
             f'{module} required unsecuredLoginStringClaim_sub="broker";'
         ),
-        "process.roles": "broker,controller",
-        "node.id": "1",
-        "controller.listener.names": "CONTROLLER",
-        "offsets.topic.replication.factor": "1",
-        **FAST,
+        **single_node_settings(controller_port),
+        **FAST_SETTINGS,
     }
-    node = Node(1, settings, directory / "bearers", plain)
-    with running(Cluster(newest, [node])) as cluster:
+    node = Node(1, settings, directory / "bearers", plaintext_port)
+    with running(Cluster(newest_kafka, [node])) as cluster:
         yield cluster, f"{LOOPBACK}:{port}"
-    say(f"Kafka {newest.release}: bearer tokens")
+    add_to_summary(f"Kafka {newest_kafka.release}: bearer tokens")
 
 
-def test_bearer_tokens_by_both_libraries(bearers: tuple[Cluster, str], tmp_path: Path) -> None:
-    """A group of the consumer protocol is read by the one, all else by the other."""
-    cluster, address = bearers
-    cluster.make_topics(NewTopic("orders", 1, 1))
+def test_bearer_tokens_by_both_libraries(
+    oauth_cluster: tuple[Cluster, str], tmp_path: Path
+) -> None:
+    """confluent-kafka describes groups of the consumer protocol; kafka-python reads the rest."""
+    cluster, address = oauth_cluster
+    cluster.create_topics(NewTopic("orders", 1, 1))
     produce(cluster, "orders", 1)
-    consumer = member(cluster, "modern", "consumer", "orders")
+    consumer = join_group(cluster, "modern", "consumer", "orders")
     cluster.wait_for_groups(modern=ConsumerGroupState.STABLE)
 
-    snapshot = look(
+    snapshot = snapshot_with_properties(
         "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER\n"
-        f"sasl.jaas.config={LOGIN}.oauthbearer.OAuthBearerLoginModule required \\\n"
+        f"sasl.jaas.config={SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule required \\\n"
         '  unsecuredLoginStringClaim_sub="audit";\n',
         address,
         tmp_path,
@@ -178,17 +178,17 @@ def test_bearer_tokens_by_both_libraries(bearers: tuple[Cluster, str], tmp_path:
     assert group.members
 
 
-def test_rejected_token_is_reported(bearers: tuple[Cluster, str], tmp_path: Path) -> None:
+def test_rejected_token_is_reported(oauth_cluster: tuple[Cluster, str], tmp_path: Path) -> None:
     token = tmp_path / "token"
     token.write_text("planted-nonsense-token")
 
-    with pytest.raises(UnreachableCluster) as told:
-        look(
+    with pytest.raises(UnreachableCluster) as raised:
+        snapshot_with_properties(
             "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=OAUTHBEARER\n"
             f"sasl.oauthbearer.token.endpoint.url=file://{token}\n",
-            bearers[1],
+            oauth_cluster[1],
             tmp_path,
         )
 
-    assert "OAUTHBEARER" in told.value.message
-    assert "planted-nonsense-token" not in str(told.value)
+    assert "OAUTHBEARER" in raised.value.message
+    assert "planted-nonsense-token" not in str(raised.value)

@@ -1,25 +1,28 @@
-"""A running cluster held against the files that it was started from, and against changed ones."""
+"""Drift between a running cluster and its files, both unchanged and edited."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import chdir
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 from confluent_kafka.admin import ConfigResource, NewTopic
-from harness import looking, shapes
+from directories import Tree
+from harness import auditing, topologies
 from harness.cluster import Cluster
 from harness.installation import Kafka
 
 from kafkalint import audit
+from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, notices
 
 BROKER = ConfigResource.Type.BROKER
 
 
 class Drift(NamedTuple):
-    """A difference: the rule that tells it, what differs, and the line of the file it is on."""
+    """A drift finding: its rule id, its subject, and its line in the file."""
 
     rule: str
     subject: str
@@ -27,22 +30,26 @@ class Drift(NamedTuple):
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+def cluster(newest_kafka: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     directory = tmp_path_factory.mktemp("drift")
     settings = {"log.retention.hours": "168", "log.dirs": "data"}  # reported as an absolute path
-    with shapes.three_racks(newest, directory, settings) as running:
+    with topologies.three_racks(newest_kafka, directory, settings) as running:
         yield running
 
 
-def differences(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> set[Drift]:
-    """What kafkalint says of the cluster held against the directory that its files are in."""
-    directory = next(iter(cluster.nodes.values())).directory.parent
-    monkeypatch.chdir(directory)
-    snapshot = looking.take(cluster.settings)
-    options = audit.Options(select=("drift", "data-left-behind"), exclude=("data/",))
-    report = audit.audit_against(
+def audit_drift(cluster: Cluster, options: audit.Options) -> Report:
+    """Compare the running cluster with the files in the working directory."""
+    snapshot = auditing.snapshot_of(cluster.client_config)
+    return audit.audit_against(
         model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
     )
+
+
+def drift_from_node_files(cluster: Cluster) -> set[Drift]:
+    """Return the drift between the cluster and the files that its nodes were started from."""
+    options = audit.Options(select=("drift", "data-left-behind"), exclude=("data/",))
+    with chdir(cluster.nodes[1].directory.parent):
+        report = audit_drift(cluster, options)
     return {
         Drift(finding.rule.id, finding.subject, finding.locations[0].line)
         for finding in report.active
@@ -51,29 +58,27 @@ def differences(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> set[Drift]
 
 def line_of(file: Path, key: str) -> int:
     lines = file.read_text().splitlines()
-    return next(n for n, line in enumerate(lines, 1) if line.startswith(f"{key}="))
+    return next(number for number, line in enumerate(lines, 1) if line.startswith(f"{key}="))
 
 
-def test_unchanged_cluster_has_no_drift(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert differences(cluster, monkeypatch) == set()
+def test_unchanged_cluster_has_no_drift(cluster: Cluster) -> None:
+    assert drift_from_node_files(cluster) == set()
 
 
-def test_dynamic_change_is_distinguished_from_unapplied_change(
-    cluster: Cluster, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_dynamic_change_is_distinguished_from_unapplied_change(cluster: Cluster) -> None:
     file = cluster.nodes[2].file
-    plain = file.read_text()
-    file.write_text(plain.replace("num.io.threads=2", "num.io.threads=4"))
+    original = file.read_text()
+    file.write_text(original.replace("num.io.threads=2", "num.io.threads=4"))
     cluster.configure(BROKER, "1", "log.retention.ms", "3600000")
     cluster.configure(BROKER, "3", "num.network.threads", "3")
     try:
-        found = differences(cluster, monkeypatch)
+        drift = drift_from_node_files(cluster)
     finally:
-        file.write_text(plain)
+        file.write_text(original)
         cluster.configure(BROKER, "1", "log.retention.ms", None)
         cluster.configure(BROKER, "3", "num.network.threads", None)
     changed, unapplied = "changed-while-running", "change-never-applied"
-    assert found == {
+    assert drift == {
         Drift(
             changed,
             "difference log.retention.ms of broker 1",
@@ -88,17 +93,12 @@ def test_dynamic_change_is_distinguished_from_unapplied_change(
     }
 
 
-def test_brokers_are_held_against_the_resources_of_an_operator(
-    cluster: Cluster, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path("kafka.yaml").write_text(STRIMZI)
-    snapshot = looking.take(cluster.settings)
-    options = audit.Options(select=("drift",))
-    report = audit.audit_against(
-        model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
-    )
-    assert {(f.rule.id, f.locations[0].line, f.message) for f in report.active} == {
+def test_brokers_are_compared_with_strimzi_resources(cluster: Cluster, tree: Tree) -> None:
+    tree({"kafka.yaml": STRIMZI})
+    report = audit_drift(cluster, audit.Options(select=("drift",)))
+    assert {
+        (finding.rule.id, finding.locations[0].line, finding.message) for finding in report.active
+    } == {
         (
             "change-never-applied",
             9,
@@ -134,18 +134,13 @@ spec:
 """
 
 
-def test_topics_are_held_against_those_that_files_declare(
-    cluster: Cluster, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    cluster.make_topics(NewTopic("orders", 3, 3), NewTopic("invoices", 3, 3))
-    monkeypatch.chdir(tmp_path)
-    Path("topics.tf").write_text(TOPICS)
-    snapshot = looking.take(cluster.settings)
-    options = audit.Options(select=("drift",))
-    report = audit.audit_against(
-        model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
-    )
-    assert {(f.rule.id, f.subject, f.locations[0].line) for f in report.active} == {
+def test_topics_are_compared_with_declared_topics(cluster: Cluster, tree: Tree) -> None:
+    cluster.create_topics(NewTopic("orders", 3, 3), NewTopic("invoices", 3, 3))
+    tree({"topics.tf": TOPICS})
+    report = audit_drift(cluster, audit.Options(select=("drift",)))
+    assert {
+        (finding.rule.id, finding.subject, finding.locations[0].line) for finding in report.active
+    } == {
         ("change-never-applied", "difference partitions of topic orders", 4),
         ("only-in-the-files", "difference topic returns", 7),
         ("only-in-the-cluster", "difference topic invoices", 0),

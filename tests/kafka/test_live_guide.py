@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from confluent_kafka.admin import NewTopic
-from harness import shapes
+from harness import topologies
 from harness.installation import Kafka
 from transcripts import assert_current, output_of, replay
 
@@ -23,11 +23,11 @@ VARYING = {
 
 @pytest.mark.usefixtures("tree")
 def test_guide_shows_the_real_report(
-    newest: Kafka, kept: Path, checkout: Path, update: bool
+    newest_kafka: Kafka, persistent_directory: Path, checkout: Path, update: bool
 ) -> None:
     page = checkout / "docs/guides/live.md"
-    with shapes.three_racks(newest, kept, SETTINGS) as cluster:
-        cluster.make_topics(NewTopic("orders", 3, 3), NewTopic("invoices", 3, 1))
+    with topologies.three_racks(newest_kafka, persistent_directory, SETTINGS) as cluster:
+        cluster.create_topics(NewTopic("orders", 3, 3), NewTopic("invoices", 3, 1))
         address = cluster.bootstrap_servers.split(",")[0]
 
         def execute(arguments: str) -> str:

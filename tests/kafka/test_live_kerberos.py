@@ -1,4 +1,4 @@
-"""Kerberos logins to real Kafka, with a KDC on loopback."""
+"""Kerberos authentication to real Kafka, with a KDC on loopback."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
-from conftest import give_up
 from harness import kdc
-from harness.cluster import FAST, Cluster, Node
+from harness.auditing import take_snapshot
+from harness.cluster import FAST_SETTINGS, Cluster, Node
 from harness.installation import Kafka
-from harness.looking import take_by
 from harness.ports import LOOPBACK, free_port
-from harness.shapes import running
+from harness.pytest_support import skip_or_fail
+from harness.topologies import running
 
 from kafkalint.network.client import properties
 from kafkalint.network.client.connection_settings import Settings
@@ -25,17 +25,19 @@ MODULE = "com.sun.security.auth.module.Krb5LoginModule required"
 SERVICE = "sasl.kerberos.service.name=broker\n"
 JAVA = f"{SERVICE}sasl.jaas.config={MODULE} "
 LIBRDKAFKA = f"{SERVICE}sasl.mechanisms=GSSAPI\n"
-Client = Callable[[str], Settings]
+LoadSettings = Callable[[str], Settings]
 
 
 @pytest.fixture(scope="module")
-def client(newest: Kafka, directory: Path) -> Iterator[Client]:
+def load_settings(newest_kafka: Kafka, directory: Path) -> Iterator[LoadSettings]:
     """Start a broker on which alice may do everything and bob nothing."""
     if not find_spec("gssapi") or not all(map(shutil.which, kdc.PROGRAMS)):
-        give_up("Kerberos was not tested, because MIT Kerberos or the kerberos extra is missing")
+        skip_or_fail(
+            "Kerberos was not tested, because MIT Kerberos or the kerberos extra is missing"
+        )
     address, controller, internal = (f"{LOOPBACK}:{free_port()}" for _ in range(3))
     broker = {
-        **FAST,
+        **FAST_SETTINGS,
         "process.roles": "broker,controller",
         "node.id": "1",
         "controller.quorum.voters": f"1@{controller}",
@@ -61,7 +63,7 @@ def client(newest: Kafka, directory: Path) -> Iterator[Client]:
         return settings([address], properties.load(str(path), ()))
 
     principals = {"broker": f"broker/{LOOPBACK}", "alice": "alice", "bob": "bob"}
-    with kdc.running(directory, principals), running(Cluster(newest, [node])):
+    with kdc.running(directory, principals), running(Cluster(newest_kafka, [node])):
         shutil.copy(directory / "bob.cache", directory / "default.cache")
         yield load
 
@@ -77,8 +79,10 @@ def client(newest: Kafka, directory: Path) -> Iterator[Client]:
     ],
     ids=["keytab", "another keytab", "named cache", "librdkafka", "default cache"],
 )
-def test_cluster_is_read_as_the_principal(client: Client, text: str, is_alice: bool) -> None:
-    snapshot = take_by(client(text))
+def test_cluster_is_read_as_the_principal(
+    load_settings: LoadSettings, text: str, is_alice: bool
+) -> None:
+    snapshot = take_snapshot(load_settings(text))
 
     (broker,) = snapshot.brokers or ()
     assert bool(broker.configs) == is_alice
@@ -97,6 +101,6 @@ def test_cluster_is_read_as_the_principal(client: Client, text: str, is_alice: b
     ],
     ids=["wrong service", "no ticket", "wrong keytab", "no keytab"],
 )
-def test_failed_login_names_its_cause(client: Client, text: str, cause: str) -> None:
+def test_failed_login_names_its_cause(load_settings: LoadSettings, text: str, cause: str) -> None:
     with pytest.raises(ConnectionProblem, match=f"Kerberos login failed: .*{cause}"):
-        connect(client(text), 30)
+        connect(load_settings(text), 30)

@@ -1,7 +1,8 @@
-"""A cluster without flaws, and flaws that are put into it, a group at a time, and taken out again.
+"""Inject groups of faults into a hardened cluster, audit it, and undo them.
 
-Each has to be found by the rule that is meant for it, and nothing else may change. A group has no
-two flaws of one rule, as a finding names all its subjects, and none whose rule yields to another's.
+Each fault must be reported by its intended rule, and no other finding may change. A group never has
+two faults of one rule, because one finding lists all its subjects, nor a fault whose rule is
+superseded by the rule of another.
 """
 
 from __future__ import annotations
@@ -24,14 +25,23 @@ from confluent_kafka.admin import (
     ResourcePatternType,
     ResourceType,
 )
-from conftest import Say
-from harness import shapes
+from harness import topologies
 from harness.acls import allow
-from harness.cluster import Cluster, Node
-from harness.hardened import Hardened, hardened, node_of
+from harness.auditing import (
+    FindingKey,
+    audit_running,
+    audit_snapshot,
+    connection_settings,
+    finding_keys,
+    findings_of,
+    snapshot_of,
+    take_snapshot,
+)
+from harness.cluster import TIMEOUT, Cluster, Node
+from harness.hardened import PASSWORD, HardenedCluster, hardened_cluster, hardened_node
 from harness.installation import Kafka
-from harness.looking import Said, judge, said, said_of, said_of_hardened, settings_of, take, take_by
 from harness.ports import LOOPBACK, free_port
+from harness.pytest_support import add_to_summary
 from harness.tools import Tools, java_properties
 from kafka.admin import KafkaAdminClient
 from kafka.protocol.admin import IncrementalAlterConfigsRequest
@@ -41,370 +51,364 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model.facts.nodes import kafka_version
 
-SECONDS = 60
-PATIENCE = 120
+WAIT_SECONDS = 120
 TOPIC, BROKER = ConfigResource.Type.TOPIC, ConfigResource.Type.BROKER
-ANYBODY = "User:*"
-SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required;"
+ANY_USER = "User:*"
+SCRAM_JAAS = "org.apache.kafka.common.security.scram.ScramLoginModule required;"
+
+Injector = Callable[[HardenedCluster], Iterator[None]]
+"""A generator function that injects a fault, yields, and then undoes the fault."""
 
 
-class Flaw(NamedTuple):
-    """What is wrong, how to make it so, and everything that has to be found then.
+class Fault(NamedTuple):
+    """A misconfiguration or failure, how to inject it, and the findings that it must cause.
 
-    `found` is a rule to how its subjects begin; every one of them has to be there. `by_hand` says
-    why no command can cure it; the others are gone once the commands of the report were run.
+    `expected` maps each rule id to the prefixes of the subjects that it must report.
+    `manual_reason` explains why no command can fix the fault; without it, the report's commands
+    must fix it.
     """
 
     name: str
-    put: Callable[[Hardened], Iterator[None]]
-    found: dict[str, tuple[str, ...]]
-    by_hand: str = ""
+    inject: Injector
+    expected: dict[str, tuple[str, ...]]
+    manual_reason: str = ""
 
 
-def topic(
-    name: str, partitions: int = 3, replicas: int = 3, **config: str
-) -> Callable[[Hardened], Iterator[None]]:
-    """A topic that is there for a while; underscores in names of settings are dots."""
+def extra_topic(name: str, partitions: int = 3, replicas: int = 3, **config: str) -> Injector:
+    """Return an injector that creates a topic. Underscores in `config` keys stand for dots."""
 
-    def put(hard: Hardened) -> Iterator[None]:
-        own = {key.replace("_", "."): text for key, text in config.items()}
-        new = NewTopic(name, partitions, replicas, config=own)
-        hard.cluster.make_topics(new)
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        settings = {key.replace("_", "."): text for key, text in config.items()}
+        topic = NewTopic(name, partitions, replicas, config=settings)
+        hardened.cluster.create_topics(topic)
         yield
-        hard.cluster.drop_topic(name)
+        hardened.cluster.delete_topic(name)
 
-    return put
+    return inject
 
 
-def config(
-    kind: ConfigResource.Type, name: str, key: str, value: str
-) -> Callable[[Hardened], Iterator[None]]:
-    """A setting of a topic or of a broker, while they run."""
+def dynamic_setting(kind: ConfigResource.Type, name: str, key: str, value: str) -> Injector:
+    """Return an injector that sets a dynamic topic or broker setting."""
 
-    def put(hard: Hardened) -> Iterator[None]:
-        hard.cluster.configure(kind, name, key, value)
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        hardened.cluster.configure(kind, name, key, value)
         yield
-        hard.cluster.configure(kind, name, key, None)
+        hardened.cluster.configure(kind, name, key, None)
 
-    return put
+    return inject
 
 
-def everywhere(
-    key: str, value: str, before: str | None = None
-) -> Callable[[Hardened], Iterator[None]]:
-    """A setting of all brokers while they run, which confluent-kafka has no name for."""
+def cluster_default(key: str, value: str, original: str | None = None) -> Injector:
+    """Return an injector that sets a cluster-wide default, which confluent-kafka cannot do."""
 
-    def put(hard: Hardened) -> Iterator[None]:
-        with closing(_python_admin(hard)) as admin:
-            _alter_all(admin, key, value)
-            hard.cluster.agree()
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        with closing(_kafka_python_admin(hardened)) as admin:
+            _set_cluster_default(admin, key, value)
+            hardened.cluster.wait_for_metadata()
             yield
-            _alter_all(admin, key, before)
-            hard.cluster.agree()
+            _set_cluster_default(admin, key, original)
+            hardened.cluster.wait_for_metadata()
 
-    return put
+    return inject
 
 
-def _alter_all(admin: KafkaAdminClient, key: str, value: str | None) -> None:
+def _set_cluster_default(admin: KafkaAdminClient, key: str, value: str | None) -> None:
     resource = IncrementalAlterConfigsRequest.AlterConfigsResource
     change = resource.AlterableConfig(name=key, config_operation=int(value is None), value=value)
     every_broker = resource(resource_type=4, resource_name="", configs=[change])
     request = IncrementalAlterConfigsRequest(resources=[every_broker], validate_only=False)
-    [answer] = _send(admin, request).responses
-    assert not answer.error_code, answer.error_message
+    [response] = _send(admin, request).responses
+    assert not response.error_code, response.error_message
 
 
 def _send(admin: KafkaAdminClient, request: Any) -> Any:
-    """The answer to a request that the client has no method for, or one that takes less."""
+    """Send a request that the admin client has no suitable method for, and return the response."""
     manager = admin._manager
 
     async def fetch() -> object:
-        return await manager.wait_for(manager.send(request, None), SECONDS * 1000)
+        return await manager.wait_for(manager.send(request, None), TIMEOUT * 1000)
 
     return manager.run(fetch)
 
 
-def _python_admin(hard: Hardened) -> KafkaAdminClient:
+def _kafka_python_admin(hardened: HardenedCluster) -> KafkaAdminClient:
     return KafkaAdminClient(
-        bootstrap_servers=hard.admin["bootstrap.servers"].split(","),
+        bootstrap_servers=hardened.admin["bootstrap.servers"].split(","),
         security_protocol="SASL_SSL",
-        sasl_mechanism=hard.admin["sasl.mechanism"],
-        sasl_plain_username=hard.admin["sasl.username"],
-        sasl_plain_password=hard.admin["sasl.password"],
-        ssl_cafile=hard.admin["ssl.ca.location"],
+        sasl_mechanism=hardened.admin["sasl.mechanism"],
+        sasl_plain_username=hardened.admin["sasl.username"],
+        sasl_plain_password=hardened.admin["sasl.password"],
+        ssl_cafile=hardened.admin["ssl.ca.location"],
     )
 
 
-def acl(*bindings: AclBinding) -> Callable[[Hardened], Iterator[None]]:
-    def put(hard: Hardened) -> Iterator[None]:
-        hard.cluster.make_acls(bindings)
+def extra_acls(*bindings: AclBinding) -> Injector:
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        hardened.cluster.create_acls(bindings)
         yield
-        hard.cluster.drop_acls(bindings)
+        hardened.cluster.delete_acls(bindings)
 
-    return put
+    return inject
 
 
-def down(*numbers: int) -> Callable[[Hardened], Iterator[None]]:
-    """Nodes that are ended as by a power cut, and later started again."""
+def nodes_down(*node_ids: int) -> Injector:
+    """Return an injector that kills nodes, and restarts them afterwards."""
 
-    def put(hard: Hardened) -> Iterator[None]:
-        hard.cluster.kill(*numbers)
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        hardened.cluster.kill(*node_ids)
         yield
-        hard.cluster.start_nodes(numbers)
-        hard.cluster.settle()
+        hardened.cluster.start_nodes(node_ids)
+        hardened.cluster.wait_until_in_sync()
 
-    return put
+    return inject
 
 
-def in_file(**changes: str | None) -> Callable[[Hardened], Iterator[None]]:
-    """Other lines in broker 3's file; two underscores are a dot, None takes one out.
+def edit_properties(**changes: str | None) -> Injector:
+    """Return an injector that edits broker 3's properties; `__` is a dot, and None removes a key.
 
-    `all_of` starts the broker with them, and takes them out again.
+    `injected` restarts the broker with the edits, and reverts them afterwards.
     """
 
-    def put(hard: Hardened) -> Iterator[None]:
-        lines = hard.cluster.nodes[3].properties
-        places = _places(lines, hard)
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
+        properties = hardened.cluster.nodes[3].properties
+        placeholders = _placeholders(properties, hardened)
         for name, text in changes.items():
             key = name.replace("__", ".")
             if text is None:
-                lines.pop(key, None)
+                properties.pop(key, None)
             else:
-                lines[key] = text.format(**places)
+                properties[key] = text.format(**placeholders)
         yield
 
-    return put
+    return inject
 
 
-def _places(properties: dict[str, str], hard: Hardened) -> dict[str, object]:
+def _placeholders(properties: dict[str, str], hardened: HardenedCluster) -> dict[str, object]:
     return {
         "listeners": properties["listeners"],
         "advertised": properties.get("advertised.listeners", properties["listeners"]),
         "map": properties["listener.security.protocol.map"],
         "port": free_port(),
-        "directory": hard.cluster.nodes[3].directory,
+        "directory": hardened.cluster.nodes[3].directory,
         "data": properties["log.dirs"],
     }
 
 
-def among_temporary_files(hard: Hardened) -> Iterator[None]:
-    with TemporaryDirectory(prefix="kafkalint-flaw-", dir="/tmp") as directory:
-        yield from in_file(log__dirs=f"{{data}},{directory}")(hard)
+def temporary_log_directory(hardened: HardenedCluster) -> Iterator[None]:
+    with TemporaryDirectory(prefix="kafkalint-fault-", dir="/tmp") as directory:
+        yield from edit_properties(log__dirs=f"{{data}},{directory}")(hardened)
 
 
-def _restart(hard: Hardened) -> None:
-    hard.cluster.restart(3)
-    hard.cluster.settle()
+def _restart_broker_3(hardened: HardenedCluster) -> None:
+    hardened.cluster.restart(3)
+    hardened.cluster.wait_until_in_sync()
 
 
-def lagging(hard: Hardened) -> Iterator[None]:
-    """A consumer that is there, and committed nothing of what came since the beginning."""
-    _produce(hard, 10_500)
-    with _reader(hard) as consumer:
+def lagging_group(hardened: HardenedCluster) -> Iterator[None]:
+    """Keep a consumer in the group while its committed offset is far behind."""
+    _produce(hardened, 10_500)
+    with _billing_consumer(hardened) as consumer:
         consumer.commit(offsets=[TopicPartition("orders", 0, 0)], asynchronous=False)
         yield
-    _catch_up(hard)
+    _commit_end_offsets(hardened)
 
 
-def abandoned(hard: Hardened) -> Iterator[None]:
-    _produce(hard, 50)
+def abandoned_group(hardened: HardenedCluster) -> Iterator[None]:
+    _produce(hardened, 50)
     yield
-    _catch_up(hard)
+    _commit_end_offsets(hardened)
 
 
-def _produce(hard: Hardened, records: int) -> None:
-    producer = Producer({**hard.admin, "log_level": "0"})
+def _produce(hardened: HardenedCluster, records: int) -> None:
+    producer = Producer({**hardened.admin, "log_level": "0"})
     for number in range(records):
         producer.produce("orders", f"order {number}".encode(), partition=0)
         producer.poll(0)
-    assert producer.flush(SECONDS) == 0
+    assert producer.flush(TIMEOUT) == 0
 
 
 @contextmanager
-def _reader(hard: Hardened) -> Iterator[Consumer]:
-    """A consumer of the group billing that has its partitions."""
+def _billing_consumer(hardened: HardenedCluster) -> Iterator[Consumer]:
+    """Yield a consumer of the group `billing` once it has been assigned partitions."""
     consumer = Consumer(
         {
-            **hard.admin,
+            **hardened.admin,
             "group.id": "billing",
             "enable.auto.commit": "false",
             "auto.offset.reset": "earliest",
             "log_level": "0",
         }
     )
-    given: list[object] = []
-    consumer.subscribe(["orders"], on_assign=lambda _, parts: given.extend(parts))
-    deadline = time.monotonic() + PATIENCE
-    while not given:
+    assigned: list[object] = []
+    consumer.subscribe(["orders"], on_assign=lambda _, partitions: assigned.extend(partitions))
+    deadline = time.monotonic() + WAIT_SECONDS
+    while not assigned:
         assert time.monotonic() < deadline, "the consumer gets no partitions"
         consumer.poll(0.1)
-    try:
+    with closing(consumer):
         yield consumer
-    finally:
-        consumer.close()
 
 
-def _catch_up(hard: Hardened) -> None:
-    with _reader(hard) as consumer:
-        ends = [
-            TopicPartition(
-                "orders", n, consumer.get_watermark_offsets(TopicPartition("orders", n))[1]
-            )
-            for n in range(3)
-        ]
-        consumer.commit(offsets=ends, asynchronous=False)
+def _commit_end_offsets(hardened: HardenedCluster) -> None:
+    with _billing_consumer(hardened) as consumer:
+        end_offsets = []
+        for number in range(3):
+            _, end = consumer.get_watermark_offsets(TopicPartition("orders", number))
+            end_offsets.append(TopicPartition("orders", number, end))
+        consumer.commit(offsets=end_offsets, asynchronous=False)
 
 
-def broken_disk(hard: Hardened) -> Iterator[None]:
-    """Broker 3's second log directory turns into something that cannot be written."""
-    node = hard.cluster.nodes[3]
-    second = node.directory / "second"
-    before = dict(node.properties)
-    node.properties["log.dirs"] += f",{second}"
+def broken_disk(hardened: HardenedCluster) -> Iterator[None]:
+    """Make broker 3's second log directory unwritable by replacing it with a file."""
+    node = hardened.cluster.nodes[3]
+    log_directory = node.directory / "second"
+    original = dict(node.properties)
+    node.properties["log.dirs"] += f",{log_directory}"
     node.properties["log.flush.offset.checkpoint.interval.ms"] = "500"
-    _restart(hard)
-    node.properties = before
-    hard.cluster.make_topics(NewTopic("flawed.disk", 6, 3))
-    aside = second.rename(node.directory / "aside")
-    second.write_text("a disk that is gone")
+    _restart_broker_3(hardened)
+    node.properties = original
+    hardened.cluster.create_topics(NewTopic("faulty.disk", 6, 3))
+    backup = log_directory.rename(node.directory / "backup")
+    log_directory.write_text("not a directory")
     yield
-    hard.cluster.drop_topic("flawed.disk")
-    second.unlink()
-    aside.rename(second)
-    _restart(hard)
+    hardened.cluster.delete_topic("faulty.disk")
+    log_directory.unlink()
+    backup.rename(log_directory)
+    _restart_broker_3(hardened)
 
 
-def certificate(listener: str, **of: Any) -> Callable[[Hardened], Iterator[None]]:
-    """A further listener of broker 3 with a certificate of its own."""
+def listener_with_certificate(listener: str, **options: Any) -> Injector:
+    """Return an injector that adds a listener with its own certificate to broker 3."""
 
-    def put(hard: Hardened) -> Iterator[None]:
+    def inject(hardened: HardenedCluster) -> Iterator[None]:
         name = listener.lower()
-        own = {
-            f"listener.name.{name}.ssl.keystore.location": str(
-                hard.authority.issue("broker", file=name, **of)
-            ),
-            f"listener.name.{name}.scram-sha-512.sasl.jaas.config": SCRAM,
+        keystore = hardened.authority.issue("broker", file=name, **options)
+        settings = {
+            f"listener.name.{name}.ssl.keystore.location": str(keystore),
+            f"listener.name.{name}.scram-sha-512.sasl.jaas.config": SCRAM_JAAS,
         }
-        yield from in_file(
+        yield from edit_properties(
             listeners=f"{{listeners}},{listener}://127.0.0.1:{{port}}",
             advertised__listeners=f"{{advertised}},{listener}://127.0.0.1:{{port}}",
             listener__security__protocol__map=f"{{map}},{listener}:SASL_SSL",
-            **own,
-        )(hard)
+            **settings,
+        )(hardened)
 
-    return put
+    return inject
 
 
-def expiring(hard: Hardened) -> Iterator[None]:
-    """Another certificate for broker 1's clients, put in while it runs."""
-    ending = hard.authority.issue("broker", days=6, file="ending")
+def expiring_certificate(hardened: HardenedCluster) -> Iterator[None]:
+    """Dynamically switch broker 1's client listener to a certificate that expires in six days."""
+    keystore = hardened.authority.issue("broker", days=6, file="expiring")
     key = "listener.name.clients.ssl.keystore.location"
-    yield from config(BROKER, "1", key, str(ending))(hard)
+    yield from dynamic_setting(BROKER, "1", key, str(keystore))(hardened)
 
 
-def on(principal: str, operation: str, kind: str, name: str, **more: object) -> AclBinding:
-    return allow(
-        principal,
-        AclOperation[operation],
-        ResourceType[kind],
-        name,
-        ResourcePatternType[str(more.get("pattern", "LITERAL"))],
-        str(more.get("host", "*")),
-    )
+def allow_acl(
+    principal: str, operation: str, kind: str, name: str, pattern: str = "LITERAL", host: str = "*"
+) -> AclBinding:
+    pattern_type = ResourcePatternType[pattern]
+    return allow(principal, AclOperation[operation], ResourceType[kind], name, pattern_type, host)
 
 
-PLAN = "more replicas need a plan of where they go, in a file of its own"
-WHO = "only people know which services need what"
-CONSUMERS = "its consumers have to be started or to read faster"
-MACHINE = "somebody has to start a process or to replace a disk"
-FILE = "it is in the broker's file, and read when that starts"
-CERTIFICATE = "an authority has to issue a certificate"
+NEEDS_REASSIGNMENT = "adding replicas needs a reassignment file"
+NEEDS_ACL_DESIGN = "only the operator knows which permissions each service needs"
+NEEDS_CONSUMERS = "the consumers must be started or scaled"
+NEEDS_REPAIR = "a process must be started or a disk replaced"
+NEEDS_FILE_EDIT = "the broker's file must be edited and the broker restarted"
+NEEDS_CERTIFICATE = "a CA must issue a new certificate"
 
-FLAWS = {
+FAULT_GROUPS = {
     "settings, topics and ACLs": [
-        Flaw(
+        Fault(
             "a topic with one replica",
-            topic("flawed.one", replicas=1),
-            {"replication-factor-below-two": ("topic flawed.one",)},
-            PLAN,
+            extra_topic("faulty.one", replicas=1),
+            {"replication-factor-below-two": ("topic faulty.one",)},
+            NEEDS_REASSIGNMENT,
         ),
-        Flaw(
+        Fault(
             "a topic with two replicas",
-            topic("flawed.two", replicas=2, min_insync_replicas="1"),
-            {"replication-factor-below-three": ("topic flawed.two",)},
-            PLAN,
+            extra_topic("faulty.two", replicas=2, min_insync_replicas="1"),
+            {"replication-factor-below-three": ("topic faulty.two",)},
+            NEEDS_REASSIGNMENT,
         ),
-        Flaw(
-            "a topic that no ACL names", topic("bare"), {"topic-without-acl": ("topic bare",)}, WHO
+        Fault(
+            "a topic without ACLs",
+            extra_topic("bare"),
+            {"topic-without-acl": ("topic bare",)},
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
-            "as many replicas in sync as there are",
-            config(TOPIC, "orders", "min.insync.replicas", "3"),
+        Fault(
+            "min ISR equal to the replication factor",
+            dynamic_setting(TOPIC, "orders", "min.insync.replicas", "3"),
             {"min-isr-blocks-writes": ("topic orders",)},
         ),
-        Flaw(
+        Fault(
             "unclean elections of a topic",
-            config(TOPIC, "orders", "unclean.leader.election.enable", "true"),
+            dynamic_setting(TOPIC, "orders", "unclean.leader.election.enable", "true"),
             {"unclean-leader-election-enabled": ("topic orders",)},
         ),
-        Flaw(
-            "records for ever",
-            config(TOPIC, "orders", "retention.ms", "-1"),
+        Fault(
+            "unlimited retention",
+            dynamic_setting(TOPIC, "orders", "retention.ms", "-1"),
             {"retention-unbounded": ("topic orders",)},
         ),
-        Flaw(
+        Fault(
             "segments that outlive the retention",
-            topic("flawed.slow", retention_ms="86400000", segment_ms="172800000"),
-            {"topic-segment-retention-mismatch": ("topic flawed.slow",)},
+            extra_topic("faulty.slow", retention_ms="86400000", segment_ms="172800000"),
+            {"topic-segment-retention-mismatch": ("topic faulty.slow",)},
         ),
-        Flaw(
-            "a broker of its own mind",
-            config(BROKER, "1", "num.io.threads", "4"),
+        Fault(
+            "a dynamic override on one broker",
+            dynamic_setting(BROKER, "1", "num.io.threads", "4"),
             {"dynamic-config-shadows-static": ("broker 1",)},
         ),
-        Flaw(
+        Fault(
             "everybody may read",
-            acl(on(ANYBODY, "READ", "TOPIC", "orders")),
+            extra_acls(allow_acl(ANY_USER, "READ", "TOPIC", "orders")),
             {"acl-wildcard-principal": ("acl allow User:* read topic orders",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
+        Fault(
             "an ACL for a host name",
-            acl(on("User:shop", "WRITE", "TOPIC", "orders", host="shop.test")),
+            extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "orders", host="shop.test")),
             {"acl-ineffective-host": ("acl allow User:shop write topic orders from shop.test",)},
         ),
-        Flaw(
+        Fault(
             "a consumer that may join no group",
-            acl(on("User:shop", "READ", "TOPIC", "orders")),
+            extra_acls(allow_acl("User:shop", "READ", "TOPIC", "orders")),
             {"acl-consumer-without-group": ("principal User:shop",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
-            "a group that lags", lagging, {"consumer-group-behind": ("group billing",)}, CONSUMERS
+        Fault(
+            "a group that lags",
+            lagging_group,
+            {"consumer-group-behind": ("group billing",)},
+            NEEDS_CONSUMERS,
         ),
     ],
     "settings of all brokers": [
-        Flaw(
-            "unclean elections everywhere, while it runs",
-            everywhere("unclean.leader.election.enable", "true"),
+        Fault(
+            "unclean elections as a dynamic default",
+            cluster_default("unclean.leader.election.enable", "true"),
             {
                 "unclean-leader-election-enabled": (
                     "topic orders, topic payments and topics using broker defaults",
                 )
             },
         ),
-        Flaw(
-            "records for ever everywhere, while it runs",
-            everywhere("log.retention.ms", "-1"),
+        Fault(
+            "unlimited retention as a dynamic default",
+            cluster_default("log.retention.ms", "-1"),
             {
                 "retention-unbounded": (
                     "topic orders, topic payments and topics using broker defaults",
                 )
             },
         ),
-        Flaw(
-            "the brokers ask for fewer replicas than their files",
-            everywhere("min.insync.replicas", "1", before="2"),
+        Fault(
+            "a dynamic min ISR below that of the files",
+            cluster_default("min.insync.replicas", "1", original="2"),
             {
                 "min-isr-too-low": (
                     "topic __consumer_offsets, topic orders, topic payments and "
@@ -413,92 +417,92 @@ FLAWS = {
                 "dynamic-config-shadows-static": ("brokers 1, 2 and 3",),
             },
         ),
-        Flaw(
+        Fault(
             "everybody may change the cluster",
-            acl(on(ANYBODY, "ALTER", "BROKER", "kafka-cluster")),
+            extra_acls(allow_acl(ANY_USER, "ALTER", "BROKER", "kafka-cluster")),
             {"acl-wildcard-principal": ("acl allow User:* alter cluster kafka-cluster",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
-            "a prefix that is none",
-            acl(on("User:shop", "WRITE", "TOPIC", "o", pattern="PREFIXED")),
+        Fault(
+            "a one-letter prefix",
+            extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "o", pattern="PREFIXED")),
             {"acl-overbroad-resource": ("acl allow User:shop write topic prefix o",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
     ],
-    "few replicas in sync, and rights to everything": [
-        Flaw(
+    "low min ISR and broad ACLs": [
+        Fault(
             "one replica in sync is enough",
-            config(TOPIC, "orders", "min.insync.replicas", "1"),
+            dynamic_setting(TOPIC, "orders", "min.insync.replicas", "1"),
             {"min-isr-too-low": ("topic orders",)},
         ),
-        Flaw(
-            "a broker that keeps records for another time",
-            config(BROKER, "1", "log.retention.ms", "1209600000"),
+        Fault(
+            "a broker with a different retention",
+            dynamic_setting(BROKER, "1", "log.retention.ms", "1209600000"),
             {"config-drift": ("log.retention.ms of",)},
         ),
-        Flaw(
+        Fault(
             "a service that may write every topic",
-            acl(on("User:shop", "WRITE", "TOPIC", "*")),
+            extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "*")),
             {"acl-overbroad-resource": ("acl allow User:shop write topic *",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
-            "a service that may do all to the cluster",
-            acl(on("User:shop", "ALL", "BROKER", "kafka-cluster")),
+        Fault(
+            "a service that has all cluster permissions",
+            extra_acls(allow_acl("User:shop", "ALL", "BROKER", "kafka-cluster")),
             {"acl-overbroad-resource": ("acl allow User:shop all cluster kafka-cluster",)},
-            WHO,
+            NEEDS_ACL_DESIGN,
         ),
-        Flaw(
-            "a group that nobody is in",
-            abandoned,
+        Fault(
+            "a group without members",
+            abandoned_group,
             {"consumer-group-abandoned": ("group billing",)},
-            CONSUMERS,
+            NEEDS_CONSUMERS,
         ),
-        Flaw(
-            "a certificate that ends in a week",
-            expiring,
+        Fault(
+            "a certificate that expires in a week",
+            expiring_certificate,
             {"certificate-expiring": ("endpoint 127.0.0.1:",)},
-            CERTIFICATE,
+            NEEDS_CERTIFICATE,
         ),
     ],
     "the file of a broker": [
-        Flaw(
+        Fault(
             "a broker that gives new topics one replica",
-            in_file(default__replication__factor="1"),
+            edit_properties(default__replication__factor="1"),
             {
                 "replication-factor-below-two": ("topics using broker defaults",),
                 "config-drift": ("default.replication.factor of",),
             },
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
+        Fault(
             "a broker without a rack",
-            in_file(broker__rack=None),
+            edit_properties(broker__rack=None),
             {"broker-rack-missing": ("cluster ",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
-            "a broker that does not ask whose certificate it is",
-            in_file(ssl__endpoint__identification__algorithm=""),
+        Fault(
+            "a broker without hostname verification",
+            edit_properties(ssl__endpoint__identification__algorithm=""),
             {"tls-hostname-verification-disabled": ("broker 3",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
-            "a listener that does not insist on certificates",
-            in_file(listener__name__brokers__ssl__client__auth="requested"),
+        Fault(
+            "a listener with optional client certificates",
+            edit_properties(listener__name__brokers__ssl__client__auth="requested"),
             {"tls-listener-without-client-auth": ("listener BROKERS of broker 3",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
-            "broken TLS",
-            in_file(listener__name__clients__ssl__enabled__protocols="TLSv1.2,TLSv1.1"),
+        Fault(
+            "a weak TLS version",
+            edit_properties(listener__name__clients__ssl__enabled__protocols="TLSv1.2,TLSv1.1"),
             {"tls-weak-protocol": ("listener CLIENTS of broker 3",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
+        Fault(
             "a listener that is open to everybody",
-            in_file(
+            edit_properties(
                 listeners="{listeners},OPEN://0.0.0.0:{port}",
                 advertised__listeners="{advertised},OPEN://127.0.0.1:{port}",
                 listener__security__protocol__map="{map},OPEN:PLAINTEXT",
@@ -507,51 +511,51 @@ FLAWS = {
                 "client-listener-plaintext": ("listener OPEN of broker 3",),
                 "no-client-authentication": ("listener OPEN of broker 3",),
             },
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
-            "logins without encryption",
-            in_file(
+        Fault(
+            "SASL without encryption",
+            edit_properties(
                 listeners="{listeners},LOGIN://0.0.0.0:{port}",
                 advertised__listeners="{advertised},LOGIN://127.0.0.1:{port}",
                 listener__security__protocol__map="{map},LOGIN:SASL_PLAINTEXT",
-                **{"listener.name.login.scram-sha-512.sasl.jaas.config": SCRAM},
+                **{"listener.name.login.scram-sha-512.sasl.jaas.config": SCRAM_JAAS},
             ),
             {"sasl-over-plaintext": ("listener LOGIN of broker 3",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
+        Fault(
             "a certificate for another host",
-            certificate("HOST", host="kafka.example.com"),
+            listener_with_certificate("HOST", host="kafka.example.com"),
             {"certificate-host-mismatch": ("endpoint 127.0.0.1:",)},
-            CERTIFICATE,
+            NEEDS_CERTIFICATE,
         ),
-        Flaw(
-            "data among temporary files",
-            among_temporary_files,
-            {"log-dirs-in-tmp": ("directory /tmp/kafkalint-flaw",)},
-            FILE,
+        Fault(
+            "data in /tmp",
+            temporary_log_directory,
+            {"log-dirs-in-tmp": ("directory /tmp/kafkalint-fault",)},
+            NEEDS_FILE_EDIT,
         ),
     ],
-    "the same file, otherwise": [
-        Flaw(
-            "a broker that makes topics by itself",
-            in_file(auto__create__topics__enable="true"),
+    "other edits of the broker's file": [
+        Fault(
+            "a broker that auto-creates topics",
+            edit_properties(auto__create__topics__enable="true"),
             {
                 "auto-create-topics-enabled": ("broker 3",),
                 "config-drift": ("auto.create.topics.enable of",),
             },
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
+        Fault(
             "two brokers in one rack",
-            in_file(broker__rack="rack-1"),
+            edit_properties(broker__rack="rack-1"),
             {"brokers-in-too-few-zones": ("cluster ",), "cannot-lose-one-zone": ("cluster ",)},
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
-        Flaw(
-            "a super user that everybody is",
-            in_file(
+        Fault(
+            "an anonymous super user",
+            edit_properties(
                 listeners="{listeners},OPEN://127.0.0.1:{port}",
                 listener__security__protocol__map="{map},OPEN:PLAINTEXT",
                 super__users="User:CN=broker;User:CN=controller;User:admin;User:ANONYMOUS",
@@ -561,218 +565,222 @@ FLAWS = {
                 "client-listener-plaintext": ("listener OPEN of broker 3",),
                 "no-client-authentication": ("listener OPEN of broker 3",),
             },
-            FILE,
+            NEEDS_FILE_EDIT,
         ),
     ],
     "a broker and a controller are down": [
-        Flaw(
+        Fault(
             "a broker and a controller that are down",
-            down(3, 103),
+            nodes_down(3, 103),
             {"broker-down": ("broker 3",), "quorum-voter-behind": ("voter 103",)},
-            MACHINE,
+            NEEDS_REPAIR,
         ),
     ],
     "two brokers are down": [
-        Flaw(
+        Fault(
             "two brokers that are down",
-            down(2, 3),
+            nodes_down(2, 3),
             {
                 "broker-down": ("brokers 2 and 3",),
                 "partition-unhealthy": ("refusing partitions",),
             },
-            MACHINE,
+            NEEDS_REPAIR,
         ),
     ],
     "a disk is broken": [
-        Flaw(
+        Fault(
             "a disk that is broken",
             broken_disk,
             {"log-directory-offline": ("directory ",)},
-            MACHINE,
+            NEEDS_REPAIR,
         ),
     ],
 }
 
 
 @pytest.fixture(scope="module")
-def hard(newest: Kafka, kept: Path, say: Say) -> Iterator[Hardened]:
-    with hardened(newest, kept) as hard:
-        _catch_up(hard)
-        yield hard
-    count = sum(map(len, FLAWS.values()))
-    say(f"Kafka {newest.release}: a hardened cluster, and {count} flaws put into it")
+def hardened(newest_kafka: Kafka, persistent_directory: Path) -> Iterator[HardenedCluster]:
+    with hardened_cluster(newest_kafka, persistent_directory) as hardened:
+        _commit_end_offsets(hardened)
+        yield hardened
+    count = sum(map(len, FAULT_GROUPS.values()))
+    add_to_summary(
+        f"Kafka {newest_kafka.release}: a hardened cluster, with {count} injected faults"
+    )
 
 
 @pytest.fixture(scope="module")
-def before(hard: Hardened) -> frozenset[Said]:
-    hard.cluster.settle()
-    return said_of_hardened(hard)
+def baseline(hardened: HardenedCluster) -> frozenset[FindingKey]:
+    hardened.cluster.wait_until_in_sync()
+    return findings_of(hardened.admin)
 
 
-def test_a_hardened_cluster_has_no_flaws(hard: Hardened) -> None:
-    report = judge(take(hard.admin))
-    assert [f.rule.id for f in report.active if f.severity >= Severity.MEDIUM] == []
+def test_hardened_cluster_has_no_serious_findings(hardened: HardenedCluster) -> None:
+    report = audit_running(hardened.admin)
+    serious = [finding.rule.id for finding in report.active if finding.severity >= Severity.MEDIUM]
+    assert serious == []
     assert [notice for notice in report.notices if notice.kind != "skipped"] == []
 
 
 @pytest.mark.parametrize("user", ["billing", "shop"])
-def test_limited_permissions_cause_no_false_findings(hard: Hardened, user: str) -> None:
-    report = judge(take({**hard.admin, "sasl.username": user}))
-    assert [(f.rule.id, f.subject) for f in report.active] == []
+def test_limited_permissions_cause_no_false_findings(hardened: HardenedCluster, user: str) -> None:
+    report = audit_running({**hardened.admin, "sasl.username": user})
+    assert finding_keys(report) == set()
     assert report.incomplete
 
 
-def test_snapshot_contains_no_secret(hard: Hardened) -> None:
-    assert hard.password not in repr(take(hard.admin))
+def test_snapshot_contains_no_secret(hardened: HardenedCluster) -> None:
+    assert PASSWORD not in repr(snapshot_of(hardened.admin))
 
 
-@pytest.mark.parametrize("flaws", FLAWS.values(), ids=FLAWS)
+@pytest.mark.parametrize("faults", FAULT_GROUPS.values(), ids=FAULT_GROUPS)
 def test_misconfigurations_are_found_and_fixed_without_side_effects(
-    hard: Hardened, before: frozenset[Said], flaws: list[Flaw], tools: Tools
+    hardened: HardenedCluster, baseline: frozenset[FindingKey], faults: list[Fault], tools: Tools
 ) -> None:
-    by_hand = [flaw for flaw in flaws if flaw.by_hand]
-    with all_of(flaws, hard):
-        report = eventually(hard, lambda found: is_expected(found - before, flaws))
-        found = frozenset(said(report))
-        cures = {flaw.name: printed(report, of(flaw, found - before)) for flaw in flaws}
-        for command in dict.fromkeys(chain.from_iterable(cures.values())):
+    manual_faults = [fault for fault in faults if fault.manual_reason]
+    with injected(faults, hardened):
+        report = audit_until(hardened, lambda keys: is_expected(keys - baseline, faults))
+        findings = finding_keys(report)
+        fix_commands = {
+            fault.name: printed_commands(report, caused_by(fault, findings - baseline))
+            for fault in faults
+        }
+        for command in dict.fromkeys(chain.from_iterable(fix_commands.values())):
             tools.run(command)
-        hard.cluster.agree()
-        left = frozenset(said(eventually(hard, lambda found: is_expected(found - before, by_hand))))
-    after = frozenset(said(eventually(hard, lambda found: found == before)))
-    assert is_expected(found - before, flaws), sorted(found - before)
-    assert before <= found
-    assert {name for name, commands in cures.items() if not commands} == {
-        flaw.name for flaw in by_hand
-    }
-    assert is_expected(left - before, by_hand), (cures, sorted(left - before))
-    assert after == before
+        hardened.cluster.wait_for_metadata()
+        fixed = audit_until(hardened, lambda keys: is_expected(keys - baseline, manual_faults))
+    undone = audit_until(hardened, lambda keys: keys == baseline)
+
+    assert is_expected(findings - baseline, faults), sorted(findings - baseline)
+    assert baseline <= findings
+    without_commands = {name for name, commands in fix_commands.items() if not commands}
+    assert without_commands == {fault.name for fault in manual_faults}
+    remaining = finding_keys(fixed) - baseline
+    assert is_expected(remaining, manual_faults), (fix_commands, sorted(remaining))
+    assert finding_keys(undone) == baseline
 
 
 @contextmanager
-def all_of(flaws: list[Flaw], hard: Hardened) -> Iterator[None]:
-    """All of them at once; broker 3 starts anew if any is in its file."""
-    node = hard.cluster.nodes[3]
-    before = dict(node.properties)
+def injected(faults: list[Fault], hardened: HardenedCluster) -> Iterator[None]:
+    """Inject all faults at once, restarting broker 3 if any of them edits its properties."""
+    node = hardened.cluster.nodes[3]
+    original = dict(node.properties)
     with ExitStack() as stack:
-        for flaw in flaws:
-            stack.enter_context(contextmanager(flaw.put)(hard))
-        is_in_file = node.properties != before
-        if is_in_file:
-            _restart(hard)
+        for fault in faults:
+            stack.enter_context(contextmanager(fault.inject)(hardened))
+        needs_restart = node.properties != original
+        if needs_restart:
+            _restart_broker_3(hardened)
         yield
-        if is_in_file:
-            node.properties = before
-            _restart(hard)
+        if needs_restart:
+            node.properties = original
+            _restart_broker_3(hardened)
 
 
-def printed(report: Report, findings: Container[Said]) -> list[str]:
-    """The commands that the report gives to cure `findings`, as they are printed."""
+def printed_commands(report: Report, findings: Container[FindingKey]) -> list[str]:
+    """Return the report's fix commands for the findings, except those that only describe."""
     commands = [
         command
         for finding in report.active
-        if Said(finding.rule.id, finding.subject) in findings
+        if FindingKey(finding.rule.id, finding.subject) in findings
         for command in finding.solution.commands
     ]
     return [command for command in dict.fromkeys(commands) if "describe" not in command]
 
 
-def of(flaw: Flaw, found: Iterable[Said]) -> frozenset[Said]:
-    """Those that `flaw` is expected to cause."""
+def caused_by(fault: Fault, findings: Iterable[FindingKey]) -> frozenset[FindingKey]:
+    """Return the findings that a fault is expected to cause."""
     return frozenset(
-        each
-        for each in found
-        if any(each.subject.startswith(start) for start in flaw.found.get(each.rule, ()))
+        finding
+        for finding in findings
+        if finding.subject.startswith(fault.expected.get(finding.rule, ()))
     )
 
 
-def is_expected(found: frozenset[Said], flaws: Iterable[Flaw]) -> bool:
-    """Every expected subject is there, and nothing but expected ones."""
-    is_whole = all(
-        any(each.rule == rule and each.subject.startswith(start) for each in found)
-        for flaw in flaws
-        for rule, starts in flaw.found.items()
-        for start in starts
+def is_expected(findings: frozenset[FindingKey], faults: Iterable[Fault]) -> bool:
+    """Return whether the findings are exactly those that the faults must cause."""
+    is_complete = all(
+        any(finding.rule == rule and finding.subject.startswith(prefix) for finding in findings)
+        for fault in faults
+        for rule, prefixes in fault.expected.items()
+        for prefix in prefixes
     )
-    return is_whole and found == frozenset().union(*(of(flaw, found) for flaw in flaws))
+    explained = frozenset().union(*(caused_by(fault, findings) for fault in faults))
+    return is_complete and findings == explained
 
 
-def eventually(hard: Hardened, is_so: Callable[[frozenset[Said]], bool]) -> Report:
-    """The report once `is_so` of its findings, or the one when patience is at its end."""
-    settings = hard.directory / "admin.properties"
-    settings.write_text(java_properties(hard.admin))
-    reached = replace(settings_of(hard.admin), file=str(settings))
-    deadline = time.monotonic() + PATIENCE
+def audit_until(
+    hardened: HardenedCluster, condition: Callable[[frozenset[FindingKey]], bool]
+) -> Report:
+    """Audit until the findings satisfy a condition or time runs out; return the last report."""
+    settings = hardened.directory / "admin.properties"
+    settings.write_text(java_properties(hardened.admin))
+    connection = replace(connection_settings(hardened.admin), file=str(settings))
+    deadline = time.monotonic() + WAIT_SECONDS
     while True:
-        report = judge(take_by(reached))
-        if is_so(frozenset(said(report))) or time.monotonic() > deadline:
+        report = audit_snapshot(take_snapshot(connection))
+        if condition(finding_keys(report)) or time.monotonic() > deadline:
             return report
         time.sleep(0.3)
 
 
 @pytest.fixture(scope="module")
-def fourth(hard: Hardened) -> None:
-    """A broker in the rack of the first."""
-    node = node_of(4, hard.directory, hard.authority, hard.controllers)
+def fourth_broker(hardened: HardenedCluster) -> None:
+    """Add broker 4 to the rack of broker 1."""
+    node = hardened_node(4, hardened.directory, hardened.authority, hardened.controllers)
     node.properties["broker.rack"] = "rack-1"
-    hard.cluster.nodes[4] = node
-    hard.cluster.start_nodes([4])
+    hardened.cluster.nodes[4] = node
+    hardened.cluster.start_nodes([4])
 
 
 class TestAFourthBroker:
-    """It stays on the list when it is gone, so this comes last on the hardened cluster."""
+    """Broker 4 stays registered after it is killed, so these tests use the cluster last."""
 
     def test_replicas_that_share_a_rack_are_found(
-        self, hard: Hardened, before: frozenset[Said], fourth: None
+        self, hardened: HardenedCluster, baseline: frozenset[FindingKey], fourth_broker: None
     ) -> None:
-        new = NewTopic("flawed.crowded", 2, replica_assignment=[[1, 4, 2], [2, 3, 1]])
-        hard.cluster.make_topics(new)
-        hard.cluster.settle()
-        found = said_of_hardened(hard)
-        hard.cluster.drop_topic("flawed.crowded")
-        assert {(each.rule, each.subject) for each in found - before} == {
-            ("topic-replicas-not-rack-spread", "topic flawed.crowded")
-        }
+        topic = NewTopic("faulty.crowded", 2, replica_assignment=[[1, 4, 2], [2, 3, 1]])
+        hardened.cluster.create_topics(topic)
+        hardened.cluster.wait_until_in_sync()
+        findings = findings_of(hardened.admin)
+        hardened.cluster.delete_topic("faulty.crowded")
+        assert findings - baseline == {("topic-replicas-not-rack-spread", "topic faulty.crowded")}
 
     def test_a_broker_without_replicas_that_is_gone_is_found(
-        self, hard: Hardened, before: frozenset[Said], fourth: None
+        self, hardened: HardenedCluster, baseline: frozenset[FindingKey], fourth_broker: None
     ) -> None:
-        hard.cluster.kill(4)
-        found = frozenset(said(eventually(hard, lambda found: bool(found - before))))
-        assert {(each.rule, each.subject) for each in found - before} == {
-            ("broker-down", "broker 4")
-        }
+        hardened.cluster.kill(4)
+        findings = finding_keys(audit_until(hardened, lambda keys: bool(keys - baseline)))
+        assert findings - baseline == {("broker-down", "broker 4")}
 
 
-def test_an_anonymous_super_user(newest: Kafka, tmp_path: Path) -> None:
+def test_an_anonymous_super_user(newest_kafka: Kafka, tmp_path: Path) -> None:
     settings = {
         "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "super.users": "User:ANONYMOUS",
     }
-    with shapes.one_node(newest, tmp_path, settings) as cluster:
-        found = said_of(cluster.settings)
-    assert "anonymous-may-administer" in {each.rule for each in found}
+    with topologies.one_node(newest_kafka, tmp_path, settings) as cluster:
+        findings = findings_of(cluster.client_config)
+    assert "anonymous-may-administer" in {finding.rule for finding in findings}
 
 
-def open_to_everybody(directory: Path, release: str = "") -> Node:
-    """A combined node without any security, on every address of the machine."""
+def unsecured_node(directory: Path, release: str = "") -> Node:
+    """Return a combined node without security that listens on all interfaces."""
     port, controller = free_port(), free_port()
-    own = {
-        "process.roles": "broker,controller",
-        "node.id": "1",
-        "controller.quorum.voters": f"1@{LOOPBACK}:{controller}",
-        "controller.listener.names": "CONTROLLER",
+    settings = {
+        **topologies.single_node_settings(controller),
         "listeners": f"PLAINTEXT://0.0.0.0:{port},CONTROLLER://{LOOPBACK}:{controller}",
         "advertised.listeners": f"PLAINTEXT://{LOOPBACK}:{port}",
-        "offsets.topic.replication.factor": "1",
     }
-    return Node(1, own, directory, port, release=release)
+    return Node(1, settings, directory, port, release=release)
 
 
-def test_unsecured_cluster_is_reported(newest: Kafka, tmp_path: Path) -> None:
-    with shapes.running(Cluster(newest, [open_to_everybody(tmp_path / "node")])) as cluster:
-        report = judge(take(cluster.settings))
-    critical = {f.rule.id for f in report.active if f.severity is Severity.CRITICAL}
+def test_unsecured_cluster_is_reported(newest_kafka: Kafka, tmp_path: Path) -> None:
+    with topologies.running(Cluster(newest_kafka, [unsecured_node(tmp_path / "node")])) as cluster:
+        report = audit_running(cluster.client_config)
+    critical = {
+        finding.rule.id for finding in report.active if finding.severity is Severity.CRITICAL
+    }
     assert critical >= {
         "authorizer-missing",
         "broker-count-below-three",
@@ -780,12 +788,12 @@ def test_unsecured_cluster_is_reported(newest: Kafka, tmp_path: Path) -> None:
         "quorum-too-small",
         "replication-factor-below-two",
     }
-    assert "metadata-version-behind" not in {f.rule.id for f in report.active}
+    assert "metadata-version-behind" not in {finding.rule.id for finding in report.active}
 
 
-def test_an_upgrade_that_was_not_finished(newest: Kafka, tmp_path: Path) -> None:
-    node = open_to_everybody(tmp_path / "node", release="4.1")
-    with shapes.running(Cluster(newest, [node])) as cluster:
-        report = judge(take(cluster.settings))
-    assert "metadata-version-behind" in {f.rule.id for f in report.active}
-    assert kafka_version(report.clusters[0]).data == newest.release.minor
+def test_unfinalized_upgrade_is_reported(newest_kafka: Kafka, tmp_path: Path) -> None:
+    node = unsecured_node(tmp_path / "node", release="4.1")
+    with topologies.running(Cluster(newest_kafka, [node])) as cluster:
+        report = audit_running(cluster.client_config)
+    assert "metadata-version-behind" in {finding.rule.id for finding in report.active}
+    assert kafka_version(report.clusters[0]).data == newest_kafka.release.minor

@@ -1,4 +1,4 @@
-"""The brokers' own logs hold nothing of an audit but questions, and no secret leaves it."""
+"""The broker's logs show that an audit sends only read requests, and no output has a secret."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from pathlib import Path
 import pytest
 from confluent_kafka import ConsumerGroupState, ConsumerGroupTopicPartitions
 from confluent_kafka.admin import NewTopic
-from conftest import Say
-from harness.consuming import member, produce
+from harness.cluster import TIMEOUT, properties_text
+from harness.consuming import join_group, produce
 from harness.installation import Kafka
-from harness.secured import PASSWORD, Secured, secured
+from harness.pytest_support import add_to_summary
+from harness.secured import PASSWORD, SecuredCluster, secured_cluster
 
-SECONDS = 60
 STABLE = ConsumerGroupState.STABLE
-READING = {
+READ_REQUESTS = {
     "API_VERSIONS",
     "DESCRIBE_ACLS",
     "DESCRIBE_CLIENT_QUOTAS",
@@ -38,53 +38,52 @@ READING = {
     "METADATA",
     "OFFSET_FETCH",
 }
-LOGGING_IN = {"SASL_HANDSHAKE", "SASL_AUTHENTICATE"}
-LOGGED = ("kafka.request.logger", "kafka.authorizer.logger")
+SASL_REQUESTS = {"SASL_HANDSHAKE", "SASL_AUTHENTICATE"}
+DEBUG_LOGGERS = ("kafka.request.logger", "kafka.authorizer.logger")
 
 _REQUEST = re.compile(r'"clientId":"kafkalint".*?"requestApiKeyName":"(\w+)"')
 _DECISION = re.compile(r"Principal = User:operator is Allowed operation = (\w+) .*?request = (\w+)")
 
 
 @pytest.fixture(scope="module")
-def logged(newest: Kafka, directory: Path, say: Say) -> Iterator[Secured]:
-    """A cluster that logs every request and every decision; with a topic and two groups."""
-    options = " ".join(f"-Dorg.slf4j.simpleLogger.log.{name}=debug" for name in LOGGED)
+def secured(newest_kafka: Kafka, directory: Path) -> Iterator[SecuredCluster]:
+    """Yield a cluster with a topic and two groups that logs every request and ACL decision."""
+    options = " ".join(f"-Dorg.slf4j.simpleLogger.log.{name}=debug" for name in DEBUG_LOGGERS)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("JDK_JAVA_OPTIONS", options)
-        with secured(newest, directory) as shape:
-            cluster = shape.cluster
-            cluster.make_topics(NewTopic("orders", 2, 1))
+        with secured_cluster(newest_kafka, directory) as secured:
+            cluster = secured.cluster
+            cluster.create_topics(NewTopic("orders", 2, 1))
             produce(cluster, "orders", 1)
-            members = [member(cluster, each, each, "orders") for each in ("classic", "consumer")]
+            members = [
+                join_group(cluster, name, name, "orders") for name in ("classic", "consumer")
+            ]
             cluster.wait_for_groups(classic=STABLE, consumer=STABLE)
-            yield shape
-            for each in members:
-                each.close()
-    say(f"Kafka {newest.release}: request and authorizer logs of whole audits")
+            yield secured
+            for consumer in members:
+                consumer.close()
+    add_to_summary(f"Kafka {newest_kafka.release}: request and authorizer logs of whole audits")
 
 
-def log_of(shape: Secured) -> str:
-    (node,) = shape.cluster.nodes.values()
+def broker_log(secured: SecuredCluster) -> str:
+    (node,) = secured.cluster.nodes.values()
     return (node.directory / "log").read_text(encoding="utf-8", errors="replace")
 
 
-def audit(
-    given: Mapping[str, str], directory: Path, *arguments: str
+def audit_as(
+    client: Mapping[str, str], directory: Path, *arguments: str
 ) -> subprocess.CompletedProcess[str]:
-    """`kafkalint live` as people run it, with the client's settings in a file."""
+    """Run `kafkalint live` with a client config that is passed as `--command-config`."""
     properties = directory / "client.properties"
-    properties.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
+    properties.write_text(properties_text(client))
+    return run_live(directory, "--command-config", str(properties), *arguments)
+
+
+def run_live(directory: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+    """Run `kafkalint live` in a subprocess, which also captures what native libraries print."""
     checkout = Path(__file__).parent.parent.parent
     return subprocess.run(
-        [
-            sys.executable,
-            "-m",
-            "kafkalint",
-            "live",
-            "--command-config",
-            str(properties),
-            *arguments,
-        ],
+        [sys.executable, "-m", "kafkalint", "live", *arguments],
         cwd=directory,
         env={**os.environ, "PYTHONPATH": str(checkout), "KAFKALINT_DEBUG": "1"},
         capture_output=True,
@@ -94,113 +93,97 @@ def audit(
     )
 
 
-def test_audit_sends_only_read_requests(logged: Secured, tmp_path: Path) -> None:
-    before = len(log_of(logged))
+def test_audit_sends_only_read_requests(secured: SecuredCluster, tmp_path: Path) -> None:
+    before = len(broker_log(secured))
 
-    done = audit(logged.operator, tmp_path)  # whom nobody else uses
+    result = audit_as(secured.operator, tmp_path)  # No other client uses this user.
 
-    assert done.returncode == 1, done.stderr
-    told = log_of(logged)[before:]
-    requests = set(_REQUEST.findall(told))
+    assert result.returncode == 1, result.stderr
+    log = broker_log(secured)[before:]
+    requests = set(_REQUEST.findall(log))
     assert {"METADATA", "DESCRIBE_CONFIGS", "CONSUMER_GROUP_DESCRIBE"} <= requests
-    assert requests <= READING | LOGGING_IN
-    decisions = [*_DECISION.finditer(told)]
-    assert {each[1] for each in decisions if each[2] != "DescribeCluster"} == {
+    assert requests <= READ_REQUESTS | SASL_REQUESTS
+    decisions = [*_DECISION.finditer(log)]
+    assert {match[1] for match in decisions if match[2] != "DescribeCluster"} == {
         "DESCRIBE",
         "DESCRIBE_CONFIGS",
     }
     assert len(decisions) > 10
 
 
-def test_no_group_moves(logged: Secured, tmp_path: Path) -> None:
-    before = positions(logged)
+def test_audit_does_not_change_consumer_groups(secured: SecuredCluster, tmp_path: Path) -> None:
+    before = group_positions(secured)
 
-    done = audit(logged.admin, tmp_path)
+    result = audit_as(secured.admin, tmp_path)
 
-    assert done.returncode == 1, done.stderr
-    assert positions(logged) == before
+    assert result.returncode == 1, result.stderr
+    assert group_positions(secured) == before
     assert before.keys() == {"classic", "consumer"}
 
 
-def positions(shape: Secured) -> dict[str, object]:
-    """The state of each group, and how far it is."""
-    admin = shape.cluster.admin
-    listed = admin.list_consumer_groups(request_timeout=SECONDS).result(timeout=SECONDS).valid
-    found: dict[str, object] = {}
+def group_positions(secured: SecuredCluster) -> dict[str, object]:
+    """Return the state and the committed offsets of each consumer group."""
+    admin = secured.cluster.admin
+    listed = admin.list_consumer_groups(request_timeout=TIMEOUT).result(timeout=TIMEOUT).valid
+    positions: dict[str, object] = {}
     for group in listed:
-        wanted = [ConsumerGroupTopicPartitions(group.group_id)]
-        asked = admin.list_consumer_group_offsets(wanted, request_timeout=SECONDS)
-        offsets = asked[group.group_id].result(timeout=SECONDS).topic_partitions or []
-        found[group.group_id] = (
+        request = [ConsumerGroupTopicPartitions(group.group_id)]
+        futures = admin.list_consumer_group_offsets(request, request_timeout=TIMEOUT)
+        offsets = futures[group.group_id].result(timeout=TIMEOUT).topic_partitions or []
+        positions[group.group_id] = (
             group.state,
-            sorted((o.topic, o.partition, o.offset) for o in offsets),
+            sorted((entry.topic, entry.partition, entry.offset) for entry in offsets),
         )
-    return found
+    return positions
 
 
-@pytest.mark.parametrize("who", ["admin", "operator", "auditor", "application"])
-def test_no_secret_leaves_an_audit(logged: Secured, tmp_path: Path, who: str) -> None:
-    given = getattr(logged, who)
-    forms = ["text", "json", "sarif"]
-    files = [tmp_path / f"report.{form}" for form in forms]
-    outputs = [f"--format={form}={path}" for form, path in zip(forms, files, strict=True)]
+@pytest.mark.parametrize("user", ["admin", "operator", "auditor", "application"])
+def test_no_secret_leaves_an_audit(secured: SecuredCluster, tmp_path: Path, user: str) -> None:
+    client = getattr(secured, user)
+    formats = ["text", "json", "sarif"]
+    files = [tmp_path / f"report.{name}" for name in formats]
+    outputs = [f"--format={name}={path}" for name, path in zip(formats, files, strict=True)]
 
-    done = audit(given, tmp_path, *outputs, "--verbose", "--snapshot", str(tmp_path / "taken.json"))
+    result = audit_as(
+        client, tmp_path, *outputs, "--verbose", "--snapshot", str(tmp_path / "snapshot.json")
+    )
 
-    assert done.returncode in (1, 3), done.stderr
-    assert "Traceback" not in done.stderr
-    assert "request Metadata " in done.stderr
-    written = [path.read_text() for path in (*files, tmp_path / "taken.json")]
-    everything = "".join([done.stdout, done.stderr, *written])
+    assert result.returncode in (1, 3), result.stderr
+    assert "Traceback" not in result.stderr
+    assert "request Metadata " in result.stderr
+    contents = [path.read_text() for path in (*files, tmp_path / "snapshot.json")]
+    everything = "".join([result.stdout, result.stderr, *contents])
     assert PASSWORD not in everything
     assert "PRIVATE KEY" not in everything
 
 
-def test_a_refused_audit_is_a_true_report(logged: Secured, tmp_path: Path) -> None:
-    done = audit(logged.application, tmp_path, "--format", "json", "--fail-on", "never")
+def test_denied_audit_reports_missing_permissions(secured: SecuredCluster, tmp_path: Path) -> None:
+    result = audit_as(secured.application, tmp_path, "--format", "json", "--fail-on", "never")
 
-    assert done.returncode == 3
-    assert "Traceback" not in done.stderr
-    report = json.loads(done.stdout)
+    assert result.returncode == 3
+    assert "Traceback" not in result.stderr
+    report = json.loads(result.stdout)
     assert len(report["clusters"]) == 1
-    told = [notice["message"] for notice in report["notices"] if notice["kind"] == "permission"]
-    assert any("Describe on the cluster" in message for message in told)
+    messages = [notice["message"] for notice in report["notices"] if notice["kind"] == "permission"]
+    assert any("Describe on the cluster" in message for message in messages)
     assert report["clusters"][0]["counts"]["undecided"] > 0
 
 
-def test_a_wrong_password_is_not_repeated(logged: Secured, tmp_path: Path) -> None:
+def test_wrong_password_is_not_printed(secured: SecuredCluster, tmp_path: Path) -> None:
     planted = "Zq9-planted-wrong-password"
 
-    done = audit({**logged.admin, "sasl.password": planted}, tmp_path, "--verbose")
+    result = audit_as({**secured.admin, "sasl.password": planted}, tmp_path, "--verbose")
 
-    assert done.returncode == 3
-    assert "rejects the login" in done.stderr
-    assert "request SaslAuthenticate " in done.stderr
-    assert planted not in done.stdout + done.stderr
+    assert result.returncode == 3
+    assert "rejects the login" in result.stderr
+    assert "request SaslAuthenticate " in result.stderr
+    assert planted not in result.stdout + result.stderr
 
 
-def test_snapshot_produces_the_same_findings(logged: Secured, tmp_path: Path) -> None:
-    kept = tmp_path / "taken.json"
-    first = audit(logged.admin, tmp_path, "--snapshot", str(kept), "--format", "json")
-    checkout = Path(__file__).parent.parent.parent
-    second = subprocess.run(
-        [
-            sys.executable,
-            "-m",
-            "kafkalint",
-            "live",
-            "--from-snapshot",
-            str(kept),
-            "--format",
-            "json",
-        ],
-        cwd=tmp_path,
-        env={**os.environ, "PYTHONPATH": str(checkout)},
-        capture_output=True,
-        text=True,
-        timeout=300,
-        check=False,
-    )
+def test_snapshot_produces_the_same_findings(secured: SecuredCluster, tmp_path: Path) -> None:
+    snapshot = tmp_path / "snapshot.json"
+    first = audit_as(secured.admin, tmp_path, "--snapshot", str(snapshot), "--format", "json")
+    second = run_live(tmp_path, "--from-snapshot", str(snapshot), "--format", "json")
 
     assert second.stdout == first.stdout
     assert second.returncode == first.returncode == 1

@@ -1,77 +1,66 @@
-"""A running cluster tells all about itself, whoever may ask; and asking changes nothing.
+"""A snapshot of a real cluster is complete and accurate, and taking it changes nothing.
 
-What is held against what is read comes from Kafka's own Java classes or from another client.
+The snapshot is compared with the cluster's known setup, or with the view of another client.
 """
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from confluent_kafka import ConsumerGroupState
 from confluent_kafka.admin import AclOperation, ConfigResource, NewTopic
-from conftest import Say
-from harness import looking, shapes
-from harness.acls import ON_EVERYTHING, allow
-from harness.cluster import Cluster, wait_until
-from harness.consuming import member, produce
+from harness import auditing, topologies
+from harness.acls import ALL_RESOURCES, allow
+from harness.cluster import TIMEOUT, Cluster, describe_config, wait_until
+from harness.consuming import join_group, produce
 from harness.installation import Kafka
-from harness.secured import PASSWORD, Secured, secured
-from harness.zookeeper import with_zookeeper
+from harness.pytest_support import add_to_summary
+from harness.secured import PASSWORD, SecuredCluster, secured_cluster
+from harness.zookeeper import zookeeper_cluster
 
-from kafkalint.network.client import properties
-from kafkalint.network.client import settings as client_settings
-from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Snapshot, from_json, to_json
 
-SECONDS = 60
 STABLE, EMPTY = ConsumerGroupState.STABLE, ConsumerGroupState.EMPTY
-QUICK = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
+SHORT_SESSIONS = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
 
 
-def settings(given: Mapping[str, str], directory: Path) -> Settings:
-    """The settings for what a confluent-kafka client is made with, by way of a file."""
-    path = directory / "client.properties"
-    path.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
-    return client_settings.settings((), properties.load(str(path), ()))
+def snapshot_as(client: dict[str, str], directory: Path) -> Snapshot:
+    return auditing.take_snapshot(auditing.settings_via_file(client, directory))
 
 
-def look(given: Mapping[str, str], directory: Path) -> Snapshot:
-    return looking.take_by(settings(given, directory))
-
-
-def needs(snapshot: Snapshot) -> set[tuple[str, str]]:
-    return {(each.call, each.needs) for each in snapshot.refusals}
+def missing_permissions(snapshot: Snapshot) -> set[tuple[str, str]]:
+    return {(refusal.call, refusal.needs) for refusal in snapshot.refusals}
 
 
 @pytest.fixture(scope="module")
-def three(newest: Kafka, directory: Path, say: Say) -> Iterator[Cluster]:
-    with shapes.three_racks(newest, directory / "three", QUICK) as cluster:
-        cluster.make_topics(
+def cluster(newest_kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    with topologies.three_racks(newest_kafka, directory / "three", SHORT_SESSIONS) as cluster:
+        cluster.create_topics(
             NewTopic("orders", 6, 3, config={"retention.ms": "60000"}), NewTopic("log", 1, 1)
         )
         produce(cluster, "orders", 60, partitions=6)
         yield cluster
-    say(f"Kafka {newest.release}: three racks read live")
+    add_to_summary(f"Kafka {newest_kafka.release}: three racks read live")
 
 
 @pytest.fixture(scope="module")
-def snapshot(three: Cluster, directory: Path) -> Snapshot:
+def snapshot(cluster: Cluster, directory: Path) -> Snapshot:
     members = [
-        member(three, "classic", "classic", "orders", 60),
-        member(three, "modern", "consumer", "orders", 60),
+        join_group(cluster, "classic", "classic", "orders", 60),
+        join_group(cluster, "modern", "consumer", "orders", 60),
     ]
-    member(three, "gone", "classic", "orders").close()
-    three.wait_for_groups(classic=STABLE, modern=STABLE, gone=EMPTY)
-    three.settle()
-    taken = look(three.settings, directory)
-    for each in members:
-        each.close()
-    return taken
+    join_group(cluster, "gone", "classic", "orders").close()
+    cluster.wait_for_groups(classic=STABLE, modern=STABLE, gone=EMPTY)
+    cluster.wait_until_in_sync()
+    snapshot = snapshot_as(cluster.client_config, directory)
+    for consumer in members:
+        consumer.close()
+    return snapshot
 
 
 class TestThreeRacks:
@@ -80,30 +69,29 @@ class TestThreeRacks:
         assert snapshot.refusals == ()
 
     def test_brokers_have_racks_and_are_not_fenced(self, snapshot: Snapshot) -> None:
-        assert [(b.id, b.rack, b.fenced) for b in snapshot.brokers or ()] == [
+        assert [(broker.id, broker.rack, broker.fenced) for broker in snapshot.brokers or ()] == [
             (1, "rack-1", False),
             (2, "rack-2", False),
             (3, "rack-3", False),
         ]
 
     def test_settings_are_those_that_another_client_sees(
-        self, three: Cluster, snapshot: Snapshot
+        self, cluster: Cluster, snapshot: Snapshot
     ) -> None:
         for broker in snapshot.brokers or ():
-            resource = ConfigResource(ConfigResource.Type.BROKER, str(broker.id))
-            asked = three.admin.describe_configs([resource], request_timeout=SECONDS)
-            seen = {
+            entries = describe_config(cluster.admin, ConfigResource.Type.BROKER, str(broker.id))
+            expected = {
                 key: (entry.value, entry.source, bool(entry.is_sensitive))
-                for key, entry in asked[resource].result(timeout=SECONDS).items()
+                for key, entry in entries.items()
             }
             sources = {"STATIC_BROKER_CONFIG": 4, "DEFAULT_CONFIG": 5}
             sources |= {"DYNAMIC_BROKER_CONFIG": 2, "DYNAMIC_DEFAULT_BROKER_CONFIG": 3}
             assert broker.configs is not None
-            read = {
+            actual = {
                 key: (config.value, sources[config.source], config.sensitive)
                 for key, config in broker.configs.items()
             }
-            assert read == seen
+            assert actual == expected
 
     def test_synonyms_list_setting_sources(self, snapshot: Snapshot) -> None:
         assert snapshot.brokers is not None
@@ -134,7 +122,7 @@ class TestThreeRacks:
     def test_groups_of_both_protocols_have_members_and_lag(self, snapshot: Snapshot) -> None:
         groups = {group.id: group for group in snapshot.groups or ()}
         assert groups.keys() == {"classic", "modern", "gone"}
-        assert {(g.id, g.type, g.state) for g in groups.values()} == {
+        assert {(group.id, group.type, group.state) for group in groups.values()} == {
             ("classic", "classic", "STABLE"),
             ("modern", "consumer", "STABLE"),
             ("gone", "classic", "EMPTY"),
@@ -142,11 +130,13 @@ class TestThreeRacks:
         for name in ("classic", "modern"):
             (member,) = groups[name].members or ()
             assert member.assignment == {"orders": tuple(range(6))}
-            assert {(o.committed, o.end, o.lag) for o in groups[name].offsets or ()} == {
-                (10, 10, 0)
-            }
+            assert {
+                (offset.committed, offset.end, offset.lag) for offset in groups[name].offsets or ()
+            } == {(10, 10, 0)}
         assert groups["gone"].members == ()
-        assert [(o.committed, o.lag) for o in groups["gone"].offsets or ()] == [(1, 9)]
+        assert [(offset.committed, offset.lag) for offset in groups["gone"].offsets or ()] == [
+            (1, 9)
+        ]
 
     def test_the_quorum_has_its_voters(self, snapshot: Snapshot) -> None:
         assert snapshot.quorum is not None
@@ -157,7 +147,7 @@ class TestThreeRacks:
             assert voter.last_caught_up_ms
             assert voter.endpoints[0].listener == "CONTROLLER"
 
-    def test_directories_have_room(self, snapshot: Snapshot) -> None:
+    def test_log_directories_have_sizes(self, snapshot: Snapshot) -> None:
         for broker in snapshot.brokers or ():
             (directory,) = broker.log_dirs or ()
             assert directory.path.endswith("/data")
@@ -168,7 +158,9 @@ class TestThreeRacks:
     def test_cluster_without_authorizer_has_no_acls(self, snapshot: Snapshot) -> None:
         assert (snapshot.authorizer, snapshot.acls) == (False, ())
 
-    def test_features_and_versions_are_collected(self, three: Cluster, snapshot: Snapshot) -> None:
+    def test_features_and_versions_are_collected(
+        self, cluster: Cluster, snapshot: Snapshot
+    ) -> None:
         assert snapshot.features is not None
         level = snapshot.features["metadata.version"]
         assert level.finalized == level.supported[1] if level.supported else False
@@ -177,7 +169,7 @@ class TestThreeRacks:
         assert versions is not None
         assert versions["Metadata"][1] >= 13
 
-    def test_a_healthy_cluster_needs_no_second_look(self, snapshot: Snapshot) -> None:
+    def test_healthy_partitions_are_not_rechecked(self, snapshot: Snapshot) -> None:
         assert snapshot.second_look is not None
         assert snapshot.second_look.partitions == ()
 
@@ -185,37 +177,47 @@ class TestThreeRacks:
         assert from_json(to_json(snapshot)) == snapshot
 
 
-def test_a_stopped_broker_is_seen_twice(three: Cluster, directory: Path) -> None:
-    three.kill(3)
+def test_partitions_of_a_stopped_broker_are_rechecked(cluster: Cluster, directory: Path) -> None:
+    cluster.kill(3)
     try:
-        wait_until(lambda: three.brokers_seen() == {1, 2}, "broker 3 is known to be gone")
-        three.agree()
-        snapshot = look(three.settings, directory)
+        wait_until(lambda: cluster.live_brokers() == {1, 2}, "broker 3 is fenced")
+        cluster.wait_for_metadata()
+        snapshot = snapshot_as(cluster.client_config, directory)
         assert [broker.id for broker in snapshot.brokers or () if broker.fenced] == [3]
-        assert {(r.call, r.scope) for r in snapshot.refusals} == {("Connect", "broker 3")}
+        assert {(refusal.call, refusal.scope) for refusal in snapshot.refusals} == {
+            ("Connect", "broker 3")
+        }
         orders = next(topic for topic in snapshot.topics or () if topic.name == "orders")
         assert all(3 not in partition.isr for partition in orders.partitions)
         assert all(partition.offline == (3,) for partition in orders.partitions)
         assert snapshot.second_look is not None
-        again = {p.partition: p for p in snapshot.second_look.partitions if p.topic == "orders"}
-        assert again.keys() == set(range(6))
+        rechecked = {
+            partition.partition: partition
+            for partition in snapshot.second_look.partitions
+            if partition.topic == "orders"
+        }
+        assert rechecked.keys() == set(range(6))
         assert snapshot.second_look.seconds > 1
     finally:
-        three.start_nodes([3])
+        cluster.start_nodes([3])
 
 
 @pytest.fixture(scope="module")
-def shape(newest: Kafka, directory: Path, say: Say) -> Iterator[Secured]:
-    with secured(newest, directory / "secured") as shape:
-        shape.cluster.make_topics(NewTopic("orders", 1, 1))
-        yield shape
-    say(f"Kafka {newest.release}: SASL_SSL read live, by who may and who may not")
+def secured(newest_kafka: Kafka, directory: Path) -> Iterator[SecuredCluster]:
+    with secured_cluster(newest_kafka, directory / "secured") as secured:
+        secured.cluster.create_topics(NewTopic("orders", 1, 1))
+        yield secured
+    add_to_summary(
+        f"Kafka {newest_kafka.release}: SASL_SSL read live, with and without permissions"
+    )
 
 
 class TestSecured:
-    @pytest.mark.parametrize("who", ["admin", "operator"])
-    def test_administrator_sees_everything(self, shape: Secured, directory: Path, who: str) -> None:
-        snapshot = look(getattr(shape, who), directory)
+    @pytest.mark.parametrize("user", ["admin", "operator"])
+    def test_administrator_sees_everything(
+        self, secured: SecuredCluster, directory: Path, user: str
+    ) -> None:
+        snapshot = snapshot_as(getattr(secured, user), directory)
 
         assert snapshot.refusals == ()
         assert [topic.name for topic in snapshot.topics or ()] == ["orders"]
@@ -223,27 +225,29 @@ class TestSecured:
         assert snapshot.authorizer is True
 
     def test_describe_only_user_sees_missing_permissions(
-        self, shape: Secured, directory: Path
+        self, secured: SecuredCluster, directory: Path
     ) -> None:
-        snapshot = look(shape.auditor, directory)
+        snapshot = snapshot_as(secured.auditor, directory)
 
-        assert needs(snapshot) == {
+        assert missing_permissions(snapshot) == {
             ("DescribeConfigs", "DescribeConfigs on the cluster"),
             ("DescribeConfigs", "DescribeConfigs on the topic orders"),
             ("DescribeClientQuotas", "DescribeConfigs on the cluster"),
         }
-        assert {each.kind for each in snapshot.refusals} == {"permission"}
+        assert {refusal.kind for refusal in snapshot.refusals} == {"permission"}
         assert [topic.name for topic in snapshot.topics or ()] == ["orders"]
         assert snapshot.quorum is not None
         assert len(snapshot.acls or ()) == 3
         assert [broker.configs for broker in snapshot.brokers or ()] == [None]
         assert [bool(broker.log_dirs) for broker in snapshot.brokers or ()] == [True]
 
-    def test_user_without_permissions_sees_denial(self, shape: Secured, directory: Path) -> None:
-        snapshot = look(shape.application, directory)
+    def test_user_without_permissions_sees_denial(
+        self, secured: SecuredCluster, directory: Path
+    ) -> None:
+        snapshot = snapshot_as(secured.application, directory)
 
-        assert {each.kind for each in snapshot.refusals} == {"permission"}
-        assert {each.call for each in snapshot.refusals} == {
+        assert {refusal.kind for refusal in snapshot.refusals} == {"permission"}
+        assert {refusal.call for refusal in snapshot.refusals} == {
             "DescribeConfigs",
             "DescribeClientQuotas",
             "DescribeQuorum",
@@ -253,95 +257,105 @@ class TestSecured:
             "Metadata",
             "ListGroups",
         }
-        assert snapshot.topics is None  # not "there are none"
+        assert snapshot.topics is None  # unknown, as opposed to empty
         assert snapshot.groups is None
         assert snapshot.acls is None
         assert [broker.id for broker in snapshot.brokers or ()] == [1]
 
-    @pytest.mark.parametrize("who", ["admin", "operator", "auditor", "application"])
-    def test_no_secret_is_kept(self, shape: Secured, directory: Path, who: str) -> None:
-        kept = to_json(look(getattr(shape, who), directory)).decode()
+    @pytest.mark.parametrize("user", ["admin", "operator", "auditor", "application"])
+    def test_saved_snapshot_has_no_secret(
+        self, secured: SecuredCluster, directory: Path, user: str
+    ) -> None:
+        saved = to_json(snapshot_as(getattr(secured, user), directory)).decode()
 
-        assert PASSWORD not in kept
-        assert "PRIVATE KEY" not in kept
-        for broker in json.loads(kept).get("brokers", ()):
+        assert PASSWORD not in saved
+        assert "PRIVATE KEY" not in saved
+        for broker in json.loads(saved).get("brokers", ()):
             for key, config in broker.get("configs", {}).items():
                 if re.search(r"password|jaas|keystore\.key", key):
                     assert config.get("value") is None, key
 
-    def test_asking_changes_nothing(self, shape: Secured, directory: Path) -> None:
-        before = state(shape.cluster)
+    def test_taking_a_snapshot_changes_nothing(
+        self, secured: SecuredCluster, directory: Path
+    ) -> None:
+        before = cluster_state(secured.cluster)
 
-        look(shape.admin, directory)
+        snapshot_as(secured.admin, directory)
 
-        assert state(shape.cluster) == before
+        assert cluster_state(secured.cluster) == before
 
 
-def test_two_permissions_let_a_user_see_everything(shape: Secured, directory: Path) -> None:
-    """What the documentation asks for, and no more."""
+def test_two_permissions_let_a_user_see_everything(
+    secured: SecuredCluster, directory: Path
+) -> None:
+    """The documentation asks for Describe and DescribeConfigs, and nothing else."""
     bindings = [
-        allow("User:CN=application", operation, *each)
-        for each in ON_EVERYTHING
+        allow("User:CN=application", operation, *resource)
+        for resource in ALL_RESOURCES
         for operation in (AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
     ]
-    shape.cluster.make_acls(bindings)
+    secured.cluster.create_acls(bindings)
 
-    snapshot = look(shape.application, directory)
+    snapshot = snapshot_as(secured.application, directory)
 
-    shape.cluster.drop_acls(bindings)
+    secured.cluster.delete_acls(bindings)
     assert snapshot.refusals == ()
     assert [topic.name for topic in snapshot.topics or ()] == ["orders"]
 
 
-def state(cluster: Cluster) -> Any:
-    """What a cluster is, as another client sees it."""
+def cluster_state(cluster: Cluster) -> Any:
+    """Return the topics, settings, ACLs and groups, as confluent-kafka sees them."""
     admin = cluster.admin
-    topics = admin.list_topics(timeout=SECONDS).topics
+    topics = admin.list_topics(timeout=TIMEOUT).topics
     resources = [ConfigResource(ConfigResource.Type.TOPIC, name) for name in sorted(topics)]
     broker = ConfigResource(ConfigResource.Type.BROKER, "1")
     configs = {
-        **admin.describe_configs(resources, request_timeout=SECONDS),
-        **admin.describe_configs([broker], request_timeout=SECONDS),
+        **admin.describe_configs(resources, request_timeout=TIMEOUT),
+        **admin.describe_configs([broker], request_timeout=TIMEOUT),
     }
-    groups = admin.list_consumer_groups(request_timeout=SECONDS).result(timeout=SECONDS)
+    groups = admin.list_consumer_groups(request_timeout=TIMEOUT).result(timeout=TIMEOUT)
     return (
         {name: len(topic.partitions) for name, topic in topics.items()},
         {
             str(resource): {
-                key: (e.value, e.source) for key, e in found.result(timeout=SECONDS).items()
+                key: (entry.value, entry.source)
+                for key, entry in future.result(timeout=TIMEOUT).items()
             }
-            for resource, found in configs.items()
+            for resource, future in configs.items()
         },
         sorted(map(str, cluster.acls())),
         sorted(group.group_id for group in groups.valid),
     )
 
 
-def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, directory: Path, say: Say) -> None:
-    with with_zookeeper(kafka39, directory / "zookeeper", brokers=2) as cluster:
-        cluster.make_topics(NewTopic("orders", 2, 2))
-        snapshot = look(cluster.settings, directory)
+def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, directory: Path) -> None:
+    with zookeeper_cluster(kafka39, directory / "zookeeper", brokers=2) as cluster:
+        cluster.create_topics(NewTopic("orders", 2, 2))
+        snapshot = snapshot_as(cluster.client_config, directory)
     assert snapshot.refusals == ()
     assert snapshot.complete
     assert snapshot.quorum is None
-    assert [(b.id, b.fenced) for b in snapshot.brokers or ()] == [(0, None), (1, None)]
+    assert [(broker.id, broker.fenced) for broker in snapshot.brokers or ()] == [
+        (0, None),
+        (1, None),
+    ]
     assert all(broker.configs and broker.log_dirs for broker in snapshot.brokers or ())
     (orders,) = snapshot.topics or ()
     assert [sorted(partition.replicas) for partition in orders.partitions] == [[0, 1], [0, 1]]
     assert orders.partitions[0].elr is None
-    say(f"Kafka {kafka39.release}: ZooKeeper read live")
+    add_to_summary(f"Kafka {kafka39.release}: ZooKeeper read live")
 
 
-def test_an_older_release_without_zookeeper(kafka39: Kafka, tmp_path: Path, say: Say) -> None:
-    with shapes.one_node(kafka39, tmp_path / "one") as cluster:
-        cluster.make_topics(NewTopic("orders", 1, 1))
+def test_an_older_release_without_zookeeper(kafka39: Kafka, tmp_path: Path) -> None:
+    with topologies.one_node(kafka39, tmp_path / "one") as cluster:
+        cluster.create_topics(NewTopic("orders", 1, 1))
         produce(cluster, "orders", 1)
-        member(cluster, "gone", "classic", "orders").close()
+        join_group(cluster, "gone", "classic", "orders").close()
         cluster.wait_for_groups(gone=EMPTY)
-        snapshot = look(cluster.settings, tmp_path)
+        snapshot = snapshot_as(cluster.client_config, tmp_path)
     assert snapshot.refusals == ()
     assert snapshot.complete
     assert snapshot.quorum is not None
     assert [(group.id, group.state) for group in snapshot.groups or ()] == [("gone", "EMPTY")]
     assert all(topic.configs for topic in snapshot.topics or ())
-    say(f"Kafka {kafka39.release}: one node read live")
+    add_to_summary(f"Kafka {kafka39.release}: one node read live")

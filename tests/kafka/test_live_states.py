@@ -1,6 +1,7 @@
-"""What the first screen says of a real cluster in trouble: what is broken, and what is worst.
+"""The text report of a real cluster lists current outages first, the worst at the top.
 
-Four nodes in three racks; the rack `a` has two brokers, one of which is a controller too.
+The cluster has four nodes in three racks. Rack `a` has two brokers, one of which is also a
+controller.
 """
 
 from __future__ import annotations
@@ -16,16 +17,16 @@ from typing import NamedTuple
 import pytest
 from confluent_kafka import Message, Producer
 from confluent_kafka.admin import AclOperation, NewTopic
-from conftest import Say
-from harness import looking, shapes
-from harness.acls import ON_EVERYTHING, allow
-from harness.cluster import SECONDS, Cluster, wait_until
-from harness.consuming import member, produce
+from harness import auditing, topologies
+from harness.acls import ALL_RESOURCES, allow
+from harness.cluster import TIMEOUT, Cluster, wait_until
+from harness.consuming import join_group, produce
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
-from harness.secured import secured
-from harness.shapes import Place
+from harness.pytest_support import add_to_summary
+from harness.secured import secured_cluster
 from harness.tools import Tools, java_properties
+from harness.topologies import NodeSpec
 
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.network.cluster_reading import take
@@ -34,11 +35,11 @@ from kafkalint.readers.live.model import liveness
 from kafkalint.readers.live.snapshot import Snapshot
 from kafkalint.reporters import Style, load
 
-PLACES = [
-    Place(1, "broker,controller", "a"),
-    Place(2, "broker", "a"),
-    Place(3, "broker,controller", "b"),
-    Place(4, "broker,controller", "c"),
+NODE_SPECS = [
+    NodeSpec(1, "broker,controller", "a"),
+    NodeSpec(2, "broker", "a"),
+    NodeSpec(3, "broker,controller", "b"),
+    NodeSpec(4, "broker,controller", "c"),
 ]
 SETTINGS = {
     "broker.session.timeout.ms": "4000",
@@ -46,55 +47,55 @@ SETTINGS = {
     "default.replication.factor": "3",
     "min.insync.replicas": "2",
 }
-PATIENCE = 60
+WAIT_SECONDS = 60
 TOPICS = {"orders": 6, "payments": 4, "sessions": 3}
-Put = Callable[[Cluster], Iterator[None]]
+SetUp = Callable[[Cluster], Iterator[None]]
 
 
 class State(NamedTuple):
-    """How to bring a cluster into it, and what the report says then, in this order."""
+    """A cluster state, the generator that sets it up, and the expected phrases in order."""
 
     name: str
-    put: Put
-    says: tuple[str, ...]
+    set_up: SetUp
+    phrases: tuple[str, ...]
 
 
 def healthy(cluster: Cluster) -> Iterator[None]:
-    cluster.settle()
+    cluster.wait_until_in_sync()
     yield
 
 
-def down(*numbers: int) -> Put:
-    """Nodes that are ended as by a power cut; a majority of the controllers stays."""
+def nodes_down(*node_ids: int) -> SetUp:
+    """Return a setup that kills nodes and restarts them afterwards. The quorum must survive."""
 
-    def put(cluster: Cluster) -> Iterator[None]:
-        left = cluster.nodes.keys() - set(numbers)
-        cluster.kill(*numbers)
-        wait_until(lambda: cluster.brokers_seen() == left, f"only {left} are up")
-        cluster.agree()
+    def set_up(cluster: Cluster) -> Iterator[None]:
+        survivors = cluster.nodes.keys() - set(node_ids)
+        cluster.kill(*node_ids)
+        wait_until(lambda: cluster.live_brokers() == survivors, f"only {survivors} are up")
+        cluster.wait_for_metadata()
         yield
-        cluster.start_nodes(numbers)
-        cluster.settle()
+        cluster.start_nodes(node_ids)
+        cluster.wait_until_in_sync()
 
-    return put
+    return set_up
 
 
 def broken_disk(cluster: Cluster) -> Iterator[None]:
-    """Where broker 2 keeps its data is gone from one moment to the next; new topics need it."""
-    second = cluster.nodes[2].directory / "second"
-    aside = second.rename(second.with_name("aside"))
-    second.write_text("a disk that is gone")
-    cluster.make_topics(NewTopic("archive", 8, replica_assignment=[[2, 3, 4]] * 8))
+    """Replace a log directory of broker 2 with a file, and create a topic that needs it."""
+    log_directory = cluster.nodes[2].directory / "second"
+    backup = log_directory.rename(log_directory.with_name("backup"))
+    log_directory.write_text("not a directory")
+    cluster.create_topics(NewTopic("archive", 8, replica_assignment=[[2, 3, 4]] * 8))
     yield
-    second.unlink()
-    aside.rename(second)
+    log_directory.unlink()
+    backup.rename(log_directory)
     cluster.restart(2)
-    cluster.settle()
-    cluster.drop_topic("archive")
+    cluster.wait_until_in_sync()
+    cluster.delete_topic("archive")
 
 
-def lagging(cluster: Cluster) -> Iterator[None]:
-    consumer = member(cluster, "billing", "consumer", "orders", 60)
+def lagging_group(cluster: Cluster) -> Iterator[None]:
+    consumer = join_group(cluster, "billing", "consumer", "orders", 60)
     produce(cluster, "orders", 12_000, partitions=6)
     yield
     consumer.close()
@@ -104,7 +105,7 @@ STATES = [
     State("healthy", healthy, ("4 brokers", "NOT READY")),
     State(
         "one broker down",
-        down(2),
+        nodes_down(2),
         (
             "1 offline partition, affecting sessions (1/3)",
             "Broker 2 is down",
@@ -113,7 +114,7 @@ STATES = [
     ),
     State(
         "a rack down",
-        down(1, 2),
+        nodes_down(1, 2),
         (
             "2 offline partitions, affecting sessions (2/3)",
             "below min.insync.replicas",
@@ -129,87 +130,92 @@ STATES = [
     ),
     State(
         "a lagging group",
-        lagging,
+        lagging_group,
         ('group "billing" is 12000 records behind, mainly in orders', "✓ quorum"),
     ),
 ]
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, kept: Path, say: Say) -> Iterator[Cluster]:
-    disks = {2: {"log.dirs": f"{kept}/node-2/first,{kept}/node-2/second"}}
-    with shapes.kraft(newest, kept, PLACES, SETTINGS, disks) as cluster:
-        across = [[1, 2, 3], [2, 1, 4], [3, 1, 2], [4, 2, 1]]
-        cluster.make_topics(
+def cluster(newest_kafka: Kafka, persistent_directory: Path) -> Iterator[Cluster]:
+    node = persistent_directory / "node-2"
+    disks = {2: {"log.dirs": f"{node}/first,{node}/second"}}
+    with topologies.kraft(
+        newest_kafka, persistent_directory, NODE_SPECS, SETTINGS, disks
+    ) as cluster:
+        assignment = [[1, 2, 3], [2, 1, 4], [3, 1, 2], [4, 2, 1]]
+        cluster.create_topics(
             NewTopic("orders", 6, 3),
-            NewTopic("payments", 4, replica_assignment=across),
+            NewTopic("payments", 4, replica_assignment=assignment),
             NewTopic("sessions", 3, replica_assignment=[[1], [2], [3]]),
         )
         produce(cluster, "orders", 60, partitions=6)
         yield cluster
-    say(f"Kafka {newest.release}: reports on {len(STATES) + 3} states of a cluster")
+    add_to_summary(f"Kafka {newest_kafka.release}: reports on {len(STATES) + 3} cluster states")
 
 
-def screen(snapshot: Snapshot) -> str:
-    """The report as one line, so that it does not matter where it is wrapped."""
+def report_text(snapshot: Snapshot) -> str:
+    """Return the text report as one line, so that line wrapping does not matter."""
     stream = io.StringIO()
-    load("text").write(looking.judge(snapshot), stream, Style(width=100))
+    load("text").write(auditing.audit_snapshot(snapshot), stream, Style(width=100))
     text = stream.getvalue()
     assert len(text.splitlines()) <= 150, text
     return " ".join(text.split())
 
 
 def assert_in_order(text: str, expected: tuple[str, ...]) -> None:
-    at = 0
-    for each in expected:
-        found = text.find(each, at)
-        assert found >= 0, f"{each!r} is not in its place in:\n{text}"
-        at = found
+    position = 0
+    for phrase in expected:
+        index = text.find(phrase, position)
+        assert index >= 0, f"{phrase!r} is missing or out of order in:\n{text}"
+        position = index
 
 
-@pytest.mark.parametrize("state", [pytest.param(each, id=each.name) for each in STATES])
+@pytest.mark.parametrize("state", STATES, ids=lambda state: state.name)
 def test_summary_shows_current_outages(cluster: Cluster, state: State) -> None:
-    with contextmanager(state.put)(cluster):
-        deadline = time.monotonic() + PATIENCE
+    with contextmanager(state.set_up)(cluster):
+        deadline = time.monotonic() + WAIT_SECONDS
         while True:
-            text = screen(looking.take(cluster.settings))
-            if all(each in text for each in state.says) or time.monotonic() > deadline:
+            text = report_text(auditing.snapshot_of(cluster.client_config))
+            if all(phrase in text for phrase in state.phrases) or time.monotonic() > deadline:
                 break
-    assert_in_order(text, state.says)
-    is_outage = state.put not in (healthy, lagging)  # Lag is only a medium finding.
+    assert_in_order(text, state.phrases)
+    is_outage = state.set_up not in (healthy, lagging_group)  # Lag is only a medium finding.
     assert ("broken now" in " ".join(text.split())) is is_outage
 
 
 @pytest.mark.parametrize("is_leader", [True, False])
 def test_quorum_is_met_with_one_reachable_broker(cluster: Cluster, is_leader: bool) -> None:
-    quorum = looking.take(cluster.settings).quorum
+    quorum = auditing.snapshot_of(cluster.client_config).quorum
     assert quorum is not None
-    reachable = next(x.id for x in quorum.voters if (x.id == quorum.leader) is is_leader)
+    reachable = next(
+        voter.id for voter in quorum.voters if (voter.id == quorum.leader) is is_leader
+    )
     addresses = {node.id: f"{LOOPBACK}:{node.port}" for node in cluster.nodes.values()}
     bootstrap = addresses.pop(reachable)
     closed = {address: f"{LOOPBACK}:{free_port()}" for address in addresses.values()}
 
-    text = screen(looking.take_by(Settings((bootstrap,), connect_to=closed)))
+    text = report_text(auditing.take_snapshot(Settings((bootstrap,), connect_to=closed)))
 
     assert_in_order(text, ("1 of 4 brokers up", "✓ quorum"))
 
 
 def test_lost_quorum_is_reported_first(cluster: Cluster) -> None:
-    settings = looking.settings_of(cluster.settings)
+    settings = auditing.connection_settings(cluster.client_config)
     cluster.kill(1)
-    wait_until(lambda: cluster.brokers_seen() == {2, 3, 4}, "broker 1 is fenced")
-    cluster.agree()
+    wait_until(lambda: cluster.live_brokers() == {2, 3, 4}, "broker 1 is fenced")
+    cluster.wait_for_metadata()
     cluster.kill(3)
     snapshot = take(settings, 60, 10)
     assert liveness.assess(snapshot).is_quorum_lost
-    while snapshot.quorum is not None:  # the last one takes a while to resign
+    while snapshot.quorum is not None:  # The last leader takes a while to resign.
         snapshot = take(settings, 60, 10)
-    taken = writable(cluster)
+    accepted = writable_partitions(cluster)
     cluster.start_nodes((1, 3))
-    cluster.settle()
+    cluster.wait_until_in_sync()
 
     assert_in_order(
-        screen(snapshot),
+        report_text(snapshot),
         (
             "No controller responds",
             "2 of 3 voters down (brokers 1 and 3)",
@@ -220,35 +226,37 @@ def test_lost_quorum_is_reported_first(cluster: Cluster) -> None:
             "✗ quorum No controller responds",
         ),
     )
-    assert taken == {
-        (topic.name, part.id)
+    assert accepted == {
+        (topic.name, partition.id)
         for topic in model.cluster(snapshot).declared_topics
-        for part in topic.placement.data
-        if topic.kind == "declared" and part.leader != -1 and not part.is_stuck
+        for partition in topic.placement.data
+        if topic.kind == "declared" and partition.leader != -1 and not partition.is_stuck
     }
 
 
-def writable(cluster: Cluster) -> set[tuple[str, int]]:
-    """The partitions that take acks=all writes, as a producer finds out."""
-    taken = set()
+def writable_partitions(cluster: Cluster) -> set[tuple[str, int]]:
+    """Return the partitions that accept a write with acks=all."""
+    accepted = set()
 
-    def note(error: object, message: Message) -> None:
+    def record_delivery(error: object, message: Message) -> None:
         if error is None:
-            taken.add((message.topic(), message.partition()))
+            accepted.add((message.topic(), message.partition()))
 
-    limits = {"message.timeout.ms": 20_000, "request.timeout.ms": 3000}  # one answer is of many
-    producer = Producer({**cluster.settings, "acks": "all", **limits})
+    # One slow partition delays the response for the others in its request.
+    timeouts = {"message.timeout.ms": 20_000, "request.timeout.ms": 3000}
+    producer = Producer({**cluster.client_config, "acks": "all", **timeouts})
     for topic, partitions in TOPICS.items():
         for number in range(partitions):
-            producer.produce(topic, b"x", partition=number, on_delivery=note)
-    producer.flush(SECONDS)
-    return taken
+            producer.produce(topic, b"x", partition=number, on_delivery=record_delivery)
+    producer.flush(TIMEOUT)
+    return accepted
 
 
 def test_only_throttle_left_after_reassignment_is_reported(
     cluster: Cluster, tools: Tools, tmp_path: Path
 ) -> None:
-    produce(cluster, "payments", 200, size=100_000)  # more than one fetch, which no throttle stops
+    # Write more than one fetch can copy, because the first fetch is not throttled.
+    produce(cluster, "payments", 200, size=100_000)
     moved = {"topic": "payments", "partition": 0, "replicas": [1, 2, 4]}
     (tmp_path / "plan.json").write_text(json.dumps({"version": 1, "partitions": [moved]}))
     reassign = (
@@ -256,38 +264,42 @@ def test_only_throttle_left_after_reassignment_is_reported(
         "--reassignment-json-file plan.json"
     )
     tools.run(f"{reassign} --execute --throttle 1000", tmp_path)
-    during = looking.judge(looking.take(cluster.settings))
+    during = auditing.audit_running(cluster.client_config)
     tools.run(f"{reassign} --cancel --preserve-throttles", tmp_path)
-    after = looking.judge(looking.take(cluster.settings))
+    after = auditing.audit_running(cluster.client_config)
 
     unwanted = {"unknown-key", "partition-unhealthy", "replication-throttle-left"}
-    assert [f.message for f in during.active if f.rule.id in unwanted] == []
-    (left,) = (f for f in after.active if f.rule.id == "replication-throttle-left")
-    for command in left.solution.commands:
+    assert [finding.message for finding in during.active if finding.rule.id in unwanted] == []
+    (leftover,) = (
+        finding for finding in after.active if finding.rule.id == "replication-throttle-left"
+    )
+    for command in leftover.solution.commands:
         tools.run(command)
-    healed = looking.judge(looking.take(cluster.settings))
-    assert "replication-throttle-left" not in {finding.rule.id for finding in healed.active}
+    fixed = auditing.audit_running(cluster.client_config)
+    assert "replication-throttle-left" not in {finding.rule.id for finding in fixed.active}
 
 
 def test_missing_rights_are_granted_by_the_printed_command(
-    newest: Kafka, tools: Tools, tmp_path: Path, say: Say
+    newest_kafka: Kafka, tools: Tools, tmp_path: Path
 ) -> None:
-    with secured(newest, tmp_path) as shape:
-        shape.cluster.make_topics(NewTopic("orders", 1, 1))
-        given = [allow("User:auditor", AclOperation.DESCRIBE, *each) for each in ON_EVERYTHING]
-        shape.cluster.drop_acls(given)
-        blind = looking.take(shape.auditor)
-        text = screen(blind)
+    with secured_cluster(newest_kafka, tmp_path) as secured:
+        secured.cluster.create_topics(NewTopic("orders", 1, 1))
+        acls = [
+            allow("User:auditor", AclOperation.DESCRIBE, *resource) for resource in ALL_RESOURCES
+        ]
+        secured.cluster.delete_acls(acls)
+        denied = auditing.snapshot_of(secured.auditor)
+        text = report_text(denied)
         commands = (
-            line for line in notices.snapshot_notices(blind)[0].message.splitlines() if "$" in line
+            line for line in notices.snapshot_notices(denied)[0].message.splitlines() if "$" in line
         )
-        (tmp_path / "admin.properties").write_text(java_properties(shape.admin))
+        (tmp_path / "admin.properties").write_text(java_properties(secured.admin))
         for command in commands:
             tools.run(command.removeprefix("$ "), tmp_path)
-        shape.cluster.agree()
-        seeing = looking.take(shape.auditor)
+        secured.cluster.wait_for_metadata()
+        granted = auditing.snapshot_of(secured.auditor)
 
     assert "User:auditor may not read" in text
     assert "? replication" in text
-    assert seeing.refusals == ()
-    assert [topic.name for topic in seeing.topics or ()] == ["orders"]
+    assert granted.refusals == ()
+    assert [topic.name for topic in granted.topics or ()] == ["orders"]

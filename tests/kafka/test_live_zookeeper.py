@@ -1,4 +1,7 @@
-"""Three ZooKeeper servers and three brokers with RF 2: the plan, and then failures, in order."""
+"""Audit a ZooKeeper-mode cluster while its plan is applied, and then while nodes fail.
+
+It has three ZooKeeper servers and three brokers with RF 2. The tests share it, and run in order.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +15,12 @@ import plans
 import pytest
 from confluent_kafka.admin import NewTopic
 from harness.cluster import Cluster, wait_until
-from harness.host import Host
 from harness.installation import Kafka
+from harness.jvm import Jvm
 from harness.tools import Tools
 from harness.workload import workload
-from harness.zookeeper import brokers_of, ensemble
+from harness.zookeeper import ensemble, zookeeper_brokers
+from invocation import run_cli
 
 from kafkalint.cli import run
 
@@ -28,7 +32,7 @@ SETTINGS = {
     "num.io.threads": "8",
 }
 DURABILITY = ("replication", "min-isr")
-Deployment = tuple[Cluster, list[Host]]
+Deployment = tuple[Cluster, list[Jvm]]
 Json = dict[str, Any]
 
 
@@ -36,25 +40,23 @@ Json = dict[str, Any]
 def deployment(kafka39: Kafka, directory: Path) -> Iterator[Deployment]:
     with (
         ensemble(kafka39, directory / "zookeeper") as servers,
-        brokers_of(",".join(servers), kafka39, directory, 3, SETTINGS) as cluster,
+        zookeeper_brokers(",".join(servers), kafka39, directory, 3, SETTINGS) as cluster,
     ):
-        cluster.make_topics(NewTopic("orders", 3, 2))
+        cluster.create_topics(NewTopic("orders", 3, 2))
         yield cluster, list(servers.values())
 
 
-def audit(directory: Path, *arguments: str) -> Json:
-    file = directory / "report.json"
-    run([*arguments, "--no-config", "--env=production", f"--format=json={file}"])
-    report: Json = json.loads(file.read_text())
+def json_report(*arguments: str) -> Json:
+    report: Json = run_cli(*arguments, "--no-config", "--env=production", "--format=json").json
     return report
 
 
-def live(directory: Path, cluster: Cluster, seconds: int = 120) -> Json:
+def live_report(cluster: Cluster, seconds: int = 120) -> Json:
     options = ["--no-probe", f"--timeout={seconds}", f"--bootstrap={cluster.bootstrap_servers}"]
-    return audit(directory, "live", *options)
+    return json_report("live", *options)
 
 
-def rows(report: Json) -> dict[str, Json]:
+def requirements(report: Json) -> dict[str, Json]:
     (cluster,) = report["clusters"]
     return {row["id"]: row for row in cluster["requirements"]}
 
@@ -65,7 +67,7 @@ def test_live_and_check_agree_after_the_plan(
     out = tmp_path / "plan"
     cluster, _ = deployment
     with workload(cluster, "orders"):  # It creates __consumer_offsets.
-        cluster.settle()
+        cluster.wait_until_in_sync()
     connection = ["--no-config", "--timeout=120", f"--bootstrap={cluster.bootstrap_servers}"]
     assert run(["plan", *connection, f"--out={out}"]) == 0
 
@@ -76,46 +78,40 @@ def test_live_and_check_agree_after_the_plan(
     for node in cluster.nodes.values():
         node.properties.update(line.split("=") for line in settings.splitlines())
         cluster.restart(node.id)
-        cluster.settle()
+        cluster.wait_until_in_sync()
 
-    running = rows(live(tmp_path, cluster))
-    files = rows(audit(tmp_path, "check", *(str(node.file) for node in cluster.nodes.values())))
+    running = requirements(live_report(cluster))
+    files = requirements(json_report("check", *(str(node.file) for node in cluster.nodes.values())))
 
     assert [running[name]["status"] for name in DURABILITY] == ["met", "met"]
     assert [files[name]["status"] for name in DURABILITY] == ["met", "met"]
 
 
-def test_dead_broker_hides_neither_zookeeper_nor_the_release(
-    deployment: Deployment, tmp_path: Path
-) -> None:
+def test_dead_broker_hides_neither_zookeeper_nor_the_release(deployment: Deployment) -> None:
     cluster, _ = deployment
-    host = cluster.nodes[2].host
-    assert host is not None
-    host.kill()
-    wait_until(lambda: cluster.brokers_seen() == {0, 1}, "the session of broker 2 expires")
-    cluster.agree()
+    cluster.kill(2)
+    wait_until(lambda: cluster.live_brokers() == {0, 1}, "the session of broker 2 expires")
+    cluster.wait_for_metadata()
 
-    report = live(tmp_path, cluster)
+    report = live_report(cluster)
     cluster.start_nodes([2])
-    cluster.settle()
+    cluster.wait_until_in_sync()
 
-    assert rows(report)["quorum"]["evidence"] == "2 of 3 brokers up, 3 ZooKeeper servers"
+    assert requirements(report)["quorum"]["evidence"] == "2 of 3 brokers up, 3 ZooKeeper servers"
     assert report["clusters"][0]["kafka_version"] == "3.9"
     assert "broker-down" in {finding["rule"] for finding in report["findings"]}
     assert "--bootstrap-controller" not in json.dumps(report)
 
 
-def test_quorum_is_unknown_once_zookeeper_loses_its_majority(
-    deployment: Deployment, tmp_path: Path
-) -> None:
+def test_quorum_is_unknown_once_zookeeper_loses_its_majority(deployment: Deployment) -> None:
     cluster, servers = deployment
-    assert rows(live(tmp_path, cluster))["quorum"]["status"] == "met"
+    assert requirements(live_report(cluster))["quorum"]["status"] == "met"
     for server in servers[:2]:
         server.kill()
 
-    report = live(tmp_path, cluster, seconds=60)
+    report = live_report(cluster, seconds=60)
 
-    quorum = rows(report)["quorum"]
+    quorum = requirements(report)["quorum"]
     assert quorum["status"] == "unknown"
     assert "ZooKeeper" in quorum["evidence"]
     assert report["clusters"][0]["state"]["offline"] is None

@@ -1,8 +1,8 @@
-"""What the loss of a broker and of a rack does to topics, against what kafkalint predicts.
+"""Compare kafkalint's predictions for broker and rack failures with real Kafka.
 
-Six brokers stand in three racks, two in each; one in each rack votes as well. Topics of various
-replication factors and min.insync.replicas lie on them. A broker is ended as by a power cut,
-then the rest of its rack; after each, every partition is written with acks=all and read.
+Six brokers are in three racks, and one per rack is also a controller. They host topics with various
+replication factors and min.insync.replicas. One broker is killed, and then the rest of its rack.
+After each step, every partition is written with acks=all and read.
 """
 
 from __future__ import annotations
@@ -25,18 +25,16 @@ from confluent_kafka import (
     TopicPartition,
 )
 from confluent_kafka.admin import NewTopic, PartitionMetadata, TopicMetadata
-from conftest import Say
+from harness.auditing import parse_cluster, snapshot_of
 from harness.cluster import Cluster, wait_until
 from harness.installation import Kafka
-from harness.looking import take
-from harness.shapes import Place, kraft
+from harness.pytest_support import add_to_summary
+from harness.topologies import NodeSpec, kraft
 from msgspec import structs
 
-from kafkalint import audit
 from kafkalint.advice.recommendations import remedies
 from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Value, known
-from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
 from kafkalint.model.facts.availability import failure_formulas, failure_outcomes, running_losses
@@ -58,151 +56,148 @@ FIRST_LOST, REST_OF_ITS_RACK = 6, 3
 ONE_MORE_VOTER = 2
 
 PARTITIONS = 6
-COPIES = [(1, 1), (2, 1), (2, 2), (2, 3), (3, 1), (3, 2), (3, 3), (4, 2), (4, 3), (6, 4), (6, 5)]
-"""Replication factor and min.insync.replicas of the topics, one of each."""
+RF_ISR = [(1, 1), (2, 1), (2, 2), (2, 3), (3, 1), (3, 2), (3, 3), (4, 2), (4, 3), (6, 4), (6, 5)]
+"""The replication factor and min.insync.replicas of each test topic."""
 
-LEAST_IN_SYNC = 2
+DEFAULT_MIN_ISR = 2
 SETTINGS = {
     "default.replication.factor": "3",
-    "min.insync.replicas": str(LEAST_IN_SYNC),
+    "min.insync.replicas": str(DEFAULT_MIN_ISR),
     "num.partitions": str(PARTITIONS),
     "broker.session.timeout.ms": "3000",
     "broker.heartbeat.interval.ms": "500",
     "replica.fetch.wait.max.ms": "100",
     "replica.high.watermark.checkpoint.interval.ms": "500",
 }
-SAYS_NOTHING = "says-nothing"
-PATIENCE = 120  # seconds for what has to come
-IN_VAIN = 5  # seconds for what may not come
+TOPIC_WITH_DEFAULTS = "broker-defaults"
+SUCCESS_SECONDS = 120  # for an operation that should succeed
+FAILURE_SECONDS = 5  # for an operation that should fail
 
 Partition = tuple[str, int]
 
 
 class State(NamedTuple):
-    """What could be done while some brokers were lost."""
+    """The operations that succeeded while the brokers in `lost` were down."""
 
     lost: frozenset[int]
     writable: frozenset[Partition]
     readable: frozenset[Partition]
-    metadata_goes_on: bool
+    has_quorum: bool
 
 
-class Story(NamedTuple):
-    """The placement of all partitions (broker ids), and the states one after the other.
+class Experiment(NamedTuple):
+    """The replicas of every partition, and the state observed after each failure.
 
-    `running` is what kafkalint makes of the running cluster before anything is lost.
+    `live_model` is kafkalint's model of the running cluster before the first failure.
     """
 
     placement: dict[Partition, tuple[int, ...]]
-    running: Model
-    whole: State
+    live_model: Model
+    healthy: State
     without_a_broker: State
     without_a_rack: State
     without_a_quorum: State
 
+    def partitions(self, topic: str) -> frozenset[Partition]:
+        return frozenset(key for key in self.placement if key[0] == topic)
 
-def name_of(rf: int, m: int) -> str:
-    return f"rf-{rf}-min-isr-{m}"
+
+def topic_name(rf: int, isr: int) -> str:
+    return f"rf-{rf}-min-isr-{isr}"
 
 
-NAMES = [*(name_of(rf, m) for rf, m in COPIES), SAYS_NOTHING]
+TOPIC_NAMES = [*(topic_name(rf, isr) for rf, isr in RF_ISR), TOPIC_WITH_DEFAULTS]
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, directory: Path) -> Iterator[Cluster]:
-    places = [
-        Place(number, "broker,controller" if number in VOTERS else "broker", rack)
+def cluster(newest_kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    specs = [
+        NodeSpec(number, "broker,controller" if number in VOTERS else "broker", rack)
         for number, rack in RACKS.items()
     ]
-    with kraft(newest, directory, places, SETTINGS) as cluster:
+    with kraft(newest_kafka, directory, specs, SETTINGS) as cluster:
         yield cluster
 
 
 @pytest.fixture(scope="module")
-def model(newest: Kafka, cluster: Cluster) -> Model:
-    """What kafkalint reads out of the nodes' files, with the topics; there are no more nodes."""
-    vocabulary.load()
-    paths = [str(node.file) for node in cluster.nodes.values()]
-    options = audit.Options(kafka_version=newest.release.minor)
-    [found], notices, _ = audit.read_clusters(paths, options)
-    assert not notices
+def model(cluster: Cluster) -> Model:
+    """Return kafkalint's model of the node files as a complete cluster with the test topics."""
+    parsed = parse_cluster((node.file for node in cluster.nodes.values()), cluster.kafka)
     declared = tuple(
         Topic(
-            name_of(rf, m),
-            found.anchor,
+            topic_name(rf, isr),
+            parsed.anchor,
             partitions=known(PARTITIONS),
             replicas=known(rf),
-            settings={"min.insync.replicas": Value(str(m), (found.anchor,))},
+            settings={"min.insync.replicas": Value(str(isr), (parsed.anchor,))},
         )
-        for rf, m in COPIES
+        for rf, isr in RF_ISR
     )
     return replace(
-        found, gaps=replace(found.gaps, unknown_nodes_reason=NO_REASON), declared_topics=declared
+        parsed, gaps=replace(parsed.gaps, unknown_nodes_reason=NO_REASON), declared_topics=declared
     )
 
 
 def topic_of(model: Model, name: str) -> Topic:
-    """The topic of that name as kafkalint knows it."""
-    wanted = DEFAULT_TOPIC if name == SAYS_NOTHING else name
-    [topic] = [topic for topic in topics(model) if topic.name == wanted]
+    model_name = DEFAULT_TOPIC if name == TOPIC_WITH_DEFAULTS else name
+    [topic] = [topic for topic in topics(model) if topic.name == model_name]
     return topic
 
 
 @pytest.fixture(scope="module")
-def story(cluster: Cluster, say: Say) -> Story:
-    created = create(cluster)
+def experiment(cluster: Cluster) -> Experiment:
+    created = create_test_topics(cluster)
     placement = {key: tuple(partition.replicas) for key, partition in created.items()}
     lost: set[int] = set()
 
     def lose(*ids: int) -> State:
         cluster.kill(*ids)
         lost.update(ids)
-        return state(cluster, settle(cluster, placement, lost), lost)
+        return observe(cluster, wait_for_failover(cluster, placement, lost), lost)
 
-    whole = state(cluster, created, lost)
+    healthy = observe(cluster, created, lost)
     wait_until(
-        lambda: not uncommitted(cluster, placement),
-        "all replicas know that the first records are committed",
-        lambda: uncommitted(cluster, placement),
+        lambda: not replicas_without_watermark(cluster, placement),
+        "all replicas have checkpointed their high watermark",
+        lambda: replicas_without_watermark(cluster, placement),
     )
-    running = seen(cluster)
+    live_model = model_of_running(cluster)
     first = lose(FIRST_LOST)
     second = lose(REST_OF_ITS_RACK)
     cluster.kill(ONE_MORE_VOTER)
-    goes_on = metadata_goes_on(cluster, 2 * IN_VAIN)
-    third = State(frozenset(lost), frozenset(), frozenset(), goes_on)
-    say(
-        f"Kafka {cluster.kafka.release}: {len(NAMES)} topics with {len(placement)} partitions on "
-        f"{len(RACKS)} brokers in 3 racks, held against kafkalint's predictions while a broker, "
-        "a rack and the quorum are lost"
+    has_quorum = can_create_topic(cluster, 2 * FAILURE_SECONDS)
+    third = State(frozenset(lost), frozenset(), frozenset(), has_quorum)
+    add_to_summary(
+        f"Kafka {cluster.kafka.release}: predictions for {len(placement)} partitions "
+        f"of {len(TOPIC_NAMES)} topics while a broker, a rack and the quorum are lost"
     )
-    return Story(placement, running, whole, first, second, third)
+    return Experiment(placement, live_model, healthy, first, second, third)
 
 
-def seen(cluster: Cluster) -> Model:
-    """The running cluster with the topics of this story alone."""
-    snapshot = take(cluster.settings)
+def model_of_running(cluster: Cluster) -> Model:
+    """Return kafkalint's model of the running cluster, with only the test topics."""
+    snapshot = snapshot_of(cluster.client_config)
     assert snapshot.complete and snapshot.refusals == ()
-    own = tuple(topic for topic in snapshot.topics or () if topic.name in NAMES)
-    return model_of(structs.replace(snapshot, topics=own))
+    test_topics = tuple(topic for topic in snapshot.topics or () if topic.name in TOPIC_NAMES)
+    return model_of(structs.replace(snapshot, topics=test_topics))
 
 
-def create(cluster: Cluster) -> dict[Partition, PartitionMetadata]:
-    """Make the topics; their partitions as all brokers know them."""
-    wanted = [
-        NewTopic(name_of(rf, m), PARTITIONS, rf, config={"min.insync.replicas": str(m)})
-        for rf, m in COPIES
+def create_test_topics(cluster: Cluster) -> dict[Partition, PartitionMetadata]:
+    """Create the test topics, and return their partitions once all brokers know them."""
+    new_topics = [
+        NewTopic(topic_name(rf, isr), PARTITIONS, rf, config={"min.insync.replicas": str(isr)})
+        for rf, isr in RF_ISR
     ]
-    wanted.append(NewTopic(SAYS_NOTHING))
-    cluster.make_topics(*wanted)
+    new_topics.append(NewTopic(TOPIC_WITH_DEFAULTS))
+    cluster.create_topics(*new_topics)
     expected: dict[Partition, tuple[int, ...]] = {
-        (name, number): () for name in NAMES for number in range(PARTITIONS)
+        (name, number): () for name in TOPIC_NAMES for number in range(PARTITIONS)
     }
-    return settle(cluster, expected, set())
+    return wait_for_failover(cluster, expected, set())
 
 
-def told_of(cluster: Cluster) -> dict[str, TopicMetadata]:
-    """The topics as some broker knows them; none while nobody answers."""
+def fetch_topics(cluster: Cluster) -> dict[str, TopicMetadata]:
+    """Return the topics' metadata, or nothing if no broker responds."""
     try:
         topics: dict[str, TopicMetadata] = cluster.admin.list_topics(timeout=5).topics
     except KafkaException:
@@ -210,269 +205,255 @@ def told_of(cluster: Cluster) -> dict[str, TopicMetadata]:
     return topics
 
 
-def settle(
+def wait_for_failover(
     cluster: Cluster, placement: dict[Partition, tuple[int, ...]], lost: set[int]
 ) -> dict[Partition, PartitionMetadata]:
-    """Wait until the controller knows who is lost: leaders and ISRs are of those that live.
+    """Wait until leaders and ISRs contain exactly the surviving brokers; return the partitions."""
+    current: dict[Partition, PartitionMetadata] = {}
 
-    What a broker told last is the answer; another may still know less.
-    """
-    seen: dict[Partition, PartitionMetadata] = {}
+    def has_failed_over(key: Partition) -> bool:
+        if key not in current:
+            return False
+        partition = current[key]
+        if placement[key] and lost.issuperset(placement[key]):
+            return partition.leader == -1
+        if partition.leader == -1 or partition.leader in lost:
+            return False
+        return set(partition.isrs) == set(partition.replicas) - lost
 
-    def waiting() -> list[Partition]:
-        return [
-            key
-            for key, replicas in placement.items()
-            if key not in seen
-            or (seen[key].leader == -1) is bool(set(replicas) - lost or not replicas)
-            or (seen[key].leader != -1 and {*seen[key].replicas} - lost != {*seen[key].isrs})
-            or seen[key].leader in lost
-        ]
+    def pending() -> list[Partition]:
+        return [key for key in placement if not has_failed_over(key)]
 
     def has_settled() -> bool:
-        seen.clear()
-        for name, topic in told_of(cluster).items():
-            seen.update({(name, number): part for number, part in topic.partitions.items()})
-        return not waiting()
+        current.clear()
+        for name, topic in fetch_topics(cluster).items():
+            current.update({(name, number): part for number, part in topic.partitions.items()})
+        return not pending()
 
-    wait_until(has_settled, f"all is known without {lost}", waiting)
-    cluster.agree()
-    return {key: seen[key] for key in placement}
+    wait_until(has_settled, f"leaders and ISRs reflect the loss of {lost}", pending)
+    cluster.wait_for_metadata()
+    return {key: current[key] for key in placement}
 
 
-def uncommitted(cluster: Cluster, placement: dict[Partition, tuple[int, ...]]) -> list[str]:
-    """The replicas that do not know yet that a record is committed, by what brokers note down.
+def replicas_without_watermark(
+    cluster: Cluster, placement: dict[Partition, tuple[int, ...]]
+) -> list[str]:
+    """Return the replicas whose checkpointed high watermark is still 0.
 
-    One that does not know, and leads once the others are lost, keeps the record to itself.
+    If such a replica became the leader, it would hide the first record from consumers.
     """
-    waiting = []
-    for number, node in cluster.nodes.items():
+    pending = []
+    for node_id, node in cluster.nodes.items():
         file = node.directory / "data" / "replication-offset-checkpoint"
-        noted = file.read_text().splitlines() if file.exists() else []
-        known = {(name, int(part)) for name, part, at in map(str.split, noted[2:]) if int(at)}
-        here = {key for key, replicas in placement.items() if number in replicas}
-        waiting += [f"{key} on broker {number}" for key in here - known]
-    return waiting
+        lines = file.read_text().splitlines() if file.exists() else []
+        committed = {
+            (name, int(part)) for name, part, offset in map(str.split, lines[2:]) if int(offset)
+        }
+        hosted = {key for key, replicas in placement.items() if node_id in replicas}
+        pending += [f"{key} on broker {node_id}" for key in hosted - committed]
+    return pending
 
 
-def state(
+def observe(
     cluster: Cluster, partitions: dict[Partition, PartitionMetadata], lost: set[int]
 ) -> State:
     with ThreadPoolExecutor() as pool:
-        writable = pool.submit(written, cluster, partitions)
+        writable = pool.submit(writable_partitions, cluster, partitions)
         if not lost:
-            writable.result()  # there is nothing to be read before
-        readable = pool.submit(read, cluster, partitions)
-        goes_on = pool.submit(metadata_goes_on, cluster, PATIENCE)
-        return State(frozenset(lost), writable.result(), readable.result(), goes_on.result())
+            writable.result()  # The partitions are empty until the first write.
+        readable = pool.submit(readable_partitions, cluster, partitions)
+        has_quorum = pool.submit(can_create_topic, cluster, SUCCESS_SECONDS)
+        return State(frozenset(lost), writable.result(), readable.result(), has_quorum.result())
 
 
-def written(
+def writable_partitions(
     cluster: Cluster, partitions: dict[Partition, PartitionMetadata]
 ) -> frozenset[Partition]:
-    """The partitions that take a record with acks=all.
+    """Return the partitions that accept a record with acks=all.
 
-    Those that should are waited for; that the others do not is seen after a while.
+    Writes that should succeed get a long timeout, and the others a short one.
     """
-    taken: set[Partition] = set()
-    hopeful = {key for key, partition in partitions.items() if has_enough(key[0], partition)}
+    accepted: set[Partition] = set()
+    expected = {key for key, partition in partitions.items() if has_min_isr(key[0], partition)}
 
-    def report(error: object, message: Message) -> None:
+    def record_delivery(error: object, message: Message) -> None:
         if error is None:
-            taken.add((str(message.topic()), int(message.partition() or 0)))
+            accepted.add((str(message.topic()), int(message.partition() or 0)))
 
-    patient = {"acks": "all", "message.timeout.ms": 2 * PATIENCE * 1000}
-    producer = Producer({**cluster.settings, **patient})
+    long_timeout = {"acks": "all", "message.timeout.ms": 2 * SUCCESS_SECONDS * 1000}
+    producer = Producer({**cluster.client_config, **long_timeout})
     for topic, partition in partitions:
-        producer.produce(topic, b"paid", partition=partition, on_delivery=report)
-    for _ in looking(lambda: taken, hopeful, len(partitions)):
+        producer.produce(topic, b"record", partition=partition, on_delivery=record_delivery)
+    for _ in poll_attempts(lambda: accepted, expected, len(partitions)):
         producer.poll(0.1)
     producer.purge()
-    producer.flush(PATIENCE)
-    return frozenset(taken)
+    producer.flush(SUCCESS_SECONDS)
+    return frozenset(accepted)
 
 
-def has_enough(name: str, partition: PartitionMetadata) -> bool:
-    """Whether as many replicas are in sync as the topic asks for, of those that it has."""
-    asked = next((m for rf, m in COPIES if name_of(rf, m) == name), LEAST_IN_SYNC)
-    return partition.leader != -1 and len(partition.isrs) >= min(asked, len(partition.replicas))
+def has_min_isr(name: str, partition: PartitionMetadata) -> bool:
+    """Return whether the ISR reaches min.insync.replicas, capped at the replication factor."""
+    required = next((isr for rf, isr in RF_ISR if topic_name(rf, isr) == name), DEFAULT_MIN_ISR)
+    return partition.leader != -1 and len(partition.isrs) >= min(required, len(partition.replicas))
 
 
-def read(cluster: Cluster, partitions: dict[Partition, PartitionMetadata]) -> frozenset[Partition]:
-    """The partitions that give a record, looked for as in `written`."""
-    consumer = Consumer({**cluster.settings, "group.id": "probe"})
+def readable_partitions(
+    cluster: Cluster, partitions: dict[Partition, PartitionMetadata]
+) -> frozenset[Partition]:
+    """Return the partitions from which a consumer receives a record."""
+    consumer = Consumer({**cluster.client_config, "group.id": "probe"})
     consumer.assign([TopicPartition(*key, OFFSET_BEGINNING) for key in partitions])
-    given: set[Partition] = set()
-    hopeful = {key for key, partition in partitions.items() if partition.leader != -1}
-    for _ in looking(lambda: given, hopeful, len(partitions)):
+    received: set[Partition] = set()
+    expected = {key for key, partition in partitions.items() if partition.leader != -1}
+    for _ in poll_attempts(lambda: received, expected, len(partitions)):
         for message in consumer.consume(100, timeout=0.1):
             if message.error() is None:
-                given.add((str(message.topic()), int(message.partition() or 0)))
+                received.add((str(message.topic()), int(message.partition() or 0)))
     consumer.close()
-    return frozenset(given)
+    return frozenset(received)
 
 
-def looking(
-    found: Callable[[], set[Partition]], hopeful: set[Partition], most: int
+def poll_attempts(
+    succeeded: Callable[[], set[Partition]], expected: set[Partition], total: int
 ) -> Iterator[None]:
-    """Go on until all is found that is hoped for, and for a while in hope of more."""
-    begun = time.monotonic()
-    while len(found()) < most:
+    """Yield until all partitions succeed or time runs out, which is soon once `expected` have."""
+    start_time = time.monotonic()
+    while len(succeeded()) < total:
         yield
-        lasted = time.monotonic() - begun
-        if lasted > (IN_VAIN if found() >= hopeful else PATIENCE):
+        elapsed = time.monotonic() - start_time
+        if elapsed > (FAILURE_SECONDS if succeeded() >= expected else SUCCESS_SECONDS):
             return
 
 
-def metadata_goes_on(cluster: Cluster, seconds: float) -> bool:
-    """Whether a topic can be created, within so many seconds."""
-    topic = NewTopic(f"made-at-{time.monotonic_ns()}", 1, 1)
-    asked = cluster.admin.create_topics([topic], request_timeout=seconds)
+def can_create_topic(cluster: Cluster, seconds: float) -> bool:
+    """Return whether a topic can be created within `seconds`."""
+    topic = NewTopic(f"probe-{time.monotonic_ns()}", 1, 1)
+    futures = cluster.admin.create_topics([topic], request_timeout=seconds)
     try:
-        asked[topic.topic].result(timeout=seconds + PATIENCE)
+        futures[topic.topic].result(timeout=seconds + SUCCESS_SECONDS)
     except KafkaException:
         return False
     return True
 
 
-def of(name: str, partitions: frozenset[Partition]) -> frozenset[Partition]:
-    return frozenset(key for key in partitions if key[0] == name)
-
-
-def predicted(
-    story: Story, name: str, lost: frozenset[int], goes_on: Callable[[int, int], bool]
-) -> frozenset[Partition]:
-    """The partitions of a topic that go on by `goes_on(replicas, lost replicas)`."""
-    return frozenset(
-        key
-        for key, replicas in story.placement.items()
-        if key[0] == name and goes_on(len(replicas), len(lost & set(replicas)))
-    )
-
-
-def numbers(model: Model, name: str) -> tuple[int, int]:
-    """RF and what is enforced of min.insync.replicas, as kafkalint resolves them."""
+def rf_and_min_isr(model: Model, name: str) -> tuple[int, int]:
+    """Return the replication factor and the effective min ISR that kafkalint resolves."""
     topic = topic_of(model, name)
     return replication_factor(topic).data, effective_min_isr(topic).data
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", TOPIC_NAMES)
 class TestEachTopic:
-    def test_replica_count_matches_prediction(self, story: Story, model: Model, name: str) -> None:
-        rf, _ = numbers(model, name)
-        assert {len(story.placement[key]) for key in story.placement if key[0] == name} == {rf}
+    def test_replica_count_matches_prediction(
+        self, experiment: Experiment, model: Model, name: str
+    ) -> None:
+        rf, _ = rf_and_min_isr(model, name)
+        assert {len(experiment.placement[key]) for key in experiment.partitions(name)} == {rf}
 
     def test_racks_hold_as_many_replicas_as_predicted(
-        self, story: Story, model: Model, name: str
+        self, experiment: Experiment, model: Model, name: str
     ) -> None:
-        rf, _ = numbers(model, name)
-        most = max(
-            max(Counter(RACKS[broker] for broker in replicas).values())
-            for key, replicas in story.placement.items()
-            if key[0] == name
+        rf, _ = rf_and_min_isr(model, name)
+        max_per_rack = max(
+            max(Counter(RACKS[broker] for broker in experiment.placement[key]).values())
+            for key in experiment.partitions(name)
         )
-        assert (
-            most
-            == failure_formulas.predicted_spread(rf, list(zone_sizes(model).data.values())).lost
-        )
+        spread = failure_formulas.predicted_spread(rf, list(zone_sizes(model).data.values()))
+        assert max_per_rack == spread.lost
 
     def test_topic_is_readable_and_writable_before_any_failure(
-        self, story: Story, model: Model, name: str
+        self, experiment: Experiment, model: Model, name: str
     ) -> None:
         assert failure_outcomes.is_writable(topic_of(model, name)).data
-        assert of(name, story.whole.writable) == of(name, frozenset(story.placement))
-        assert of(name, story.whole.readable) == of(name, frozenset(story.placement))
+        assert experiment.partitions(name) <= experiment.healthy.writable
+        assert experiment.partitions(name) <= experiment.healthy.readable
 
     @pytest.mark.parametrize("loss", ["without_a_broker", "without_a_rack"])
-    def test_every_partition(self, story: Story, model: Model, name: str, loss: str) -> None:
-        rf, m = numbers(model, name)
-        state: State = getattr(story, loss)
-        assert of(name, state.writable) == predicted(
-            story, name, state.lost, lambda _, lost: failure_formulas.writes_continue(rf, m, lost)
-        )
-        assert of(name, state.readable) == predicted(
-            story, name, state.lost, lambda _, lost: failure_formulas.reads_continue(rf, lost)
-        )
+    def test_each_partition_matches_prediction(
+        self, experiment: Experiment, model: Model, name: str, loss: str
+    ) -> None:
+        rf, isr = rf_and_min_isr(model, name)
+        state: State = getattr(experiment, loss)
+        for key in experiment.partitions(name):
+            lost = len(state.lost.intersection(experiment.placement[key]))
+            assert (key in state.writable) == failure_formulas.writes_continue(rf, isr, lost), key
+            assert (key in state.readable) == failure_formulas.reads_continue(rf, lost), key
 
-    def test_a_broker(self, story: Story, model: Model, name: str) -> None:
-        topic, every = topic_of(model, name), of(name, frozenset(story.placement))
-        state = story.without_a_broker
-        goes_on = of(name, state.writable) == every
-        assert failure_outcomes.writes_survive_broker_loss(topic).data is goes_on
-        assert failure_outcomes.reads_survive_broker_loss(topic).data is (
-            of(name, state.readable) == every
-        )
+    def test_loss_of_a_broker(self, experiment: Experiment, model: Model, name: str) -> None:
+        topic = topic_of(model, name)
+        is_writable = experiment.partitions(name) <= experiment.without_a_broker.writable
+        is_readable = experiment.partitions(name) <= experiment.without_a_broker.readable
+        assert failure_outcomes.writes_survive_broker_loss(topic).data is is_writable
+        assert failure_outcomes.reads_survive_broker_loss(topic).data is is_readable
 
-    def test_a_rack(self, story: Story, model: Model, name: str) -> None:
-        topic, every = topic_of(model, name), of(name, frozenset(story.placement))
-        state = story.without_a_rack
-        goes_on = of(name, state.writable) == every
-        assert failure_outcomes.writes_survive_zone_loss(topic).data is goes_on
-        assert failure_outcomes.reads_survive_zone_loss(topic).data is (
-            of(name, state.readable) == every
-        )
+    def test_loss_of_a_rack(self, experiment: Experiment, model: Model, name: str) -> None:
+        topic = topic_of(model, name)
+        is_writable = experiment.partitions(name) <= experiment.without_a_rack.writable
+        is_readable = experiment.partitions(name) <= experiment.without_a_rack.readable
+        assert failure_outcomes.writes_survive_zone_loss(topic).data is is_writable
+        assert failure_outcomes.reads_survive_zone_loss(topic).data is is_readable
 
 
-def test_the_quorum(story: Story, model: Model) -> None:
-    votes = quorum(model)
-    assert votes is not None
-    assert votes.size.data == len(VOTERS)
-    assert failure_outcomes.survives_voter_loss(votes).data
-    assert failure_outcomes.survives_zone_loss(votes).data
-    for lost, state in enumerate(
-        (story.without_a_broker, story.without_a_rack, story.without_a_quorum)
-    ):
-        assert state.metadata_goes_on is failure_formulas.quorum_continues(len(VOTERS), lost)
+def test_quorum_matches_prediction(experiment: Experiment, model: Model) -> None:
+    voters = quorum(model)
+    assert voters is not None
+    assert voters.size.data == len(VOTERS)
+    assert failure_outcomes.survives_voter_loss(voters).data
+    assert failure_outcomes.survives_zone_loss(voters).data
+    states = (experiment.without_a_broker, experiment.without_a_rack, experiment.without_a_quorum)
+    for lost, state in enumerate(states):
+        assert state.has_quorum is failure_formulas.quorum_continues(len(VOTERS), lost)
 
 
-LOST = [("broker", "6", "without_a_broker"), ("rack", "c", "without_a_rack")]
+LOSSES = [("broker", "6", "without_a_broker"), ("rack", "c", "without_a_rack")]
 
 
-@pytest.mark.parametrize(("kind", "name", "loss"), LOST, ids=["a broker", "a rack"])
+@pytest.mark.parametrize(("kind", "name", "loss"), LOSSES, ids=["a broker", "a rack"])
 class TestLivePredictions:
     def test_predicts_number_of_affected_partitions(
-        self, story: Story, kind: str, name: str, loss: str
+        self, experiment: Experiment, kind: str, name: str, loss: str
     ) -> None:
-        state: State = getattr(story, loss)
-        [told] = [
-            e for e in running_losses.losses(story.running) if (e.kind, e.name) == (kind, name)
+        state: State = getattr(experiment, loss)
+        [prediction] = [
+            candidate
+            for candidate in running_losses.losses(experiment.live_model)
+            if (candidate.kind, candidate.name) == (kind, name)
         ]
-        assert frozenset(told.brokers) == state.lost
-        assert told.partitions == len(story.placement)
-        assert told.offline == len(story.placement) - len(state.readable)
-        assert told.refusing == len(state.readable - state.writable)
-        assert told.quorum.data is state.metadata_goes_on
+        assert frozenset(prediction.brokers) == state.lost
+        assert prediction.partitions == len(experiment.placement)
+        assert prediction.offline == len(experiment.placement) - len(state.readable)
+        assert prediction.refusing == len(state.readable - state.writable)
+        assert prediction.quorum.data is state.has_quorum
 
     def test_predicts_affected_partitions(
-        self, story: Story, kind: str, name: str, loss: str
+        self, experiment: Experiment, kind: str, name: str, loss: str
     ) -> None:
-        state: State = getattr(story, loss)
-        ends = {
+        state: State = getattr(experiment, loss)
+        outcomes = {
             (topic.name, part.id): running_losses.state(
                 part, min_isr(topic).data, unclean_election(topic).data, state.lost
             )
-            for topic in story.running.declared_topics
+            for topic in experiment.live_model.declared_topics
             for part in topic.placement.data
         }
-        assert {
-            key for key, end in ends.items() if end != failure_formulas.OFFLINE
-        } == state.readable
-        assert {key for key, end in ends.items() if end == failure_formulas.FINE} == state.writable
+        readable = {key for key, outcome in outcomes.items() if outcome != failure_formulas.OFFLINE}
+        writable = {key for key, outcome in outcomes.items() if outcome == failure_formulas.FINE}
+        assert readable == state.readable
+        assert writable == state.writable
 
 
-def test_the_loss_of_one_more_voter(story: Story) -> None:
-    without = story.without_a_rack
-    assert without.metadata_goes_on
-    assert not story.without_a_quorum.metadata_goes_on
-    racks = [each for each in running_losses.losses(story.running) if each.kind == "rack"]
-    assert all(each.quorum.data for each in racks)
+def test_the_loss_of_one_more_voter(experiment: Experiment) -> None:
+    assert experiment.without_a_rack.has_quorum
+    assert not experiment.without_a_quorum.has_quorum
+    racks = [loss for loss in running_losses.losses(experiment.live_model) if loss.kind == "rack"]
+    assert all(loss.quorum.data for loss in racks)
 
 
-def test_proposed_fixes_cover_unavailable_topics(story: Story) -> None:
-    ill = {
+def test_proposed_fixes_cover_unavailable_topics(experiment: Experiment) -> None:
+    unavailable = {
         topic
-        for state in (story.without_a_broker, story.without_a_rack)
-        for topic, _ in story.placement.keys() - (state.writable & state.readable)
+        for state in (experiment.without_a_broker, experiment.without_a_rack)
+        for topic, _ in experiment.placement.keys() - (state.writable & state.readable)
     }
-    named = {topic for change in remedies(story.running) for topic in change.topics}
-    assert ill <= named
+    covered = {topic for change in remedies(experiment.live_model) for topic in change.topics}
+    assert unavailable <= covered

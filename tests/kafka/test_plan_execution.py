@@ -8,17 +8,20 @@ from pathlib import Path
 import plans
 import pytest
 from confluent_kafka.admin import NewTopic
-from harness import shapes
-from harness.cluster import SECONDS, Cluster
+from harness import topologies
+from harness.cluster import TIMEOUT, Cluster
 from harness.installation import Kafka
-from harness.shapes import Place
 from harness.tools import Tools
+from harness.topologies import NodeSpec
 from harness.workload import workload
 
 from kafkalint.cli import run
 
 RACKS = {1: "a", 2: "a", 3: "b", 4: "c"}
-PLACES = [Place(n, "broker" if n == 2 else "broker,controller", rack) for n, rack in RACKS.items()]
+NODE_SPECS = [
+    NodeSpec(node_id, "broker" if node_id == 2 else "broker,controller", rack)
+    for node_id, rack in RACKS.items()
+]
 SETTINGS = {
     "default.replication.factor": "3",
     "min.insync.replicas": "2",
@@ -28,29 +31,38 @@ SETTINGS = {
     "controller.quorum.fetch.timeout.ms": "20000",
 }
 TOPICS = {"single": [[1], [1], [2]], "double": [[1, 2], [3, 4]], "triple": [[1, 2, 3], [2, 3, 4]]}
-FEWEST_COPIES = (2 + 2 + 2) + (2 + 1) + (1 + 0)
+MIN_NEW_REPLICAS = (2 + 2 + 2) + (2 + 1) + (1 + 0)
 
 
 def placement(cluster: Cluster) -> plans.Assignment:
-    cluster.agree()
-    topics = cluster.admin.list_topics(timeout=SECONDS).topics
-    return {(t, n): part.replicas for t in TOPICS for n, part in topics[t].partitions.items()}
+    cluster.wait_for_metadata()
+    topics = cluster.admin.list_topics(timeout=TIMEOUT).topics
+    return {
+        (name, number): partition.replicas
+        for name in TOPICS
+        for number, partition in topics[name].partitions.items()
+    }
 
 
 def test_plan_meets_requirements_without_failed_writes_and_rolls_back(
-    newest: Kafka, tools: Tools, tmp_path: Path, capfd: pytest.CaptureFixture[str]
+    newest_kafka: Kafka, tools: Tools, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     out, report = tmp_path / "plan", tmp_path / "report.json"
-    with shapes.kraft(newest, tmp_path, PLACES, SETTINGS) as cluster:
-        cluster.make_topics(*(NewTopic(t, len(r), replica_assignment=r) for t, r in TOPICS.items()))
+    with topologies.kraft(newest_kafka, tmp_path, NODE_SPECS, SETTINGS) as cluster:
+        cluster.create_topics(
+            *(
+                NewTopic(name, len(replicas), replica_assignment=replicas)
+                for name, replicas in TOPICS.items()
+            )
+        )
         connection = ["--bootstrap", cluster.bootstrap_servers]
         # Retries would hide writes that min ISR rejects, so the producers log every error.
-        logged = {"debug": "msg", "log_level": "7", "linger.ms": 200}
+        debug_logging = {"debug": "msg", "log_level": "7", "linger.ms": 200}
         with (
-            workload(cluster, "single", logged) as single,
-            workload(cluster, "double", logged) as double,
+            workload(cluster, "single", debug_logging) as single,
+            workload(cluster, "double", debug_logging) as double,
         ):
-            cluster.settle()
+            cluster.wait_until_in_sync()
             original = placement(cluster)
             assert run(["plan", *connection, "--out", str(out)]) == 0
             [setup] = plans.scripts(out, "Set up")
@@ -58,8 +70,10 @@ def test_plan_meets_requirements_without_failed_writes_and_rolls_back(
                 tools.run(f"set -eu\n{setup}\n{script}", out)
 
             moved = placement(cluster)
-            assert sum(len({*moved[key]} - {*original[key]}) for key in moved) == FEWEST_COPIES
-            assert all(sorted(RACKS[n] for n in ids) == ["a", "b", "c"] for ids in moved.values())
+            assert sum(len({*moved[key]} - {*original[key]}) for key in moved) == MIN_NEW_REPLICAS
+            assert all(
+                sorted(RACKS[number] for number in ids) == ["a", "b", "c"] for ids in moved.values()
+            )
             run(["live", *connection, "--no-probe", "--env=production", f"--format=json={report}"])
 
             for script in reversed(plans.scripts(out, "Roll back")):
@@ -68,13 +82,13 @@ def test_plan_meets_requirements_without_failed_writes_and_rolls_back(
             for clients in (single, double):
                 assert clients.makes_progress()
                 assert not clients.failures
-        assert single.lost() == double.lost() == 0
+        assert single.count_lost_records() == double.count_lost_records() == 0
 
     log = capfd.readouterr().err.splitlines()
     assert any("delivered" in line for line in log)
     assert not [line for line in log if "in-sync replicas" in line]
-    audit = json.loads(report.read_text())
-    statuses = {entry["id"]: entry["status"] for entry in audit["clusters"][0]["requirements"]}
+    live = json.loads(report.read_text())
+    statuses = {entry["id"]: entry["status"] for entry in live["clusters"][0]["requirements"]}
     assert [statuses[name] for name in ("replication", "min-isr", "zones")] == ["met"] * 3
-    rules = {finding["rule"] for finding in audit["findings"]}
+    rules = {finding["rule"] for finding in live["findings"]}
     assert rules.isdisjoint({"replication-throttle-left", "unclean-leader-election-enabled"})

@@ -1,8 +1,8 @@
-"""Where kafkalint says that clients do not get through, a real client does not, and is told why.
+"""When kafkalint predicts that clients cannot reach a broker, a real client fails as predicted.
 
-A Compose file is checked, and its broker is run on loopback: the container is an address of its
-own, and what Docker publishes is passed on from the host. The finding must state the cause
-of the client's error.
+A Compose file is audited, and its broker runs on loopback: the container gets its own address, and
+a TCP forwarder stands in for Docker's published port. The finding must state the cause of the
+client's error.
 """
 
 from __future__ import annotations
@@ -11,23 +11,24 @@ import contextlib
 import socket
 import threading
 from collections.abc import Iterator
-from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 import yaml
 from confluent_kafka import Producer
-from conftest import Say
-from harness.cluster import FAST, Cluster, Node, wait_until
+from harness.cluster import FAST_SETTINGS, Cluster, Node, properties_text, wait_until
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
+from harness.pytest_support import add_to_summary
+from invocation import audit_files
 
-from kafkalint import audit
 from kafkalint.engine.findings import Finding
 
-CONTAINER = "127.0.0.2"  # where the service kafka is; whoever asks is at 127.0.0.1
+CONTAINER = "127.0.0.2"  # the address of the service `kafka`; clients are at 127.0.0.1
 PUBLISHED, INSIDE, OUTSIDE, QUORUM = (free_port() for _ in range(4))
-SECONDS = 20
+TIMEOUT = 20
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 COMPOSE = f"""
 services:
@@ -54,13 +55,13 @@ services:
 
 
 class Case(NamedTuple):
-    """A deployment, who asks, the rule that foresees it, and what the client says."""
+    """A deployment, the client's location, and the expected rule and client error."""
 
     advertised: str
     ports: str = f'"{OUTSIDE}:{OUTSIDE}"'
     protocol: str = "PLAINTEXT"
-    asked_from: str = "app"  # or "host", at the published port
-    outside: int = OUTSIDE  # where the listener for the host listens
+    client_location: str = "app"  # or "host", at the published port
+    outside: int = OUTSIDE  # the port of the listener for clients on the host
     rule: str = ""
     error: str = ""
     cause: str = ""  # a part of the finding's message
@@ -70,32 +71,32 @@ class Case(NamedTuple):
         return COMPOSE % self._asdict()
 
 
-RIGHT = f"INSIDE://kafka:{INSIDE},OUTSIDE://localhost:{OUTSIDE}"
+VALID_ADVERTISED = f"INSIDE://kafka:{INSIDE},OUTSIDE://localhost:{OUTSIDE}"
 CASES = {
-    "the broker sends other containers to localhost": Case(
+    "the broker advertises localhost to other containers": Case(
         f"INSIDE://localhost:{INSIDE},OUTSIDE://localhost:{OUTSIDE}",
         rule="advertised-listener-unusable",
         error="Connection refused",
         cause="localhost",
     ),
     "the published port is not the advertised one": Case(
-        RIGHT,
+        VALID_ADVERTISED,
         ports=f'"{PUBLISHED}:{OUTSIDE}"',
-        asked_from="host",
+        client_location="host",
         rule="advertised-listener-unusable",
         error="Connection refused",
         cause=f"published as port {PUBLISHED}",
     ),
-    "the host is told the service's name": Case(
-        RIGHT,
+    "the broker advertises the service name to the host": Case(
+        VALID_ADVERTISED,
         ports=f'"{PUBLISHED}:{INSIDE}"',
-        asked_from="host",
+        client_location="host",
         rule="published-port-not-advertised",
         error="Failed to resolve",
         cause="advertises the host name kafka",
     ),
     "the client speaks TLS and the listener does not": Case(
-        RIGHT,
+        VALID_ADVERTISED,
         protocol="SSL",
         rule="client-cannot-connect",
         error="SSL handshake failed",
@@ -104,25 +105,27 @@ CASES = {
 }
 
 
-def properties(case: Case) -> dict[str, str]:
-    """What the image makes of the environment, with the container's own address.
+def broker_properties(case: Case) -> dict[str, str]:
+    """Return the broker settings that the image derives, with the container's address.
 
-    Only other containers know the service by its name.
+    Only other containers can resolve the service name.
     """
     environment = yaml.safe_load(case.text)["services"]["kafka"]["environment"]
-    made = {
+    settings = {
         name.removeprefix("KAFKA_").lower().replace("_", "."): str(value)
         for name, value in environment.items()
     }
-    made["listeners"] = made["listeners"].replace("://:", f"://{CONTAINER}:")
-    if case.asked_from == "app":
-        made["advertised.listeners"] = made["advertised.listeners"].replace("kafka", CONTAINER)
-    made["controller.quorum.voters"] = f"1@{CONTAINER}:{QUORUM}"
-    return {**made, **FAST}
+    settings["listeners"] = settings["listeners"].replace("://:", f"://{CONTAINER}:")
+    if case.client_location == "app":
+        settings["advertised.listeners"] = settings["advertised.listeners"].replace(
+            "kafka", CONTAINER
+        )
+    settings["controller.quorum.voters"] = f"1@{CONTAINER}:{QUORUM}"
+    return {**settings, **FAST_SETTINGS}
 
 
-class Published:
-    """A port of the host that leads to one in the container, as Docker publishes it."""
+class PortForwarder:
+    """A TCP forwarder from a host port to a container port, like Docker's published ports."""
 
     def __init__(self, port: int, target: int) -> None:
         self._target = target
@@ -136,113 +139,108 @@ class Published:
                 broker = socket.create_connection((CONTAINER, self._target))
             except OSError:  # closed
                 return
-            for ends in ((client, broker), (broker, client)):
-                threading.Thread(target=_pass_on, args=ends, daemon=True).start()
+            for sockets in ((client, broker), (broker, client)):
+                threading.Thread(target=_forward, args=sockets, daemon=True).start()
 
     def close(self) -> None:
-        with contextlib.suppress(OSError):  # on some systems one that listens cannot be shut
+        with contextlib.suppress(OSError):  # Some systems cannot shut down a listening socket.
             self._listening.shutdown(socket.SHUT_RDWR)
         self._listening.close()
 
 
-def _pass_on(source: socket.socket, sink: socket.socket) -> None:
-    """Until one of both ends it; each of two threads then closes the one that it reads."""
+def _forward(source: socket.socket, sink: socket.socket) -> None:
+    """Copy bytes until either side closes. Each thread closes the socket that it reads."""
     with source, contextlib.suppress(OSError):
-        while given := source.recv(65536):
-            sink.sendall(given)
+        while data := source.recv(65536):
+            sink.sendall(data)
     with contextlib.suppress(OSError):
         sink.shutdown(socket.SHUT_RDWR)
 
 
 def produce(bootstrap: str, protocol: str, error: str) -> str:
-    """The error that a client meets with this in it, "" once a broker has taken its record."""
-    met: list[str] = []
+    """Produce a record; return "" if it is delivered, or the client error containing `error`."""
+    errors: list[str] = []
     producer = Producer(
         {
             "bootstrap.servers": bootstrap,
             "security.protocol": protocol,
             "broker.address.family": "v4",
-            "error_cb": lambda each: met.append(each.str()),
+            "error_cb": lambda message: errors.append(message.str()),
             "log_level": "0",
         }
     )
-    taken: list[bool] = []
-    producer.produce("orders", b"record", on_delivery=lambda refused, _: taken.append(not refused))
+    deliveries: list[bool] = []
+    producer.produce(
+        "orders", b"record", on_delivery=lambda failure, _: deliveries.append(not failure)
+    )
     wait_until(
         lambda: (
-            bool(producer.poll(0.1) and any(taken)) or any(error in each for each in met if error)
+            bool(producer.poll(0.1) and any(deliveries))
+            or any(error in message for message in errors if error)
         ),
-        f"a record is taken, or refused with {error!r}",
-        lambda: met,
-        SECONDS,
+        f"a record is delivered, or the client reports {error!r}",
+        lambda: errors,
+        TIMEOUT,
     )
     producer.purge()
-    return "" if any(taken) else next(each for each in met if error in each)
+    return "" if any(deliveries) else next(message for message in errors if error in message)
 
 
-def ask(case: Case) -> str:
-    """What the client of this case meets."""
+def client_error(case: Case) -> str:
+    """Produce from the case's client location, and return the client's error or ""."""
     published, target = map(int, case.ports.strip('"').split(":"))
-    if case.asked_from == "app":
+    if case.client_location == "app":
         return produce(f"{CONTAINER}:{INSIDE}", case.protocol, case.error)
-    port = Published(published, target)
+    forwarder = PortForwarder(published, target)
     try:
         return produce(f"{LOOPBACK}:{published}", case.protocol, case.error)
     finally:
-        port.close()
+        forwarder.close()
 
 
 @pytest.fixture(scope="module")
-def broker(newest: Kafka, tmp_path_factory: pytest.TempPathFactory, say: Say) -> Iterator[Cluster]:
-    say(f"Kafka {newest.release}: clients that do not get through")
-    node = Node(1, properties(Case(RIGHT)), tmp_path_factory.mktemp("reach"), INSIDE)
-    cluster = Cluster(newest, [node])
+def broker(newest_kafka: Kafka, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    add_to_summary(f"Kafka {newest_kafka.release}: clients that cannot reach the broker")
+    node = Node(
+        1, broker_properties(Case(VALID_ADVERTISED)), tmp_path_factory.mktemp("reach"), INSIDE
+    )
+    cluster = Cluster(newest_kafka, [node])
     cluster.start_nodes([1])
     yield cluster
-    cluster.end()
+    cluster.kill_all()
 
 
-def check(case: Case, directory: Path) -> list[Finding]:
-    """The findings about what clients connect to."""
-    (directory / "compose.yaml").write_text(case.text)
-    report = audit.audit_paths([str(directory)], audit.Options(environment="development"))
+def broken_findings(case: Case) -> list[Finding]:
+    """Audit the Compose file, and return the findings that mean the deployment is broken."""
+    report = audit_files({"compose.yaml": case.text}, environment="development")
     return [finding for finding in report.findings if finding.impact == "broken"]
 
 
-@pytest.mark.parametrize("asked_from", ["app", "host"])
-def test_reachable_broker_produces_no_finding(
-    asked_from: str, broker: Cluster, tmp_path: Path
-) -> None:
-    case = Case(RIGHT, asked_from=asked_from)
-    assert check(case, tmp_path) == []
-    broker.nodes[1].properties = properties(case)
+@pytest.mark.parametrize("client_location", ["app", "host"])
+def test_reachable_broker_produces_no_finding(client_location: str, broker: Cluster) -> None:
+    case = Case(VALID_ADVERTISED, client_location=client_location)
+    assert broken_findings(case) == []
+    broker.nodes[1].properties = broker_properties(case)
     broker.restart(1)
-    assert ask(case) == ""
+    assert client_error(case) == ""
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_unreachable_broker_is_reported_with_its_cause(
-    name: str, broker: Cluster, tmp_path: Path
-) -> None:
+def test_unreachable_broker_is_reported_with_its_cause(name: str, broker: Cluster) -> None:
     case = CASES[name]
-    found = check(case, tmp_path)
-    broker.nodes[1].properties = properties(case)
+    findings = broken_findings(case)
+    broker.nodes[1].properties = broker_properties(case)
     broker.restart(1)
 
-    error = ask(case)
+    error = client_error(case)
 
-    assert error, "the client gets through"
-    assert {finding.rule.id for finding in found} == {case.rule}
-    assert any(case.cause in finding.message for finding in found)
+    assert error, "the client reached the broker"
+    assert {finding.rule.id for finding in findings} == {case.rule}
+    assert any(case.cause in finding.message for finding in findings)
 
 
-def test_two_listeners_on_one_port_keep_the_broker_from_starting(
-    broker: Cluster, tmp_path: Path
-) -> None:
-    case = Case(RIGHT, outside=INSIDE)
-    assert "listener-map-invalid" in {finding.rule.id for finding in check(case, tmp_path)}
-    host = broker.nodes[1].host
-    assert host is not None
-    lines = "".join(f"{key}={value}\n" for key, value in properties(case).items())
-    (refusal,) = host.refusals([lines])
-    assert "two listeners on the same port" in refusal
+def test_two_listeners_on_one_port_keep_the_broker_from_starting(broker: Cluster) -> None:
+    case = Case(VALID_ADVERTISED, outside=INSIDE)
+    assert "listener-map-invalid" in {finding.rule.id for finding in broken_findings(case)}
+    (error,) = broker.jvm_of(1).config_errors([properties_text(broker_properties(case))])
+    assert "two listeners on the same port" in error

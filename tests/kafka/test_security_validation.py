@@ -12,15 +12,15 @@ from pathlib import Path
 from string import Template
 
 import pytest
-from conftest import kafka_of
 from cryptography import x509
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.serialization import pkcs12
-from harness.certificates import Authority
-from harness.host import Host
+from harness.certificates import CertificateAuthority
+from harness.jvm import Jvm
+from harness.pytest_support import require_kafka
 from harness.releases import NEWEST
+from invocation import audit_files
 
-from kafkalint import audit
 from kafkalint.knowledge.principal_mapping import mapped_name
 
 Settings = Mapping[str, str | None]
@@ -147,8 +147,8 @@ SUBJECTS = [
 class Broker:
     """Variants of one broker's file, with real stores."""
 
-    def __init__(self, host: Host, directory: Path) -> None:
-        self._host = host
+    def __init__(self, jvm: Jvm, directory: Path) -> None:
+        self._jvm = jvm
         self._variables = write_stores(directory)
         # An audit looks for service files in the parents, which must not hold other tests' files.
         self._file = directory / "hosts/broker/kafka/server.properties"
@@ -159,14 +159,13 @@ class Broker:
         settings = {**BROKER, **changes}
         lines = [f"{key}={value}\n" for key, value in settings.items() if value is not None]
         self._file.write_text(Template("".join(lines)).safe_substitute(self._variables))
-        options = audit.Options(kafka_version=NEWEST.version, select=RULES)
-        report = audit.audit_paths([str(self._file)], options)
-        error = self._host.fetch("secure", self._file, "SASL_SSL")
+        report = audit_files(paths=[str(self._file)], kafka_version=NEWEST.version, select=RULES)
+        error = self._jvm.request("secure", self._file, "SASL_SSL")
         return error, [finding.code for finding in report.findings]
 
 
 def write_stores(directory: Path) -> dict[str, object]:
-    authority = Authority(directory)
+    authority = CertificateAuthority(directory)
     pem = authority.issue("broker")
     key = serialization.load_pem_private_key(pem.read_bytes(), None)
     certificate = x509.load_pem_x509_certificate(pem.read_bytes())
@@ -192,14 +191,14 @@ def one_line(file: Path) -> str:
 
 
 @pytest.fixture(scope="module")
-def host(directory: Path) -> Iterator[Host]:
-    with closing(Host(kafka_of(NEWEST), directory / "log")) as started:
+def jvm(directory: Path) -> Iterator[Jvm]:
+    with closing(Jvm(require_kafka(NEWEST), directory / "log")) as started:
         yield started
 
 
 @pytest.fixture(scope="module")
-def broker(host: Host, directory: Path) -> Broker:
-    return Broker(host, directory)
+def broker(jvm: Jvm, directory: Path) -> Broker:
+    return Broker(jvm, directory)
 
 
 @pytest.mark.parametrize(("others", "key", "rejected", "accepted"), VALUES)
@@ -221,8 +220,8 @@ def test_ignored_jaas_key_is_reported_unless_the_right_one_is_set(broker: Broker
 
 
 @pytest.mark.parametrize("rules", MAPPING_RULES)
-def test_subjects_are_mapped_as_in_kafka(host: Host, rules: str) -> None:
+def test_subjects_are_mapped_as_in_kafka(jvm: Jvm, rules: str) -> None:
     for subject in SUBJECTS:
-        answer = host.fetch("map", rules, subject)
-        expected = "" if answer.startswith("NoMatchingRule") else answer.removeprefix("ok\t")
+        reply = jvm.request("map", rules, subject)
+        expected = "" if reply.startswith("NoMatchingRule") else reply.removeprefix("ok\t")
         assert mapped_name(rules, subject) == expected, subject

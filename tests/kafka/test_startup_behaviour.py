@@ -1,6 +1,6 @@
-"""What Kafka's config classes take and its start does not: certificates, authorizers, voters.
+"""Settings that KafkaConfig accepts but that can fail at startup: TLS, authorizers, voters.
 
-Each configuration is really started, and what kafkalint says of it has to come true.
+Each configuration is really started, and the outcome must match kafkalint's prediction.
 """
 
 from __future__ import annotations
@@ -13,19 +13,19 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from configurations import Placed, placed
-from conftest import Say
 from harness.archive import CLUSTER_ID
-from harness.certificates import Authority
-from harness.host import Hosting
+from harness.certificates import CertificateAuthority
+from harness.cluster import properties_text
 from harness.installation import Kafka
+from harness.jvm import JvmOwner
 from harness.ports import LOOPBACK
-from harness.zookeeper import zookeeper
+from harness.pytest_support import add_to_summary
+from harness.zookeeper import zookeeper_server
+from invocation import audit_files
+from sample_configurations import RenderedConfig, render
 
-from kafkalint import audit
-
-SECONDS = 120
-IN_VAIN = 6  # how long a node is waited for that waits itself, and would so for ever
+TIMEOUT = 120
+HANG_SECONDS = 6  # how long to wait for a node that is expected to hang
 
 COMBINED = {
     "process.roles": "broker,controller",
@@ -35,18 +35,18 @@ COMBINED = {
     "listeners": "PLAINTEXT://127.0.0.1:@PORT@,CONTROLLER://127.0.0.1:@CONTROLLER@",
     "log.dirs": "@DATA@",
 }
-OF_ZOOKEEPER = {
+ZOOKEEPER_BROKER = {
     "broker.id": "1",
     "zookeeper.connect": "@ZOOKEEPER@",
     "listeners": "PLAINTEXT://127.0.0.1:@PORT@",
     "log.dirs": "@DATA@",
 }
-BETWEEN_BROKERS = {
+INTER_BROKER_TLS = {
     "listeners": "SSL://127.0.0.1:@PORT@,CONTROLLER://127.0.0.1:@CONTROLLER@",
     "listener.security.protocol.map": "SSL:SSL,CONTROLLER:PLAINTEXT",
     "security.inter.broker.protocol": "SSL",
 }
-FOR_CLIENTS = {
+CLIENT_TLS = {
     "listeners": "PLAINTEXT://127.0.0.1:@SECOND@,SSL://127.0.0.1:@PORT@,"
     "CONTROLLER://127.0.0.1:@CONTROLLER@",
     "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
@@ -58,175 +58,179 @@ CERTIFICATE = {
     "ssl.truststore.location": "@DIRECTORY@/authority.pem",
 }
 AUTHORIZER = "authorizer.class.name"
-STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-ACL = "kafka.security.authorizer.AclAuthorizer"
-OPEN = {AUTHORIZER: STANDARD, "super.users": "User:ANONYMOUS"}
+STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+ACL_AUTHORIZER = "kafka.security.authorizer.AclAuthorizer"
+KRAFT_ACLS = {AUTHORIZER: STANDARD_AUTHORIZER, "super.users": "User:ANONYMOUS"}
 
 
-class Start(NamedTuple):
-    """Settings on top of the plain ones, and the rule or problem that may report them."""
+class Case(NamedTuple):
+    """Settings to add to the base configuration, and the rule or problem that may report them."""
 
     name: str
     settings: Mapping[str, str]
     rule: str
-    waits: bool = False  # it does not end, and does not come up either
+    hangs: bool = False  # The node neither starts nor exits.
 
 
-KRAFT = [
-    Start("TLS between brokers", BETWEEN_BROKERS, "tls-material-missing"),
-    Start(
+KRAFT_CASES = [
+    Case("TLS between brokers", INTER_BROKER_TLS, "tls-material-missing"),
+    Case(
         "TLS between brokers, with a certificate",
-        {**BETWEEN_BROKERS, **CERTIFICATE},
+        {**INTER_BROKER_TLS, **CERTIFICATE},
         "tls-material-missing",
     ),
-    Start(
+    Case(
         "TLS between brokers, with another listener's certificate",
         {
-            **BETWEEN_BROKERS,
+            **INTER_BROKER_TLS,
             **{f"listener.name.other.{key}": text for key, text in CERTIFICATE.items()},
         },
         "tls-material-missing",
     ),
-    Start(
+    Case(
         "TLS between brokers, with the listener's own certificate",
         {
-            **BETWEEN_BROKERS,
+            **INTER_BROKER_TLS,
             **{f"listener.name.ssl.{key}": text for key, text in CERTIFICATE.items()},
         },
         "tls-material-missing",
     ),
-    Start("KRaft's authorizer", OPEN, "authorizer-misplaced"),
-    Start("ZooKeeper's authorizer", {AUTHORIZER: ACL}, "authorizer-misplaced"),
-    Start(
-        "the authorizer of long ago",
+    Case("KRaft's authorizer", KRAFT_ACLS, "authorizer-misplaced"),
+    Case("ZooKeeper's authorizer", {AUTHORIZER: ACL_AUTHORIZER}, "authorizer-misplaced"),
+    Case(
+        "the removed SimpleAclAuthorizer",
         {AUTHORIZER: "kafka.security.auth.SimpleAclAuthorizer"},
         "authorizer-misplaced",
     ),
-    Start("a super user", {**OPEN, "super.users": "admin"}, "super-users-unsafe/type-missing"),
-    Start(
+    Case("a super user", {**KRAFT_ACLS, "super.users": "admin"}, "super-users-unsafe/type-missing"),
+    Case(
         "super users",
-        {**OPEN, "super.users": "User:ANONYMOUS;User:admin"},
+        {**KRAFT_ACLS, "super.users": "User:ANONYMOUS;User:admin"},
         "super-users-unsafe/type-missing",
     ),
-    Start(
+    Case(
         "super users with a comma",
-        {**OPEN, "super.users": "User:ANONYMOUS;User:admin,User:anna"},
+        {**KRAFT_ACLS, "super.users": "User:ANONYMOUS;User:admin,User:anna"},
         "super-users-unsafe/type-missing",
     ),
-    Start(
+    Case(
         "a voter at another port",
         {"controller.quorum.voters": "1@127.0.0.1:@SECOND@"},
         "quorum-config-invalid",
-        waits=True,
+        hangs=True,
     ),
 ]
-ZOOKEEPER = [
-    Start("ZooKeeper's authorizer", {AUTHORIZER: ACL}, "authorizer-misplaced"),
-    Start("KRaft's authorizer", {AUTHORIZER: STANDARD}, "authorizer-misplaced", waits=True),
-    Start(
-        "the authorizer of long ago",
+ZOOKEEPER_CASES = [
+    Case("ZooKeeper's authorizer", {AUTHORIZER: ACL_AUTHORIZER}, "authorizer-misplaced"),
+    Case(
+        "KRaft's authorizer", {AUTHORIZER: STANDARD_AUTHORIZER}, "authorizer-misplaced", hangs=True
+    ),
+    Case(
+        "the removed SimpleAclAuthorizer",
         {AUTHORIZER: "kafka.security.auth.SimpleAclAuthorizer"},
         "authorizer-misplaced",
     ),
 ]
 
 
-class Starts(Hosting):
-    """One JVM in which nodes are started, until one fails; then the next."""
+class NodeRunner(JvmOwner):
+    """Starts nodes one by one in a single JVM, which is replaced after a failed start."""
 
     def __init__(self, kafka: Kafka, directory: Path, address: str = "") -> None:
         self.kafka = kafka
         self.directory = directory
         self.zookeeper = address
         self.count = 0
-        Authority(directory).issue("broker")
+        CertificateAuthority(directory).issue("broker")
 
-    def write(self, start: Start) -> Placed:
-        """The whole configuration of one of them as server.properties."""
+    def write(self, case: Case) -> RenderedConfig:
+        """Write the complete server.properties of a case, and return it."""
         self.count += 1
-        plain = OF_ZOOKEEPER if self.zookeeper else COMBINED
-        text = "".join(f"{key}={value}\n" for key, value in {**plain, **start.settings}.items())
+        base = ZOOKEEPER_BROKER if self.zookeeper else COMBINED
+        text = properties_text({**base, **case.settings})
         text = text.replace("@DIRECTORY@", str(self.directory))
-        made = placed(text, self.directory / f"data-{self.count}", self.zookeeper)
-        (self.directory / "server.properties").write_text(made.text, encoding="latin-1")
-        return made
+        config = render(text, self.directory / f"data-{self.count}", self.zookeeper)
+        (self.directory / "server.properties").write_text(config.text, encoding="latin-1")
+        return config
 
-    def begin(self, seconds: int = SECONDS) -> str:
-        """Start the node that was written; gives why it does not start."""
+    def start(self, seconds: int = TIMEOUT) -> str:
+        """Start the node that was last written, and return Kafka's error or ""."""
         file = self.directory / "server.properties"
         if not self.zookeeper:
-            self.host.must("format", "-t", CLUSTER_ID, "-c", file)
-        refusal = self.host.fetch("start", file, seconds, seconds=seconds + 30)
-        if refusal:
-            self.host.kill()
-        return refusal
+            self.jvm.execute("format", "-t", CLUSTER_ID, "-c", file)
+        error = self.jvm.request("start", file, seconds, seconds=seconds + 30)
+        if error:
+            self.jvm.kill()
+        return error
 
-    def end(self) -> None:
-        self.host.must("stop", SECONDS)
+    def stop(self) -> None:
+        self.jvm.execute("stop", TIMEOUT)
 
-    def findings(self, start: Start) -> list[str]:
-        """What the rule says of the node that was written."""
-        options = audit.Options(kafka_version=self.kafka.release.minor, select=(start.rule,))
-        report = audit.audit_paths([str(self.directory / "server.properties")], options)
-        return [f.message for f in report.findings]
-
-
-@pytest.fixture(scope="module")
-def kraft(either: Kafka, directory: Path, say: Say) -> Iterator[Starts]:
-    own = directory / str(either.release)
-    own.mkdir()
-    with closing(Starts(either, own)) as starts:
-        yield starts
-    say(f"Kafka {either.release}: {starts.count} starts come to what kafkalint says of them")
+    def findings(self, case: Case) -> list[str]:
+        """Return the messages of the case's rule for the node that was last written."""
+        paths = [str(self.directory / "server.properties")]
+        version = self.kafka.release.minor
+        report = audit_files(paths=paths, kafka_version=version, select=(case.rule,))
+        return [finding.message for finding in report.findings]
 
 
 @pytest.fixture(scope="module")
-def of_zookeeper(kafka39: Kafka, directory: Path, say: Say) -> Iterator[Starts]:
-    own = directory / "with-zookeeper"
-    own.mkdir()
+def kraft(kafka: Kafka, directory: Path) -> Iterator[NodeRunner]:
+    node_directory = directory / str(kafka.release)
+    node_directory.mkdir()
+    with closing(NodeRunner(kafka, node_directory)) as runner:
+        yield runner
+    add_to_summary(f"Kafka {kafka.release}: {runner.count} startups match kafkalint's predictions")
+
+
+@pytest.fixture(scope="module")
+def zookeeper_mode(kafka39: Kafka, directory: Path) -> Iterator[NodeRunner]:
+    node_directory = directory / "with-zookeeper"
+    node_directory.mkdir()
     with ExitStack() as stack:
-        address = stack.enter_context(zookeeper(kafka39, own / "zookeeper"))
-        starts = stack.enter_context(closing(Starts(kafka39, own, address)))
-        yield starts
-    say(
-        f"Kafka {kafka39.release} (zookeeper): {starts.count} starts come to what kafkalint says "
-        "of them"
+        address = stack.enter_context(zookeeper_server(kafka39, node_directory / "zookeeper"))
+        runner = stack.enter_context(closing(NodeRunner(kafka39, node_directory, address)))
+        yield runner
+    add_to_summary(
+        f"Kafka {kafka39.release} (zookeeper): {runner.count} startups match the predictions"
     )
 
 
-def judge(starts: Starts, start: Start) -> None:
-    starts.write(start)
-    claimed = starts.findings(start)
-    refusal = starts.begin(IN_VAIN if start.waits else SECONDS)
-    if not refusal:
-        starts.end()
-    assert refusal.startswith("TimeoutException") is start.waits
-    assert bool(claimed) == bool(refusal), f"kafkalint says {claimed}, Kafka {refusal or 'starts'}"
+def assert_prediction_holds(runner: NodeRunner, case: Case) -> None:
+    runner.write(case)
+    findings = runner.findings(case)
+    error = runner.start(HANG_SECONDS if case.hangs else TIMEOUT)
+    if not error:
+        runner.stop()
+    assert error.startswith("TimeoutException") is case.hangs
+    assert bool(findings) == bool(error), f"kafkalint: {findings}; Kafka: {error or 'starts'}"
 
 
-@pytest.mark.parametrize("start", KRAFT, ids=lambda start: start.name)
-def test_kraft(kraft: Starts, start: Start) -> None:
-    judge(kraft, start)
+@pytest.mark.parametrize("case", KRAFT_CASES, ids=lambda case: case.name)
+def test_kraft(kraft: NodeRunner, case: Case) -> None:
+    assert_prediction_holds(kraft, case)
 
 
-@pytest.mark.parametrize("start", ZOOKEEPER, ids=lambda start: start.name)
-def test_with_zookeeper(of_zookeeper: Starts, start: Start) -> None:
-    judge(of_zookeeper, start)
+@pytest.mark.parametrize("case", ZOOKEEPER_CASES, ids=lambda case: case.name)
+def test_with_zookeeper(zookeeper_mode: NodeRunner, case: Case) -> None:
+    assert_prediction_holds(zookeeper_mode, case)
 
 
-@pytest.mark.parametrize("settings", [FOR_CLIENTS, {**FOR_CLIENTS, **CERTIFICATE}])
-def test_clients_are_turned_away(kraft: Starts, settings: Mapping[str, str]) -> None:
-    """Where clients alone come by TLS the node starts without a certificate, and nobody gets in."""
-    start = Start("TLS for clients", settings, "tls-material-missing")
-    port = kraft.write(start).port
-    assert kraft.begin() == ""
-    lets_in = shakes_hands(port)
-    kraft.end()
-    assert bool(kraft.findings(start)) is not lets_in
+@pytest.mark.parametrize("settings", [CLIENT_TLS, {**CLIENT_TLS, **CERTIFICATE}])
+def test_client_listener_needs_a_certificate(
+    kraft: NodeRunner, settings: Mapping[str, str]
+) -> None:
+    """A client-only TLS listener starts without a certificate, but every handshake fails."""
+    case = Case("TLS for clients", settings, "tls-material-missing")
+    port = kraft.write(case).port
+    assert kraft.start() == ""
+    is_reachable = tls_handshake_succeeds(port)
+    kraft.stop()
+    assert bool(kraft.findings(case)) is not is_reachable
 
 
-def shakes_hands(port: int) -> bool:
-    """Whether a client comes to an understanding over TLS, whoever is there."""
+def tls_handshake_succeeds(port: int) -> bool:
+    """Return whether a TLS handshake succeeds, without verifying the certificate."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

@@ -1,9 +1,9 @@
-"""What kafkalint says keeps a node from starting, against what Kafka itself says.
+"""Compare kafkalint's predictions that a node fails to start with Kafka's own validation.
 
-Kafka's config classes are asked about every configuration, several versions in turn; a sample is
-really started. kafkalint claims that a node does not start by a critical finding of one of
-`RULES`. A claim that Kafka does not bear out is a false alarm, of which there may be none; a
-refusal that kafkalint does not foresee is a miss, of which there may be few.
+KafkaConfig of several releases validates every configuration, and a sample is really started. A
+prediction is a critical finding of one of `RULES`. A prediction that Kafka does not confirm is a
+false alarm, and none is allowed. An error that kafkalint does not predict is a miss, and a few are
+allowed.
 """
 
 from __future__ import annotations
@@ -17,31 +17,30 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-from conftest import Say, kafka_of
 from harness.archive import CLUSTER_ID
-from harness.host import Hosting
 from harness.installation import Kafka
+from harness.jvm import JvmOwner
 from harness.ports import free_port
-from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
-from startups import PLAIN, Case, cases
+from harness.pytest_support import add_to_summary, require_kafka
+from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, VALIDATION_ONLY, Release
+from startup_cases import BASES, Case, startup_cases
 
-from kafkalint import audit
-from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.rules import catalogue
+from kafkalint.audit import Options, audit_paths
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.problem_type import Severity
 
-_MAP = "listener.security.protocol.map"
-LEAST_AGREEMENT = 0.98
-SECONDS = 120
-STARTED = 2  # of the configurations that are taken, for each version that is started
+_PROTOCOL_MAP = "listener.security.protocol.map"
+MIN_AGREEMENT = 0.98
+TIMEOUT = 120
+STARTED_SAMPLE_SIZE = 2  # accepted configurations to start, for each startable release
 
-RULES = frozenset(
+RULES = tuple(
     """
     advertised-listener-unusable inter-broker-listener-invalid invalid-value listener-map-invalid
     node-id-duplicate quorum-config-invalid sasl-mechanism-mismatch zookeeper-mode-deprecated
     """.split()
 )
-"""Rules that may say so; those that are not there are not asked."""
+"""The rules that can predict a startup failure."""
 
 
 REJECTED_BY_PEERS = {
@@ -64,15 +63,13 @@ FAIL_AFTER_STARTUP = {
 }
 """Problem codes that Kafka's config classes accept: the node fails when it loads or connects."""
 
-NOT_CLAIMED = (
-    (
-        "",
-        r"Missing (required )?configuration [`\"](node\.id|process\.roles|zookeeper\.connect)",
-        "a file that does not say which node it is gets the rest when it starts (--override)",
-    ),
-    ("", r"Duplicate role names", "a role that is written twice: seen nowhere"),
+KNOWN_LIMITATIONS = (
+    # A file without the node's identity may get it at startup (--override).
+    r"Missing (required )?configuration [`\"](node\.id|process\.roles|zookeeper\.connect)",
+    # A duplicate role was never seen in a real deployment.
+    r"Duplicate role names",
 )
-"""What kafkalint leaves to others: until the named rule is there, Kafka's words, and why."""
+"""Patterns of Kafka's errors that kafkalint does not predict on purpose."""
 
 
 def prevents_startup(finding: Finding) -> bool:
@@ -85,8 +82,10 @@ def prevents_startup(finding: Finding) -> bool:
     return finding.code not in FAIL_AFTER_STARTUP.get(finding.rule.id, ())
 
 
-def claims(report: Report) -> list[str]:
-    """The findings that say that the node does not start."""
+def predict_errors(directory: Path, release: Release, case: Case) -> list[str]:
+    """Write and audit a configuration, and return the findings that predict a startup failure."""
+    paths = [str(write_properties(directory, case))]
+    report = audit_paths(paths, Options(kafka_version=release.version, select=RULES))
     return [
         f"{finding.rule.id}: {finding.message}"
         for finding in report.findings
@@ -96,95 +95,86 @@ def claims(report: Report) -> list[str]:
     ]
 
 
-def is_left_to_others(refusal: str, case: Case, rules: frozenset[str]) -> bool:
-    """Whether kafkalint says nothing of this refusal, by what `NOT_CLAIMED` explains."""
-    words = refusal.partition(": ")[2]
-    return any(rule not in rules and re.match(pattern, words) for rule, pattern, _ in NOT_CLAIMED)
+def is_known_limitation(error: str) -> bool:
+    message = error.partition(": ")[2]
+    return any(re.match(pattern, message) for pattern in KNOWN_LIMITATIONS)
 
 
 @dataclass
-class Trial(Hosting):
-    """Where Kafka and kafkalint agreed, and where they did not, for one version."""
+class StartupComparison(JvmOwner):
+    """Compares kafkalint with one Kafka release, and records agreements and disagreements."""
 
     kafka: Kafka
     directory: Path
-    rules: frozenset[str]
-    agreed: Counter[str] = field(default_factory=Counter)  # "starts" and "is refused"
-    left: int = 0
+    agreed: Counter[str] = field(default_factory=Counter)  # by "accepted" or "rejected"
+    known_limitations: int = 0
     false_alarms: list[str] = field(default_factory=list)
     misses: list[str] = field(default_factory=list)
     started: list[str] = field(default_factory=list)
 
-    def judge(self, cases: Sequence[Case]) -> Iterator[Case]:
-        """Ask both about all; gives those that Kafka takes."""
-        refusals = self.host.refusals(case.text() for case in cases)
-        for case, refusal in zip(cases, refusals, strict=True):
-            if not self._judge(case, refusal):
+    def compare(self, cases: Sequence[Case]) -> Iterator[Case]:
+        """Compare kafkalint with Kafka, and yield the cases that Kafka accepts."""
+        errors = self.jvm.config_errors(case.text() for case in cases)
+        for case, error in zip(cases, errors, strict=True):
+            if not self._compare_case(case, error):
                 yield case
 
-    def _judge(self, case: Case, refusal: str) -> str:
-        """Ask kafkalint about one as well; gives what Kafka has against it in the end."""
-        write(self.directory, case.text())
-        claimed = claims(audit_of(self.directory, self.kafka.release, self.rules))
-        if claimed and not refusal and self.kafka.release.is_at_least("4.0"):
-            refusal = self.format(here(case, self.directory / "formatted"))
-        if bool(refusal) == bool(claimed):
-            self.agreed["is refused" if refusal else "starts"] += 1
-        elif claimed:
-            self.false_alarms.append(f"{case.name}: {claimed}")
-        elif is_left_to_others(refusal, case, self.rules):
-            self.left += 1
+    def _compare_case(self, case: Case, error: str) -> str:
+        """Record whether kafkalint predicts Kafka's verdict, and return Kafka's error or ""."""
+        predicted = predict_errors(self.directory, self.kafka.release, case)
+        if predicted and not error and self.kafka.release.is_at_least("4.0"):
+            error = self.format(localized(case, self.directory / "formatted"))
+        if bool(error) == bool(predicted):
+            self.agreed["rejected" if error else "accepted"] += 1
+        elif predicted:
+            self.false_alarms.append(f"{case.name}: {predicted}")
+        elif is_known_limitation(error):
+            self.known_limitations += 1
         else:
-            self.misses.append(f"{case.name}: {refusal}")
-        return refusal
+            self.misses.append(f"{case.name}: {error}")
+        return error
 
     def start(self, case: Case) -> str:
-        """Start a node with the configuration here; gives why it does not start, and ends it."""
+        """Start and stop a node with the configuration, and return Kafka's error or ""."""
         data = self.directory / f"data-{len(self.started)}"
         self.started.append(case.name)
-        placed = here(case, data)
-        refusal = self.format(placed)
-        refusal = refusal or self.host.fetch("start", write(self.directory, placed.text()), SECONDS)
-        if refusal:
-            self.host.kill()
+        local_case = localized(case, data)
+        file = write_properties(self.directory, local_case)
+        error = self.format(local_case) or self.jvm.request("start", file, TIMEOUT)
+        if error:
+            self.jvm.kill()
         else:
-            self.host.must("stop", SECONDS)
-        return refusal
+            self.jvm.execute("stop", TIMEOUT)
+        return error
 
     def format(self, case: Case) -> str:
-        """Make the node's storage, which comes before its start; gives why that is refused."""
-        file = write(self.directory, case.text())
-        return self.host.fetch("format", "-t", CLUSTER_ID, "-c", file, "--ignore-formatted")
+        """Format the node's storage, and return Kafka's error or ""."""
+        file = write_properties(self.directory, case)
+        return self.jvm.request("format", "-t", CLUSTER_ID, "-c", file, "--ignore-formatted")
 
     @property
-    def rate(self) -> float:
+    def agreement_rate(self) -> float:
         agreed = self.agreed.total()
         return agreed / (agreed + len(self.false_alarms) + len(self.misses))
 
     def __str__(self) -> str:
         return (
             f"Kafka {self.kafka.release}: of {self.agreed.total() + len(self.misses)} "
-            f"configurations {self.agreed['starts']} are taken and {self.agreed['is refused']} "
-            f"are refused as kafkalint says ({self.rate:.2%}), {len(self.misses)} refusals are "
-            f"not foreseen, {self.left} are left to other rules; {len(self.false_alarms)} false "
-            f"alarms; {len(self.started)} were really started"
+            f"configurations, {self.agreed['accepted']} are accepted and {self.agreed['rejected']} "
+            f"rejected as predicted ({self.agreement_rate:.2%}); {len(self.misses)} misses, "
+            f"{self.known_limitations} known limitations, {len(self.false_alarms)} false alarms; "
+            f"{len(self.started)} were really started"
         )
 
 
-def write(directory: Path, text: str) -> Path:
+def write_properties(directory: Path, case: Case) -> Path:
     file = directory / "server.properties"
-    file.write_text(text, encoding="latin-1")
+    file.write_text(case.text(), encoding="latin-1")
     return file
 
 
-def audit_of(directory: Path, release: Release, rules: frozenset[str]) -> Report:
-    """What kafkalint says of the directory's server.properties."""
-    options = audit.Options(kafka_version=release.version, select=tuple(sorted(rules)))
-    return audit.audit_paths([str(directory / "server.properties")], options)
-
-
-def here(case: Case, data: Path) -> Case:
-    """The same with free ports and a directory that can be written."""
+def localized(case: Case, data: Path) -> Case:
+    """Return the case with free ports and writable directories."""
     ports = {port: str(free_port()) for port in ("9092", "9093", "9094", "9095")}
     settings = {
         key: re.sub(r":(909[2-5])\b", lambda match: f":{ports[match[1]]}", text)
@@ -195,44 +185,36 @@ def here(case: Case, data: Path) -> Case:
     return Case(case.name, {**settings, **moved})
 
 
-def can_stand_here(case: Case) -> bool:
-    """Whether it is a whole cluster by itself, on this machine alone, without logins."""
-    plain, text = PLAIN["combined"], case.settings.get("listeners", "")
-    same = all(
-        case.settings.get(key) == plain[key]
+def can_run_locally(case: Case) -> bool:
+    """Return whether the case is a single-node cluster that runs on loopback without SASL."""
+    has_base_identity = all(
+        case.settings.get(key) == BASES["combined"][key]
         for key in ("process.roles", "controller.quorum.voters", "node.id")
     )
-    return same and not re.search(r"example|_|\[|SASL", f"{text} {case.settings.get(_MAP)}")
+    listeners = f"{case.settings.get('listeners', '')} {case.settings.get(_PROTOCOL_MAP)}"
+    return has_base_identity and not re.search(r"example|_|\[|SASL", listeners)
 
 
-@pytest.fixture(scope="module")
-def rules() -> frozenset[str]:
-    """Those of `RULES` that are there."""
-    return frozenset(rule.id for rule in catalogue.load((), (), ())) & RULES
-
-
-@pytest.fixture(params=[NEWEST, LAST_WITH_ZOOKEEPER, *ASKED_ALONE], ids=str, scope="module")
-def trial(
-    request: pytest.FixtureRequest, directory: Path, rules: frozenset[str], say: Say
-) -> Iterator[Trial]:
+@pytest.fixture(params=[NEWEST, LAST_WITH_ZOOKEEPER, *VALIDATION_ONLY], ids=str, scope="module")
+def comparison(request: pytest.FixtureRequest, directory: Path) -> Iterator[StartupComparison]:
     release: Release = request.param
-    kafka = kafka_of(release)
+    kafka = require_kafka(release)
     # An audit looks for service files in the parents, which must not hold other tests' files.
-    own = directory / str(release) / "hosts/broker/kafka"
-    own.mkdir(parents=True)
-    with closing(Trial(kafka, own, rules)) as trial:
-        yield trial
-    say(str(trial))
-    for miss in trial.misses:
-        say(f"  not foreseen: {miss}")
+    node_directory = directory / str(release) / "hosts/broker/kafka"
+    node_directory.mkdir(parents=True)
+    with closing(StartupComparison(kafka, node_directory)) as comparison:
+        yield comparison
+    add_to_summary(str(comparison))
+    for miss in comparison.misses:
+        add_to_summary(f"  missed: {miss}")
 
 
-def test_predicted_startup_errors_match_kafka(trial: Trial) -> None:
-    taken = [*trial.judge([*cases(trial.kafka.release)])]
-    assert not trial.false_alarms
-    assert trial.rate >= LEAST_AGREEMENT, trial.misses
-    if not trial.kafka.release.is_started:
+def test_predicted_startup_errors_match_kafka(comparison: StartupComparison) -> None:
+    accepted = [*comparison.compare([*startup_cases(comparison.kafka.release)])]
+    assert not comparison.false_alarms
+    assert comparison.agreement_rate >= MIN_AGREEMENT, comparison.misses
+    if not comparison.kafka.release.is_startable:
         return
-    fitting = [case for case in taken if can_stand_here(case)]
-    for case in random.Random(1).sample(fitting, STARTED):
-        assert trial.start(case) == ""
+    runnable = [case for case in accepted if can_run_locally(case)]
+    for case in random.Random(1).sample(runnable, STARTED_SAMPLE_SIZE):
+        assert comparison.start(case) == ""

@@ -2,22 +2,19 @@
 
 from __future__ import annotations
 
-import io
 import json
 from collections.abc import Iterator
-from contextlib import redirect_stdout
 from pathlib import Path
 from typing import Any
 
 import pytest
 from confluent_kafka import KafkaError, KafkaException, Message, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
-from harness.cluster import SECONDS, Cluster, wait_until
+from harness.cluster import TIMEOUT, Cluster, wait_until
 from harness.installation import Kafka
-from harness.shapes import three_racks
 from harness.tools import Tools
-
-from kafkalint.cli import run
+from harness.topologies import three_racks
+from invocation import run_cli
 
 SETTINGS = {
     "min.insync.replicas": "2",
@@ -27,16 +24,15 @@ SETTINGS = {
 
 
 @pytest.fixture(scope="module")
-def cluster(newest: Kafka, directory: Path) -> Iterator[Cluster]:
-    with three_racks(newest, directory, SETTINGS) as running:
+def cluster(newest_kafka: Kafka, directory: Path) -> Iterator[Cluster]:
+    with three_racks(newest_kafka, directory, SETTINGS) as running:
         yield running
 
 
 def can_stop(cluster: Cluster, *arguments: object) -> tuple[int, Any]:
     command = ["can-stop", "--no-config", "--format=json", "--bootstrap", cluster.bootstrap_servers]
-    with redirect_stdout(io.StringIO()) as output:
-        status = run([*command, *map(str, arguments)])
-    return status, json.loads(output.getvalue())
+    result = run_cli(*command, *map(str, arguments))
+    return result.status, result.json
 
 
 def write_errors(cluster: Cluster, topics: set[str]) -> dict[str | None, str]:
@@ -46,16 +42,16 @@ def write_errors(cluster: Cluster, topics: set[str]) -> dict[str | None, str]:
     def record(error: KafkaError | None, message: Message) -> None:
         errors[message.topic()] = error.name() if error else ""
 
-    producer = Producer({**cluster.settings, "acks": "all", "retries": 0})
+    producer = Producer({**cluster.client_config, "acks": "all", "retries": 0})
     for topic in topics:
         producer.produce(topic, b"0", partition=0, on_delivery=record)
-    producer.flush(SECONDS)
+    producer.flush(TIMEOUT)
     return errors
 
 
 def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_path: Path) -> None:
     """Cover a last replica, an ISR at its minimum, and a quorum with a dead voter."""
-    first, second, last = can_stop(cluster, "--wait", SECONDS)[1]["restart_order"]
+    first, second, last = can_stop(cluster, "--wait", TIMEOUT)[1]["restart_order"]
     replicas = {
         "single": [first],
         "shrunk": [first, second, last],
@@ -63,10 +59,10 @@ def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_pa
         "capped": [last],
         "triple": [first, second, last],
     }
-    cluster.make_topics(
+    cluster.create_topics(
         *(NewTopic(name, 1, replica_assignment=[ids]) for name, ids in replicas.items())
     )
-    cluster.settle()
+    cluster.wait_until_in_sync()
     move = {"topic": "shrunk", "partition": 0, "replicas": [first]}
     (tmp_path / "plan.json").write_text(json.dumps({"version": 1, "partitions": [move]}))
     tools.run(
@@ -74,19 +70,24 @@ def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_pa
         "--reassignment-json-file plan.json --execute",
         tmp_path,
     )
-    cluster.settle()
+    cluster.wait_until_in_sync()
     writable = dict.fromkeys(replicas, "")
     wait_until(lambda: write_errors(cluster, {*replicas}) == writable, "all topics are writable")
     admin = AdminClient(
-        {**cluster.settings, "bootstrap.servers": cluster.bootstrap_servers.split(",")[last - 1]}
+        {
+            **cluster.client_config,
+            "bootstrap.servers": cluster.bootstrap_servers.split(",")[last - 1],
+        }
     )
 
     status, prediction = can_stop(cluster, f"zone:rack-{first}")
     cluster.kill(first)
-    wait_until(lambda: first not in admin.list_topics(timeout=SECONDS).brokers, "it is fenced")
-    cluster.agree()
+    wait_until(
+        lambda: first not in admin.list_topics(timeout=TIMEOUT).brokers, "a broker is fenced"
+    )
+    cluster.wait_for_metadata()
 
-    topics = admin.list_topics(timeout=SECONDS).topics
+    topics = admin.list_topics(timeout=TIMEOUT).topics
     offline = {name for name in replicas if topics[name].partitions[0].leader == -1}
     errors = write_errors(cluster, replicas.keys() - offline)
     assert (status, prediction["quorum_lost"]) == (1, False)
@@ -94,12 +95,12 @@ def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_pa
     assert prediction["refusing_writes"] == [{"topic": "pair", "partition": 0}]
     assert errors == {"pair": "NOT_ENOUGH_REPLICAS", "capped": "", "triple": ""}
 
-    admin.create_topics([NewTopic("with-quorum", 1, 1)])["with-quorum"].result(SECONDS)
+    admin.create_topics([NewTopic("with-quorum", 1, 1)])["with-quorum"].result(TIMEOUT)
     wait_until(lambda: can_stop(cluster, second)[1]["quorum_lost"], "the voter counts as dead")
     cluster.kill(second)
 
-    survivor = AdminClient(cluster.settings)
+    survivor = AdminClient(cluster.client_config)
     creation = survivor.create_topics([NewTopic("without-quorum", 1, 1)], request_timeout=5)
     with pytest.raises(KafkaException):
-        creation["without-quorum"].result(SECONDS)
-    assert "without-quorum" not in admin.list_topics(timeout=SECONDS).topics
+        creation["without-quorum"].result(TIMEOUT)
+    assert "without-quorum" not in admin.list_topics(timeout=TIMEOUT).topics

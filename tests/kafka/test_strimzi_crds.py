@@ -11,16 +11,15 @@ from typing import Any
 
 import pytest
 import yaml
-from conftest import Say, give_up
 from harness.java import UnavailableError
 from harness.kubernetes import PROGRAMS, ApiServer, Manifest, api_server
+from harness.pytest_support import add_to_summary, skip_or_fail
 from harness.releases import STRIMZI
 from harness.strimzi import custom_resource_definitions
+from invocation import Cli, audit_files
 from strimzi_attempts import ATTEMPTS, fix
 from tools import require
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import targets
 
@@ -41,21 +40,18 @@ OPERATOR_PROBLEMS = {
 UNDETECTED = {("v1", ".kafka.rack.topologyKey = ''")}
 """The variations that only a CEL rule rejects. kafkalint does not evaluate these rules."""
 
-
-@pytest.fixture(autouse=True)
-def in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+pytestmark = pytest.mark.usefixtures("tree")
 
 
 @pytest.fixture(scope="module")
 def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, ApiServer]]:
-    """A server for each API version, because the CRDs of two releases have the same names."""
+    """Yield a server for each API version, because both releases' CRDs have the same names."""
     for program in PROGRAMS:
         require(program)
     try:
         definitions = {api: custom_resource_definitions(api) for api in STRIMZI}
     except UnavailableError as reason:
-        give_up(f"Strimzi's CRDs were not generated, because {reason}")
+        skip_or_fail(f"Strimzi's CRDs were not generated, because {reason}")
     with ExitStack() as stack:
         running = {}
         for api in STRIMZI:
@@ -64,16 +60,17 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, ApiS
         yield running
 
 
-def built(fixed: dict[str, str]) -> str:
+def rendered_manifests(fixed: dict[str, str]) -> str:
     if "prod/kustomization.yaml" not in fixed:
         return "---\n".join(fixed.values())
     require("kustomize")
     return subprocess.check_output(["kustomize", "build", "prod"], text=True)
 
 
-def test_overlay_is_ready_after_the_real_build() -> None:
-    Path("built.yaml").write_text(built(fix(ATTEMPTS["overlay"])))
-    assert run(["check", "built.yaml", "--env", "production", "--require-ready"]) == 0
+def test_overlay_is_ready_after_the_real_build(cli: Cli) -> None:
+    files = {"built.yaml": rendered_manifests(fix(ATTEMPTS["overlay"]))}
+    result = cli("check", "built.yaml", "--env", "production", "--require-ready", files=files)
+    assert result.status == 0, result.stdout
 
 
 def assert_accepted(servers: dict[str, ApiServer], text: str) -> None:
@@ -93,7 +90,7 @@ def test_result_of_fix_is_accepted(servers: dict[str, ApiServer], name: str) -> 
         targets.instruction("strimzi", "users", acls=acls).render().partition("\n")[2]
     )
 
-    assert_accepted(servers, f"{built(fix(ATTEMPTS[name]))}---\n{user}")
+    assert_accepted(servers, f"{rendered_manifests(fix(ATTEMPTS[name]))}---\n{user}")
 
 
 def test_example_is_accepted(servers: dict[str, ApiServer]) -> None:
@@ -130,15 +127,15 @@ def subscription(api: str) -> Manifest:
 
 def disagreement(server: ApiServer, resource: Manifest, others: list[Manifest]) -> str:
     """Return how kafkalint's findings differ from the server's answers, or ""."""
-    Path("kafka.yaml").write_text(yaml.dump_all([resource, *others], Dumper=yaml.CSafeDumper))
-    report = audit_paths(["kafka.yaml"], Options(select=RULES, environment="production"))
+    files = {"kafka.yaml": yaml.dump_all([resource, *others], Dumper=yaml.CSafeDumper)}
+    report = audit_files(files, paths=["kafka.yaml"], select=RULES)
     failures = {
         finding.name.partition("/")[2]
         for finding in report.findings
         if finding.severity >= Severity.HIGH
     }
     if rejection := server.rejection(resource, is_strict=False):
-        # A Kafka without listeners is taken for a patch, so there is no cluster to call ready.
+        # A Kafka without listeners counts as a patch, so no cluster is reported as ready.
         is_patch = not any(cluster.nodes for cluster in report.clusters)
         return "" if failures or is_patch else f"missed: {rejection}"
     if false_alarms := failures - OPERATOR_PROBLEMS:
@@ -150,9 +147,7 @@ def disagreement(server: ApiServer, resource: Manifest, others: list[Manifest]) 
 
 @pytest.mark.parametrize("api", STRIMZI)
 @pytest.mark.parametrize("kind", [resource["kind"] for resource in RESOURCES])
-def test_findings_agree_with_a_dry_run(
-    servers: dict[str, ApiServer], say: Say, kind: str, api: str
-) -> None:
+def test_findings_agree_with_a_dry_run(servers: dict[str, ApiServer], kind: str, api: str) -> None:
     resources = {item["kind"]: {"apiVersion": f"{GROUP}/{api}", **item} for item in RESOURCES}
     original = resources.pop(kind)
     others = [*resources.values(), subscription(api)]
@@ -167,4 +162,4 @@ def test_findings_agree_with_a_dry_run(
     ]
 
     assert not disagreements, "\n".join(disagreements)
-    say(f"Kubernetes agrees about {len(specs)} variations of a {kind} in {api}")
+    add_to_summary(f"Kubernetes agrees about {len(specs)} variations of a {kind} in {api}")

@@ -1,8 +1,7 @@
-"""What kafkalint says of values, against what Kafka's own config classes say of them.
+"""Compare kafkalint's validation of broker settings with KafkaConfig's.
 
-Every key of a release is given dozens of values, alone; and keys that Kafka holds against each
-other are given values together. A refusal that kafkalint does not foresee is a miss, a claim that
-Kafka does not bear out is a false alarm.
+Every key of a release is tested with dozens of values, and keys that Kafka validates against each
+other are tested in combination. kafkalint must report an error exactly if Kafka does.
 """
 
 from __future__ import annotations
@@ -14,114 +13,113 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
-from conftest import Say, kafka_of
-from harness.host import Host
 from harness.installation import Kafka
-from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
-from startups import Case
-from test_startup_validation import RULES, Trial, audit_of, claims, write
-from values import START, alone, together
+from harness.jvm import Jvm
+from harness.pytest_support import add_to_summary, require_kafka
+from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, VALIDATION_ONLY, Release
+from startup_cases import Case
+from test_startup_validation import StartupComparison, predict_errors
+from value_cases import BASE_SETTINGS, combined_value_cases, single_value_cases
 
 from kafkalint.knowledge.definitions import settings, validation
 
-LIMITS = (
-    (r".*Class \S+\.\S+ could not be found", "a class may lie in a jar beside Kafka's"),
-    (r".*must not contain duplicate tag keys", "a tag of racks that is written twice"),
+KNOWN_LIMITATIONS = (
+    (r".*Class \S+\.\S+ could not be found", "the class may be in a plug-in's jar"),
+    (r".*must not contain duplicate tag keys", "duplicate rack tags are not checked"),
 )
-"""Kafka's words where kafkalint says nothing, and why."""
+"""Patterns of Kafka's errors that kafkalint does not predict, each with the reason."""
 
 
 @dataclass
-class Inquiry:
-    """One release and how often the two agreed."""
+class Comparison:
+    """Compares kafkalint with one Kafka release, and counts the agreements."""
 
     kafka: Kafka
     directory: Path
-    host: Host
+    jvm: Jvm
     agreed: int = 0
-    refused: int = 0
-    left: int = 0
-    wrong: list[str] = field(default_factory=list)
+    rejected: int = 0
+    known_limitations: int = 0
+    disagreements: list[str] = field(default_factory=list)
 
-    def note(self, case: Case, refusal: str, claimed: str) -> None:
-        self.refused += bool(refusal)
-        if bool(refusal) == bool(claimed):
+    def record(self, case: Case, error: str, predicted: str) -> None:
+        self.rejected += bool(error)
+        if bool(error) == bool(predicted):
             self.agreed += 1
         else:
-            self.wrong.append(f"{case.name}: {refusal or 'taken'}; kafkalint: {claimed or 'fine'}")
+            self.disagreements.append(
+                f"{case.name}: {error or 'accepted'}; kafkalint: {predicted or 'valid'}"
+            )
 
-    def refusals(self, cases: Iterable[Case]) -> list[str]:
-        return self.host.refusals(case.text() for case in cases)
+    def kafka_errors(self, cases: Iterable[Case]) -> list[str]:
+        return self.jvm.config_errors(case.text() for case in cases)
 
-    def claim(self, case: Case) -> str:
-        write(self.directory, case.text())
-        return "; ".join(claims(audit_of(self.directory, self.kafka.release, RULES)))
+    def predicted_error(self, case: Case) -> str:
+        return "; ".join(predict_errors(self.directory, self.kafka.release, case))
 
-    @property
-    def rate(self) -> float:
-        return self.agreed / (self.agreed + len(self.wrong))
+    def summarize(self, subject: str) -> None:
+        total = self.agreed + len(self.disagreements)
+        add_to_summary(
+            f"Kafka {self.kafka.release}: of {total} {subject}, {self.rejected} are rejected; "
+            f"kafkalint agrees on {self.agreed / total:.2%}; "
+            f"{self.known_limitations} errors are known limitations"
+        )
+        for line in self.disagreements:
+            add_to_summary(f"  {line}")
 
 
-@pytest.fixture(params=[NEWEST, LAST_WITH_ZOOKEEPER, *ASKED_ALONE], ids=str, scope="module")
+@pytest.fixture(params=[NEWEST, LAST_WITH_ZOOKEEPER, *VALIDATION_ONLY], ids=str, scope="module")
 def kafka(request: pytest.FixtureRequest) -> Kafka:
     release: Release = request.param
-    return kafka_of(release)
+    return require_kafka(release)
 
 
 @pytest.fixture
-def inquiry(kafka: Kafka, tmp_path: Path) -> Iterator[Inquiry]:
-    with closing(Host(kafka, tmp_path / "log", "-Xmx768m")) as host:
-        yield Inquiry(kafka, tmp_path, host)
+def comparison(kafka: Kafka, tmp_path: Path) -> Iterator[Comparison]:
+    with closing(Jvm(kafka, tmp_path / "log", "-Xmx768m")) as jvm:
+        yield Comparison(kafka, tmp_path, jvm)
 
 
-def test_a_value_alone(inquiry: Inquiry, say: Say) -> None:
-    release = inquiry.kafka.release
-    asked = [*alone(release)]
-    refusals = inquiry.refusals(case for _, case in asked)
-    for (key, case), refusal in zip(asked, refusals, strict=True):
-        claimed = str(validation.rejection_of(key, case.settings[key], release.minor) or "")
-        if refusal and not claimed:
-            claimed = inquiry.claim(case)
-        if refusal and not claimed and any(re.match(words, refusal) for words, _ in LIMITS):
-            inquiry.left += 1
+def test_single_values(comparison: Comparison) -> None:
+    release = comparison.kafka.release
+    cases = [*single_value_cases(release)]
+    errors = comparison.kafka_errors(case for _, case in cases)
+    for (key, case), error in zip(cases, errors, strict=True):
+        predicted = str(validation.rejection_of(key, case.settings[key], release.minor) or "")
+        if error and not predicted:
+            predicted = comparison.predicted_error(case)
+        is_known_limitation = any(re.match(pattern, error) for pattern, _ in KNOWN_LIMITATIONS)
+        if is_known_limitation and not predicted:
+            comparison.known_limitations += 1
             continue
-        inquiry.note(case, refusal, claimed)
-    say(
-        f"Kafka {release}: of {inquiry.agreed + len(inquiry.wrong)} values alone "
-        f"{inquiry.refused} are refused; kafkalint says the same of {inquiry.rate:.2%}, and "
-        f"{inquiry.left} refusals are known limits"
-    )
-    for line in inquiry.wrong:
-        say(f"  {line}")
-    assert inquiry.wrong == []
+        comparison.record(case, error, predicted)
+    comparison.summarize("single values")
+    assert comparison.disagreements == []
 
 
-def test_values_together(inquiry: Inquiry, say: Say) -> None:
-    release = inquiry.kafka.release
-    asked = [*together(release)]
-    for case, refusal in zip(asked, inquiry.refusals(asked), strict=True):
-        inquiry.note(case, refusal, inquiry.claim(case))
-    say(
-        f"Kafka {release}: of {inquiry.agreed + len(inquiry.wrong)} sets of values "
-        f"{inquiry.refused} are refused; kafkalint says the same of {inquiry.rate:.2%}"
-    )
-    for line in inquiry.wrong:
-        say(f"  {line}")
-    assert inquiry.wrong == []
+def test_combined_values(comparison: Comparison) -> None:
+    release = comparison.kafka.release
+    cases = [*combined_value_cases(release)]
+    for case, error in zip(cases, comparison.kafka_errors(cases), strict=True):
+        comparison.record(case, error, comparison.predicted_error(case))
+    comparison.summarize("combinations")
+    assert comparison.disagreements == []
 
 
-def test_nonexistent_setting_is_ignored(inquiry: Inquiry, say: Say) -> None:
-    release = inquiry.kafka.release
-    missing = [
+def test_nonexistent_setting_is_ignored(comparison: Comparison) -> None:
+    release = comparison.kafka.release
+    unknown_keys = [
         key for key in settings.keys("broker") if settings.definition(key, release.minor) is None
     ]
-    gone = [*missing, "log.cleanup.interval.mins", "min.insync.replica", "bootstrap.servers"]
-    refusals = inquiry.refusals(Case(key, {**START, key: "so what"}) for key in gone)
-    assert dict.fromkeys(gone, "") == dict(zip(gone, refusals, strict=True))
-    say(f"Kafka {release} passes over {len(gone)} settings that it does not have")
+    unknown_keys += ["log.cleanup.interval.mins", "min.insync.replica", "bootstrap.servers"]
+    errors = comparison.kafka_errors(
+        Case(key, {**BASE_SETTINGS, key: "anything"}) for key in unknown_keys
+    )
+    assert dict.fromkeys(unknown_keys, "") == dict(zip(unknown_keys, errors, strict=True))
+    add_to_summary(f"Kafka {release} ignores {len(unknown_keys)} settings that it does not have")
 
 
-AT_START = (
+VALIDATED_AT_STARTUP = (
     {"log.cleaner.min.compaction.lag.ms": "5", "log.cleaner.max.compaction.lag.ms": "2"},
     {"log.cleaner.min.compaction.lag.ms": "5", "log.cleaner.max.compaction.lag.ms": "5"},
     {"remote.log.storage.system.enable": "true"},
@@ -133,16 +131,15 @@ AT_START = (
     {"listener.name.plaintext.max.connections": "100"},
     {"listener.name.other.ssl.client.auth": "maybe"},
 )
-"""Settings that the config classes take, and that a start may refuse."""
+"""Settings that KafkaConfig accepts, but that may fail when the node starts."""
 
 
 def test_values_validated_at_startup(kafka: Kafka, tmp_path: Path) -> None:
-    if not kafka.release.is_started:
-        pytest.skip("its config classes alone are asked")
-    with closing(Trial(kafka, tmp_path, RULES)) as trial:
-        for settings_at_start in AT_START:
-            case = Case(str(settings_at_start), {**START, **settings_at_start})
-            refusal = trial.start(case)
-            write(tmp_path, case.text())
-            claimed = claims(audit_of(tmp_path, kafka.release, RULES))
-            assert bool(refusal) == bool(claimed), f"{case.name}: {refusal}; kafkalint: {claimed}"
+    if not kafka.release.is_startable:
+        pytest.skip("this release is only validated, not started")
+    with closing(StartupComparison(kafka, tmp_path)) as runner:
+        for overrides in VALIDATED_AT_STARTUP:
+            case = Case(str(overrides), {**BASE_SETTINGS, **overrides})
+            error = runner.start(case)
+            predicted = predict_errors(tmp_path, kafka.release, case)
+            assert bool(error) == bool(predicted), f"{case.name}: {error}; kafkalint: {predicted}"

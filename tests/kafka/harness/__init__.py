@@ -1,5 +1,6 @@
-"""Real Apache Kafka for the tests: fetched, started on loopback in a few shapes, stopped.
+"""Download real Apache Kafka and run clusters of it on loopback.
 
-`installation.install(release)` gives a Kafka that can be run, or raises `UnavailableError` with
-the reason; `host.Host` is one JVM of it; `shapes` are whole clusters as context managers.
+`installation.install` returns a runnable Kafka release, and `jvm.Jvm` controls one JVM of it.
+`topologies`, `zookeeper`, `secured` and `hardened` start whole clusters as context managers.
+`auditing` runs kafkalint against a running cluster.
 """

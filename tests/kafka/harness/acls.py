@@ -1,4 +1,4 @@
-"""ACLs as clients make them and ask for them."""
+"""Build the ACL bindings and filters that confluent-kafka's admin client takes."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from confluent_kafka.admin import (
     ResourceType,
 )
 
-EVERY_ACL = AclBindingFilter(
+ANY_ACL = AclBindingFilter(
     ResourceType.ANY,
     None,
     ResourcePatternType.ANY,
@@ -20,7 +20,7 @@ EVERY_ACL = AclBindingFilter(
     AclOperation.ANY,
     AclPermissionType.ANY,
 )
-ON_EVERYTHING = (
+ALL_RESOURCES = (
     (ResourceType.BROKER, "kafka-cluster"),
     (ResourceType.TOPIC, "*"),
     (ResourceType.GROUP, "*"),
@@ -30,10 +30,12 @@ ON_EVERYTHING = (
 def allow(
     principal: str,
     operation: AclOperation,
-    kind: ResourceType,
+    resource_type: ResourceType,
     name: str,
     pattern: ResourcePatternType = ResourcePatternType.LITERAL,
     host: str = "*",
 ) -> AclBinding:
-    """That `principal` may do something to what is called `name`."""
-    return AclBinding(kind, name, pattern, principal, host, operation, AclPermissionType.ALLOW)
+    """Return an ACL that allows a principal to perform an operation on the resource `name`."""
+    return AclBinding(
+        resource_type, name, pattern, principal, host, operation, AclPermissionType.ALLOW
+    )

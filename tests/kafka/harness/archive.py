@@ -1,4 +1,4 @@
-"""An archive of the classes that Kafka loads to start: the JVM's class data sharing."""
+"""Create the JVM's class data sharing archive, which makes Kafka start faster."""
 
 from __future__ import annotations
 
@@ -6,41 +6,41 @@ import contextlib
 import tempfile
 from pathlib import Path
 
-from harness.host import Host, HostError
 from harness.installation import Kafka
-from harness.locks import alone
+from harness.jvm import HarnessError, Jvm
+from harness.locks import exclusive_lock
 from harness.ports import LOOPBACK, free_port
 
 CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qg"
-SECONDS = 120
+TIMEOUT = 120
 
 
-def make_archive(kafka: Kafka) -> None:
-    """Start and stop a node once while the JVM notes what it loads. Without it all works too."""
-    with alone(f"archive-{kafka.release}"):
+def create_class_archive(kafka: Kafka) -> None:
+    """Create the archive, if it is missing, by starting and stopping a node. Ignore failures."""
+    with exclusive_lock(f"archive-{kafka.release}"):
         if not kafka.archive.exists():
-            _make(kafka)
+            _record_loaded_classes(kafka)
 
 
-def _make(kafka: Kafka) -> None:
-    with tempfile.TemporaryDirectory(dir=kafka.archive.parent) as scratch:
-        made = Path(scratch) / kafka.archive.name
-        settings = _smallest_node(Path(scratch) / "data")
-        properties = Path(scratch) / "server.properties"
+def _record_loaded_classes(kafka: Kafka) -> None:
+    with tempfile.TemporaryDirectory(dir=kafka.archive.parent) as temporary:
+        archive = Path(temporary) / kafka.archive.name
+        settings = _minimal_properties(Path(temporary) / "data")
+        properties = Path(temporary) / "server.properties"
         properties.write_text(settings, encoding="latin-1")
-        with contextlib.suppress(HostError, OSError):
-            host = Host(kafka, Path(scratch) / "log", f"-XX:ArchiveClassesAtExit={made}")
-            host.must("format", "-t", CLUSTER_ID, "-c", properties)
-            host.must("start", properties, SECONDS, seconds=SECONDS + 30)
-            host.must("stop", SECONDS, seconds=SECONDS + 30)
-            host.close(seconds=SECONDS)
-            made.rename(kafka.archive)
+        with contextlib.suppress(HarnessError, OSError):
+            jvm = Jvm(kafka, Path(temporary) / "log", f"-XX:ArchiveClassesAtExit={archive}")
+            jvm.execute("format", "-t", CLUSTER_ID, "-c", properties)
+            jvm.execute("start", properties, TIMEOUT, seconds=TIMEOUT + 30)
+            jvm.execute("stop", TIMEOUT, seconds=TIMEOUT + 30)
+            jvm.close(seconds=TIMEOUT)
+            archive.rename(kafka.archive)
 
 
-def _smallest_node(data: Path) -> str:
-    clients, controllers = free_port(), free_port()
+def _minimal_properties(data: Path) -> str:
+    client_port, controller_port = free_port(), free_port()
     return (
         "process.roles=broker,controller\nnode.id=1\ncontroller.listener.names=CONTROLLER\n"
-        f"controller.quorum.voters=1@{LOOPBACK}:{controllers}\nlog.dirs={data}\n"
-        f"listeners=PLAINTEXT://{LOOPBACK}:{clients},CONTROLLER://{LOOPBACK}:{controllers}\n"
+        f"controller.quorum.voters=1@{LOOPBACK}:{controller_port}\nlog.dirs={data}\n"
+        f"listeners=PLAINTEXT://{LOOPBACK}:{client_port},CONTROLLER://{LOOPBACK}:{controller_port}\n"
     )

@@ -1,4 +1,4 @@
-"""An authority of certificates and what it signs, as PEM files that Kafka and clients read."""
+"""A certificate authority for tests, which writes PEM files for brokers and clients."""
 
 from __future__ import annotations
 
@@ -14,36 +14,39 @@ from cryptography.x509.oid import NameOID
 from harness.ports import LOOPBACK
 
 
-class Authority:
-    """Signs certificates; `certificate` is the file that tells whom to trust."""
+class CertificateAuthority:
+    """A self-signed certificate authority; `certificate` is the PEM file that clients trust."""
 
     def __init__(self, directory: Path, days: int = 2) -> None:
         self._directory = directory
         self._days = days
         self._key = ec.generate_private_key(ec.SECP256R1())
-        self._name = _name("the tests' authority")
+        self._name = _distinguished_name("the tests' authority")
         ca = x509.BasicConstraints(ca=True, path_length=0)
-        signed = self._sign(self._name, self._key.public_key(), (ca, True))
+        certificate_pem = self._sign(self._name, self._key.public_key(), (ca, True))
         self.certificate = directory / "authority.pem"
-        self.certificate.write_bytes(signed)
+        self.certificate.write_bytes(certificate_pem)
 
     def issue(self, name: str, days: int = 0, file: str = "", host: str = "") -> Path:
-        """A file with a private key and its certificate, for CN=`name`.
+        """Write a private key and a certificate for CN=`name` to one PEM file; return its path.
 
-        It ends in `days`, or when the authority's own does; it is for loopback, or for `host`.
+        The certificate is valid for `days` (default: as long as the authority) and for `host`
+        (default: loopback).
         """
         key = ec.generate_private_key(ec.SECP256R1())
-        here = [x509.DNSName("localhost"), x509.IPAddress(ipaddress.ip_address(LOOPBACK))]
-        names = x509.SubjectAlternativeName([x509.DNSName(host)] if host else here)
-        signed = self._sign(_name(name), key.public_key(), (names, False), days)
-        private = key.private_bytes(
+        loopback_names = [x509.DNSName("localhost"), x509.IPAddress(ipaddress.ip_address(LOOPBACK))]
+        names = x509.SubjectAlternativeName([x509.DNSName(host)] if host else loopback_names)
+        certificate_pem = self._sign(
+            _distinguished_name(name), key.public_key(), (names, False), days
+        )
+        key_pem = key.private_bytes(
             serialization.Encoding.PEM,
             serialization.PrivateFormat.PKCS8,
             serialization.NoEncryption(),
         )
-        written = self._directory / f"{file or name}.pem"
-        written.write_bytes(private + signed)
-        return written
+        path = self._directory / f"{file or name}.pem"
+        path.write_bytes(key_pem + certificate_pem)
+        return path
 
     def _sign(
         self,
@@ -67,5 +70,5 @@ class Authority:
         return certificate.public_bytes(serialization.Encoding.PEM)
 
 
-def _name(common: str) -> x509.Name:
-    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, common)])
+def _distinguished_name(common_name: str) -> x509.Name:
+    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, common_name)])

@@ -21,21 +21,21 @@ from confluent_kafka.admin import (
 )
 from kafka.protocol.metadata import MetadataRequest
 
-from harness.acls import EVERY_ACL
+from harness.acls import ANY_ACL
 from harness.archive import CLUSTER_ID
-from harness.host import Host, HostError
 from harness.installation import Kafka
+from harness.jvm import HarnessError, Jvm
 from harness.ports import LOOPBACK
 from kafkalint.network.client.single_connection import Address, BrokerConnection
 
 START_SECONDS = 120
 STOP_SECONDS = 60
 QUORUM_STOP_SECONDS = 2
-SECONDS = 60  # for anything that a cluster is asked to do
-_DECIDED = "kafka.controller:type=KafkaController,name=LastCommittedRecordOffset"
-_APPLIED = ("kafka.server:type=broker-metadata-metrics", "last-applied-record-offset")
+TIMEOUT = 60  # seconds, for any request to a cluster
+_COMMITTED_OFFSET_BEAN = "kafka.controller:type=KafkaController,name=LastCommittedRecordOffset"
+_APPLIED_OFFSET_METRIC = ("kafka.server:type=broker-metadata-metrics", "last-applied-record-offset")
 
-FAST: Mapping[str, str] = {
+FAST_SETTINGS: Mapping[str, str] = {
     "offsets.topic.num.partitions": "1",
     "transaction.state.log.num.partitions": "1",
     "share.coordinator.state.topic.num.partitions": "1",
@@ -44,23 +44,23 @@ FAST: Mapping[str, str] = {
     "num.network.threads": "2",
     "num.io.threads": "2",
 }
-"""What makes a node small and quick, and says nothing about replication or security."""
+"""Settings that make a node small and fast without affecting replication or security."""
 
 
 @dataclass
 class Node:
-    """One node: what is in its server.properties, where that lies, and its JVM if it runs."""
+    """A Kafka node: its properties, its directory, and its JVM once it has been started."""
 
     id: int
     properties: dict[str, str]
     directory: Path
     port: int = 0  # of the listener for clients; 0 for a controller
-    scram: tuple[str, ...] = ()  # users to make when its storage is formatted
-    release: str = ""  # whose metadata it is formatted for; "" for its own
-    format_options: tuple[str, ...] = ()  # further arguments of kafka-storage.sh format
+    scram_users: tuple[str, ...] = ()  # to create when the storage is formatted
+    release: str = ""  # the --release-version to format with; "" for Kafka's default
+    format_options: tuple[str, ...] = ()  # additional arguments of kafka-storage.sh format
     java_options: tuple[str, ...] = ()
     address: str = LOOPBACK  # of the listener for clients
-    host: Host | None = field(default=None, repr=False)
+    jvm: Jvm | None = field(default=None, repr=False)
 
     @property
     def file(self) -> Path:
@@ -77,216 +77,226 @@ class Node:
     def write(self) -> None:
         self.directory.mkdir(parents=True, exist_ok=True)
         self.properties.setdefault("log.dirs", str(self.directory / "data"))
-        lines = [f"{key}={text}\n" for key, text in self.properties.items()]
-        self.file.write_text("".join(lines), encoding="latin-1")
+        self.file.write_text(properties_text(self.properties), encoding="latin-1")
 
 
 class Cluster:
-    """Nodes by id; `client` is what a client needs beside the bootstrap servers."""
+    """A set of nodes, with the TLS and SASL settings (`client_security`) that its clients need."""
 
     def __init__(
-        self, kafka: Kafka, nodes: Iterable[Node], client: Mapping[str, str] | None = None
+        self, kafka: Kafka, nodes: Iterable[Node], client_security: Mapping[str, str] | None = None
     ) -> None:
         self.kafka = kafka
         self.nodes = {node.id: node for node in nodes}
-        self.client = dict(client or {})
+        self.client_security = dict(client_security or {})
 
     @property
     def bootstrap_servers(self) -> str:
-        """Every broker's address for clients."""
+        """The comma-separated client addresses of all brokers."""
         return ",".join(f"{node.address}:{node.port}" for node in self.nodes.values() if node.port)
 
     @property
-    def settings(self) -> dict[str, str]:
-        """What a confluent-kafka client of this cluster is made with."""
+    def client_config(self) -> dict[str, str]:
+        """The configuration for a confluent-kafka client of this cluster."""
         return {
             "bootstrap.servers": self.bootstrap_servers,
             "log_level": "0",
             "reconnect.backoff.max.ms": "500",
-            **self.client,
+            **self.client_security,
         }
 
     @cached_property
     def admin(self) -> AdminClient:
-        """An administrator's client, kept: one that is let go takes its answers with it."""
-        return AdminClient(self.settings)
+        """An admin client. It is cached, because garbage collection cancels its requests."""
+        return AdminClient(self.client_config)
+
+    def jvm_of(self, node_id: int) -> Jvm:
+        """Return the JVM of a node that has been started."""
+        jvm = self.nodes[node_id].jvm
+        assert jvm is not None
+        return jvm
 
     def start(self) -> None:
-        """Start all nodes at once and wait until every broker knows all; raises HostError."""
+        """Start all nodes in parallel, and wait until all brokers are registered."""
         self.start_nodes(self.nodes)
         brokers = {node.id for node in self.nodes.values() if node.port}
-        wait_until(lambda: self.brokers_seen() == brokers, f"the brokers {brokers} are seen")
+        wait_until(lambda: self.live_brokers() == brokers, f"brokers {brokers} are registered")
 
-    def brokers_seen(self) -> set[int]:
-        """The brokers that a client is told of; none while nobody answers."""
+    def live_brokers(self) -> set[int]:
+        """Return the broker ids in the cluster's metadata, or none if no broker responds."""
         try:
             return set(self.admin.list_topics(timeout=10).brokers)
         except KafkaException:
             return set()
 
-    def make_topics(self, *topics: NewTopic) -> None:
-        """Make them, and wait until every broker knows them; raises KafkaException."""
-        asked = self.admin.create_topics(list(topics), request_timeout=SECONDS)
-        for made in asked.values():
-            made.result(SECONDS + 5)
-        self.agree()
+    def create_topics(self, *topics: NewTopic) -> None:
+        """Create topics, and wait until every broker knows them. Raises KafkaException."""
+        futures = self.admin.create_topics(list(topics), request_timeout=TIMEOUT)
+        for future in futures.values():
+            future.result(TIMEOUT + 5)
+        self.wait_for_metadata()
 
-    def drop_topic(self, name: str) -> None:
-        """Delete it, and wait until no broker knows it; raises KafkaException."""
-        self.admin.delete_topics([name], request_timeout=SECONDS)[name].result(SECONDS + 5)
-        self.agree()
+    def delete_topic(self, name: str) -> None:
+        """Delete a topic, and wait until every broker has dropped it. Raises KafkaException."""
+        self.admin.delete_topics([name], request_timeout=TIMEOUT)[name].result(TIMEOUT + 5)
+        self.wait_for_metadata()
 
-    def make_acls(self, bindings: Iterable[AclBinding]) -> None:
-        """Make them, and wait until every broker holds by them; raises KafkaException."""
-        for made in self.admin.create_acls([*bindings], request_timeout=SECONDS).values():
-            made.result(SECONDS + 5)
-        self.agree()
+    def create_acls(self, bindings: Iterable[AclBinding]) -> None:
+        """Create ACLs, and wait until every broker enforces them. Raises KafkaException."""
+        for future in self.admin.create_acls([*bindings], request_timeout=TIMEOUT).values():
+            future.result(TIMEOUT + 5)
+        self.wait_for_metadata()
 
     def acls(self) -> list[AclBinding]:
-        """All that there are; raises KafkaException."""
-        told = self.admin.describe_acls(EVERY_ACL, request_timeout=SECONDS)
-        return list(told.result(SECONDS + 5))
+        """Return all ACLs of the cluster. Raises KafkaException."""
+        future = self.admin.describe_acls(ANY_ACL, request_timeout=TIMEOUT)
+        return list(future.result(TIMEOUT + 5))
 
-    def drop_acls(self, bindings: Iterable[AclBinding]) -> None:
-        """Take them back, and wait until no broker holds by them; raises KafkaException."""
-        exactly = [
+    def delete_acls(self, bindings: Iterable[AclBinding]) -> None:
+        """Delete ACLs, and wait until no broker enforces them. Raises KafkaException."""
+        filters = [
             AclBindingFilter(
-                each.restype,
-                each.name,
-                each.resource_pattern_type,
-                each.principal,
-                each.host,
-                each.operation,
-                each.permission_type,
+                acl.restype,
+                acl.name,
+                acl.resource_pattern_type,
+                acl.principal,
+                acl.host,
+                acl.operation,
+                acl.permission_type,
             )
-            for each in bindings
+            for acl in bindings
         ]
-        for gone in self.admin.delete_acls(exactly, request_timeout=SECONDS).values():
-            gone.result(SECONDS + 5)
-        self.agree()
+        for future in self.admin.delete_acls(filters, request_timeout=TIMEOUT).values():
+            future.result(TIMEOUT + 5)
+        self.wait_for_metadata()
 
-    def configure(self, kind: ConfigResource.Type, name: str, key: str, value: str | None) -> None:
-        """Set a key of a topic or a broker, or take it back; wait until every broker knows."""
-        how = AlterConfigOpType.DELETE if value is None else AlterConfigOpType.SET
-        entry = ConfigEntry(key, value or "", incremental_operation=how)
-        resource = ConfigResource(kind, name, incremental_configs=[entry])
-        asked = self.admin.incremental_alter_configs([resource], request_timeout=SECONDS)
-        asked[resource].result(SECONDS + 5)
-        self.agree()
+    def configure(
+        self, resource_type: ConfigResource.Type, name: str, key: str, value: str | None
+    ) -> None:
+        """Set a dynamic topic or broker setting (None deletes it), and wait until it applies."""
+        operation = AlterConfigOpType.DELETE if value is None else AlterConfigOpType.SET
+        entry = ConfigEntry(key, value or "", incremental_operation=operation)
+        resource = ConfigResource(resource_type, name, incremental_configs=[entry])
+        futures = self.admin.incremental_alter_configs([resource], request_timeout=TIMEOUT)
+        futures[resource].result(TIMEOUT + 5)
+        self.wait_for_metadata()
 
-    def settle(self) -> None:
-        """Wait until all partitions have leaders and all replicas are in sync, to every broker."""
-        waiting: list[object] = []
+    def wait_until_in_sync(self) -> None:
+        """Wait until every partition has a leader and all of its replicas are in sync."""
+        out_of_sync: list[object] = []
 
         def is_in_sync() -> bool:
-            waiting[:] = ["nobody answers"]
+            out_of_sync[:] = ["no broker responds"]
             with contextlib.suppress(KafkaException):
                 topics = self.admin.list_topics(timeout=10).topics.values()
-                parts = [part for topic in topics for part in topic.partitions.values()]
-                waiting[:] = [p for p in parts if p.leader == -1 or len(p.isrs) < len(p.replicas)]
-            return not waiting
+                out_of_sync[:] = [
+                    partition
+                    for topic in topics
+                    for partition in topic.partitions.values()
+                    if partition.leader == -1 or len(partition.isrs) < len(partition.replicas)
+                ]
+            return not out_of_sync
 
-        wait_until(is_in_sync, "all replicas are in sync", lambda: f"waiting are {waiting}")
-        self.agree()
+        wait_until(is_in_sync, "all replicas are in sync", lambda: out_of_sync)
+        self.wait_for_metadata()
 
-    def wait_for_groups(self, **wanted: ConsumerGroupState) -> None:
-        """Wait until the groups of these names are in these states."""
+    def wait_for_groups(self, **expected: ConsumerGroupState) -> None:
+        """Wait until each consumer group, given as a keyword, is in the expected state."""
 
         def states() -> dict[str, ConsumerGroupState | None]:
-            asked = self.admin.describe_consumer_groups([*wanted], request_timeout=SECONDS)
-            found: dict[str, ConsumerGroupState | None] = {}
-            for name, told in asked.items():
+            futures = self.admin.describe_consumer_groups([*expected], request_timeout=TIMEOUT)
+            state_by_group: dict[str, ConsumerGroupState | None] = {}
+            for name, future in futures.items():
                 with contextlib.suppress(KafkaException):
-                    found[name] = told.result(SECONDS + 5).state
-            return found
+                    state_by_group[name] = future.result(TIMEOUT + 5).state
+            return state_by_group
 
-        wait_until(lambda: states() == wanted, f"groups are in these states: {wanted}", states)
+        wait_until(lambda: states() == expected, f"groups are in these states: {expected}", states)
 
-    def agree(self) -> None:
-        """Wait until every broker that runs has heard of all that was decided until now.
+    def wait_for_metadata(self) -> None:
+        """Wait until every running broker has applied all metadata changes committed so far.
 
-        Topics, settings, ACLs, users and who is there: a client asks one broker or the other, and
-        one may have heard of less than another.
+        A client may ask any broker, and one that lags returns stale topics, settings, ACLs, users
+        or brokers.
         """
-        running = [node for node in self.nodes.values() if node.host and node.host.is_running]
+        running = [node for node in self.nodes.values() if node.jvm and node.jvm.is_running]
         if running and not running[0].is_kraft:
-            _wait_for_the_same_story([node.port for node in running])
+            _wait_for_identical_metadata([node.port for node in running])
             return
-        deciding = [node.host for node in running if node.is_controller and node.host]
-        hearing = [node.host for node in running if node.port and node.host]
-        decided = max((host.number(_DECIDED) for host in deciding), default=0)
+        controllers = [node.jvm for node in running if node.is_controller and node.jvm]
+        brokers = [node.jvm for node in running if node.port and node.jvm]
+        committed = max((jvm.jmx_value(_COMMITTED_OFFSET_BEAN) for jvm in controllers), default=0)
         wait_until(
-            lambda: all(host.number(*_APPLIED) >= decided for host in hearing),
-            f"every broker has heard of all up to {decided}",
+            lambda: all(jvm.jmx_value(*_APPLIED_OFFSET_METRIC) >= committed for jvm in brokers),
+            f"all brokers have applied metadata offset {committed}",
         )
 
     def start_nodes(self, ids: Iterable[int]) -> None:
-        """Start these nodes at once, with storage formatted where it is not yet."""
-        begun = []
+        """Start nodes in parallel, formatting their storage first if necessary."""
+        pending = []
         for node in map(self.nodes.__getitem__, ids):
             node.directory.mkdir(parents=True, exist_ok=True)
-            node.host = Host(self.kafka, node.directory / "log", *node.java_options)
-            begun.append((node.host, self._begin(node, node.host)))
-        for host, orders in begun:
-            for order in orders:
-                host.expect_yes(order, host.answer(START_SECONDS + 30))
-        self.agree()
+            node.jvm = Jvm(self.kafka, node.directory / "log", *node.java_options)
+            pending.append((node.jvm, self._send_start_commands(node, node.jvm)))
+        for jvm, commands in pending:
+            for command in commands:
+                jvm.expect_ok(command, jvm.read_reply(START_SECONDS + 30))
+        self.wait_for_metadata()
 
-    def restart(self, number: int) -> None:
-        """Stop a node cleanly and start it with the properties that it has now.
+    def restart(self, node_id: int) -> None:
+        """Stop a node gracefully, and start it with its current properties.
 
-        Its JVM stays, as one that has run Kafka before starts it in a fraction of the time.
+        The JVM is reused, because a warm JVM starts Kafka much faster.
         """
-        with self.stopped(number):
+        with self.stopped(node_id):
             pass
 
     @contextlib.contextmanager
-    def stopped(self, number: int) -> Iterator[None]:
+    def stopped(self, node_id: int) -> Iterator[None]:
         """Restart a node, and run the body while it is down."""
-        node = self.nodes[number]
-        host = node.host
-        assert host is not None
-        host.must("stop", STOP_SECONDS)
-        node.host = None  # so that `agree` does not wait for it
+        node = self.nodes[node_id]
+        jvm = self.jvm_of(node_id)
+        jvm.execute("stop", STOP_SECONDS)
+        node.jvm = None  # so that `wait_for_metadata` does not wait for it
         try:
             yield
         finally:
-            node.host = host
-        for order in self._begin(node, node.host):
-            node.host.expect_yes(order, node.host.answer(START_SECONDS + 30))
-        self.agree()
+            node.jvm = jvm
+        for command in self._send_start_commands(node, node.jvm):
+            node.jvm.expect_ok(command, node.jvm.read_reply(START_SECONDS + 30))
+        self.wait_for_metadata()
         if not any(other.port for other in self.nodes.values() if other is not node):
-            vars(self).pop("admin", None)  # it may have lost all addresses: see `Workload.run`
+            vars(self).pop("admin", None)  # It may have lost all addresses: see `Workload.run`.
 
-    def _begin(self, node: Node, host: Host) -> list[str]:
-        """Tell the host to start the node; gives the orders that it will answer."""
+    def _send_start_commands(self, node: Node, jvm: Jvm) -> list[str]:
+        """Send the commands that start a node, and return their names without awaiting replies."""
         node.write()
         if node.is_kraft:
-            users = [part for user in node.scram for part in ("--add-scram", user)]
-            older = ["--release-version", node.release] if node.release else []
-            command = ["-t", CLUSTER_ID, "-c", node.file, "--ignore-formatted", *users, *older]
-            host.publish("format", *command, *node.format_options)
-        host.publish("start", node.file, START_SECONDS)
+            arguments = ["-t", CLUSTER_ID, "-c", node.file, "--ignore-formatted"]
+            for user in node.scram_users:
+                arguments += ["--add-scram", user]
+            if node.release:
+                arguments += ["--release-version", node.release]
+            jvm.send("format", *arguments, *node.format_options)
+        jvm.send("start", node.file, START_SECONDS)
         return ["format", "start"] if node.is_kraft else ["start"]
 
     def kill(self, *ids: int) -> None:
-        """End these nodes as a power cut would."""
-        for number in ids:
-            host = self.nodes[number].host
-            assert host is not None
-            host.kill()
+        """Kill the nodes without a graceful shutdown."""
+        for node_id in ids:
+            self.jvm_of(node_id).kill()
 
-    def end(self) -> None:
-        """Be done with it: what nobody asks any more needs no time to take leave."""
-        self.kill(*(node.id for node in self.nodes.values() if node.host))
+    def kill_all(self) -> None:
+        """Kill all nodes, which is faster than a graceful shutdown."""
+        self.kill(*(node.id for node in self.nodes.values() if node.jvm))
 
     def stop(self) -> None:
-        """Stop the nodes that run, brokers before controllers.
+        """Stop the running nodes gracefully, brokers before controllers.
 
-        The last ones of a quorum wait in vain for a successor: those are ended after a while.
-        Where the quorum is lost already nobody can take leave, and all are killed.
+        The last voters would wait forever for a new leader, so they get a short timeout. If the
+        quorum is already lost, no node can shut down gracefully, and all are killed.
         """
-        running = [node for node in self.nodes.values() if node.host and node.host.is_running]
+        running = [node for node in self.nodes.values() if node.jvm and node.jvm.is_running]
         quorum = sum(node.is_controller for node in self.nodes.values())
         if quorum and sum(node.is_controller for node in running) <= quorum // 2:
             self.kill(*(node.id for node in running))
@@ -296,49 +306,65 @@ class Cluster:
         self._stop(voters, STOP_SECONDS if len(voters) == 1 else QUORUM_STOP_SECONDS)
 
     def _stop(self, nodes: Iterable[Node], seconds: int) -> None:
-        hosts = [node.host for node in nodes if node.host]
-        for host in hosts:
-            host.publish("stop", seconds)
-        for host in hosts:
-            host.answer(seconds + 30)
-            host.close()
+        jvms = [node.jvm for node in nodes if node.jvm]
+        for jvm in jvms:
+            jvm.send("stop", seconds)
+        for jvm in jvms:
+            jvm.read_reply(seconds + 30)
+            jvm.close()
 
 
-def _wait_for_the_same_story(ports: Sequence[int]) -> None:
-    """Brokers with ZooKeeper are told by one of them, whose word is not numbered."""
+def properties_text(settings: Mapping[str, str]) -> str:
+    """Format settings as the content of a .properties file."""
+    return "".join(f"{key}={value}\n" for key, value in settings.items())
 
-    def told(port: int) -> object:
+
+def describe_config(
+    admin: AdminClient, resource_type: ConfigResource.Type, name: str
+) -> dict[str, ConfigEntry]:
+    """Return the configuration of a topic or broker. Raises KafkaException."""
+    resource = ConfigResource(resource_type, name)
+    futures = admin.describe_configs([resource], request_timeout=TIMEOUT)
+    return dict(futures[resource].result(TIMEOUT + 5))
+
+
+def _wait_for_identical_metadata(ports: Sequence[int]) -> None:
+    """Wait until all brokers return the same metadata; ZooKeeper mode has no offset to compare."""
+
+    def fetch_metadata(port: int) -> object:
         request = MetadataRequest(topics=None, allow_auto_topic_creation=False)
-        with BrokerConnection(Address(LOOPBACK, port), SECONDS) as wire:
-            wire.fetch_api_versions()
-            answer = wire.fetch(request)
-        brokers = sorted(broker.node_id for broker in answer.brokers)
-        return brokers, sorted(str((topic.name, topic.partitions)) for topic in answer.topics)
+        with BrokerConnection(Address(LOOPBACK, port), TIMEOUT) as connection:
+            connection.fetch_api_versions()
+            response = connection.fetch(request)
+        brokers = sorted(broker.node_id for broker in response.brokers)
+        return brokers, sorted(str((topic.name, topic.partitions)) for topic in response.topics)
 
-    def stories() -> list[object]:
-        return [told(port) for port in ports]
+    def all_metadata() -> list[object]:
+        return [fetch_metadata(port) for port in ports]
 
-    def is_same() -> bool:
-        first, *others = stories()
-        return all(each == first for each in others)
+    def are_identical() -> bool:
+        first, *others = all_metadata()
+        return all(metadata == first for metadata in others)
 
-    wait_until(is_same, "all brokers tell of the same topics", stories)
+    wait_until(are_identical, "all brokers return the same metadata", all_metadata)
 
 
 def wait_until(
-    is_so: Callable[[], bool],
-    what: str,
-    found: Callable[[], object] = str,
+    condition: Callable[[], bool],
+    description: str,
+    current_state: Callable[[], object] = str,
     seconds: float = START_SECONDS,
 ) -> None:
-    """Look again and again until `is_so`.
+    """Poll until `condition` is true.
 
-    Raises HostError with `what` was waited for and what was `found` instead.
+    On timeout, raise HarnessError with `description` and the result of `current_state`.
     """
     deadline = time.monotonic() + seconds
     pause = 0.01
-    while not is_so():
+    while not condition():
         if time.monotonic() > deadline:
-            raise HostError(f"in {seconds} s it did not come to this: {what}; {found()}")
+            raise HarnessError(
+                f"timed out after {seconds} s waiting until {description}; {current_state()}"
+            )
         time.sleep(pause)
         pause = min(2 * pause, 0.2)

@@ -1,27 +1,29 @@
-"""Members of groups, for whoever looks at groups."""
+"""Produce records and join consumer groups, so that a cluster has groups to audit."""
 
 from __future__ import annotations
 
 from confluent_kafka import Consumer, Producer
 
-from harness.cluster import SECONDS, Cluster, wait_until
+from harness.cluster import TIMEOUT, Cluster, wait_until
 
 
 def produce(cluster: Cluster, topic: str, records: int, partitions: int = 1, size: int = 0) -> None:
-    """Records of at least `size` bytes in turn to the topic's first partitions."""
-    producer = Producer(cluster.settings)
+    """Write records of at least `size` bytes round-robin to the topic's first `partitions`."""
+    producer = Producer(cluster.client_config)
     for number in range(records):
         producer.produce(
             topic, f"record {number}".ljust(size).encode(), partition=number % partitions
         )
-    assert producer.flush(SECONDS) == 0, "not all records were taken"
+    assert producer.flush(TIMEOUT) == 0, "not all records were delivered"
 
 
-def member(cluster: Cluster, group: str, protocol: str, topic: str, records: int = 1) -> Consumer:
-    """A member of a group that has read so many records and committed that; to be closed."""
+def join_group(
+    cluster: Cluster, group: str, protocol: str, topic: str, records: int = 1
+) -> Consumer:
+    """Return a consumer that has read and committed `records` records. The caller closes it."""
     consumer = Consumer(
         {
-            **cluster.settings,
+            **cluster.client_config,
             "group.id": group,
             "group.protocol": protocol,
             "auto.offset.reset": "earliest",
@@ -29,13 +31,13 @@ def member(cluster: Cluster, group: str, protocol: str, topic: str, records: int
         }
     )
     consumer.subscribe([topic])
-    read: list[object] = []
+    received: list[object] = []
 
-    def has_read() -> bool:
-        given = consumer.consume(records - len(read), timeout=0.1)
-        read.extend(each for each in given if not each.error())
-        return len(read) >= records
+    def has_enough_records() -> bool:
+        messages = consumer.consume(records - len(received), timeout=0.1)
+        received.extend(message for message in messages if not message.error())
+        return len(received) >= records
 
-    wait_until(has_read, f"{group} reads {records} records", lambda: f"it has read {len(read)}")
+    wait_until(has_enough_records, f"{group} reads {records} records", lambda: len(received))
     consumer.commit(asynchronous=False)
     return consumer

@@ -1,4 +1,4 @@
-"""A cluster as production wants it: three racks, encryption, authentication, authorization."""
+"""A production-grade cluster: three racks, encryption, authentication and authorization."""
 
 from __future__ import annotations
 
@@ -16,47 +16,43 @@ from confluent_kafka.admin import (
 )
 
 from harness.acls import allow
-from harness.certificates import Authority
-from harness.cluster import FAST, Cluster, Node
+from harness.certificates import CertificateAuthority
+from harness.cluster import FAST_SETTINGS, Cluster, Node
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
-from harness.shapes import NOTHING, Settings, running
+from harness.topologies import NO_SETTINGS, Settings, running
 
 PASSWORD = "kept-out-of-every-report"
 USERS = ("admin", "auditor", "shop", "billing")
 TOPICS = ("orders", "payments")
 
 
-class Hardened(NamedTuple):
-    """Three brokers in three racks, three controllers; `admin` is what a client is made with."""
+class HardenedCluster(NamedTuple):
+    """Three brokers in three racks and three controllers; `admin` is a super user's config."""
 
     cluster: Cluster
-    authority: Authority
+    authority: CertificateAuthority
     admin: dict[str, str]
     directory: Path
-    controllers: dict[int, int]  # by id, where they listen
-
-    @property
-    def password(self) -> str:
-        return PASSWORD
+    controllers: dict[int, int]  # ports by node id
 
 
 @contextmanager
-def hardened(
+def hardened_cluster(
     kafka: Kafka,
     directory: Path,
-    own_settings: Mapping[int, Settings] = MappingProxyType({}),
+    node_settings: Mapping[int, Settings] = MappingProxyType({}),
     *,
     has_dynamic_quorum: bool = False,
-) -> Iterator[Hardened]:
-    """The cluster with its topics and ACLs; clients log in by SCRAM, nodes by certificates."""
+) -> Iterator[HardenedCluster]:
+    """Run the cluster with topics and ACLs. Clients authenticate with SCRAM, nodes with mTLS."""
     directory.mkdir(parents=True, exist_ok=True)
-    authority = Authority(directory, days=400)
-    controllers = {number: free_port() for number in (101, 102, 103)}
-    numbers = (1, 2, 3, *controllers)
-    nodes = [node_of(number, directory, authority, controllers) for number in numbers]
+    authority = CertificateAuthority(directory, days=400)
+    controllers = {node_id: free_port() for node_id in (101, 102, 103)}
+    node_ids = (1, 2, 3, *controllers)
+    nodes = [hardened_node(node_id, directory, authority, controllers) for node_id in node_ids]
     for node in nodes:
-        node.properties |= own_settings.get(node.id, NOTHING)
+        node.properties |= node_settings.get(node.id, NO_SETTINGS)
         if has_dynamic_quorum:
             _use_dynamic_quorum(node, controllers)
     client = {
@@ -67,45 +63,49 @@ def hardened(
         "ssl.ca.location": str(authority.certificate),
     }
     with running(Cluster(kafka, nodes, client)) as cluster:
-        _furnish(cluster)
+        _create_topics_and_acls(cluster)
         admin = {"bootstrap.servers": cluster.bootstrap_servers, **client}
-        yield Hardened(cluster, authority, admin, directory, controllers)
+        yield HardenedCluster(cluster, authority, admin, directory, controllers)
 
 
-def node_of(
-    number: int, directory: Path, authority: Authority, controllers: Mapping[int, int]
+def hardened_node(
+    node_id: int, directory: Path, authority: CertificateAuthority, controllers: Mapping[int, int]
 ) -> Node:
-    """A broker in the rack of its number, or the controller of that id."""
-    is_broker = number not in controllers
-    own, port = _broker(number) if is_broker else (_controller(controllers[number]), 0)
-    voters = ",".join(f"{each}@{LOOPBACK}:{at}" for each, at in controllers.items())
+    """Return a controller if `node_id` is in `controllers`, or else a broker in its own rack."""
+    is_broker = node_id not in controllers
+    role_settings, port = (
+        _broker_settings(node_id) if is_broker else (_controller_settings(controllers[node_id]), 0)
+    )
+    voters = ",".join(
+        f"{voter}@{LOOPBACK}:{voter_port}" for voter, voter_port in controllers.items()
+    )
     settings = {
-        "node.id": str(number),
+        "node.id": str(node_id),
         "controller.quorum.voters": voters,
         "controller.listener.names": "CONTROLLER",
-        **own,
-        **_security(authority, "broker" if is_broker else "controller"),
-        **FAST,
+        **role_settings,
+        **_security_settings(authority, "broker" if is_broker else "controller"),
+        **FAST_SETTINGS,
         **_REPLICATION,
     }
     users = tuple(f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in USERS)
-    return Node(number, settings, directory / f"node-{number}", port, users)
+    return Node(node_id, settings, directory / f"node-{node_id}", port, users)
 
 
 def _use_dynamic_quorum(node: Node, controllers: Mapping[int, int]) -> None:
-    addresses = {number: f"{LOOPBACK}:{port}" for number, port in controllers.items()}
+    addresses = {node_id: f"{LOOPBACK}:{port}" for node_id, port in controllers.items()}
     del node.properties["controller.quorum.voters"]
     node.properties["controller.quorum.bootstrap.servers"] = ",".join(addresses.values())
     if not node.is_controller:
         node.format_options = ("--no-initial-controllers",)
         return
-    voters = [f"{number}@{addresses[number]}:{directory_id(number)}" for number in addresses]
+    voters = [f"{node_id}@{addresses[node_id]}:{directory_id(node_id)}" for node_id in addresses]
     node.format_options = ("--initial-controllers", ",".join(voters))
 
 
-def directory_id(number: int) -> str:
+def directory_id(node_id: int) -> str:
     """Return the directory ID with which a controller of a dynamic quorum is first formatted."""
-    return f"initial-disk-of-{number}--A"
+    return f"initial-disk-of-{node_id}--A"
 
 
 _REPLICATION = {
@@ -118,28 +118,28 @@ _REPLICATION = {
     "share.coordinator.state.topic.replication.factor": "3",
     "share.coordinator.state.topic.min.isr": "2",
     "auto.create.topics.enable": "false",
-    "broker.session.timeout.ms": "6000",  # so long does one that was stopped wait to come back
+    "broker.session.timeout.ms": "6000",  # A killed broker waits this long to register again.
     "broker.heartbeat.interval.ms": "500",
     "log.cleaner.dedupe.buffer.size": "33554432",
-    "metadata.max.idle.interval.ms": "2000",  # six nodes that wait are to leave time to others
+    "metadata.max.idle.interval.ms": "2000",  # Keep six idle nodes from using much CPU.
 }
 
 
-def _broker(number: int) -> tuple[dict[str, str], int]:
-    clients, brokers = free_port(), free_port()
+def _broker_settings(node_id: int) -> tuple[dict[str, str], int]:
+    client_port, inter_broker_port = free_port(), free_port()
     return {
         "process.roles": "broker",
-        "broker.rack": f"rack-{number}",
-        "listeners": f"CLIENTS://{LOOPBACK}:{clients},BROKERS://{LOOPBACK}:{brokers}",
+        "broker.rack": f"rack-{node_id}",
+        "listeners": f"CLIENTS://{LOOPBACK}:{client_port},BROKERS://{LOOPBACK}:{inter_broker_port}",
         "inter.broker.listener.name": "BROKERS",
-    }, clients
+    }, client_port
 
 
-def _controller(port: int) -> dict[str, str]:
+def _controller_settings(port: int) -> dict[str, str]:
     return {"process.roles": "controller", "listeners": f"CONTROLLER://{LOOPBACK}:{port}"}
 
 
-def _security(authority: Authority, name: str) -> dict[str, str]:
+def _security_settings(authority: CertificateAuthority, name: str) -> dict[str, str]:
     scram = "org.apache.kafka.common.security.scram.ScramLoginModule"
     return {
         "listener.security.protocol.map": "CLIENTS:SASL_SSL,BROKERS:SSL,CONTROLLER:SSL",
@@ -156,16 +156,16 @@ def _security(authority: Authority, name: str) -> dict[str, str]:
     }
 
 
-def _furnish(cluster: Cluster) -> None:
-    """Two topics; the shop writes both, billing reads them as the group of its name."""
-    cluster.make_topics(*(NewTopic(name, 3) for name in TOPICS))
-    flawed = ("flawed.", ResourcePatternType.PREFIXED)  # what tests make and delete
+def _create_topics_and_acls(cluster: Cluster) -> None:
+    """Create two topics that the user `shop` may write and the user `billing` may read."""
+    cluster.create_topics(*(NewTopic(name, 3) for name in TOPICS))
+    test_topics = ("faulty.", ResourcePatternType.PREFIXED)  # topics that tests create and delete
     acls = [
         allow("User:billing", AclOperation.READ, ResourceType.GROUP, "billing"),
-        allow("User:shop", AclOperation.WRITE, ResourceType.TOPIC, *flawed),
-        allow("User:shop", AclOperation.CREATE, ResourceType.TOPIC, *flawed),
+        allow("User:shop", AclOperation.WRITE, ResourceType.TOPIC, *test_topics),
+        allow("User:shop", AclOperation.CREATE, ResourceType.TOPIC, *test_topics),
     ]
     for name in TOPICS:
         acls.append(allow("User:shop", AclOperation.WRITE, ResourceType.TOPIC, name))
         acls.append(allow("User:billing", AclOperation.READ, ResourceType.TOPIC, name))
-    cluster.make_acls(acls)
+    cluster.create_acls(acls)

@@ -1,4 +1,4 @@
-"""Apache Kafka on this machine: jars by Maven, checked and kept in the user's cache."""
+"""Download Kafka's jars with Maven, verify their checksums, and cache them."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.sax.saxutils import escape
 
 from harness.java import Java, UnavailableError, find_java
-from harness.locks import alone, cache
+from harness.locks import cache_directory, exclusive_lock
 from harness.releases import COPY_PLUGIN, Release
 from kafkalint.core.phrases import verbatim
 
@@ -24,15 +24,15 @@ COMPILE_SECONDS = 120
 
 @dataclass(frozen=True)
 class Kafka:
-    """A release that can be run: `jars` are its whole class path, in order."""
+    """An installed Kafka release; `jars` is its whole class path, in order."""
 
     release: Release
     java: Java
     jars: tuple[Path, ...]
-    archive: Path  # of loaded classes, which halves the time of a start; may not exist yet
+    archive: Path  # for class data sharing, which halves startup time; may not exist yet
 
     def command(self, main: str, *options: str) -> list[str]:
-        """The command line of a small JVM that runs `main` with this class path."""
+        """Return the command line of a small JVM that runs the class `main`."""
         return [
             str(self.java.program),
             *("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
@@ -45,43 +45,43 @@ class Kafka:
 
 
 def install(release: Release) -> Kafka:
-    """The release, fetched where it is not in the cache; raises UnavailableError."""
+    """Return a runnable release, downloading it if it is not cached. Raises UnavailableError."""
     java = find_java()
-    directory = jars_of(release, java)
-    with alone("installation"):
-        host = _compiled_host(java, directory)
-    built = hashlib.sha256(f"{java.program} {java.version}".encode()).hexdigest()[:12]
-    jars = (*sorted(directory.glob("*.jar")), host)
-    return Kafka(release, java, jars, host.with_name(f"{host.stem}-{built}.jsa"))
+    directory = fetch_jars(release, java)
+    with exclusive_lock("installation"):
+        driver = _compile_driver(java, directory)
+    java_digest = hashlib.sha256(f"{java.program} {java.version}".encode()).hexdigest()[:12]
+    jars = (*sorted(directory.glob("*.jar")), driver)
+    return Kafka(release, java, jars, driver.with_name(f"{driver.stem}-{java_digest}.jsa"))
 
 
-def jars_of(release: Release, java: Java) -> Path:
-    """The directory with its jars, fetched where there is none; raises UnavailableError."""
-    directory = cache() / f"kafka-{release}"
-    with alone("installation"):  # not even Maven shares what it fetches with another
+def fetch_jars(release: Release, java: Java) -> Path:
+    """Return the directory of a release's jars, downloaded if needed. Raises UnavailableError."""
+    directory = cache_directory() / f"kafka-{release}"
+    with exclusive_lock("installation"):  # Maven's local repository is not safe for concurrent use.
         if not directory.is_dir():
-            _fetch(release, directory, java)
-        _check(release, directory)
+            _download(release, directory, java)
+        _verify_checksums(release, directory)
     return directory
 
 
-def _fetch(release: Release, directory: Path, java: Java) -> None:
+def _download(release: Release, directory: Path, java: Java) -> None:
     maven = shutil.which("mvn")
     if maven is None:
         raise UnavailableError(
             verbatim("Maven (mvn) is not installed, and Kafka is not in the cache")
         )
     directory.parent.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=directory.parent) as scratch:
-        (Path(scratch) / "pom.xml").write_text(_project(release), encoding="utf-8")
-        jars = Path(scratch) / "jars"
+    with tempfile.TemporaryDirectory(dir=directory.parent) as temporary:
+        (Path(temporary) / "pom.xml").write_text(_pom_xml(release), encoding="utf-8")
+        jars = Path(temporary) / "jars"
         command = [maven, "-B", "-q", "-C", f"{COPY_PLUGIN}:copy-dependencies"]
         command += ["-DincludeScope=runtime", f"-DoutputDirectory={jars}"]
         environment = {"JAVA_HOME": str(java.home), **os.environ}
         try:
-            done = subprocess.run(
+            result = subprocess.run(
                 command,
-                cwd=scratch,
+                cwd=temporary,
                 capture_output=True,
                 text=True,
                 timeout=MAVEN_SECONDS,
@@ -89,25 +89,25 @@ def _fetch(release: Release, directory: Path, java: Java) -> None:
             )
         except subprocess.TimeoutExpired:
             raise UnavailableError(verbatim(f"Maven took more than {MAVEN_SECONDS} s")) from None
-        if done.returncode:
-            reason = _first_error(done.stdout)
+        if result.returncode:
+            reason = _first_error(result.stdout)
             raise UnavailableError(verbatim(f"Maven cannot fetch Kafka {release}: {reason}"))
-        _check(release, jars)
+        _verify_checksums(release, jars)
         jars.rename(directory)
 
 
-def _project(release: Release) -> str:
-    """A Maven project that depends on what the release is made of."""
-    wanted = ""
+def _pom_xml(release: Release) -> str:
+    """Return a Maven pom.xml that depends on the artifacts of the release."""
+    dependencies = ""
     for coordinates in release.coordinates:
         group, artifact, version = map(escape, coordinates.split(":"))
-        wanted += (
+        dependencies += (
             f"<dependency><groupId>{group}</groupId><artifactId>{artifact}</artifactId>"
             f"<version>{version}</version></dependency>"
         )
     return (
         "<project><modelVersion>4.0.0</modelVersion><groupId>kafkalint</groupId>"
-        f"<artifactId>kafka</artifactId><version>1</version><dependencies>{wanted}"
+        f"<artifactId>kafka</artifactId><version>1</version><dependencies>{dependencies}"
         "</dependencies></project>"
     )
 
@@ -117,45 +117,45 @@ def _first_error(output: str) -> str:
     return (errors[0] if errors else output).removeprefix("[ERROR]").strip()[:400]
 
 
-def _check(release: Release, directory: Path) -> None:
-    """Exactly the jars that were pinned, byte for byte; raises UnavailableError."""
+def _verify_checksums(release: Release, directory: Path) -> None:
+    """Raise UnavailableError unless the jars match the pinned checksums exactly."""
     lines = (HERE / "checksums" / f"{release}.txt").read_text(encoding="utf-8").splitlines()
     pinned = {name: digest for digest, name in (line.split() for line in lines)}
-    found = {
+    actual = {
         jar.name: hashlib.sha256(jar.read_bytes()).hexdigest() for jar in directory.glob("*.jar")
     }
-    wrong = sorted(
-        name for name in pinned.keys() | found.keys() if pinned.get(name) != found.get(name)
+    mismatched = sorted(
+        name for name in pinned.keys() | actual.keys() if pinned.get(name) != actual.get(name)
     )
-    if wrong:
+    if mismatched:
         raise UnavailableError(
-            verbatim(f"{directory} is not Kafka {release} as it was pinned: {', '.join(wrong)}")
+            verbatim(f"{directory} fails the checksums of Kafka {release}: {', '.join(mismatched)}")
         )
 
 
-def _compiled_host(java: Java, directory: Path) -> Path:
-    """`Host.java` as a jar beside the jars it was compiled against, in a directory of its own."""
-    source = HERE / "Host.java"
+def _compile_driver(java: Java, directory: Path) -> Path:
+    """Compile `Driver.java` against the jars in `directory`, and return the cached jar."""
+    source = HERE / "Driver.java"
     digest = hashlib.sha256(source.read_bytes()).hexdigest()[:12]
-    jar = directory / "host" / f"host-{digest}.jar"
+    jar = directory / "driver" / f"driver-{digest}.jar"
     if jar.exists():
         return jar
     jar.parent.mkdir(exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=jar.parent) as scratch:
-        classes = Path(scratch) / "classes"
+    with tempfile.TemporaryDirectory(dir=jar.parent) as temporary:
+        classes = Path(temporary) / "classes"
         class_path = os.pathsep.join(str(path) for path in sorted(directory.glob("*.jar")))
         command = [str(java.program), "-classpath", class_path]
         command += ["org.eclipse.jdt.internal.compiler.batch.Main", "-source", "17"]
         command += ["-target", "17", "-nowarn", "-classpath", class_path]
         command += ["-d", str(classes), str(source)]
-        done = subprocess.run(command, capture_output=True, text=True, timeout=COMPILE_SECONDS)
-        if done.returncode:
+        result = subprocess.run(command, capture_output=True, text=True, timeout=COMPILE_SECONDS)
+        if result.returncode:
             raise UnavailableError(
-                verbatim(f"{source.name} does not compile: {done.stderr or done.stdout}")
+                verbatim(f"{source.name} does not compile: {result.stderr or result.stdout}")
             )
-        packed = Path(scratch) / jar.name
-        with zipfile.ZipFile(packed, "w") as archive:
-            for compiled in sorted(classes.rglob("*.class")):
-                archive.write(compiled, compiled.relative_to(classes))
-        packed.rename(jar)
+        temporary_jar = Path(temporary) / jar.name
+        with zipfile.ZipFile(temporary_jar, "w") as archive:
+            for class_file in sorted(classes.rglob("*.class")):
+                archive.write(class_file, class_file.relative_to(classes))
+        temporary_jar.rename(jar)
     return jar

@@ -31,7 +31,7 @@ Manifest = dict[str, Any]
 
 @dataclass(frozen=True)
 class ApiServer:
-    """A client of the server; `certificate` is the one that the server signs for itself."""
+    """A client of the API server; `certificate` is the server's self-signed certificate."""
 
     port: int
     token: str

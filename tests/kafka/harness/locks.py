@@ -1,4 +1,4 @@
-"""What only one run of the tests may do or have at a time, whoever started the others."""
+"""File locks that coordinate concurrent test processes, including those of other checkouts."""
 
 from __future__ import annotations
 
@@ -10,34 +10,34 @@ from typing import IO
 
 from file_locks import try_to_lock, wait_for_lock
 
-_held: list[IO[str]] = []
+_reserved_locks: list[IO[str]] = []
 
 
-def cache() -> Path:
-    """Where what is fetched is kept: outside the checkout."""
+def cache_directory() -> Path:
+    """Return the directory for downloads and locks, which is outside the checkout."""
     home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     return home / "kafkalint-tests"
 
 
 @contextmanager
-def alone(name: str) -> Iterator[None]:
-    """Wait until no other process is here under this name."""
-    with _file(name) as file:
+def exclusive_lock(name: str) -> Iterator[None]:
+    """Hold the lock `name`, waiting until other processes release it."""
+    with _open_lock_file(name) as file:
         wait_for_lock(file)
         yield
 
 
-def try_to_hold(name: str) -> bool:
-    """Whether the name is this process's from now on, until it ends."""
-    file = _file(name)
+def try_to_reserve(name: str) -> bool:
+    """Try to take the lock `name` until this process exits, and return whether that succeeded."""
+    file = _open_lock_file(name)
     if not try_to_lock(file):
         file.close()
         return False
-    _held.append(file)
+    _reserved_locks.append(file)
     return True
 
 
-def _file(name: str) -> IO[str]:
-    path = cache() / "locks" / name
+def _open_lock_file(name: str) -> IO[str]:
+    path = cache_directory() / "locks" / name
     path.parent.mkdir(parents=True, exist_ok=True)
     return path.open("w")

@@ -1,4 +1,4 @@
-"""Ports on loopback that nothing listens on, and that no other run of the tests will take."""
+"""Allocate free loopback ports that concurrent test processes cannot also get."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ import random
 import socket
 from collections.abc import Iterator
 
-from harness.locks import try_to_hold
+from harness.locks import try_to_reserve
 
 LOOPBACK = "127.0.0.1"
-_BLOCK = 100
-_BLOCKS = range(20000, 32000, _BLOCK)  # below what systems give to outgoing connections
+_BLOCK_SIZE = 100
+_BLOCK_STARTS = range(20000, 32000, _BLOCK_SIZE)  # below the ephemeral port range
 
 
 def free_port() -> int:
-    """A port that was not given before and can be bound now."""
+    """Return a port that can be bound now and that has not been returned before."""
     for port in _ports:
         with socket.socket() as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -26,11 +26,11 @@ def free_port() -> int:
     raise RuntimeError("no free port was found on loopback")
 
 
-def _own_ports() -> Iterator[int]:
-    """Block by block, each this process's alone until it ends."""
-    for first in random.sample(_BLOCKS, len(_BLOCKS)):
-        if try_to_hold(f"ports-{first}"):
-            yield from range(first, first + _BLOCK)
+def _reserved_ports() -> Iterator[int]:
+    """Yield ports from blocks that this process reserves until it exits."""
+    for first in random.sample(_BLOCK_STARTS, len(_BLOCK_STARTS)):
+        if try_to_reserve(f"ports-{first}"):
+            yield from range(first, first + _BLOCK_SIZE)
 
 
-_ports = _own_ports()
+_ports = _reserved_ports()

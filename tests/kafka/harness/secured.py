@@ -1,4 +1,4 @@
-"""A cluster with encryption, authentication and authorization, and who may do what on it."""
+"""A single-node cluster with TLS, SASL and ACLs, and users with different permissions."""
 
 from __future__ import annotations
 
@@ -9,21 +9,21 @@ from typing import NamedTuple
 
 from confluent_kafka.admin import AclOperation
 
-from harness.acls import ON_EVERYTHING, allow
-from harness.certificates import Authority
-from harness.cluster import FAST, Cluster, Node
+from harness.acls import ALL_RESOURCES, allow
+from harness.certificates import CertificateAuthority
+from harness.cluster import FAST_SETTINGS, Cluster, Node
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
-from harness.shapes import NOTHING, Settings, running
+from harness.topologies import NO_SETTINGS, Settings, running, single_node_settings
 
 PASSWORD = "kept-out-of-every-report"
 
 
-class Secured(NamedTuple):
-    """A cluster whose clients authenticate; each field is what a client is made with.
+class SecuredCluster(NamedTuple):
+    """A cluster, and a confluent-kafka client config for each of its users.
 
-    `admin` (SCRAM) and `operator` (PLAIN) are super users, `application` (a certificate) is
-    nobody yet, `auditor` (SCRAM) may describe the cluster, topics and groups, and nothing else.
+    `admin` (SCRAM) and `operator` (PLAIN) are super users. `application` (mTLS) has no permissions.
+    `auditor` (SCRAM) may only describe the cluster, topics and groups.
     """
 
     cluster: Cluster
@@ -34,71 +34,67 @@ class Secured(NamedTuple):
 
 
 @contextmanager
-def secured(
+def secured_cluster(
     kafka: Kafka,
     directory: Path,
-    settings: Settings = NOTHING,
+    settings: Settings = NO_SETTINGS,
     internal: tuple[str, int] | None = None,
-) -> Iterator[Secured]:
-    """One combined node: SASL_SSL (SCRAM, PLAIN) and mutual TLS, StandardAuthorizer.
+) -> Iterator[SecuredCluster]:
+    """Run one combined node with SASL_SSL (SCRAM, PLAIN), mutual TLS and StandardAuthorizer.
 
-    `internal` is the advertised address and the real port of another TLS listener.
+    `internal` is the advertised address and the real port of an additional TLS listener.
     """
     directory.mkdir(parents=True, exist_ok=True)
-    authority = Authority(directory)
-    sasl, mutual, controller = free_port(), free_port(), free_port()
-    own = {
-        **_identity(controller, {"SASL": sasl, "MUTUAL": mutual}),
-        **_encryption(authority, "broker"),
-        **_authentication(),
-        **FAST,
-        "offsets.topic.replication.factor": "1",
+    authority = CertificateAuthority(directory)
+    sasl_port, mtls_port, controller_port = free_port(), free_port(), free_port()
+    defaults = {
+        **_node_settings(controller_port, {"SASL": sasl_port, "MUTUAL": mtls_port}),
+        **_tls_settings(authority, "broker"),
+        **_sasl_settings(),
+        **FAST_SETTINGS,
         "transaction.state.log.replication.factor": "1",
         "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "super.users": "User:CN=broker;User:admin;User:operator",
     }
     if internal:
-        clients = own["listeners"].partition(",CONTROLLER")[0]
-        own["advertised.listeners"] = f"{clients},INTERNAL://{internal[0]}"
-        own["listeners"] += f",INTERNAL://{LOOPBACK}:{internal[1]}"
-        own["listener.security.protocol.map"] += ",INTERNAL:SSL"
+        client_listeners = defaults["listeners"].partition(",CONTROLLER")[0]
+        defaults["advertised.listeners"] = f"{client_listeners},INTERNAL://{internal[0]}"
+        defaults["listeners"] += f",INTERNAL://{LOOPBACK}:{internal[1]}"
+        defaults["listener.security.protocol.map"] += ",INTERNAL:SSL"
     users = [f"SCRAM-SHA-512=[name={name},password={PASSWORD}]" for name in ("admin", "auditor")]
-    node = Node(1, {**own, **settings}, directory / "node-1", sasl, tuple(users))
+    node = Node(1, {**defaults, **settings}, directory / "node-1", sasl_port, tuple(users))
     trust = {"ssl.ca.location": str(authority.certificate)}
     admin = _sasl_client("SCRAM-SHA-512", "admin", trust)
     with running(Cluster(kafka, [node], admin)) as cluster:
         _allow_to_describe(cluster, "User:auditor")
-        at_sasl = {"bootstrap.servers": f"{LOOPBACK}:{sasl}"}
+        sasl_bootstrap = {"bootstrap.servers": f"{LOOPBACK}:{sasl_port}"}
         pem = str(authority.issue("application"))
         certificate = {"ssl.certificate.location": pem, "ssl.key.location": pem}
-        yield Secured(
+        yield SecuredCluster(
             cluster,
-            admin={**at_sasl, **admin},
-            operator={**at_sasl, **_sasl_client("PLAIN", "operator", trust)},
+            admin={**sasl_bootstrap, **admin},
+            operator={**sasl_bootstrap, **_sasl_client("PLAIN", "operator", trust)},
             application={
-                "bootstrap.servers": f"{LOOPBACK}:{mutual}",
+                "bootstrap.servers": f"{LOOPBACK}:{mtls_port}",
                 "security.protocol": "SSL",
                 **trust,
                 **certificate,
             },
-            auditor={**at_sasl, **_sasl_client("SCRAM-SHA-512", "auditor", trust)},
+            auditor={**sasl_bootstrap, **_sasl_client("SCRAM-SHA-512", "auditor", trust)},
         )
 
 
-def _identity(controller: int, listeners: Mapping[str, int]) -> dict[str, str]:
-    opened = [f"{name}://{LOOPBACK}:{port}" for name, port in listeners.items()]
+def _node_settings(controller_port: int, listeners: Mapping[str, int]) -> dict[str, str]:
+    endpoints = [f"{name}://{LOOPBACK}:{port}" for name, port in listeners.items()]
     return {
-        "process.roles": "broker,controller",
-        "node.id": "1",
-        "controller.quorum.voters": f"1@{LOOPBACK}:{controller}",
-        "controller.listener.names": "CONTROLLER",
-        "listeners": ",".join([*opened, f"CONTROLLER://{LOOPBACK}:{controller}"]),
+        **single_node_settings(controller_port),
+        "listeners": ",".join([*endpoints, f"CONTROLLER://{LOOPBACK}:{controller_port}"]),
         "listener.security.protocol.map": "SASL:SASL_SSL,MUTUAL:SSL,CONTROLLER:SSL",
         "inter.broker.listener.name": "MUTUAL",
     }
 
 
-def _encryption(authority: Authority, name: str) -> dict[str, str]:
+def _tls_settings(authority: CertificateAuthority, name: str) -> dict[str, str]:
     return {
         "ssl.keystore.type": "PEM",
         "ssl.keystore.location": str(authority.issue(name)),
@@ -109,7 +105,7 @@ def _encryption(authority: Authority, name: str) -> dict[str, str]:
     }
 
 
-def _authentication() -> dict[str, str]:
+def _sasl_settings() -> dict[str, str]:
     plain = "org.apache.kafka.common.security.plain.PlainLoginModule"
     scram = "org.apache.kafka.common.security.scram.ScramLoginModule"
     return {
@@ -132,4 +128,6 @@ def _sasl_client(mechanism: str, user: str, trust: Settings) -> dict[str, str]:
 
 
 def _allow_to_describe(cluster: Cluster, principal: str) -> None:
-    cluster.make_acls(allow(principal, AclOperation.DESCRIBE, *each) for each in ON_EVERYTHING)
+    cluster.create_acls(
+        allow(principal, AclOperation.DESCRIBE, *resource) for resource in ALL_RESOURCES
+    )

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from harness.installation import jars_of
+from harness.installation import fetch_jars
 from harness.java import find_java
 from harness.releases import STRIMZI
 
@@ -29,7 +29,7 @@ def custom_resource_definitions(api: str) -> list[dict[str, Any]]:
 
     Raises UnavailableError.
     """
-    jars = jars_of(STRIMZI[api], find_java())
+    jars = fetch_jars(STRIMZI[api], find_java())
     java = find_java(oldest=21)
     command = [str(java.program), "-XX:TieredStopAtLevel=1", "-cp", f"{jars}/*"]
     command += ["io.strimzi.crdgenerator.CrdGenerator"]

@@ -1,4 +1,4 @@
-"""Kafka's command-line tools, run as people run them: a whole line, by a shell."""
+"""Run Kafka's command-line tools through a shell, as an operator would."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 
 from harness.installation import Kafka
 
-SECONDS = 120
+TIMEOUT = 120
 _PROGRAMS = {
     "kafka-acls.sh": "AclCommand",
     "kafka-cluster.sh": "ClusterTool",
@@ -24,7 +24,7 @@ _PROGRAMS = {
 
 
 class Tools:
-    """The scripts of a Kafka distribution that has none, in a directory of their own."""
+    """Wrappers named like Kafka's `bin/*.sh` scripts, which the Maven artifacts do not include."""
 
     def __init__(self, kafka: Kafka, directory: Path) -> None:
         self._directory = directory
@@ -36,22 +36,22 @@ class Tools:
             script.chmod(0o755)
 
     def run(self, line: str, directory: Path | None = None) -> str:
-        """What a command line prints when it is run in `directory`; it has to succeed."""
-        done = subprocess.run(
+        """Run a shell command in `directory`, assert that it succeeds, and return its output."""
+        result = subprocess.run(
             line,
             shell=True,
             cwd=directory,
             env={**os.environ, "PATH": f"{self._directory}{os.pathsep}{os.environ['PATH']}"},
             capture_output=True,
             text=True,
-            timeout=SECONDS,
+            timeout=TIMEOUT,
         )
-        assert done.returncode == 0, f"{line}\n{done.stdout}{done.stderr}"
-        return done.stdout
+        assert result.returncode == 0, f"{line}\n{result.stdout}{result.stderr}"
+        return result.stdout
 
 
 def java_properties(client: dict[str, str]) -> str:
-    """A client.properties for Kafka's tools of what a confluent-kafka client is made with."""
+    """Convert a confluent-kafka SCRAM config to a client.properties for Kafka's tools."""
     module = "org.apache.kafka.common.security.scram.ScramLoginModule"
     user, password = client["sasl.username"], client["sasl.password"]
     return (
@@ -60,7 +60,7 @@ def java_properties(client: dict[str, str]) -> str:
         f'sasl.jaas.config={module} required username="{user}" password="{password}";\n'
         f"ssl.truststore.type=PEM\nssl.truststore.location={client['ssl.ca.location']}\n"
         # On a busy machine a handshake takes longer than the 10 seconds that Java waits.
-        f"socket.connection.setup.timeout.ms={SECONDS * 1000}\n"
-        f"socket.connection.setup.timeout.max.ms={SECONDS * 1000}\n"
-        f"request.timeout.ms={SECONDS * 1000}\ndefault.api.timeout.ms={SECONDS * 1000}\n"
+        f"socket.connection.setup.timeout.ms={TIMEOUT * 1000}\n"
+        f"socket.connection.setup.timeout.max.ms={TIMEOUT * 1000}\n"
+        f"request.timeout.ms={TIMEOUT * 1000}\ndefault.api.timeout.ms={TIMEOUT * 1000}\n"
     )

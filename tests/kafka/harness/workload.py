@@ -20,7 +20,7 @@ from confluent_kafka import (
     TopicPartition,
 )
 
-from harness.cluster import SECONDS, Cluster, wait_until
+from harness.cluster import TIMEOUT, Cluster, wait_until
 
 RECORD_BYTES = 2000
 _KEYS = 7  # few, so that compaction removes records
@@ -41,7 +41,7 @@ class Workload:
 
     def __init__(self, cluster: Cluster, topic: str, producer: Mapping[str, object]) -> None:
         self._cluster, self._topic = cluster, topic
-        self._producer_settings = {**cluster.settings, "acks": "all", **producer}
+        self._producer_settings = {**cluster.client_config, "acks": "all", **producer}
         self._partitions = self._partition_count()
         self._sent = 0
         self.acknowledged: set[int] = set()
@@ -87,7 +87,7 @@ class Workload:
                         self.read_errors[error.name()] += 1
         producer.purge()
 
-    def makes_progress(self, seconds: float = SECONDS) -> bool:
+    def makes_progress(self, seconds: float = TIMEOUT) -> bool:
         """Return whether the next record of every partition is acknowledged and consumed in time.
 
         Returns False as soon as another write fails.
@@ -101,7 +101,7 @@ class Workload:
             time.sleep(_INTERVAL_SECONDS)
         return False
 
-    def lost(self) -> int:
+    def count_lost_records(self) -> int:
         """Return the number of acknowledged records that a new consumer cannot read."""
         missing = self.acknowledged.copy()
         unfinished = set(range(self._partition_count()))
@@ -138,7 +138,7 @@ class Workload:
             self.failures[error.name()] += 1
 
     def _partition_count(self) -> int:
-        topic = self._cluster.admin.list_topics(timeout=SECONDS).topics.get(self._topic)
+        topic = self._cluster.admin.list_topics(timeout=TIMEOUT).topics.get(self._topic)
         return 0 if topic is None else len(topic.partitions)
 
     def _consumer(self, partitions: int, **options: object) -> Consumer:
@@ -149,7 +149,7 @@ class Workload:
             "auto.offset.reset": "earliest",
             "fetch.wait.max.ms": 10,  # below the producer's interval, to reach the end
         }
-        consumer = Consumer({**self._cluster.settings, **settings, **options})
+        consumer = Consumer({**self._cluster.client_config, **settings, **options})
         consumer.assign(
             [TopicPartition(self._topic, number, OFFSET_BEGINNING) for number in range(partitions)]
         )

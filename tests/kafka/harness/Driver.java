@@ -30,29 +30,28 @@ import org.apache.kafka.common.security.ssl.SslFactory;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
 /**
- * A JVM that does with Kafka's own classes what it is told on its standard input, line by line,
- * fields apart by tabs. Each line is answered with one of: "ok", with what was asked for where
- * there is such a thing, or "no" and why not.
+ * Runs Kafka's classes on command. Each line of the standard input is a command with
+ * tab-separated fields. The reply is "ok", optionally with a value, or "error" with a message.
  *
  * <pre>
- * check   LINE...         would Kafka take these properties? (its config classes alone)
- * secure  FILE LISTENER   would SslFactory and JaasContext take the settings of this listener?
- * map     RULES SUBJECT   the name that SslPrincipalMapper gives to a certificate's subject
- * format  ARGUMENT...     StorageTool format
+ * check   LINE...         validate properties with KafkaConfig, without starting a node
+ * secure  FILE LISTENER   validate a listener's settings with SslFactory and JaasContext
+ * map     RULES SUBJECT   map a certificate's subject with SslPrincipalMapper
+ * format  ARGUMENT...     run StorageTool format
  * start   FILE SECONDS    start the server that kafka.Kafka would start
- * stop    SECONDS         stop it again, cleanly
- * run     CLASS ARGUMENT  call another program's main, which goes on in the background
- * number  BEAN ATTRIBUTE  what the JVM's management says
+ * stop    SECONDS         shut the server down gracefully
+ * run     CLASS ARGUMENT  run another program's main method in the background
+ * jmx     BEAN ATTRIBUTE  read a JMX attribute
  * </pre>
  *
- * It ends with its standard input, so that it never outlives the test that started it.
+ * The JVM exits when its standard input closes, so it never outlives the test that started it.
  */
-public final class Host {
-    private static final PrintStream ANSWERS = System.out;
+public final class Driver {
+    private static final PrintStream REPLIES = System.out;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** Fails when Kafka wants to end the process. */
-    private static volatile CompletableFuture<Void> ending = new CompletableFuture<>();
+    /** Completes exceptionally when Kafka tries to exit the process. */
+    private static volatile CompletableFuture<Void> exitAttempt = new CompletableFuture<>();
     private static Object server;
 
     private interface Action {
@@ -63,60 +62,60 @@ public final class Host {
         final int status;
 
         Exit(int status, Object message) {
-            super("Kafka wants to end: " + message);
+            super("Kafka tried to exit: " + message);
             this.status = status;
         }
     }
 
-    public static void main(String[] none) throws Exception {
+    public static void main(String[] unused) throws Exception {
         System.setOut(System.err);
         catchExits();
-        BufferedReader orders =
+        BufferedReader commands =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        String order;
-        while ((order = orders.readLine()) != null) {
-            String answer;
+        String command;
+        while ((command = commands.readLine()) != null) {
+            String reply;
             try {
-                answer = obey(order.split("\t"));
-            } catch (Throwable refusal) {
-                answer = "no\t" + words(refusal);
+                reply = execute(command.split("\t"));
+            } catch (Throwable failure) {
+                reply = "error\t" + rootCauseMessage(failure);
             }
-            ANSWERS.println(answer);
-            ANSWERS.flush();
+            REPLIES.println(reply);
+            REPLIES.flush();
         }
         Runtime.getRuntime().halt(0);
     }
 
-    private static String obey(String[] order) throws Exception {
-        switch (order[0]) {
+    private static String execute(String[] command) throws Exception {
+        switch (command[0]) {
             case "check":
-                String lines = String.join("\n", Arrays.copyOfRange(order, 1, order.length));
+                String lines = String.join("\n", Arrays.copyOfRange(command, 1, command.length));
                 KafkaConfig.fromProps(properties(new StringReader(lines)), false);
                 return "ok";
             case "secure":
-                configureSecurity(propertiesOf(order[1]), ListenerName.normalised(order[2]));
+                configureSecurity(loadProperties(command[1]), ListenerName.normalised(command[2]));
                 return "ok";
             case "map":
-                return "ok\t" + SslPrincipalMapper.fromRules(order[1]).getName(order[2]);
+                return "ok\t" + SslPrincipalMapper.fromRules(command[1]).getName(command[2]);
             case "format":
-                return format(Arrays.copyOfRange(order, 1, order.length));
+                return format(Arrays.copyOfRange(command, 1, command.length));
             case "start":
-                Properties properties = propertiesOf(order[1]);
-                within(Integer.parseInt(order[2]), () -> start(properties));
+                Properties properties = loadProperties(command[1]);
+                runWithTimeout(Integer.parseInt(command[2]), () -> start(properties));
                 return "ok";
             case "stop":
-                within(Integer.parseInt(order[1]), Host::stop);
+                runWithTimeout(Integer.parseInt(command[1]), Driver::stop);
                 return "ok";
             case "run":
-                Method main = Class.forName(order[1]).getMethod("main", String[].class);
-                String[] arguments = {order[2]};
+                Method main = Class.forName(command[1]).getMethod("main", String[].class);
+                String[] arguments = {command[2]};
                 inBackground(() -> main.invoke(null, (Object) arguments));
                 return "ok";
-            case "number":
+            case "jmx":
                 return "ok\t" + ManagementFactory.getPlatformMBeanServer()
-                    .getAttribute(new ObjectName(order[1]), order[2]);
+                    .getAttribute(new ObjectName(command[1]), command[2]);
             default:
-                return "no\tthere is no such order";
+                return "error\tunknown command";
         }
     }
 
@@ -177,7 +176,7 @@ public final class Host {
         } catch (NoSuchMethodException olderRelease) {
             return runUntilExit(tool, command);
         }
-        return status.equals(0) ? "ok" : "no\tStorageTool ended with " + status;
+        return status.equals(0) ? "ok" : "error\tStorageTool ended with " + status;
     }
 
     private static String runUntilExit(Class<?> tool, String[] command) throws Exception {
@@ -188,7 +187,7 @@ public final class Host {
                 throw ended;
             }
         } finally {
-            ending = new CompletableFuture<>();
+            exitAttempt = new CompletableFuture<>();
         }
         return "ok";
     }
@@ -216,15 +215,15 @@ public final class Host {
             server.getClass().getMethod("awaitShutdown").invoke(server);
         }
         server = null;
-        ending = new CompletableFuture<>();
+        exitAttempt = new CompletableFuture<>();
     }
 
-    /** Does it in a thread of its own, until it is done, fails, or Kafka wants to end the process. */
-    private static void within(int seconds, Action action) throws Exception {
+    /** Runs an action in a thread, and waits until it returns, throws, or Kafka tries to exit. */
+    private static void runWithTimeout(int seconds, Action action) throws Exception {
         CompletableFuture<Void> done = inBackground(action);
         try {
-            CompletableFuture.anyOf(done, ending).get(seconds, TimeUnit.SECONDS);
-        } catch (TimeoutException late) {
+            CompletableFuture.anyOf(done, exitAttempt).get(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException timeout) {
             throw new TimeoutException("not done within " + seconds + " s");
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof Exception
@@ -248,7 +247,7 @@ public final class Host {
         return done;
     }
 
-    private static Properties propertiesOf(String file) throws Exception {
+    private static Properties loadProperties(String file) throws Exception {
         try (Reader reader = new FileReader(file, StandardCharsets.ISO_8859_1)) {
             return properties(reader);
         }
@@ -260,9 +259,9 @@ public final class Host {
         return properties;
     }
 
-    /** The innermost reason, on one line. */
-    private static String words(Throwable refusal) {
-        Throwable reason = refusal;
+    /** Returns the class and the message of the root cause, on one line. */
+    private static String rootCauseMessage(Throwable failure) {
+        Throwable reason = failure;
         while (reason.getCause() != null) {
             reason = reason.getCause();
         }
@@ -270,19 +269,19 @@ public final class Host {
             .replaceAll("\\s+", " ");
     }
 
-    /** Kafka ends a process by a class that moved; here that is a failure of what was asked. */
+    /** Makes Kafka's Exit class, whose package varies by release, fail the command instead. */
     private static void catchExits() throws Exception {
         Class<?> exit = firstClass("org.apache.kafka.common.utils.internals.Exit",
             "org.apache.kafka.common.utils.Exit");
         Class<?> procedure = Class.forName(exit.getName() + "$Procedure");
-        Object refusing = Proxy.newProxyInstance(Host.class.getClassLoader(),
+        Object throwingProcedure = Proxy.newProxyInstance(Driver.class.getClassLoader(),
             new Class<?>[] {procedure}, (proxy, method, arguments) -> {
-                Error wanted = new Exit((int) arguments[0], arguments[1]);
-                ending.completeExceptionally(wanted);
-                throw wanted;
+                Error error = new Exit((int) arguments[0], arguments[1]);
+                exitAttempt.completeExceptionally(error);
+                throw error;
             });
-        exit.getMethod("setExitProcedure", procedure).invoke(null, refusing);
-        exit.getMethod("setHaltProcedure", procedure).invoke(null, refusing);
+        exit.getMethod("setExitProcedure", procedure).invoke(null, throwingProcedure);
+        exit.getMethod("setHaltProcedure", procedure).invoke(null, throwingProcedure);
     }
 
     private static Class<?> firstClass(String... names) throws ClassNotFoundException {

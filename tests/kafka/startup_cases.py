@@ -1,4 +1,4 @@
-"""Configurations that may start or not: plain ones, each changed in one place or in a few."""
+"""Node configurations that may fail to start: valid bases with one or a few settings changed."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import random
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from harness.cluster import properties_text
 from harness.releases import Release
 
 Settings = Mapping[str, str]
@@ -13,20 +14,20 @@ Settings = Mapping[str, str]
 COMBINATIONS = 300
 
 _VOTERS = "controller.quorum.voters"
-_SERVERS = "controller.quorum.bootstrap.servers"
-_NAMES = "controller.listener.names"
+_BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers"
+_CONTROLLER_NAMES = "controller.listener.names"
 _LISTENERS = "listeners"
 _ADVERTISED = "advertised.listeners"
-_MAP = "listener.security.protocol.map"
-_INTER = "inter.broker.listener.name"
+_PROTOCOL_MAP = "listener.security.protocol.map"
+_INTER_BROKER = "inter.broker.listener.name"
 _PROTOCOL = "security.inter.broker.protocol"
 
-PLAIN: dict[str, Settings] = {
+BASES: dict[str, Settings] = {
     "combined": {
         "process.roles": "broker,controller",
         "node.id": "1",
         _VOTERS: "1@127.0.0.1:9093",
-        _NAMES: "CONTROLLER",
+        _CONTROLLER_NAMES: "CONTROLLER",
         _LISTENERS: "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
         "log.dirs": "/var/lib/kafka",
     },
@@ -34,26 +35,26 @@ PLAIN: dict[str, Settings] = {
         "process.roles": "broker",
         "node.id": "11",
         _VOTERS: "1@c1.example:9093,2@c2.example:9093,3@c3.example:9093",
-        _NAMES: "CONTROLLER",
+        _CONTROLLER_NAMES: "CONTROLLER",
         _LISTENERS: "INSIDE://:9092,OUTSIDE://:9094",
         _ADVERTISED: "INSIDE://k1.example:9092,OUTSIDE://kafka.example:9094",
-        _MAP: "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT",
-        _INTER: "INSIDE",
+        _PROTOCOL_MAP: "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT",
+        _INTER_BROKER: "INSIDE",
         "log.dirs": "/var/lib/kafka",
     },
     "controller": {
         "process.roles": "controller",
         "node.id": "2",
         _VOTERS: "1@c1.example:9093,2@c2.example:9093,3@c3.example:9093",
-        _NAMES: "CONTROLLER",
+        _CONTROLLER_NAMES: "CONTROLLER",
         _LISTENERS: "CONTROLLER://:9093",
         "log.dirs": "/var/lib/kafka",
     },
-    "bootstrapped": {
+    "dynamic quorum": {
         "process.roles": "broker,controller",
         "node.id": "1",
-        _SERVERS: "c1.example:9093,c2.example:9093",
-        _NAMES: "CONTROLLER",
+        _BOOTSTRAP_SERVERS: "c1.example:9093,c2.example:9093",
+        _CONTROLLER_NAMES: "CONTROLLER",
         _LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093",
         _ADVERTISED: "PLAINTEXT://k1.example:9092,CONTROLLER://k1.example:9093",
         "log.dirs": "/var/lib/kafka",
@@ -65,48 +66,48 @@ PLAIN: dict[str, Settings] = {
         _ADVERTISED: "PLAINTEXT://k3.example:9092",
         "log.dirs": "/var/lib/kafka",
     },
-    "signed in": {
+    "sasl": {
         "process.roles": "broker,controller",
         "node.id": "1",
         _VOTERS: "1@127.0.0.1:9093",
-        _NAMES: "CONTROLLER",
+        _CONTROLLER_NAMES: "CONTROLLER",
         _LISTENERS: "STAFF://:9092,CONTROLLER://:9093",
-        _MAP: "STAFF:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+        _PROTOCOL_MAP: "STAFF:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
         _ADVERTISED: "STAFF://k1.example:9092",
-        _INTER: "STAFF",
+        _INTER_BROKER: "STAFF",
         "sasl.enabled.mechanisms": "SCRAM-SHA-512",
         "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
         "sasl.mechanism.controller.protocol": "SCRAM-SHA-512",
         "log.dirs": "/var/lib/kafka",
     },
 }
-"""By what the node is; Kafka takes each of them, where its version has the mode."""
+"""A valid configuration for each kind of node, in the releases that support its mode."""
 
-WITHOUT = "(left out)"
+UNSET = "(unset)"
 
 CHANGES: dict[str, tuple[str, ...]] = {
     "process.roles": (
-        WITHOUT, "", "broker", "controller", "controller,broker", "broker, controller",
+        UNSET, "", "broker", "controller", "controller,broker", "broker, controller",
         "broker,broker", "Broker", "worker", "broker,controller,zookeeper",
     ),
-    "node.id": (WITHOUT, "", "1", "2", "5", "-1", "-2", "one", "2147483648", " 1 "),
+    "node.id": (UNSET, "", "1", "2", "5", "-1", "-2", "one", "2147483648", " 1 "),
     "broker.id": ("1", "2", "3", "11", "9", "-1", "abc"),
     "broker.id.generation.enable": ("false",),
     "reserved.broker.max.id": ("2", "100"),
     _VOTERS: (
-        WITHOUT, "", "1@127.0.0.1:9093", "2@c2.example:9093", "1@c1.example", "c1.example:9093",
+        UNSET, "", "1@127.0.0.1:9093", "2@c2.example:9093", "1@c1.example", "c1.example:9093",
         "1@c1.example:port", "one@c1.example:9093", "1@c1.example:9093,1@c2.example:9093",
         "1@c1.example:9093,2@c2.example:9093,11@c3.example:9093", "1@c1.example:9093,",
         "1@c1.example:9093 , 2@c2.example:9093", "1@[::1]:9093", "1@0.0.0.0:0", "1:c1:9093",
         "1@c1_internal:9093", "1@c1.example:9093;2@c2.example:9093",
     ),
-    _SERVERS: (WITHOUT, "", "c1.example:9093", "127.0.0.1:9093", "c1.example", "c1:port"),
-    _NAMES: (
-        WITHOUT, "", "CONTROLLER", "controller", "CONTROLLER,OTHER", "OTHER", "PLAINTEXT",
+    _BOOTSTRAP_SERVERS: (UNSET, "", "c1.example:9093", "127.0.0.1:9093", "c1.example", "c1:port"),
+    _CONTROLLER_NAMES: (
+        UNSET, "", "CONTROLLER", "controller", "CONTROLLER,OTHER", "OTHER", "PLAINTEXT",
         "CONTROLLER,PLAINTEXT", "INSIDE", "CONTROLLER, OTHER",
     ),
     _LISTENERS: (
-        WITHOUT, "", "PLAINTEXT://:9092", "CONTROLLER://:9093", "PLAINTEXT://", "localhost:9092",
+        UNSET, "", "PLAINTEXT://:9092", "CONTROLLER://:9093", "PLAINTEXT://", "localhost:9092",
         "PLAINTEXT://:9092,CONTROLLER://:9092", "PLAINTEXT://:9092,PLAINTEXT://:9094",
         "PLAINTEXT://:9092,CONTROLLER://:9093,PLAINTEXT://:9095",
         "PLAINTEXT://:0,CONTROLLER://:9093", "PLAINTEXT://:0,CONTROLLER://:0",
@@ -123,7 +124,7 @@ CHANGES: dict[str, tuple[str, ...]] = {
         "PLAINTEXT:// :9092,CONTROLLER://:9093", "PLAINTEXT://:9092;CONTROLLER://:9093",
     ),
     _ADVERTISED: (
-        WITHOUT, "", "PLAINTEXT://k1.example:9092", "PLAINTEXT://0.0.0.0:9092",
+        UNSET, "", "PLAINTEXT://k1.example:9092", "PLAINTEXT://0.0.0.0:9092",
         "PLAINTEXT://:9092", "OTHER://k1.example:9092", "CONTROLLER://k1.example:9093",
         "PLAINTEXT://k1.example:9092,CONTROLLER://k1.example:9093",
         "PLAINTEXT://k1.example:9092,PLAINTEXT://k1.example:9094",
@@ -134,8 +135,8 @@ CHANGES: dict[str, tuple[str, ...]] = {
         "PLAINTEXT://k1.example:9092,CONTROLLER://0.0.0.0:9093", "SSL://k1.example:9092",
         "INSIDE://k1.example:9092,OUTSIDE://0.0.0.0:9094", "PLAINTEXT://k1.example:kafka",
     ),
-    _MAP: (
-        WITHOUT, "", "PLAINTEXT:PLAINTEXT", "CONTROLLER:PLAINTEXT", "INSIDE:PLAINTEXT",
+    _PROTOCOL_MAP: (
+        UNSET, "", "PLAINTEXT:PLAINTEXT", "CONTROLLER:PLAINTEXT", "INSIDE:PLAINTEXT",
         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT", "plaintext:plaintext,controller:plaintext",
         "PLAINTEXT:PLAINTEXT,CONTROLLER:TLS", "PLAINTEXT:PLAINTEXT,CONTROLLER",
         "INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT", "INSIDE:SSL,OUTSIDE:SSL,CONTROLLER:SSL",
@@ -144,74 +145,74 @@ CHANGES: dict[str, tuple[str, ...]] = {
         "PLAINTEXT:PLAINTEXT,PLAINTEXT:SSL,CONTROLLER:PLAINTEXT",
         "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SPARE:SASL_SSL",
     ),
-    _INTER: (
-        WITHOUT, "", "PLAINTEXT", "INSIDE", "OUTSIDE", "inside", "CONTROLLER", "OTHER", "SSL",
+    _INTER_BROKER: (
+        UNSET, "", "PLAINTEXT", "INSIDE", "OUTSIDE", "inside", "CONTROLLER", "OTHER", "SSL",
         "REPLICATION",
     ),
     _PROTOCOL: ("PLAINTEXT", "plaintext", "SSL", "SASL_PLAINTEXT", "TLS", ""),
-    "zookeeper.connect": (WITHOUT, "", "zk1.example:2181", "zk1.example:2181,zk2.example:2181/a"),
+    "zookeeper.connect": (UNSET, "", "zk1.example:2181", "zk1.example:2181,zk2.example:2181/a"),
     "control.plane.listener.name": ("CONTROLLER", "PLAINTEXT", "OUTSIDE", "OTHER"),
     "early.start.listeners": ("CONTROLLER", "PLAINTEXT", "OTHER"),
     "inter.broker.protocol.version": ("3.9", "3.0", "2.8", "9.9"),
     "log.message.format.version": ("2.8", "3.0", "new"),
-    "sasl.enabled.mechanisms": (WITHOUT, "", "PLAIN", "SCRAM-SHA-512,PLAIN", "scram-sha-512"),
-    "sasl.mechanism.inter.broker.protocol": (WITHOUT, "PLAIN", "SCRAM-SHA-256"),
-    "sasl.mechanism.controller.protocol": (WITHOUT, "PLAIN"),
+    "sasl.enabled.mechanisms": (UNSET, "", "PLAIN", "SCRAM-SHA-512,PLAIN", "scram-sha-512"),
+    "sasl.mechanism.inter.broker.protocol": (UNSET, "PLAIN", "SCRAM-SHA-256"),
+    "sasl.mechanism.controller.protocol": (UNSET, "PLAIN"),
     "host.name": ("k1.example",),
     "port": ("9092",),
     "advertised.host.name": ("k1.example",),
     "metadata.log.dir": ("/var/lib/kafka/metadata",),
-    "log.dirs": (WITHOUT, ""),
+    "log.dirs": (UNSET, ""),
 }  # fmt: skip
-"""Key to what is written instead, or besides."""
+"""The values to try for each key, which replace or extend a base configuration."""
 
 
 class Case(NamedTuple):
-    """A configuration, and in words how it came about."""
+    """A configuration, named after its base and its changes."""
 
     name: str
     settings: Settings
 
     def text(self) -> str:
-        return "".join(f"{key}={value}\n" for key, value in self.settings.items())
+        return properties_text(self.settings)
 
 
-def cases(release: Release) -> Iterator[Case]:
-    """Configurations for one release: all plain ones, and those changed in one place or more.
+def startup_cases(release: Release) -> Iterator[Case]:
+    """Yield the base configurations, and variants with one change or several.
 
-    Releases that are not started get a third of the single changes.
+    Releases that are only validated, not started, get a third of the cases.
     """
-    lot = random.Random(str(release))
-    for case in _changed_once():
-        if release.is_started or lot.random() < 1 / 3:
+    rng = random.Random(str(release))
+    for case in _single_changes():
+        if release.is_startable or rng.random() < 1 / 3:
             yield case
-    yield from _combined(COMBINATIONS if release.is_started else COMBINATIONS // 3, lot)
+    yield from _multiple_changes(COMBINATIONS if release.is_startable else COMBINATIONS // 3, rng)
 
 
-def _changed_once() -> Iterator[Case]:
-    for kind, plain in PLAIN.items():
-        yield Case(kind, plain)
+def _single_changes() -> Iterator[Case]:
+    for kind, base in BASES.items():
+        yield Case(kind, base)
         for key, values in CHANGES.items():
             for value in values:
-                changed = _changed(plain, key, value)
-                if changed != plain:
+                changed = _with_setting(base, key, value)
+                if changed != base:
                     yield Case(f"{kind}; {key}={value}", changed)
 
 
-def _combined(combinations: int, lot: random.Random) -> Iterator[Case]:
-    kinds, keys = list(PLAIN), list(CHANGES)
+def _multiple_changes(combinations: int, rng: random.Random) -> Iterator[Case]:
+    kinds, keys = list(BASES), list(CHANGES)
     for _ in range(combinations):
-        kind = lot.choice(kinds)
-        settings, names = PLAIN[kind], [kind]
-        for key in lot.sample(keys, lot.choice((2, 2, 3))):
-            value = lot.choice(CHANGES[key])
-            settings = _changed(settings, key, value)
+        kind = rng.choice(kinds)
+        settings, names = BASES[kind], [kind]
+        for key in rng.sample(keys, rng.choice((2, 2, 3))):
+            value = rng.choice(CHANGES[key])
+            settings = _with_setting(settings, key, value)
             names.append(f"{key}={value}")
         yield Case("; ".join(names), settings)
 
 
-def _changed(settings: Settings, key: str, value: str) -> Settings:
+def _with_setting(settings: Settings, key: str, value: str) -> Settings:
     changed = {**settings, key: value}
-    if value == WITHOUT:
+    if value == UNSET:
         del changed[key]
     return changed
