@@ -3,7 +3,7 @@ title: Connection to the controllers is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: low}
 for: broker
-when: broker.is_kraft && size(cluster.controllers) == 0
+when: size(cluster.controllers) == 0 && (broker.is_kraft || size(broker.unencrypted_controller_listeners) > 0)
 require: size(broker.unencrypted_controller_listeners) == 0
 message: Connections to the controllers ({broker.unencrypted_controller_listeners}) have no TLS.
 guide: "6"
@@ -32,6 +32,19 @@ examples:
       process.roles=broker
       node.id=4
       controller.quorum.bootstrap.servers=controllers.example.com:9093
+      controller.listener.names=CONTROLLER
+      listeners=CLIENTS://:9092
+      inter.broker.listener.name=CLIENTS
+      # finding: controller-connection-plaintext
+      listener.security.protocol.map=CLIENTS:SSL,CONTROLLER:PLAINTEXT
+  - bad: server.properties
+    name: a broker that migrates from ZooKeeper
+    kafka-version: "3.9"
+    text: |
+      broker.id=4
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      zookeeper.metadata.migration.enable=true
+      controller.quorum.voters=3000@controller.example.com:9093
       controller.listener.names=CONTROLLER
       listeners=CLIENTS://:9092
       inter.broker.listener.name=CLIENTS

@@ -23,9 +23,9 @@ from harness.jvm import JvmOwner
 from harness.ports import free_port
 from harness.pytest_support import add_to_summary, require_kafka
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, VALIDATION_ONLY, Release
+from invocation import audit_files
 from startup_cases import BASES, Case, startup_cases
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.problem_type import Severity
 
@@ -85,7 +85,7 @@ def prevents_startup(finding: Finding) -> bool:
 def predict_errors(directory: Path, release: Release, case: Case) -> list[str]:
     """Write and audit a configuration, and return the findings that predict a startup failure."""
     paths = [str(write_properties(directory, case))]
-    report = audit_paths(paths, Options(kafka_version=release.version, select=RULES))
+    report = audit_files(paths=paths, kafka_version=release.version, select=RULES)
     return [
         f"{finding.rule.id}: {finding.message}"
         for finding in report.findings
