@@ -1,7 +1,7 @@
-"""An AWS account that answers what it is told to: boto3's own clients, and no network.
+"""A fake AWS account: real boto3 clients that return prepared responses without a network.
 
-Every answer is checked against botocore's model of the service, so that none is possible here
-that AWS could not give.
+Each response is validated against botocore's model of the service, so a test cannot rely on a
+response that AWS could not send.
 """
 
 from __future__ import annotations
@@ -21,36 +21,38 @@ from kafkalint.readers.live.snapshot import Snapshot
 
 Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str, Any]]
 
-NOT_FOUND = {"kafka": "NotFoundException"}
+NOT_FOUND_CODES = {"kafka": "NotFoundException"}
 
 
 def refused(code: str = "AccessDeniedException", message: str = "not authorized") -> ClientError:
-    """What AWS says instead of an answer."""
+    """Return the error that boto3 raises when AWS rejects a request."""
     return ClientError({"Error": {"Code": code, "Message": message}}, "Operation")
 
 
 def out_of_reach(settings: Settings) -> Snapshot:
-    """Brokers that this network has no way to."""
+    """Raise the error for brokers that cannot be reached, instead of taking a snapshot."""
     raise InputError(verbatim(f"{settings.bootstrap[0]}: no answer"))
 
 
-def security_groups(port: int, range_: str) -> dict[str, Any]:
-    """What EC2 says of the group "sg-1", which lets `range_` in at one port."""
+def security_groups(port: int, cidr: str) -> dict[str, Any]:
+    """Return a DescribeSecurityGroups response in which "sg-1" opens `port` to `cidr`."""
     rule = {
         "IpProtocol": "tcp",
         "FromPort": port,
         "ToPort": port,
-        "IpRanges": [{"CidrIp": range_}],
+        "IpRanges": [{"CidrIp": cidr}],
     }
     group = {"GroupId": "sg-1", "GroupName": "kafka", "IpPermissions": [rule]}
     return {"SecurityGroups": [group]}
 
 
 class Account:
-    """Answers by service and operation ("kafka", "ListClustersV2"), the same in every region.
+    """A fake AWS session, which returns the same responses in every region.
 
-    It is a session as well, whose `region` is the one that the user chose. `asked` are the
-    operations that were called, in order, with their region.
+    Attributes:
+        region: The region that the user chose.
+        answers: The responses by service and operation, such as ("kafka", "ListClustersV2").
+        asked: The region, service and operation of each request, in order.
     """
 
     def __init__(self, region: str, answers: Mapping[tuple[str, str], Answer]) -> None:
@@ -76,9 +78,11 @@ class Account:
         self.asked.append((region, service, model.name))
         answer = self.answers.get((service, model.name))
         if answer is None:
-            raise refused(NOT_FOUND.get(service, "AccessDenied"), f"no answer for {model.name}")
+            raise refused(
+                NOT_FOUND_CODES.get(service, "AccessDenied"), f"no answer for {model.name}"
+            )
         if isinstance(answer, Exception):
             raise answer
-        given = dict(answer(params) if callable(answer) else answer)
-        validate_parameters(given, model.output_shape)
-        return SimpleNamespace(status_code=200), given
+        response = dict(answer(params) if callable(answer) else answer)
+        validate_parameters(response, model.output_shape)
+        return SimpleNamespace(status_code=200), response

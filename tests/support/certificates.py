@@ -1,4 +1,4 @@
-"""Certificates for fakes that speak TLS."""
+"""Certificates for fake TLS servers."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from cryptography.x509.oid import NameOID
 
 
-def self_signed(begins: datetime, lasts: timedelta) -> bytes:
-    """A self-signed certificate for loopback and its key, as PEM."""
+def self_signed(valid_from: datetime, lifetime: timedelta) -> bytes:
+    """Return a private key and its self-signed certificate for 127.0.0.1, as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())
-    here = x509.IPAddress(ipaddress.ip_address("127.0.0.1"))
+    loopback = x509.IPAddress(ipaddress.ip_address("127.0.0.1"))
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "kafka")])
     certificate = (
         x509.CertificateBuilder()
@@ -23,10 +23,10 @@ def self_signed(begins: datetime, lasts: timedelta) -> bytes:
         .issuer_name(name)
         .public_key(key.public_key())
         .serial_number(1)
-        .not_valid_before(begins)
-        .not_valid_after(begins + lasts)
-        .add_extension(x509.SubjectAlternativeName([here]), critical=False)
+        .not_valid_before(valid_from)
+        .not_valid_after(valid_from + lifetime)
+        .add_extension(x509.SubjectAlternativeName([loopback]), critical=False)
         .sign(key, hashes.SHA256())
     )
-    plain = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    return plain + certificate.public_bytes(Encoding.PEM)
+    key_pem = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    return key_pem + certificate.public_bytes(Encoding.PEM)

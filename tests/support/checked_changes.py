@@ -1,4 +1,4 @@
-"""The result of the `check` fixture, which checks a pull request."""
+"""The types of the fixture that runs `kafkalint check --since` on a pull request."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -6,6 +6,15 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Result:
+    """The result of checking a pull request.
+
+    Attributes:
+        new_rules: The rule ids of the findings that the pull request introduces.
+        effects: The effect and the subject of each change.
+        comment: The Markdown report.
+        changes: The `changes` of the JSON report.
+    """
+
     status: int
     new_rules: set[str]
     effects: list[tuple[str, str]]

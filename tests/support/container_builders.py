@@ -1,4 +1,4 @@
-"""Nodes in containers, made by hand: images, ports, mounts and what Swarm is told."""
+"""Builders of model objects for nodes that run in containers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from kafkalint.model import Cluster, Container, Image, Node, Port, RelatedServic
 
 
 def port(target: int | str, published: int | str = 0, host_ip: str = "", mode: str = "") -> Port:
-    """`"$X"` for a number that has no value in these files; 0 where Docker picks it."""
+    """Return a published port.
+
+    A string such as "$X" stands for an unresolved number. `published` defaults to `target`.
+    """
     return Port(
         _number(target), _number(published or target), known(host_ip, HERE), HERE, mode=mode
     )
@@ -47,7 +50,7 @@ def node(
     incomplete_reason: Reason = NO_REASON,
     **container: Any,
 ) -> Node:
-    """A node of this image; `container` are fields of its Container."""
+    """Return a node that runs the image `repository`; `container` sets fields of its Container."""
     fields: dict[str, Any] = {"names": (name,), **container}
     return Node(
         name,
@@ -65,6 +68,7 @@ def node(
 
 
 def related_service(repository: str, role: str, *ports: Port, **container: Any) -> RelatedService:
+    """Return a service that runs next to the cluster, such as an exporter or a UI."""
     return RelatedService(
         "beside",
         HERE,
@@ -76,6 +80,7 @@ def related_service(repository: str, role: str, *ports: Port, **container: Any) 
 def deployed(
     *nodes: Node, platform: str = "compose", related_services: tuple[RelatedService, ...] = ()
 ) -> Cluster:
+    """Return a cluster of the nodes, and make it their parent."""
     return Cluster(
         "c", HERE, id="c", platform=platform, nodes=nodes, related_services=related_services
     )

@@ -1,4 +1,4 @@
-"""Directories of files that tests write, and what a source claims of them."""
+"""Write test files, commit them to Git, and select the files that a reader recognises."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ Tree = Callable[[Mapping[str, str]], Path]
 
 
 def write(directory: Path, files: Mapping[str, str]) -> None:
-    """Write `files`, paths below `directory` to what they hold."""
+    """Write `files`, a mapping of relative paths to contents, below `directory`."""
     for path, content in files.items():
         target = directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(content, encoding="utf-8", newline="")
 
 
-def git(*words: str, directory: Path | str = ".") -> str:
-    """What a command of Git prints in `directory`; it has to succeed."""
+def git(*arguments: str, directory: Path | str = ".") -> str:
+    """Run Git in `directory` and return its output. Raises CalledProcessError if Git fails."""
     return subprocess.check_output(
-        ["git", *words], cwd=directory, stderr=subprocess.DEVNULL, text=True
+        ["git", *arguments], cwd=directory, stderr=subprocess.DEVNULL, text=True
     ).strip()
 
 
 def commit(directory: Path | str = ".") -> str:
-    """The hash of a new commit with all that is in `directory`, a repository if it was none."""
+    """Commit all files in `directory`, creating the repository if needed, and return the hash."""
     git("init", "-qb", "main", directory=directory)
     git("add", "-A", directory=directory)
     git("commit", "-q", "--allow-empty", "-m", "Add a broker", directory=directory)
@@ -38,16 +38,19 @@ def commit(directory: Path | str = ".") -> str:
 
 
 def claimed(
-    source: ModuleType, files: Mapping[str, str], workspace: Files, beside: Iterable[str] = ()
+    reader: ModuleType, files: Mapping[str, str], workspace: Files, unnamed: Iterable[str] = ()
 ) -> list[SourceFile]:
-    """The files that `source` claims, in order; nobody asked for those that stand in `beside`."""
-    found = []
+    """Return the files that the module `reader` recognises as its input, sorted by path.
+
+    The paths in `unnamed` are marked as discovered, rather than named on the command line.
+    """
+    source_files = []
     for path in sorted(files):
-        if source.claims(path, unescaped(files[path].encode())):
+        if reader.claims(path, unescaped(files[path].encode())):
             text = workspace.read(path)
             assert text is not None
-            found.append(SourceFile(path, text, path not in beside))
-    return found
+            source_files.append(SourceFile(path, text, path not in unnamed))
+    return source_files
 
 
 def all_files() -> list[str]:

@@ -1,7 +1,7 @@
-"""What a piece of work takes: processor time, in seconds of an idle machine, and memory.
+"""Measure the CPU time and the memory that code uses.
 
-A busy machine stretches processor time too: its cores share caches and execution units. A loop
-that is always the same, run before and after the work, tells by how much.
+Load from other processes inflates CPU time too, because cores share caches and execution units.
+A fixed calibration loop, run before and after the code, scales the time to that of an idle machine.
 """
 
 from __future__ import annotations
@@ -11,35 +11,37 @@ from contextlib import contextmanager
 from pathlib import Path
 from time import process_time
 
-LOOP = 0.015
-"""Seconds that `_loop` takes on the machine that the tests' limits were measured on, idle."""
+IDLE_CALIBRATION_SECONDS = 0.015
+"""The duration of the calibration loop on the idle machine where the tests' limits were set."""
 
 
-class Effort:
+class CpuTime:
+    """The CPU time of a block, scaled to an idle reference machine."""
+
     seconds = 0.0
 
 
 @contextmanager
-def effort() -> Iterator[Effort]:
-    """What the block takes; `seconds` is there when it ends."""
-    spent = Effort()
-    before = _loop()
+def effort() -> Iterator[CpuTime]:
+    """Measure the CPU time of the `with` block. `seconds` is set when the block ends."""
+    cpu_time = CpuTime()
+    before = _calibration_seconds()
     start = process_time()
-    yield spent
+    yield cpu_time
     seconds = process_time() - start
-    spent.seconds = seconds * LOOP * 2 / (before + _loop())
+    cpu_time.seconds = seconds * IDLE_CALIBRATION_SECONDS * 2 / (before + _calibration_seconds())
 
 
 def peak_megabytes() -> int:
-    """The most memory that this process had at once, by Linux.
+    """Return the peak resident memory of this process, on Linux.
 
-    What getrusage tells begins with the memory of the process that started this one.
+    `getrusage` is unsuitable, because its peak includes the memory of the parent process.
     """
     status = Path("/proc/self/status").read_text(encoding="utf-8")
     return int(status.partition("VmHWM:")[2].split(maxsplit=1)[0]) // 1024
 
 
-def _loop() -> float:
+def _calibration_seconds() -> float:
     start = process_time()
     table = {}
     for number in range(150_000):

@@ -1,4 +1,4 @@
-"""Detection of the gaps that an empty value leaves in a sentence."""
+"""Find report texts in which a placeholder was filled with an empty value."""
 
 from __future__ import annotations
 

@@ -1,8 +1,13 @@
-"""Brokers that do what a real one cannot be made to do: hang, talk nonsense, die half-way.
+"""Fake brokers that can misbehave on demand: hang, send garbage, or die during a request.
 
-They speak Kafka's protocol with the message classes of kafka-python, on loopback. What one does
-at a request is a function of it, which gives an answer or the bytes of one, or one of HANG,
-GARBAGE, CLOSE and DIE.
+They speak Kafka's protocol on loopback, using the message classes of kafka-python. A handler
+overrides the response to one request type. It is either a function from the request to a response
+(a message or its bytes), or one of these misbehaviours, which such a function may also return:
+
+* HANG: never respond.
+* GARBAGE: send bytes that are not Kafka's protocol.
+* CLOSE: close the connection.
+* DIE: close all connections and stop listening.
 """
 
 from __future__ import annotations
@@ -24,19 +29,21 @@ HANG, GARBAGE, CLOSE, DIE = "hang", "garbage", "close", "die"
 CLUSTER_ID = "fake-cluster"
 
 _MODULES = (metadata, admin, consumer, sasl, group_lag)
-KEYS = {
+REQUEST_CLASSES = {
     name.removesuffix("Request"): getattr(module, name)
     for module in _MODULES
     for name in dir(module)
     if name.endswith("Request") and hasattr(getattr(module, name), "API_KEY")
 }
-BY_NUMBER = {request.API_KEY: (name, request) for name, request in KEYS.items()}
+REQUESTS_BY_API_KEY = {
+    request.API_KEY: (name, request) for name, request in REQUEST_CLASSES.items()
+}
 
 Handler = Callable[[Any], Any] | str
 
 
 def response(name: str) -> Any:
-    """The class of the answer to a request."""
+    """Return the response class of an API, such as "Metadata"."""
     for module in _MODULES:
         if hasattr(module, f"{name}Response"):
             return getattr(module, f"{name}Response")
@@ -44,19 +51,19 @@ def response(name: str) -> Any:
 
 
 def settings(value: str, *names: str) -> Handler:
-    """The answer of a broker that has these settings for whatever it is asked about."""
+    """Return a DescribeConfigs handler that reports `value` for each name on every resource."""
 
     def answer(request: Any) -> Any:
-        kind = response("DescribeConfigs")
-        result = kind.DescribeConfigsResult
+        message_class = response("DescribeConfigs")
+        result = message_class.DescribeConfigsResult
         entry = result.DescribeConfigsResourceResult
-        return kind(
+        return message_class(
             results=[
                 result(
                     error_code=0,
                     error_message=None,
-                    resource_type=each.resource_type,
-                    resource_name=each.resource_name,
+                    resource_type=resource.resource_type,
+                    resource_name=resource.resource_name,
                     configs=[
                         entry(
                             name=name,
@@ -69,7 +76,7 @@ def settings(value: str, *names: str) -> Handler:
                         for name in names
                     ],
                 )
-                for each in request.resources
+                for resource in request.resources
             ]
         )
 
@@ -77,8 +84,9 @@ def settings(value: str, *names: str) -> Handler:
 
 
 def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
-    kind = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
-    return kind.DescribeTopicPartitionsResponsePartition(
+    """Return a partition of a DescribeTopicPartitions response, with its replica on broker 1."""
+    message_class = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    return message_class.DescribeTopicPartitionsResponsePartition(
         error_code=0,
         partition_index=number,
         leader_id=leader,
@@ -92,22 +100,30 @@ def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
 
 
 def topic(name: str | None, *partitions: Any, error: int = 0) -> Any:
-    kind = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
-    return kind(error_code=error, name=name, is_internal=False, partitions=list(partitions))
+    """Return a topic of a DescribeTopicPartitions response."""
+    message_class = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    return message_class(
+        error_code=error, name=name, is_internal=False, partitions=list(partitions)
+    )
 
 
 def page(*topics: Any, following: tuple[str, int] | None = None) -> Any:
-    """The answer to DescribeTopicPartitions; what is `following` is on another page."""
-    kind = response("DescribeTopicPartitions")
-    cursor = following and kind.Cursor(topic_name=following[0], partition_index=following[1])
-    return kind(topics=list(topics), next_cursor=cursor)
+    """Return a DescribeTopicPartitions response; `following` is the next topic and partition."""
+    message_class = response("DescribeTopicPartitions")
+    cursor = following and message_class.Cursor(
+        topic_name=following[0], partition_index=following[1]
+    )
+    return message_class(topics=list(topics), next_cursor=cursor)
 
 
 class FakeCluster:
-    """Brokers 1 to `size`; `handlers` go before what they answer by themselves.
+    """A cluster of fake brokers with the IDs 1 to `size`.
 
-    `broken` are brokers to which alone `handlers` apply (all, where none is named). `asked`
-    holds (broker, request) for all that came, by name.
+    Attributes:
+        handlers: The handlers that override the default responses, by API name.
+        versions: The supported version range by API name. In the argument, None removes an API.
+        broken: The IDs of the brokers that use `handlers`; by default, all.
+        asked: The broker ID and the API name of each request received, in order.
     """
 
     def __init__(
@@ -119,12 +135,12 @@ class FakeCluster:
     ) -> None:
         self.handlers = dict(handlers or {})
         self.broken = broken or tuple(range(1, size + 1))
-        self.versions = {name: (0, KEYS[name].max_version) for name in REQUESTS}
-        for name, range_of in (versions or {}).items():
-            if range_of is None:
+        self.versions = {name: (0, REQUEST_CLASSES[name].max_version) for name in REQUESTS}
+        for name, version_range in (versions or {}).items():
+            if version_range is None:
                 self.versions.pop(name)
             else:
-                self.versions[name] = range_of
+                self.versions[name] = version_range
         self.asked: list[tuple[int, str]] = []
         self.brokers = [_Broker(self, number + 1) for number in range(size)]
 
@@ -137,31 +153,33 @@ class FakeCluster:
             broker.close()
 
     def answer(self, broker: int, name: str, request: Any) -> Any:
-        """What `broker` does at `request`."""
+        """Record the request, and return the broker's response or misbehaviour."""
         self.asked.append((broker, name))
         handler = self.handlers.get(name) if broker in self.broken else None
         if isinstance(handler, str):
             return handler
         if handler is not None:
             return handler(request)
-        return getattr(self, f"_{_snake(name)}")(request)
+        return getattr(self, f"_{_snake_case(name)}")(request)
 
     def _api_versions(self, request: Any) -> Any:
-        kind = response("ApiVersions")
+        message_class = response("ApiVersions")
         keys = [
-            kind.ApiVersion(api_key=KEYS[name].API_KEY, min_version=low, max_version=high)
+            message_class.ApiVersion(
+                api_key=REQUEST_CLASSES[name].API_KEY, min_version=low, max_version=high
+            )
             for name, (low, high) in self.versions.items()
         ]
-        return kind(error_code=0, api_keys=keys)
+        return message_class(error_code=0, api_keys=keys)
 
     def _metadata(self, request: Any) -> Any:
-        kind = response("Metadata")
-        return kind(
+        message_class = response("Metadata")
+        return message_class(
             brokers=[
-                kind.MetadataResponseBroker(
-                    node_id=each.number, host="127.0.0.1", port=each.port, rack=None
+                message_class.MetadataResponseBroker(
+                    node_id=broker.number, host="127.0.0.1", port=broker.port, rack=None
                 )
-                for each in self.brokers
+                for broker in self.brokers
             ],
             cluster_id=CLUSTER_ID,
             controller_id=1,
@@ -169,17 +187,17 @@ class FakeCluster:
         )
 
     def _describe_cluster(self, request: Any) -> Any:
-        kind = response("DescribeCluster")
-        return kind(
+        message_class = response("DescribeCluster")
+        return message_class(
             error_code=0,
             endpoint_type=1,
             cluster_id=CLUSTER_ID,
             controller_id=1,
             brokers=[
-                kind.DescribeClusterBroker(
-                    broker_id=each.number, host="127.0.0.1", port=each.port, rack=None
+                message_class.DescribeClusterBroker(
+                    broker_id=broker.number, host="127.0.0.1", port=broker.port, rack=None
                 )
-                for each in self.brokers
+                for broker in self.brokers
             ],
             authorized_operations={7, 8},
         )
@@ -200,25 +218,27 @@ class FakeCluster:
         return response("DescribeClientQuotas")(error_code=0, error_message=None, entries=[])
 
     def _list_partition_reassignments(self, request: Any) -> Any:
-        kind = response("ListPartitionReassignments")
-        return kind(error_code=0, error_message=None, topics=[])
+        message_class = response("ListPartitionReassignments")
+        return message_class(error_code=0, error_message=None, topics=[])
 
     def _list_groups(self, request: Any) -> Any:
         return response("ListGroups")(error_code=0, groups=[])
 
     def _describe_log_dirs(self, request: Any) -> Any:
-        kind = response("DescribeLogDirs")
-        one = kind.DescribeLogDirsResult
-        found = one(error_code=0, log_dir="/data", topics=[], total_bytes=100, usable_bytes=60)
-        return kind(error_code=0, results=[found])
+        message_class = response("DescribeLogDirs")
+        result_class = message_class.DescribeLogDirsResult
+        log_directory = result_class(
+            error_code=0, log_dir="/data", topics=[], total_bytes=100, usable_bytes=60
+        )
+        return message_class(error_code=0, results=[log_directory])
 
     def _describe_quorum(self, request: Any) -> Any:
-        kind = response("DescribeQuorum")
-        topic = kind.TopicData
+        message_class = response("DescribeQuorum")
+        topic = message_class.TopicData
         partition = topic.PartitionData
         voter = partition.ReplicaState
         state = voter(replica_id=1, log_end_offset=10)
-        told = partition(
+        quorum = partition(
             partition_index=0,
             error_code=0,
             leader_id=1,
@@ -227,8 +247,8 @@ class FakeCluster:
             current_voters=[state],
             observers=[],
         )
-        topics = [topic(topic_name="__cluster_metadata", partitions=[told])]
-        return kind(error_code=0, topics=topics, nodes=[])
+        topics = [topic(topic_name="__cluster_metadata", partitions=[quorum])]
+        return message_class(error_code=0, topics=topics, nodes=[])
 
 
 REQUESTS = (
@@ -251,36 +271,36 @@ Make = Callable[..., FakeCluster]
 
 @contextlib.contextmanager
 def making() -> Iterator[Make]:
-    """Makes clusters as `FakeCluster` does, which are all closed at the end."""
-    with contextlib.ExitStack() as made:
-        yield lambda *given, **named: made.enter_context(
-            contextlib.closing(FakeCluster(*given, **named))
+    """Yield a function that creates a `FakeCluster`, and close all its clusters on exit."""
+    with contextlib.ExitStack() as stack:
+        yield lambda *args, **kwargs: stack.enter_context(
+            contextlib.closing(FakeCluster(*args, **kwargs))
         )
 
 
-def _snake(name: str) -> str:
+def _snake_case(name: str) -> str:
     return "".join(f"_{letter.lower()}" if letter.isupper() else letter for letter in name)[1:]
 
 
 class _Broker:
-    """One listening port, a thread for each connection."""
+    """A fake broker that listens on one port and serves each connection in a thread."""
 
     def __init__(self, cluster: FakeCluster, number: int) -> None:
         self.cluster = cluster
         self.number = number
         self._server = socket.create_server(("127.0.0.1", 0))
         self.port: int = self._server.getsockname()[1]
-        self._open: list[socket.socket] = []
+        self._connections: list[socket.socket] = []
         self._closing = threading.Event()
         threading.Thread(target=self._accept, daemon=True).start()
 
     def close(self) -> None:
-        """Stop at once, in the middle of whatever goes on."""
+        """Close all sockets immediately, even during a request."""
         self._closing.set()
-        for each in [self._server, *self._open]:
+        for open_socket in [self._server, *self._connections]:
             with contextlib.suppress(OSError):
-                each.shutdown(socket.SHUT_RDWR)
-            each.close()
+                open_socket.shutdown(socket.SHUT_RDWR)
+            open_socket.close()
 
     def _accept(self) -> None:
         while not self._closing.is_set():
@@ -288,7 +308,7 @@ class _Broker:
                 connection, _ = self._server.accept()
             except OSError:
                 return
-            self._open.append(connection)
+            self._connections.append(connection)
             threading.Thread(target=self._serve, args=(connection,), daemon=True).start()
 
     def _serve(self, connection: socket.socket) -> None:
@@ -298,9 +318,9 @@ class _Broker:
                     return
 
     def _answer(self, connection: socket.socket, data: bytes) -> bool:
-        """Do what is to be done; false where the connection ends."""
+        """Respond to one request, and return whether the connection stays open."""
         key, version = int.from_bytes(data[:2], "big"), int.from_bytes(data[2:4], "big")
-        name, request_class = BY_NUMBER[key]
+        name, request_class = REQUESTS_BY_API_KEY[key]
         request = request_class.decode(data, version=version, header=True)
         answer = self.cluster.answer(self.number, name, request)
         if isinstance(answer, str):
@@ -314,34 +334,34 @@ class _Broker:
         connection.sendall(answer.encode(header=True, framed=True))
         return True
 
-    def _misbehave(self, connection: socket.socket, how: str) -> bool:
-        if how == HANG:
+    def _misbehave(self, connection: socket.socket, misbehaviour: str) -> bool:
+        if misbehaviour == HANG:
             self._closing.wait(60)
-        elif how == DIE:
+        elif misbehaviour == DIE:
             self.close()
-        elif how == GARBAGE:
+        elif misbehaviour == GARBAGE:
             connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n" * 3)
-        return how == GARBAGE
+        return misbehaviour == GARBAGE
 
 
 def _frames(connection: socket.socket) -> Iterator[bytes]:
     while True:
-        head = _exactly(connection, 4)
-        if head is None:
+        size_prefix = _receive_exactly(connection, 4)
+        if size_prefix is None:
             return
-        body = _exactly(connection, int.from_bytes(head, "big"))
+        body = _receive_exactly(connection, int.from_bytes(size_prefix, "big"))
         if body is None:
             return
         yield body
 
 
-def _exactly(connection: socket.socket, length: int) -> bytes | None:
+def _receive_exactly(connection: socket.socket, length: int) -> bytes | None:
     data = b""
     while len(data) < length:
         if length > 1 << 20:
             return None
-        more = connection.recv(length - len(data))
-        if not more:
+        chunk = connection.recv(length - len(data))
+        if not chunk:
             return None
-        data += more
+        data += chunk
     return data

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import snapshot
 
 NOW = 1_700_000_060_000
 BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers"
@@ -12,6 +12,7 @@ VOTERS = "controller.quorum.voters"
 
 
 def node_settings(number: int, roles: str, host: str = "") -> dict[str, str]:
+    """Return the settings of a healthy node with the given `process.roles`."""
     host = host or f"kafka-{number}.example.com"
     by_role = {"broker": f"PLAINTEXT://{host}:9092", "controller": f"CONTROLLER://{host}:9093"}
     return {
@@ -28,8 +29,9 @@ def node_settings(number: int, roles: str, host: str = "") -> dict[str, str]:
     }
 
 
-def configs(settings: Mapping[str, str]) -> dict[str, seen.Config]:
-    return {key: seen.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
+def configs(settings: Mapping[str, str]) -> dict[str, snapshot.Config]:
+    """Return the settings as the static broker configs of a DescribeConfigs response."""
+    return {key: snapshot.Config(text, "STATIC_BROKER_CONFIG") for key, text in settings.items()}
 
 
 def kraft(
@@ -39,23 +41,27 @@ def kraft(
     *,
     host: str = "",
     is_dynamic: bool = True,
-) -> seen.Snapshot:
-    """Return a cluster without topics, which the last voter leads. Each broker has its own rack."""
+) -> snapshot.Snapshot:
+    """Return a cluster without topics, with one rack per broker and the last voter as leader."""
     nodes = []
     for number in brokers:
         roles = "broker,controller" if number in voters else "broker"
-        own = configs({**node_settings(number, roles, host), **settings})
-        nodes.append(seen.Broker(number, f"kafka-{number}", 9092, f"zone-{number}", False, own))
+        broker_configs = configs({**node_settings(number, roles, host), **settings})
+        nodes.append(
+            snapshot.Broker(
+                number, f"kafka-{number}", 9092, f"zone-{number}", False, broker_configs
+            )
+        )
     members = []
     for number in voters:
-        endpoint = seen.Endpoint("CONTROLLER", host or f"kafka-{number}.example.com", 9093)
-        members.append(seen.QuorumMember(number, "", 9, 0, NOW, NOW, (endpoint,)))
-    return seen.Snapshot(
+        endpoint = snapshot.Endpoint("CONTROLLER", host or f"kafka-{number}.example.com", 9093)
+        members.append(snapshot.QuorumMember(number, "", 9, 0, NOW, NOW, (endpoint,)))
+    return snapshot.Snapshot(
         complete=True,
         cluster_id="MkU3OEVBNTcwNTJENDM2Qg",
         brokers=tuple(nodes),
         topics=(),
         reassignments=(),
-        quorum=seen.Quorum(voters[-1], 1, 9, tuple(members)),
-        features={"kraft.version": seen.Feature(int(is_dynamic))},
+        quorum=snapshot.Quorum(voters[-1], 1, 9, tuple(members)),
+        features={"kraft.version": snapshot.Feature(int(is_dynamic))},
     )

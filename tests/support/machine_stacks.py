@@ -1,4 +1,4 @@
-"""Stacks of virtual machines whose user data sets up an encrypted cluster."""
+"""Terraform files and plans for EC2 instances whose user data sets up Kafka with TLS."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def terraform(
     rest: str = "",
     script: str = SCRIPT,
 ) -> dict[str, str]:
-    """Return the files of a root module; `rest` follows the resource."""
+    """Return the files of a root module. `rest` is HCL to append after the `aws_instance`."""
     main = f"""\
 resource "aws_instance" "node" {{
   count         = {count}
@@ -52,7 +52,7 @@ resource "aws_instance" "node" {{
 
 
 def rendered(number: int, rack: str) -> str:
-    """Return the script of one machine."""
+    """Return the boot script with the node ID and the rack filled in."""
     return SCRIPT.replace("${id}", str(number)).replace("${rack}", rack)
 
 
@@ -70,7 +70,7 @@ def plan(
     actions: Sequence[str] = ("update",),
     provisioners: Sequence[object] = (),
 ) -> dict[str, str]:
-    """Return a plan for the instances of `aws_instance.kafka`."""
+    """Return a Terraform plan file, given the attributes of each `aws_instance.kafka`."""
 
     def instance(index: int) -> dict[str, object]:
         names = {"mode": "managed", "type": "aws_instance", "name": "kafka", "index": index}

@@ -1,4 +1,8 @@
-"""Finds the misuses of closed sets that mypy accepts: in `in` tests, and with a `StrEnum`."""
+"""Find misspelt members of closed sets (`Literal` types and enums) that mypy accepts.
+
+mypy checks neither the strings of an `in` test nor the comparison of a `StrEnum` with a string.
+Run this script with the paths to check.
+"""
 
 import os
 import sys
@@ -10,7 +14,7 @@ from mypy.main import process_options
 from mypy.server.subexpr import get_subexpressions
 
 TypeMap = dict[nodes.Expression, types.Type]
-_DISPLAYS = (nodes.TupleExpr, nodes.SetExpr, nodes.ListExpr)
+_COLLECTION_LITERALS = (nodes.TupleExpr, nodes.SetExpr, nodes.ListExpr)
 
 
 def analyse(*paths: str) -> build.BuildResult:
@@ -23,7 +27,7 @@ def analyse(*paths: str) -> build.BuildResult:
     return build.build(sources, options)
 
 
-def mistakes(result: build.BuildResult, *packages: str) -> Iterator[str]:
+def comparison_errors(result: build.BuildResult, *packages: str) -> Iterator[str]:
     """Yield a message for each wrong or uncheckable comparison in the packages."""
     for name, module in result.files.items():
         if name.partition(".")[0] not in packages:
@@ -34,62 +38,64 @@ def mistakes(result: build.BuildResult, *packages: str) -> Iterator[str]:
                     yield f"{module.path}:{node.line}: {message}"
 
 
-def _check(comparison: nodes.ComparisonExpr, typed: TypeMap) -> Iterator[str]:
+def _check(comparison: nodes.ComparisonExpr, type_map: TypeMap) -> Iterator[str]:
     for operator, left, right in comparison.pairwise():
         if operator in ("in", "not in"):
-            yield from _check_in(left, right, typed)
-        if _is_enum(typed.get(left)) and _strings(right):
+            yield from _check_in(left, right, type_map)
+        if _is_enum(type_map.get(left)) and _strings(right):
             yield "an enum is compared with a bare string"
 
 
 def _strings(node: nodes.Expression) -> list[str]:
-    """Return the text of a string literal, or those in a tuple, set or list."""
-    items = node.items if isinstance(node, _DISPLAYS) else [node]
+    """Return the value of a string literal, or the string literals in a tuple, set or list."""
+    items = node.items if isinstance(node, _COLLECTION_LITERALS) else [node]
     return [item.value for item in items if isinstance(item, nodes.StrExpr)]
 
 
 def _is_enum(type_: types.Type | None) -> bool:
-    instances = [each for each in _alternatives(type_) if isinstance(each, types.Instance)]
+    instances = [member for member in _union_members(type_) if isinstance(member, types.Instance)]
     return any(instance.type.is_enum for instance in instances)
 
 
-def _check_in(item: nodes.Expression, container: nodes.Expression, typed: TypeMap) -> Iterator[str]:
-    contained = _words(_element_type(typed.get(container)))
+def _check_in(
+    item: nodes.Expression, container: nodes.Expression, type_map: TypeMap
+) -> Iterator[str]:
+    element_strings = _literal_strings(_element_type(type_map.get(container)))
     if isinstance(item, nodes.StrExpr):
-        if contained and item.value not in contained:
+        if element_strings and item.value not in element_strings:
             yield f"{item.value!r} is not a member"
         return
-    allowed = _words(typed.get(item))
+    allowed = _literal_strings(type_map.get(item))
     if not allowed:
         return
-    if isinstance(container, _DISPLAYS):
-        for word in _strings(container):
-            if word not in allowed:
-                yield f"{word!r} is not a member"
-    elif isinstance(container, nodes.RefExpr) and container.name.isupper() and not contained:
+    if isinstance(container, _COLLECTION_LITERALS):
+        for string in _strings(container):
+            if string not in allowed:
+                yield f"{string!r} is not a member"
+    elif isinstance(container, nodes.RefExpr) and container.name.isupper() and not element_strings:
         yield f"{container.name} needs the type of its members"
 
 
-def _alternatives(type_: types.Type | None) -> list[types.ProperType]:
+def _union_members(type_: types.Type | None) -> list[types.ProperType]:
     if type_ is None:
         return []
     return types.get_proper_types(types.flatten_nested_unions([type_]))
 
 
-def _words(type_: types.Type | None) -> set[str]:
-    """Return the strings of a closed set, which may be optional; empty for any other type."""
-    words = set()
-    for alternative in _alternatives(type_):
+def _literal_strings(type_: types.Type | None) -> set[str]:
+    """Return the strings of a `Literal` type, which may be optional; empty for any other type."""
+    strings = set()
+    for alternative in _union_members(type_):
         if isinstance(alternative, types.LiteralType) and isinstance(alternative.value, str):
-            words.add(alternative.value)
+            strings.add(alternative.value)
         elif not isinstance(alternative, types.NoneType | types.UninhabitedType):
             return set()
-    return words
+    return strings
 
 
 def _element_type(container: types.Type | None) -> types.Type:
     elements = []
-    for alternative in _alternatives(container):
+    for alternative in _union_members(container):
         if isinstance(alternative, types.TupleType):
             elements += alternative.items
         elif isinstance(alternative, types.Instance):
@@ -100,4 +106,4 @@ def _element_type(container: types.Type | None) -> types.Type:
 if __name__ == "__main__":
     analysis = analyse(*sys.argv[1:])
     names = [Path(path).stem for path in sys.argv[1:]]
-    print(*analysis.errors, *mistakes(analysis, *names), sep="\n")
+    print(*analysis.errors, *comparison_errors(analysis, *names), sep="\n")

@@ -1,4 +1,4 @@
-"""Small deployments, made by hand: what the facts are asked about."""
+"""Builders of small model objects (nodes, topics, clusters) for tests that need no files."""
 
 from __future__ import annotations
 
@@ -8,16 +8,18 @@ from kafkalint.core.values import Origin, Span, Value, absent, known, unknown
 from kafkalint.model import Cluster, Container, Gaps, Mount, Node, Topic
 
 HERE = Origin("server.properties", Span(1, 1, 1, 2))
+"""An arbitrary location, for objects whose location does not matter to the test."""
 
 
 def written(text: str, line: int = 1) -> Value[str]:
+    """Return a value as if it were set on a line of server.properties."""
     return Value(text, (Origin("server.properties", Span(line, 1, line, len(text) + 1)),))
 
 
 def kafka(
     name: str = "kafka", version: str = "", incomplete_reason: Reason = NO_REASON, **settings: str
 ) -> Node:
-    """A Kafka node; `node__id="1"` is node.id=1."""
+    """Return a Kafka node. `__` in a keyword stands for a dot: `node__id="1"` sets node.id=1."""
     keys = {key.replace("__", "."): text for key, text in settings.items()}
     return Node(
         name,
@@ -30,7 +32,7 @@ def kafka(
 
 
 def combined(number: int, voters: str, **settings: str) -> Node:
-    """A node that is broker and controller."""
+    """Return a KRaft node that is both broker and controller."""
     return kafka(
         f"kafka-{number}",
         process__roles="broker,controller",
@@ -74,8 +76,8 @@ def mount(kind: str, source: str, target: str) -> Mount:
 
 
 def contained(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -> Node:
-    """The node in a container with these mounts."""
-    held = Container(node.name, None, mounts=mounts, volumes_from_image=image_volumes)
+    """Return a copy of the node that runs in a container with these mounts."""
+    container = Container(node.name, None, mounts=mounts, volumes_from_image=image_volumes)
     return Node(
         node.name,
         node.anchor,
@@ -83,7 +85,7 @@ def contained(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -
         settings=node.settings,
         version=node.version,
         incomplete_reason=node.incomplete_reason,
-        container=held,
+        container=container,
     )
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.audit import Options, audit_paths, find_configuration
+from invocation import audit_files
+
 from kafkalint.engine.requirements import Status
 
 KAFKA = """\
@@ -42,16 +43,14 @@ spec:
 
 def statuses(requirement: str) -> list[str]:
     """Return a requirement's status for the clusters of the working directory, ordered by id."""
-    report = audit_paths(["."], Options(configuration=find_configuration(["."])))
-    assert not [notice for notice in report.notices if notice.kind == "bug"]
+    report = audit_files()
     clusters = sorted(report.clusters, key=lambda cluster: cluster.id)
     return [report.checklist_of(cluster)[requirement].status.value for cluster in clusters]
 
 
 def monitoring() -> str:
     """Return "met" or "not-met" for the only cluster, or why its monitoring is unknown."""
-    report = audit_paths(["."], Options(configuration=find_configuration(["."])))
-    assert not [notice for notice in report.notices if notice.kind == "bug"]
+    report = audit_files()
     (cluster,) = report.kafka_clusters
     assessment = report.checklist_of(cluster)["monitoring"]
     if assessment.status is Status.UNKNOWN:

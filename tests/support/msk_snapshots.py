@@ -1,4 +1,4 @@
-"""A reconstruction of what provisioned MSK brokers answer. It was not recorded from AWS."""
+"""Snapshots of provisioned MSK clusters. They are reconstructed, not recorded from AWS."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from kraft_snapshots import NOW, configs
 
-from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live import snapshot
 
 DOMAIN = "orders.1ab2c3.c4.kafka.eu-central-1.amazonaws.com"
 LISTENERS = {
@@ -19,7 +19,8 @@ LISTENERS = {
     "REPLICATION_SECURE": (9095, "SSL"),
 }
 CONTROLLERS = (10001, 10002, 10003)
-HIDDEN = seen.Config(None, "STATIC_BROKER_CONFIG", sensitive=True)
+HIDDEN = snapshot.Config(None, "STATIC_BROKER_CONFIG", sensitive=True)
+"""A sensitive setting, whose value DescribeConfigs omits."""
 
 
 def broker_settings(number: int, clients: Sequence[str]) -> dict[str, str]:
@@ -49,16 +50,16 @@ def broker_settings(number: int, clients: Sequence[str]) -> dict[str, str]:
     }
 
 
-def topic(name: str, replicas: tuple[int, ...] = (1, 2, 3)) -> seen.Topic:
-    partition = seen.Partition(0, replicas[0], replicas, replicas)
+def topic(name: str, replicas: tuple[int, ...] = (1, 2, 3)) -> snapshot.Topic:
+    partition = snapshot.Partition(0, replicas[0], replicas, replicas)
     inherited = configs({"min.insync.replicas": "2", "unclean.leader.election.enable": "false"})
-    return seen.Topic(name, partitions=(partition,), configs=inherited)
+    return snapshot.Topic(name, partitions=(partition,), configs=inherited)
 
 
 def msk(
     *clients: str, settings: Mapping[str, str] | None = None, omitted: Collection[str] = ()
-) -> seen.Snapshot:
-    """Return three brokers with these client listeners, of which the audit uses the first."""
+) -> snapshot.Snapshot:
+    """Return a snapshot of three brokers with these client listeners, taken through the first."""
     port, protocol = LISTENERS[clients[0]]
     brokers = []
     for number in (1, 2, 3):
@@ -69,16 +70,16 @@ def msk(
         }
         shown = {key: config for key, config in reported.items() if key not in omitted}
         host = f"b-{number}.{DOMAIN}"
-        brokers.append(seen.Broker(number, host, port, texts["broker.rack"], configs=shown))
-    voters = tuple(seen.QuorumMember(number, "", 9, 0, NOW, NOW) for number in CONTROLLERS)
-    return seen.Snapshot(
+        brokers.append(snapshot.Broker(number, host, port, texts["broker.rack"], configs=shown))
+    voters = tuple(snapshot.QuorumMember(number, "", 9, 0, NOW, NOW) for number in CONTROLLERS)
+    return snapshot.Snapshot(
         complete=True,
         bootstrap=(f"b-1.{DOMAIN}:{port}",),
         security_protocol=protocol,
         brokers=tuple(brokers),
-        quorum=seen.Quorum(CONTROLLERS[0], 1, 9, voters),
+        quorum=snapshot.Quorum(CONTROLLERS[0], 1, 9, voters),
         topics=(topic("__amazon_msk_canary"), topic("__consumer_offsets"), topic("orders")),
-        groups=(seen.Group("amazon.msk.canary.group.broker-1", "EMPTY"),),
+        groups=(snapshot.Group("amazon.msk.canary.group.broker-1", "EMPTY"),),
         authorizer=True,
         acls=(),
         reassignments=(),

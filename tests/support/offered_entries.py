@@ -1,4 +1,4 @@
-"""Following the advice that a pull request's comment gives for its configuration."""
+"""Apply the `suppress` and `exclude` entries that a pull request comment suggests."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ _STEP = re.compile(r"to `(suppress|exclude)` in (\S+?)(?:, with your reason)?:\n
 
 
 def offered(comment: str) -> list[str]:
-    """Return the entries of `suppress` that a comment offers."""
+    """Return the `suppress` entries that a comment suggests."""
     return re.findall(r"- \{rule: .*\}", comment)
 
 
 def paste(comment: str, directory: Path = Path()) -> None:
-    """Add the offered lines to the file that the comment names, below their key if it has that."""
+    """Add the suggested entries to the configuration file that the comment refers to."""
     for key, path, block in _STEP.findall(comment):
         file = directory / path
         text = file.read_text(encoding="utf-8") if file.exists() else ""

@@ -10,7 +10,7 @@ Assignment = dict[tuple[str, int], list[int]]
 
 
 def assignment(directory: Path, kind: str = "reassign") -> Assignment:
-    """Return the replicas after all files of one kind are applied in order of name."""
+    """Return the replicas of each partition after applying the `*{kind}*.json` files in order."""
     return {
         (entry["topic"], entry["partition"]): entry["replicas"]
         for path in sorted(directory.glob(f"*{kind}*.json"))

@@ -1,4 +1,4 @@
-"""One description of a cluster, written as the input of each platform."""
+"""Write one description of a cluster as the input files of each supported platform."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import yaml
 from kafkalint.readers.live import snapshot
 
 UNRESOLVED = "${UNSET}"
-"""A value that the input does not show."""
+"""A reference to an unset variable, which makes a value unknown."""
 SNAPSHOT_FILE = "snapshot.json"
 
 RACK = "broker.rack"
@@ -22,24 +22,24 @@ AUTHORIZER = "authorizer.class.name"
 ALLOW_EVERYONE = "allow.everyone.if.no.acl.found"
 SUPER_USERS = "super.users"
 LOG_DIRS = "log.dirs"
-# The protocols of the listeners.
+# Listener names. As keys of the settings in a `Spec`, they set the listener's security protocol.
 CLIENTS, BROKERS, CONTROLLER = "CLIENTS", "BROKERS", "CONTROLLER"
 
-_DATA = "/var/lib/kafka/data"
-_SOUND = {
+_DATA_DIRECTORY = "/var/lib/kafka/data"
+_READY_SETTINGS = {
     REPLICAS: "3",
     OFFSETS_REPLICAS: "3",
     MIN_ISR: "2",
     AUTHORIZER: "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
     ALLOW_EVERYONE: "false",
     SUPER_USERS: "User:CN=kafka",
-    LOG_DIRS: _DATA,
+    LOG_DIRS: _DATA_DIRECTORY,
     CLIENTS: "SASL_SSL",
     BROKERS: "SSL",
     CONTROLLER: "SSL",
 }
 _PORTS = {CLIENTS: 9092, CONTROLLER: 9093, BROKERS: 9094}
-_PROMETHEUS = {
+_PROMETHEUS_METRICS = {
     "replicas": "kafka_server_replicamanager_underreplicatedpartitions",
     "offline": "kafka_controller_kafkacontroller_offlinepartitionscount",
     "lag": "kafka_consumergroup_lag",
@@ -48,13 +48,14 @@ _PROMETHEUS = {
 
 @dataclass(frozen=True)
 class Spec:
-    """A cluster that meets every requirement, unless its arguments say otherwise.
+    """A cluster that meets every requirement, unless an argument overrides a default.
 
     Attributes:
-        brokers: The number of brokers; None if the input does not show it.
+        brokers: The number of brokers; None for an unresolved number.
         everywhere: Settings and listener protocols of all brokers; "" unsets a setting.
-        last: The same for the last broker alone.
+        last: Overrides for the last broker only.
         bind: The bind address by listener.
+        alerts: The signals that have an alert.
         alerted_brokers: The number of brokers that the alarms of MSK cover.
     """
 
@@ -72,9 +73,10 @@ class Spec:
         return range(1, (self.brokers or 1) + 1)
 
     def values(self, broker: int = 1) -> dict[str, str]:
+        """Return the settings and listener protocols of one broker."""
         zone = self.zones[(broker - 1) % len(self.zones)]
-        own = self.last if broker == self.brokers else {}
-        return {**_SOUND, RACK: zone, **self.everywhere, **own}
+        overrides = self.last if broker == self.brokers else {}
+        return {**_READY_SETTINGS, RACK: zone, **self.everywhere, **overrides}
 
 
 def _settings(spec: Spec, broker: int) -> dict[str, str]:
@@ -101,7 +103,7 @@ def _settings(spec: Spec, broker: int) -> dict[str, str]:
 
 
 def _alert_rules(spec: Spec) -> dict[str, str]:
-    rules = [{"alert": name, "expr": f"{_PROMETHEUS[name]} > 0"} for name in spec.alerts]
+    rules = [{"alert": name, "expr": f"{_PROMETHEUS_METRICS[name]} > 0"} for name in spec.alerts]
     return (
         {"alerts.yml": yaml.dump({"groups": [{"name": "kafka", "rules": rules}]})} if rules else {}
     )
@@ -126,7 +128,7 @@ def _compose(spec: Spec) -> dict[str, str]:
         services[f"kafka-{broker}"] = {
             "image": "apache/kafka:4.1.0",
             "environment": variables,
-            "volumes": [f"/srv/kafka-{broker}:{_DATA}"],
+            "volumes": [f"/srv/kafka-{broker}:{_DATA_DIRECTORY}"],
         }
     services["lag"] = {
         "image": "danielqsj/kafka-exporter:v1.9.0",
@@ -167,7 +169,7 @@ def _strimzi(spec: Spec) -> dict[str, str]:
 
 def _node_pool(spec: Spec, broker: int) -> dict[str, object]:
     values = spec.values(broker)
-    kinds = {_DATA: "persistent-claim", UNRESOLVED: UNRESOLVED}
+    kinds = {_DATA_DIRECTORY: "persistent-claim", UNRESOLVED: UNRESOLVED}
     zone = {"key": "topology.kubernetes.io/zone", "operator": "In", "values": [values[RACK] or "a"]}
     terms = {"nodeSelectorTerms": [{"matchExpressions": [zone]}]}
     affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
@@ -294,4 +296,4 @@ WRITERS: Mapping[str, Callable[[Spec], dict[str, str]]] = {
     "msk": _msk,
     "snapshot": _snapshot,
 }
-"""The functions that return the files of a cluster by path, for each platform."""
+"""For each platform, the function that turns a `Spec` into file contents by path."""

@@ -1,4 +1,7 @@
-"""Which alerts fire, by Prometheus' own tool: from the path, from Debian, or built by Go."""
+"""Evaluate alerts and validate Prometheus files with promtool.
+
+If promtool is not on the path, it is downloaded from Debian or built with Go, and cached.
+"""
 
 from __future__ import annotations
 
@@ -16,19 +19,19 @@ from tools import unavailable
 
 from kafkalint.fixes.editing.edits import alerting_rule
 
-SOURCE = "github.com/prometheus/prometheus/cmd/promtool@v0.316.0"
-DEBIAN_SECONDS = 300
-BUILD_SECONDS = 1200
+GO_PACKAGE = "github.com/prometheus/prometheus/cmd/promtool@v0.316.0"
+APT_TIMEOUT_SECONDS = 300
+BUILD_TIMEOUT_SECONDS = 1200
 
 
 def alert(signal: str, expression: str) -> dict[str, str]:
-    """The alert on a signal as kafkalint writes it."""
-    (written,) = yaml.safe_load("\n".join(alerting_rule(signal, expression)))
-    return written
+    """Return the alerting rule that kafkalint proposes for a signal."""
+    (rule,) = yaml.safe_load("\n".join(alerting_rule(signal, expression)))
+    return rule
 
 
 def firing(series: dict[str, str], directory: Path, *alerts: dict[str, str]) -> list[bool]:
-    """For each alert whether it fires 55 minutes into the series, which have a value a minute."""
+    """Return whether each alert fires after 55 minutes of `series`, sampled once a minute."""
     rules = directory / "tested.yml"
     rules.write_text(yaml.safe_dump({"groups": [{"name": "kafka", "rules": [*alerts]}]}))
     return [_fires(alert["alert"], series, directory) for alert in alerts]
@@ -38,7 +41,7 @@ def _fires(name: str, series: dict[str, str], directory: Path) -> bool:
     query = f'count(ALERTS{{alertname="{name}",alertstate="firing"}}) > bool 0 or vector(0)'
     test = {
         "interval": "1m",
-        "input_series": [{"series": each, "values": values} for each, values in series.items()],
+        "input_series": [{"series": metric, "values": values} for metric, values in series.items()],
         "promql_expr_test": [
             {"expr": query, "eval_time": "55m", "exp_samples": [{"labels": "{}", "value": 1}]}
         ],
@@ -52,38 +55,38 @@ def _fires(name: str, series: dict[str, str], directory: Path) -> bool:
 
 def metric_problems(text: str) -> str:
     """Return the problems that `promtool check metrics` finds; "" if it accepts the text."""
-    command = [str(_program()), "check", "metrics"]
-    done = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
-    return f"{done.returncode}: {done.stdout}{done.stderr}" if done.returncode else ""
+    command = [str(_promtool()), "check", "metrics"]
+    process = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
+    return f"{process.returncode}: {process.stdout}{process.stderr}" if process.returncode else ""
 
 
 def configuration_problems(file: Path) -> str:
     """Return the problems of a Prometheus configuration and its rule files; "" if it has none."""
-    command = [str(_program()), "check", "config", str(file)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    return done.stdout + done.stderr if done.returncode else ""
+    command = [str(_promtool()), "check", "config", str(file)]
+    process = subprocess.run(command, capture_output=True, text=True, check=False)
+    return process.stdout + process.stderr if process.returncode else ""
 
 
 def _test_rules(file: Path) -> str:
-    """What is wrong with the unit tests of rules in `file`, "" if they pass."""
-    done = subprocess.run(
-        [str(_program()), "test", "rules", str(file)], capture_output=True, text=True, check=False
+    """Run `promtool test rules` on the file, and return its failures; "" if it passes."""
+    process = subprocess.run(
+        [str(_promtool()), "test", "rules", str(file)], capture_output=True, text=True, check=False
     )
-    return done.stdout + done.stderr if done.returncode else ""
+    return process.stdout + process.stderr if process.returncode else ""
 
 
 @cache
-def _program() -> Path:
-    """The program. Skips where there can be none; fails so in CI."""
-    if found := shutil.which("promtool"):
-        return Path(found)
+def _promtool() -> Path:
+    """Return the path of promtool. If it cannot be installed, skip the test (fail in CI)."""
+    if on_path := shutil.which("promtool"):
+        return Path(on_path)
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kafkalint-tests"
     program = cache / "promtool"
     cache.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=cache) as scratch:
         for fetch in () if program.exists() else (_from_debian, _from_go):
-            if (new := fetch(Path(scratch))) is not None:
-                new.rename(program)
+            if (fetched := fetch(Path(scratch))) is not None:
+                fetched.rename(program)
                 break
     return _existing(program) or unavailable("neither Debian nor Go provides promtool")
 
@@ -92,20 +95,20 @@ def _from_debian(directory: Path) -> Path | None:
     if not all(map(shutil.which, ("apt-get", "dpkg-deb"))):
         return None
     download = ["apt-get", "download", "prometheus"]
-    _run(download, directory, DEBIAN_SECONDS)
+    _run(download, directory, APT_TIMEOUT_SECONDS)
     if not [*directory.glob("*.deb")]:  # the list of packages is missing or old
-        _run(["apt-get", "update"], directory, DEBIAN_SECONDS)
-        _run(download, directory, DEBIAN_SECONDS)
+        _run(["apt-get", "update"], directory, APT_TIMEOUT_SECONDS)
+        _run(download, directory, APT_TIMEOUT_SECONDS)
     for package in directory.glob("*.deb"):
-        _run(["dpkg-deb", "-x", package.name, "."], directory, DEBIAN_SECONDS)
+        _run(["dpkg-deb", "-x", package.name, "."], directory, APT_TIMEOUT_SECONDS)
     return _existing(directory / "usr/bin/promtool")
 
 
 def _from_go(directory: Path) -> Path | None:
     if shutil.which("go") is None:
         return None
-    install = ["go", "install", "-tags", "remove_all_sd", SOURCE]
-    _run(install, directory, BUILD_SECONDS, GOBIN=str(directory), CGO_ENABLED="0")
+    install = ["go", "install", "-tags", "remove_all_sd", GO_PACKAGE]
+    _run(install, directory, BUILD_TIMEOUT_SECONDS, GOBIN=str(directory), CGO_ENABLED="0")
     return _existing(directory / "promtool")
 
 

@@ -1,10 +1,11 @@
-"""The example clusters that are ready, and the requirements that further files cost them."""
+"""Load the examples that meet every requirement, and find the requirements that edits break."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
+
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.engine.requirements import Status
 
@@ -18,16 +19,20 @@ DURABILITY_UNKNOWN = {"replication": "unknown", "min-isr": "unknown"}
 
 
 def example(name: str, directory: str = "") -> dict[str, str]:
-    """Return the files of an example, below `directory`."""
+    """Return the files of `examples/<name>`, with `directory` as a prefix of their paths."""
     root = EXAMPLES / name
     files = [path for path in root.rglob("*") if path.is_file()]
     return {str(directory / path.relative_to(root)): path.read_text() for path in files}
 
 
 def open_requirements(directory: str = "") -> dict[str, str]:
-    """Audit the working directory; return what the cluster in `directory` does not have as met."""
-    report = audit_paths(["."], Options(select=("guide",)))
-    assert not [notice for notice in report.notices if notice.kind == "bug"]
-    (cluster,) = [one for one in report.kafka_clusters if one.anchor.path.startswith(directory)]
+    """Audit the working directory, and return the statuses other than "met", by requirement.
+
+    `directory` selects the cluster if there are several.
+    """
+    report = audit_files(select=("guide",))
+    (cluster,) = [
+        cluster for cluster in report.kafka_clusters if cluster.anchor.path.startswith(directory)
+    ]
     checklist = report.checklist_of(cluster)
     return {name: row.status.value for name, row in checklist.items() if row.status != Status.MET}

@@ -26,14 +26,18 @@ def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, A
 
 
 def member(kind: str, spec: dict[str, object], **metadata: object) -> dict[str, Any]:
-    """Return a topic or a user of the example's cluster."""
+    """Return a resource, such as a KafkaTopic, with the label of the example's cluster."""
     defaults = {"name": "orders", "labels": {"strimzi.io/cluster": "events"}}
     header = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind}
     return {**header, "metadata": defaults | metadata, "spec": spec}
 
 
 def open_with(*resources: dict[str, Any]) -> dict[str, str]:
-    """Write the example with `resources` in place of those of their kinds; return what is open."""
+    """Audit the example with `resources` replacing its resources of the same kinds.
+
+    Returns:
+        The statuses other than "met", by requirement.
+    """
     replaced = {document["kind"] for document in resources}
     kinds = ("Kafka", "KafkaNodePool", "ConfigMap", "PodMonitor", "PrometheusRule")
     documents = [*resources, *(resource(kind) for kind in kinds if kind not in replaced)]

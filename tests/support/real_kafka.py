@@ -1,6 +1,6 @@
-"""What the tests of real Kafka say at the end, whichever process ran them.
+"""Pytest hooks that print a summary of the tests that ran against real Kafka.
 
-With pytest-xdist the tests run in workers, which hand over what they have to say when they end.
+With pytest-xdist, each worker sends its part of the summary to the controller when it finishes.
 """
 
 from __future__ import annotations
@@ -10,36 +10,36 @@ from typing import Any
 import pytest
 
 said: list[str] = []
-missing: dict[str, str] = {}  # releases that were not run, and why
+missing: dict[str, str] = {}  # the reason by release
 seconds = 0.0
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Files are taken in the order of collection, the longest first, not the fullest."""
+    """Make xdist start files in collection order (slowest first), not by their number of tests."""
     if hasattr(config.option, "loadscopereorder"):
         config.option.loadscopereorder = False
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
-    """In a worker: hand over."""
+    """In an xdist worker, send the summary to the controller."""
     output: dict[str, Any] | None = getattr(session.config, "workeroutput", None)
     if output is not None:
-        output["real_kafka"] = {"said": said, "missing": missing, "seconds": seconds}
+        output["real_kafka"] = {"lines": said, "skipped": missing, "seconds": seconds}
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
-    """Where workers are waited for: take over."""
+    """In the xdist controller, merge the summary of a finished worker."""
     global seconds
-    told = getattr(node, "workeroutput", {}).get("real_kafka")
-    if told:
-        said.extend(told["said"])
-        missing.update(told["missing"])
-        seconds += told["seconds"]
+    summary = getattr(node, "workeroutput", {}).get("real_kafka")
+    if summary:
+        said.extend(summary["lines"])
+        missing.update(summary["skipped"])
+        seconds += summary["seconds"]
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """What was judged by which Kafka, and what was not."""
+    """Print what was compared with each Kafka release, and which releases were skipped."""
     if not said and not missing:
         return
     terminalreporter.write_sep("-", f"real Kafka ({seconds:.0f} s)")

@@ -43,7 +43,7 @@ def _key(broker: int, request: Any) -> str:
 
 
 class RecordedCluster(FakeCluster):
-    """Stands in for the brokers of a recording."""
+    """A fake cluster that replays the responses of a recording."""
 
     def __init__(self, recording: Recording) -> None:
         super().__init__(len(recording.addresses))

@@ -1,4 +1,4 @@
-"""Nonsense in place of the texts of reasons."""
+"""Replace the text of every `Reason`, to show that no behaviour depends on its wording."""
 
 import zlib
 
@@ -8,7 +8,7 @@ from kafkalint.core.phrases import Reason
 
 
 def reword(patch: pytest.MonkeyPatch) -> None:
-    """Replace the text of every reason, with or without a key, by a number of its own."""
+    """Make every `Reason` render as a nonsense word that is unique to its original text."""
     render = Reason.render
 
     def nonsense(reason: Reason, language: str = "en") -> str:

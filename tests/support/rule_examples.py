@@ -1,4 +1,4 @@
-"""The examples of a rule, tried: a rule that does not do what its examples say is broken."""
+"""Run the examples in a rule's file, and compare the findings with the expected ones."""
 
 from __future__ import annotations
 
@@ -20,10 +20,11 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Example, Rule
 
 
-class Place(NamedTuple):
-    """A line, from 1, of a file of the example (with its markers taken out).
+class Location(NamedTuple):
+    """The location and the problem code of a finding.
 
-    Of a running cluster it is a logical place, and the line is 0.
+    Lines start at 1, and are counted without the `finding:` marker comments. For a running cluster,
+    `path` is a logical location and `line` is 0.
     """
 
     path: str
@@ -31,31 +32,33 @@ class Place(NamedTuple):
     code: str = ""
 
     def __str__(self) -> str:
-        location = f"{self.path}:{self.line}" if self.line else self.path
-        return f"{location} [{self.code}]" if self.code else location
+        text = f"{self.path}:{self.line}" if self.line else self.path
+        return f"{text} [{self.code}]" if self.code else text
 
 
 class Outcome(NamedTuple):
-    """What a rule said: where it failed, why it was undecided, and what went wrong."""
+    """A rule's findings on an example, the reasons for its undecided checks, and any errors."""
 
-    findings: list[Place]
+    findings: list[Location]
     undecided: list[str]
     problems: list[str]
 
 
 def faults(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> list[str]:
-    """In what the rule does not do what the example says; empty where all is well."""
+    """Return each difference between the rule's results and those that the example expects."""
     outcome = run(rule, example, rules_dirs)
-    wanted = expected(rule, example)
+    expected_findings = expected(rule, example)
     problems = list(outcome.problems)
-    if example.verdict == "bad" and not wanted:
+    if example.verdict == "bad" and not expected_findings:
         how = "lists under `finds`" if SNAPSHOT in example.files else "marks"
         where = "" if SNAPSHOT in example.files else " with a comment 'finding:' above them"
         problems.append(f"a bad example {how} its findings{where}")
-    if example.verdict != "bad" and wanted:
+    if example.verdict != "bad" and expected_findings:
         problems.append("only bad examples have markers")
-    problems += [f"no finding at {place}" for place in _without(wanted, outcome.findings)]
-    problems += [f"unexpected finding at {place}" for place in _without(outcome.findings, wanted)]
+    missing = _difference(expected_findings, outcome.findings)
+    unexpected = _difference(outcome.findings, expected_findings)
+    problems += [f"no finding at {location}" for location in missing]
+    problems += [f"unexpected finding at {location}" for location in unexpected]
     if example.verdict == "good":
         problems += [f"undecided: {reason}" for reason in outcome.undecided]
     if example.verdict == "undecided" and not outcome.undecided:
@@ -63,21 +66,22 @@ def faults(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> li
     return problems
 
 
-def _without(places: list[Place], others: list[Place]) -> list[Place]:
-    left = list(others)
+def _difference(locations: list[Location], others: list[Location]) -> list[Location]:
+    """Return the locations that `others` lacks, counting duplicates."""
+    unmatched = list(others)
     missing = []
-    for place in places:
-        if place in left:
-            left.remove(place)
+    for location in locations:
+        if location in unmatched:
+            unmatched.remove(location)
         else:
-            missing.append(place)
+            missing.append(location)
     return missing
 
 
-def expected(rule: Rule, example: Example) -> list[Place]:
-    """Where the markers of an example want a finding of `rule`, in order."""
+def expected(rule: Rule, example: Example) -> list[Location]:
+    """Return the sorted locations where the example expects a finding of `rule`."""
     marked = [
-        Place(
+        Location(
             path.removeprefix(BEFORE),
             1 if path.startswith(BEFORE) else line,  # a removed part has no line in the head
             name if name in rule.codes and rule.check else "",
@@ -87,11 +91,11 @@ def expected(rule: Rule, example: Example) -> list[Place]:
         if name in ("", rule.id, *rule.codes)
     ]
     logical = (entry.removesuffix("]").partition(" [") for entry in example.finds)
-    return sorted([*marked, *(Place(path, 0, code) for path, _, code in logical)])
+    return sorted([*marked, *(Location(path, 0, code) for path, _, code in logical)])
 
 
 def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outcome:
-    """Audit the files of `example` by `rule` and the rules that it yields to."""
+    """Audit the files of `example` with `rule` and the rules in its `yields_to`."""
     is_strict = example.verdict == "good" and rule.built_in
     # A rule that always yields to a violation is only reported if it is selected alone.
     expects_finding = any(without_markers(text)[1] for text in example.files.values())
@@ -138,14 +142,14 @@ def _outcome(rule: Rule, report: Report) -> Outcome:
     if not report.clusters and rule.kind != "removal":
         problems.append("no cluster was found")
     return Outcome(
-        sorted(_place(finding) for finding in _results(report) if finding.rule.id == rule.id),
+        sorted(_location(finding) for finding in _results(report) if finding.rule.id == rule.id),
         [str(undecided.reason) for undecided in report.undecided if undecided.rule.id == rule.id],
         problems,
     )
 
 
-def _place(finding: Finding) -> Place:
+def _location(finding: Finding) -> Location:
     origin = finding.locations[0]
     if not origin.path:
-        return Place(origin.logical, 0, finding.code)
-    return Place(origin.path, origin.line or 1, finding.code)
+        return Location(origin.logical, 0, finding.code)
+    return Location(origin.path, origin.line or 1, finding.code)

@@ -1,8 +1,8 @@
-"""A small runner for composite actions: runs their steps as GitHub's would.
+"""A minimal GitHub Actions runner for composite actions.
 
-Shell steps run under the shell that they name, with inputs, outputs and files as on a runner;
-steps that use other actions are only noted, with their inputs. What a step prints is searched
-for workflow commands as the runner does it, standard error after standard output.
+`run` steps execute in their shell, with the inputs, outputs and files of a real runner. `uses`
+steps are only recorded, with their inputs. Each step's standard output, and then its standard
+error, is scanned for workflow commands.
 """
 
 from __future__ import annotations
@@ -28,22 +28,22 @@ _COMMAND = re.compile(r"\s*::([\w-]+)[^:]*::(.*)|.*##\[([\w-]+)")
 
 @dataclass
 class Job:
-    """What a run of the action left behind."""
+    """The exit status, log and outputs of one run of the action."""
 
     status: int = 0
     log: str = ""
     commands: list[str] = field(default_factory=list)  # names of the workflow commands in the log
     summary: str = ""
     outputs: dict[str, str] = field(default_factory=dict)
-    used: dict[str, dict[str, str]] = field(default_factory=dict)  # action to its inputs
+    used: dict[str, dict[str, str]] = field(default_factory=dict)  # inputs by action name
     skipped: list[str] = field(default_factory=list)
 
 
 class Runner:
-    """Runs the action in the directory `action`.
+    """A runner for the composite action in the directory `action`.
 
-    Installing takes longer than all other steps, so only the first run does it: later ones start
-    with the outputs of its steps up to the one called `install`.
+    Installation is the slowest step, so only the first run performs it. Later runs reuse the
+    outputs of all steps up to the one with the id `install`.
     """
 
     def __init__(self, action: Path, temporary: Path) -> None:
@@ -59,21 +59,25 @@ class Runner:
         workspace: Path,
         event: dict[str, Any] | None = None,
         environment: Mapping[str, str] | None = None,
-        **given: str,
+        **action_inputs: str,
     ) -> Job:
-        """Run all steps in `workspace`, with inputs by name (`_` for `-`).
+        """Run the action's steps in `workspace`.
 
-        `environment` is what the workflow sets for all steps.
+        Args:
+            workspace: The checkout.
+            event: The payload of the event that triggered the workflow.
+            environment: The variables that the workflow sets for all steps.
+            **action_inputs: The action's inputs, with `_` for `-` in their names.
         """
         github = {"action_path": str(self.directory), "event": event or {}, "token": "secret"}
         inputs = {
-            name: fill(str(told.get("default", "")), {"github": github})
-            for name, told in self.action["inputs"].items()
+            name: interpolate(str(definition.get("default", "")), {"github": github})
+            for name, definition in self.action["inputs"].items()
         }
-        named = {name.replace("_", "-"): value for name, value in given.items()}
-        assert set(named) <= set(inputs)
+        supplied = {name.replace("_", "-"): value for name, value in action_inputs.items()}
+        assert set(supplied) <= set(inputs)
         contexts: dict[str, Any] = {
-            "inputs": {**inputs, **named},
+            "inputs": {**inputs, **supplied},
             "github": github,
             "runner": {"temp": str(self.temporary)},
             "env": environment or {},
@@ -84,8 +88,8 @@ class Runner:
         summary = self.temporary / "summary.md"
         summary.write_text("", encoding="utf-8")
         steps = self.action["runs"]["steps"]
-        last = [step.get("id") for step in steps].index("install")
-        for step in steps[last + 1 :] if self.installed else steps:
+        install_index = [step.get("id") for step in steps].index("install")
+        for step in steps[install_index + 1 :] if self.installed else steps:
             self._step(step, contexts, workspace, summary, job)
             if step.get("continue-on-error"):
                 job.status = 0
@@ -95,7 +99,8 @@ class Runner:
                 self.installed = dict(contexts["steps"])
         job.summary = summary.read_text(encoding="utf-8")
         job.outputs = {
-            name: fill(told["value"], contexts) for name, told in self.action["outputs"].items()
+            name: interpolate(definition["value"], contexts)
+            for name, definition in self.action["outputs"].items()
         }
         return job
 
@@ -104,19 +109,21 @@ class Runner:
     ) -> None:
         condition = str(step.get("if", "true"))
         inner = _EXPRESSION.fullmatch(condition)
-        if not truth(evaluate(inner[1] if inner else condition, contexts)):
+        if not is_truthy(evaluate(inner[1] if inner else condition, contexts)):
             job.skipped.append(step["name"])
             return
         if "uses" in step:
-            told = {name: fill(str(value), contexts) for name, value in step["with"].items()}
+            step_inputs = {
+                name: interpolate(str(value), contexts) for name, value in step["with"].items()
+            }
             action = step["uses"].partition("@")[0]
-            job.used[action] = told
+            job.used[action] = step_inputs
             job.status = int(action in self.failing_actions)
             if action == "actions/setup-python":
                 contexts["steps"][step["id"]] = {"outputs": {"python-path": sys.executable}}
             if action == "actions/cache/save":
-                self.cache_keys.add(told["key"])
-            if action == "actions/cache/restore" and told["key"] in self.cache_keys:
+                self.cache_keys.add(step_inputs["key"])
+            if action == "actions/cache/restore" and step_inputs["key"] in self.cache_keys:
                 contexts["steps"][step["id"]] = {"outputs": {"cache-hit": "true"}}
             return
         output = self.temporary / "output"
@@ -127,7 +134,9 @@ class Runner:
             if not name.startswith(("KAFKALINT_", "GITHUB_", "PYTHON"))
         }
         environment |= contexts["env"]
-        environment |= {name: fill(str(v), contexts) for name, v in step.get("env", {}).items()}
+        environment |= {
+            name: interpolate(str(value), contexts) for name, value in step.get("env", {}).items()
+        }
         environment |= {
             "CI": "true",
             "GITHUB_OUTPUT": str(output),
@@ -141,28 +150,28 @@ class Runner:
             "RUNNER_TEMP": str(self.temporary),
         }
         script = self.temporary / "script.sh"
-        script.write_text(fill(step["run"], contexts), encoding="utf-8")
+        script.write_text(interpolate(step["run"], contexts), encoding="utf-8")
         shell = _SHELLS.get(step["shell"], step["shell"])
-        done = subprocess.run(
+        process = subprocess.run(
             [word.replace("{0}", str(script)) for word in shlex.split(shell)],
-            cwd=workspace / fill(step.get("working-directory", "."), contexts),
+            cwd=workspace / interpolate(step.get("working-directory", "."), contexts),
             env=environment,
             capture_output=True,
             text=True,
             timeout=600,
             check=False,
         )
-        job.log += done.stdout + done.stderr
-        job.commands += commands(done.stdout + done.stderr)
-        job.status = done.returncode
+        job.log += process.stdout + process.stderr
+        job.commands += commands(process.stdout + process.stderr)
+        job.status = process.returncode
         if "id" in step:
             outputs = dict(line.split("=", 1) for line in output.read_text().splitlines())
             contexts["steps"][step["id"]] = {"outputs": outputs}
 
 
 def commands(output: str) -> list[str]:
-    """The names of the workflow commands that a runner obeys, but for stopping and resuming."""
-    obeyed, token = [], ""
+    """Return the names of the workflow commands that a runner executes, except stop-commands."""
+    executed, token = [], ""
     for line in output.splitlines():
         match = _COMMAND.match(line)
         if match is None:
@@ -173,78 +182,78 @@ def commands(output: str) -> list[str]:
         elif name == "stop-commands":
             token = match[2]
         else:
-            obeyed.append(name)
-    assert not token, "commands stay stopped for the steps that follow"
-    return obeyed
+            executed.append(name)
+    assert not token, "the step leaves workflow commands stopped"
+    return executed
 
 
-def fill(text: str, contexts: dict[str, Any]) -> str:
-    """`text` with its expressions evaluated."""
+def interpolate(text: str, contexts: dict[str, Any]) -> str:
+    """Replace each `${{ }}` expression in the text with its value."""
 
     def value(match: re.Match[str]) -> str:
-        found = evaluate(match[1], contexts)
-        return "" if found is None else str(found)
+        result = evaluate(match[1], contexts)
+        return "" if result is None else str(result)
 
     return _EXPRESSION.sub(value, text)
 
 
-def truth(value: Any) -> bool:
+def is_truthy(value: Any) -> bool:
     return value not in (None, "", False, 0)
 
 
 def evaluate(text: str, contexts: dict[str, Any]) -> Any:
-    """An expression of names, texts, booleans, `== != && || !`, as in workflow files."""
+    """Evaluate a workflow expression of context names, strings, booleans and `== != && || !`."""
     tokens: list[str] = []
-    at = 0
-    while at < len(text.rstrip()):
-        match = _TOKEN.match(text, at)
-        assert match, f"the runner does not know {text[at:]!r}"
+    position = 0
+    while position < len(text.rstrip()):
+        match = _TOKEN.match(text, position)
+        assert match, f"unsupported expression: {text[position:]!r}"
         tokens.append(match[1])
-        at = match.end()
-    value = _either(tokens, contexts)
-    assert not tokens, f"the runner does not know {tokens}"
+        position = match.end()
+    value = _parse_or(tokens, contexts)
+    assert not tokens, f"unsupported expression: {tokens}"
     return value
 
 
-def _either(tokens: list[str], contexts: dict[str, Any]) -> Any:
-    value = _both(tokens, contexts)
+def _parse_or(tokens: list[str], contexts: dict[str, Any]) -> Any:
+    value = _parse_and(tokens, contexts)
     while tokens and tokens[0] == "||":
         tokens.pop(0)
-        right = _both(tokens, contexts)
-        value = value if truth(value) else right
+        right = _parse_and(tokens, contexts)
+        value = value if is_truthy(value) else right
     return value
 
 
-def _both(tokens: list[str], contexts: dict[str, Any]) -> Any:
-    value = _comparison(tokens, contexts)
+def _parse_and(tokens: list[str], contexts: dict[str, Any]) -> Any:
+    value = _parse_comparison(tokens, contexts)
     while tokens and tokens[0] == "&&":
         tokens.pop(0)
-        right = _comparison(tokens, contexts)
-        value = right if truth(value) else value
+        right = _parse_comparison(tokens, contexts)
+        value = right if is_truthy(value) else value
     return value
 
 
-def _comparison(tokens: list[str], contexts: dict[str, Any]) -> Any:
-    value = _operand(tokens, contexts)
+def _parse_comparison(tokens: list[str], contexts: dict[str, Any]) -> Any:
+    value = _parse_operand(tokens, contexts)
     if tokens and tokens[0] in ("==", "!="):
-        same = tokens.pop(0) == "=="
-        return _same(value, _operand(tokens, contexts)) is same
+        expects_equal = tokens.pop(0) == "=="
+        return _are_equal(value, _parse_operand(tokens, contexts)) is expects_equal
     return value
 
 
-def _same(left: Any, right: Any) -> bool:
-    """Nothing, the empty text and false are the same, as all count as 0."""
-    if truth(left) and truth(right):
+def _are_equal(left: Any, right: Any) -> bool:
+    """Compare as GitHub does: null, "" and false are equal, because each is coerced to 0."""
+    if is_truthy(left) and is_truthy(right):
         return bool(left == right)
-    return truth(left) == truth(right)
+    return is_truthy(left) == is_truthy(right)
 
 
-def _operand(tokens: list[str], contexts: dict[str, Any]) -> Any:
+def _parse_operand(tokens: list[str], contexts: dict[str, Any]) -> Any:
     token = tokens.pop(0)
     if token == "!":
-        return not truth(_operand(tokens, contexts))
+        return not is_truthy(_parse_operand(tokens, contexts))
     if token == "(":
-        inner = _either(tokens, contexts)
+        inner = _parse_or(tokens, contexts)
         assert tokens.pop(0) == ")"
         return inner
     if token.startswith("'"):

@@ -1,4 +1,4 @@
-"""What tests ask of the stacks that files of a cloud give."""
+"""Accessors for the stacks that the Terraform, CloudFormation and Pulumi readers return."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 
 
 class ReadStacks(NamedTuple):
-    """The outermost stacks, and the notices of them all."""
+    """The root stacks that a reader returned, and the notices of all stacks."""
 
     stacks: list[Stack]
     notices: list[Notice]
@@ -20,16 +20,16 @@ class ReadStacks(NamedTuple):
         return {resource.address: resource for resource in self.stacks[0].resources}
 
     def cluster(self) -> Resource:
-        (found,) = self.stacks[0].of_type("aws_msk_cluster")
-        return found
+        (cluster,) = self.stacks[0].of_type("aws_msk_cluster")
+        return cluster
 
     def name(self) -> Value[Any]:
-        """The name of the only cluster."""
+        """Return the `cluster_name` of the only MSK cluster."""
         return self.cluster().value("cluster_name")
 
 
 def plain(value: Value[Any]) -> Any:
-    """The data without Values inside; "?" for what is not known, None for what is not set."""
+    """Unwrap nested `Value` objects, with "?" for an unknown value and None for an absent one."""
     data = value.known_part
     if value.is_unknown:
         return "?"

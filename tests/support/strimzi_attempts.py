@@ -82,14 +82,16 @@ data:
       - pattern: kafka.(.+)<type=(.+), name=(.+)><>Value
         name: kafka_$1_$2_$3
 """
-SERVERS = "  replicas: 1\n  storage: {type: ephemeral}\n"
+ONE_EPHEMERAL_NODE = "  replicas: 1\n  storage: {type: ephemeral}\n"
 ATTEMPTS = {
     "single node with a bridge": {
         "kafka.yaml": (kafka() + NODES + TOPIC).replace("\n", "\r\n"),
         "bridge.yaml": resource("KafkaBridge", "gateway", BOOTSTRAP + "http: {port: 8080}"),
     },
     "zookeeper": {
-        "kafka.yaml": kafka(f"  version: 3.9.1\n{SERVERS}zookeeper:\n{SERVERS}", "v1beta2")
+        "kafka.yaml": kafka(
+            f"  version: 3.9.1\n{ONE_EPHEMERAL_NODE}zookeeper:\n{ONE_EPHEMERAL_NODE}", "v1beta2"
+        )
     },
     "shared pod template": {
         "kafka.yaml": kafka("  template: {pod: {priorityClassName: high}}")
@@ -134,6 +136,7 @@ ATTEMPTS = {
 
 
 def fix(files: dict[str, str], option: str = "--new") -> dict[str, str]:
+    """Write the files, run `kafkalint fix --write`, and return all files afterwards."""
     write(Path(), files)
     run(["fix", "--write", "--env", "production", option])
     return {path: Path(path).read_bytes().decode() for path in all_files()}

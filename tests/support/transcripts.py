@@ -32,15 +32,15 @@ REPORT_STATUSES = (0, 1)
 
 def output_of(arguments: str) -> str:
     """Run kafkalint, and return what a terminal would show."""
-    written = io.BytesIO()  # `fix` writes its diff as bytes
-    terminal = io.TextIOWrapper(written, encoding="utf-8", write_through=True)
+    buffer = io.BytesIO()  # `fix` writes its diff as bytes
+    terminal = io.TextIOWrapper(buffer, encoding="utf-8", write_through=True)
     with (
         mock.patch.dict(os.environ, COLUMNS=str(COLUMNS)),
         redirect_stdout(terminal),
         redirect_stderr(terminal),
     ):
         status = run(shlex.split(arguments))
-    output = written.getvalue().decode()
+    output = buffer.getvalue().decode()
     assert status in REPORT_STATUSES, output
     return output
 

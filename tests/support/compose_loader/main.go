@@ -1,7 +1,7 @@
-// Reads Compose projects with Compose's own loader.
+// Loads Compose projects with compose-go, the loader of Docker Compose.
 //
-// Each line on standard input is one project: its files, apart by tabs. The answer to each is a
-// line of JSON: why Compose refuses the project, if it does, and the variables of its services.
+// Each line on standard input is one project: its files, separated by tabs. For each project, it
+// prints a line of JSON with Compose's error, if any, and the variables of each service.
 package main
 
 import (
@@ -15,29 +15,29 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-type answer struct {
-	Refusal      string                             `json:"refusal"`
+type result struct {
+	Error        string                             `json:"error"`
 	Environments map[string]types.MappingWithEquals `json:"environments"`
 }
 
 func main() {
-	projects, answers := bufio.NewScanner(os.Stdin), json.NewEncoder(os.Stdout)
+	projects, encoder := bufio.NewScanner(os.Stdin), json.NewEncoder(os.Stdout)
 	for projects.Scan() {
-		told := answer{Environments: map[string]types.MappingWithEquals{}}
+		output := result{Environments: map[string]types.MappingWithEquals{}}
 		if project, err := load(strings.Split(projects.Text(), "\t")); err != nil {
-			told.Refusal = strings.Join(strings.Fields(err.Error()), " ")
+			output.Error = strings.Join(strings.Fields(err.Error()), " ")
 		} else {
 			for name, service := range project.Services {
-				told.Environments[name] = service.Environment
+				output.Environments[name] = service.Environment
 			}
 		}
-		if err := answers.Encode(told); err != nil {
+		if err := encoder.Encode(output); err != nil {
 			panic(err)
 		}
 	}
 }
 
-// load is what "docker compose config" does, with all profiles.
+// load does what "docker compose config" does, with all profiles.
 func load(files []string) (*types.Project, error) {
 	options, err := cli.NewProjectOptions(files,
 		cli.WithName("example"), cli.WithEnvFiles(), cli.WithDotEnv, cli.WithProfiles([]string{"*"}))
