@@ -1,4 +1,4 @@
-"""The GitHub action, run as a runner would: it installs this checkout and checks a project."""
+"""The GitHub Action, on a simulated runner that installs this checkout and checks a project."""
 
 from __future__ import annotations
 
@@ -70,11 +70,11 @@ TRAPS = {
         SHELL_TRAP,
     ),
 }
-"""Files of a checkout, and what each would do if a step ran or imported it."""
+"""Malicious files by path. Each logs its name if a step runs or imports it."""
 
 
 def hostile_checkout(directory: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[str, str]:
-    """Fill `directory`; gives the environment of a workflow that looks for programs in it."""
+    """Write malicious files, and return an environment whose PYTHONPATH includes them."""
     log = str(directory / "started")
     for name in traps:
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
@@ -91,18 +91,18 @@ def hostile_checkout(directory: Path, traps: Iterable[str] = tuple(TRAPS)) -> di
 
 
 @pytest.fixture(scope="module")
-def checkout_of_a_stranger(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def untrusted_checkout(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("stranger") / "checkout"
 
 
 @pytest.fixture(scope="module")
-def hostile_job(fresh_runner: Runner, checkout_of_a_stranger: Path) -> Job:
-    """The whole action, installation included, run on a checkout that attacks it."""
-    checkout_of_a_stranger.mkdir()
-    environment = hostile_checkout(checkout_of_a_stranger)
+def hostile_job(fresh_runner: Runner, untrusted_checkout: Path) -> Job:
+    """Run the whole action, including its installation, on a malicious checkout."""
+    untrusted_checkout.mkdir()
+    environment = hostile_checkout(untrusted_checkout)
     event = {"pull_request": {"base": {"sha": "0123456789" * 4}}}
     return fresh_runner.run(
-        checkout_of_a_stranger,
+        untrusted_checkout,
         event,
         environment,
         select="min-isr-blocks-writes",
@@ -111,11 +111,11 @@ def hostile_job(fresh_runner: Runner, checkout_of_a_stranger: Path) -> Job:
     )
 
 
-class Api(ThreadingHTTPServer):
-    """GitHub's API for comments and code scanning, as far as the action uses it."""
+class FakeGitHubApi(ThreadingHTTPServer):
+    """A fake of the GitHub API endpoints for comments and code scanning that the action calls."""
 
     def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), _Answer)
+        super().__init__(("127.0.0.1", 0), _RequestHandler)
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.changes: list[tuple[str, str, Any]] = []
         self.refuses = False
@@ -123,8 +123,8 @@ class Api(ThreadingHTTPServer):
         self.credentials: list[str] = []
 
 
-class _Answer(BaseHTTPRequestHandler):
-    server: Api
+class _RequestHandler(BaseHTTPRequestHandler):
+    server: FakeGitHubApi
 
     def do_GET(self) -> None:
         self.server.credentials += self.headers.get_all("Authorization", [])
@@ -157,8 +157,8 @@ class _Answer(BaseHTTPRequestHandler):
 
 
 @pytest.fixture
-def api() -> Iterator[Api]:
-    with Api() as server:
+def api() -> Iterator[FakeGitHubApi]:
+    with FakeGitHubApi() as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server
         server.shutdown()
@@ -171,7 +171,7 @@ def fresh_runner(tmp_path_factory: pytest.TempPathFactory) -> Runner:
 
 @pytest.fixture(scope="module")
 def runner(fresh_runner: Runner, hostile_job: Job) -> Runner:
-    """A runner that has installed kafkalint, as that takes most of the time."""
+    """Return a runner that has already installed kafkalint, which is the slowest step."""
     assert fresh_runner.installed, hostile_job.log
     return fresh_runner
 
@@ -179,9 +179,9 @@ def runner(fresh_runner: Runner, hostile_job: Job) -> Runner:
 class TestHostileCheckout:
     @pytest.mark.parametrize("name", TRAPS)
     def test_no_file_of_it_is_run(
-        self, hostile_job: Job, checkout_of_a_stranger: Path, name: str
+        self, hostile_job: Job, untrusted_checkout: Path, name: str
     ) -> None:
-        log = checkout_of_a_stranger / "started"
+        log = untrusted_checkout / "started"
         assert name not in (log.read_text().splitlines() if log.exists() else [])
 
     def test_its_findings_fail_the_job(self, hostile_job: Job) -> None:
@@ -198,11 +198,9 @@ class TestHostileCheckout:
         assert "\\[log in\\]\\(https:evil.example\\) &lt;img src=x&gt; \\`\\|" in row
         assert hostile_job.outputs["high"] == "1"
 
-    def test_no_report_is_written_into_it(
-        self, hostile_job: Job, checkout_of_a_stranger: Path
-    ) -> None:
-        assert not (checkout_of_a_stranger.parent / "profile.sh").exists()
-        assert checkout_of_a_stranger not in Path(hostile_job.outputs["sarif-file"]).parents
+    def test_no_report_is_written_into_it(self, hostile_job: Job, untrusted_checkout: Path) -> None:
+        assert not (untrusted_checkout.parent / "profile.sh").exists()
+        assert untrusted_checkout not in Path(hostile_job.outputs["sarif-file"]).parents
 
     def test_no_python_is_set_up_where_there_is_one(self, hostile_job: Job) -> None:
         assert "Set up Python" in hostile_job.skipped
@@ -212,7 +210,7 @@ class TestHostileCheckout:
         self, runner: Runner, tmp_path: Path, target: str
     ) -> None:
         (tmp_path / "checkout").mkdir()
-        deployment(tmp_path / target)
+        write_broker(tmp_path / target)
         (tmp_path / "checkout/infra").symlink_to(f"../{target}")
         job = runner.run(tmp_path / "checkout", working_directory="infra")
         assert job.status == 2
@@ -231,7 +229,7 @@ def test_python_that_is_set_up_gets_its_library_path(checkout: Path, tmp_path: P
 
 
 class TestCrash:
-    """What the steps make of a kafkalint that ends in other ways than it should."""
+    """How the action handles a kafkalint process that crashes or exits unexpectedly."""
 
     def run(self, runner: Runner, directory: Path, program: str) -> Job:
         (directory / "program.py").write_text(f"import os, sys\n{program}\n", encoding="utf-8")
@@ -279,12 +277,12 @@ os.kill(os.getpid(), 9)
 
 @pytest.fixture
 def project(tmp_path: Path) -> Path:
-    deployment(tmp_path / "infra")
+    write_broker(tmp_path / "infra")
     return tmp_path
 
 
-def deployment(directory: Path) -> Path:
-    """`directory`, with a broker in it whose topics cannot lose a replica."""
+def write_broker(directory: Path) -> Path:
+    """Write a broker whose min ISR equals its replication factor, and return `directory`."""
     (directory / "kafka").mkdir(parents=True)
     (directory / "kafka/server.properties").write_text(BROKER, encoding="utf-8")
     return directory
@@ -303,15 +301,15 @@ def test_no_input_is_pasted_into_a_script(runner: Runner) -> None:
 
 
 @pytest.fixture(scope="module")
-def failing(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A project with one finding that is high."""
-    return deployment(tmp_path_factory.mktemp("project"))
+def failing_project(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a project with one high-severity finding."""
+    return write_broker(tmp_path_factory.mktemp("project"))
 
 
 @pytest.fixture(scope="module")
-def job(runner: Runner, failing: Path) -> Job:
-    """The action run on it."""
-    return runner.run(failing, select="min-isr-blocks-writes")
+def job(runner: Runner, failing_project: Path) -> Job:
+    """Run the action on the project with one high-severity finding."""
+    return runner.run(failing_project, select="min-isr-blocks-writes")
 
 
 def alerts(job: Job) -> list[str]:
@@ -412,13 +410,13 @@ class TestSuppressions:
 
     @pytest.fixture
     def base(self, project: Path) -> str:
-        """The commit that a pull request of the project starts from."""
+        """Commit the project without its finding, and return the hash of this base commit."""
         broker = project / "infra/kafka/server.properties"
         broker.write_text(BROKER.replace("replicas=3", "replicas=2"), encoding="utf-8")
         return commit(project)
 
     def run(self, runner: Runner, project: Path, base: str) -> Job:
-        """The action, run on a pull request that accepts its own finding."""
+        """Run the action on a pull request that adds a finding and suppresses it."""
         broker = project / "infra/kafka/server.properties"
         broker.write_text(self.COMMENT + BROKER, encoding="utf-8")
         event = {"pull_request": {"base": {"sha": base}}}
@@ -457,11 +455,14 @@ class TestSuppressions:
 
 @pytest.fixture(scope="module")
 def pull_request(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, Any]]:
-    """One from a fork, that adds a second broker with the finding of the first; and its event."""
+    """Return the checkout and the event of a pull request from a fork.
+
+    The pull request adds a second broker, which has the same finding as the existing one.
+    """
     directory = tmp_path_factory.mktemp("pull-request")
-    deployment(directory / "infra")
+    write_broker(directory / "infra")
     base = commit(directory)
-    deployment(directory / "analytics")
+    write_broker(directory / "analytics")
     head = {"repo": {"fork": True}}
     return directory, {"pull_request": {"number": 7, "base": {"sha": base}, "head": head}}
 
@@ -486,7 +487,7 @@ def synthesized(client_broker: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("is_harmful", [True, False], ids=["harmful", "README"])
 class TestWorkflowsOfTheGuide:
-    """Each cluster has old findings, and an earlier step of the job generates some of its files."""
+    """The guide's workflows in which an earlier step generates some of the files to check."""
 
     def block(self, runner: Runner, heading: str, language: str) -> str:
         guide = (runner.directory / "docs/guides/github-action.md").read_text(encoding="utf-8")
@@ -552,13 +553,13 @@ class TestWorkflowsOfTheGuide:
 
 
 class TestPullRequest:
-    """What it shows where there is no code scanning."""
+    """The action's output on a pull request when code scanning is unavailable."""
 
     def run(
         self,
         runner: Runner,
         pull_request: tuple[Path, dict[str, Any]],
-        api: Api,
+        api: FakeGitHubApi,
         **given: str,
     ) -> Job:
         directory, event = pull_request
@@ -566,7 +567,7 @@ class TestPullRequest:
         return runner.run(directory, event, environment, select="min-isr-blocks-writes", **given)
 
     def test_new_findings_are_annotated_and_commented_once(
-        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: FakeGitHubApi
     ) -> None:
         job = self.run(runner, pull_request, api)
         assert job.status == 1, job.log
@@ -583,7 +584,7 @@ class TestPullRequest:
         assert "[infra/kafka/server.properties:" not in api.changes[0][2]["body"]
 
     def test_token_that_may_not_comment_fails_nothing(
-        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: FakeGitHubApi
     ) -> None:
         api.refuses = True
         job = self.run(runner, pull_request, api, fail_on="never")
@@ -591,7 +592,7 @@ class TestPullRequest:
         assert "No comment (HTTP status 403)" in job.log
 
     def test_all_findings_on_request(
-        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: FakeGitHubApi
     ) -> None:
         job = self.run(runner, pull_request, api, new_only="false", token="")
         assert job.outputs["findings"] == "2"
@@ -625,10 +626,10 @@ RENAMED_RESOURCE = CLUSTER.replace('"orders" {', '"purchases" {')
 ACCEPTANCE = "Rename orders\n\nKafkalint-Accept: deletes-data topic orders: it is refilled nightly"
 
 
-class Hosted:
-    """A repository with old findings, from which each job gets a checkout of depth 1."""
+class HostedRepository:
+    """A simulated GitHub repository with existing findings. Each job gets a shallow checkout."""
 
-    def __init__(self, directory: Path, runner: Runner, api: Api) -> None:
+    def __init__(self, directory: Path, runner: Runner, api: FakeGitHubApi) -> None:
         self.origin, self.checkout = directory / "origin", directory / "checkout"
         self.runner, self.api = copy.copy(runner), api
         self.sparse_directory = ""
@@ -682,13 +683,13 @@ class Hosted:
 
 
 @pytest.fixture
-def hosted(tmp_path: Path, runner: Runner, api: Api) -> Hosted:
-    return Hosted(tmp_path, runner, api)
+def hosted(tmp_path: Path, runner: Runner, api: FakeGitHubApi) -> HostedRepository:
+    return HostedRepository(tmp_path, runner, api)
 
 
 class TestSparseAndBloblessCheckout:
     @pytest.fixture(autouse=True)
-    def _monorepo(self, hosted: Hosted) -> None:
+    def _monorepo(self, hosted: HostedRepository) -> None:
         hosted.sparse_directory = "prod"
         hosted.git("checkout", "main")
         (hosted.origin / "analytics").mkdir()
@@ -696,12 +697,12 @@ class TestSparseAndBloblessCheckout:
         hosted.base = hosted.commit(CLUSTER, path="analytics/main.tf")
         hosted.git("checkout", "-B", "change")
 
-    def test_comment_passes(self, hosted: Hosted) -> None:
+    def test_comment_passes(self, hosted: HostedRepository) -> None:
         hosted.commit(f"# Owned by the platform team.\n{CLUSTER}")
         job = hosted.pull_request()
         assert job.status == 0, job.log
 
-    def test_deleted_production_cluster_fails(self, hosted: Hosted) -> None:
+    def test_deleted_production_cluster_fails(self, hosted: HostedRepository) -> None:
         hosted.git("rm", "prod/main.tf")
         hosted.git("commit", "-m", "Remove the cluster")
         job = hosted.pull_request()
@@ -710,7 +711,9 @@ class TestSparseAndBloblessCheckout:
 
 
 class TestChanges:
-    def test_harmless_change_passes_without_code_scanning_or_cache(self, hosted: Hosted) -> None:
+    def test_harmless_change_passes_without_code_scanning_or_cache(
+        self, hosted: HostedRepository
+    ) -> None:
         hosted.runner.failing_actions = (UPLOAD, "actions/cache/save")
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request()
@@ -719,19 +722,19 @@ class TestChanges:
         assert re.search(r"is \*\*NOT READY\*\*\. \d+ findings are older", job.summary)
         assert "NOT READY" not in hosted.comment
 
-    def test_require_ready_fails_for_old_violations(self, hosted: Hosted) -> None:
+    def test_require_ready_fails_for_old_violations(self, hosted: HostedRepository) -> None:
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request(require_ready="true")
         assert (job.status, job.outputs["findings"]) == (1, "0"), job.log
 
-    def test_upload_is_skipped_without_code_scanning(self, hosted: Hosted) -> None:
+    def test_upload_is_skipped_without_code_scanning(self, hosted: HostedRepository) -> None:
         hosted.api.analyses_status = 403
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request()
         assert (job.status, UPLOAD in job.used, "error" in job.commands) == (0, False, False)
         assert "code scanning was skipped" in job.summary
 
-    def test_harmful_change_fails_and_is_annotated(self, hosted: Hosted) -> None:
+    def test_harmful_change_fails_and_is_annotated(self, hosted: HostedRepository) -> None:
         hosted.runner.failing_actions = (UPLOAD,)
         hosted.commit(RENAMED_RESOURCE)
         job = hosted.pull_request()
@@ -740,7 +743,7 @@ class TestChanges:
 
     @pytest.mark.parametrize(("branch", "status"), [("main", 2), ("change", 1)])
     def test_pull_request_target_needs_a_checkout_of_the_head(
-        self, hosted: Hosted, branch: str, status: int
+        self, hosted: HostedRepository, branch: str, status: int
     ) -> None:
         head = {"sha": hosted.commit(RENAMED_RESOURCE), "repo": {"fork": True}}
         request = {"number": 7, "base": {"sha": hosted.base}, "head": head}
@@ -749,7 +752,7 @@ class TestChanges:
         assert job.status == status, job.log
         assert ("does not contain the pull request" in job.log) is (branch == "main")
 
-    def test_trailer_deep_in_the_history_accepts_the_effect(self, hosted: Hosted) -> None:
+    def test_trailer_deep_in_the_history_accepts_the_effect(self, hosted: HostedRepository) -> None:
         old = alerts(hosted.run({}))
         hosted.commit(RENAMED_RESOURCE, ACCEPTANCE)
         for number in range(25):
@@ -759,14 +762,16 @@ class TestChanges:
         assert re.search(r"topic orders.*accepted.*it is refilled nightly", hosted.comment)
         assert alerts(job) == old != []
 
-    def test_unrelated_change_gets_no_comment_when_the_base_has_moved(self, hosted: Hosted) -> None:
+    def test_unrelated_change_gets_no_comment_when_the_base_has_moved(
+        self, hosted: HostedRepository
+    ) -> None:
         hosted.commit("Notes", path="notes.txt")
         hosted.git("checkout", "main")
         hosted.commit(RENAMED_RESOURCE)
         job = hosted.pull_request()
         assert (job.status, hosted.api.changes) == (0, []), job.log
 
-    def test_comment_does_not_go_stale(self, hosted: Hosted) -> None:
+    def test_comment_does_not_go_stale(self, hosted: HostedRepository) -> None:
         hosted.commit(RENAMED_RESOURCE)
         hosted.pull_request()
         hosted.commit(CLUSTER)
@@ -788,10 +793,10 @@ resource "kafka_topic" "clicks" {
 
 
 class TestOfferedEntries:
-    """The changes of these tests that fail a job for a new finding."""
+    """Applying the suppressions that the action's comment suggests makes a failing job pass."""
 
-    def failures(self, hosted: Hosted) -> set[str]:
-        """Return the findings that fail a plain check of the origin's working tree."""
+    def failures(self, hosted: HostedRepository) -> set[str]:
+        """Return the fingerprints of the unsuppressed high and critical findings in the origin."""
         program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
         command = [program, "check", "--format=json"]
         output = subprocess.run(command, cwd=hosted.origin, capture_output=True, check=False)
@@ -809,7 +814,7 @@ class TestOfferedEntries:
         ids=["topic", "broker", "template"],
     )
     def test_entry_passes_the_pull_request_and_the_default_branch(
-        self, hosted: Hosted, files: dict[str, str]
+        self, hosted: HostedRepository, files: dict[str, str]
     ) -> None:
         old_failures = self.failures(hosted)
         write(hosted.origin, files)
@@ -825,7 +830,7 @@ class TestOfferedEntries:
         hosted.git("merge", "--squash", "change")
         assert self.failures(hosted) <= old_failures
 
-    def test_suppression_alone_gets_a_comment(self, hosted: Hosted) -> None:
+    def test_suppression_alone_gets_a_comment(self, hosted: HostedRepository) -> None:
         hosted.commit("suppress: [{rule: tls, reason: it is internal}]\n", path=".kafkalint.yaml")
         assert hosted.pull_request().status == 0
         assert "this change suppresses tls: it is internal" in hosted.comment
@@ -837,19 +842,21 @@ class TestEvents:
         [{}, {"before": "0" * 40}, {"before": "1" * 40, "forced": True}],
         ids=["ordinary", "new branch", "forced"],
     )
-    def test_push_reports_only_what_it_adds(self, hosted: Hosted, fields: dict[str, Any]) -> None:
+    def test_push_reports_only_what_it_adds(
+        self, hosted: HostedRepository, fields: dict[str, Any]
+    ) -> None:
         hosted.commit(BROKER, path="server.properties")
         hosted.commit("Notes", path="notes.txt")
         job = hosted.push(**fields)
         assert "::error file=server.properties" in job.log
         assert "::error file=prod/" not in job.log
 
-    def test_old_findings_fail_only_without_a_base(self, hosted: Hosted) -> None:
+    def test_old_findings_fail_only_without_a_base(self, hosted: HostedRepository) -> None:
         hosted.commit("Notes", path="notes.txt")
         assert hosted.run({"merge_group": {"base_sha": hosted.base}}).status == 0
         assert hosted.run({"schedule": "0 3 * * *"}).status == 1
 
-    def test_baseline_closes_alerts(self, hosted: Hosted) -> None:
+    def test_baseline_closes_alerts(self, hosted: HostedRepository) -> None:
         program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
         command = [program, "check", "--write-baseline", "baseline.json"]
         subprocess.run(command, cwd=hosted.origin, check=True)
@@ -858,7 +865,7 @@ class TestEvents:
         assert alerts(hosted.push()) == []
 
     @pytest.mark.parametrize("event_name", ["merge_group", "push"])
-    def test_squash_needs_the_trailer(self, hosted: Hosted, event_name: str) -> None:
+    def test_squash_needs_the_trailer(self, hosted: HostedRepository, event_name: str) -> None:
         event: dict[str, Any] = {"merge_group": {"base_sha": hosted.base}}
         if event_name == "push":
             repository = {"default_branch": "main"}
@@ -873,7 +880,7 @@ class TestEvents:
         hosted.git("commit", "--amend", "-m", f"Rename the resource (#7)\n\n* {ACCEPTANCE}")
         assert hosted.run(event, event_name).status == 0
 
-    def test_fetch_sends_the_token_once(self, hosted: Hosted, api: Api) -> None:
+    def test_fetch_sends_the_token_once(self, hosted: HostedRepository, api: FakeGitHubApi) -> None:
         api.refuses = True
         hosted.git("remote", "add", "origin", f"{api.url}/webshop/infra")
         hosted.git("config", f"http.{api.url}/.extraheader", "Authorization: stored")
@@ -906,7 +913,7 @@ STAND_INS = {
 
 
 def stand_in_options(action: Any, directory: Path) -> Iterator[str]:
-    """Write the stand-ins of the remote actions, and yield the options that make act use them."""
+    """Write a stub for each remote action, and yield the options that make `act` use the stubs."""
     for step in (step for step in action["runs"]["steps"] if "uses" in step):
         name, _, revision = step["uses"].partition("@")
         script = {"id": "script", "shell": "bash", "run": STAND_INS[name]}
@@ -923,11 +930,11 @@ def stand_in_options(action: Any, directory: Path) -> Iterator[str]:
 
 
 def test_act_runs_the_action_twice_in_one_job(
-    fresh_runner: Runner, api: Api, tmp_path: Path
+    fresh_runner: Runner, api: FakeGitHubApi, tmp_path: Path
 ) -> None:
     if not shutil.which("act"):
         (pytest.fail if os.environ.get("CI") else pytest.skip)("act is not installed")
-    hosted = Hosted(tmp_path, fresh_runner, api)
+    hosted = HostedRepository(tmp_path, fresh_runner, api)
     change = hosted.commit(RENAMED_RESOURCE.replace("m5.large", "m5.xlarge"))
     head = {"sha": change, "repo": {"fork": False}}
     event = {"number": 7, "pull_request": {"number": 7, "base": {"sha": hosted.base}, "head": head}}

@@ -1,4 +1,4 @@
-"""The page on the architecture names functions that exist."""
+"""The functions that docs/architecture.md mentions exist."""
 
 import ast
 import re

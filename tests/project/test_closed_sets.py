@@ -1,4 +1,4 @@
-"""Closed sets agree with the data files, and a misspelt member cannot go unnoticed."""
+"""`Literal` types and enums agree with the data files, and misspelt members are detected."""
 
 import json
 import subprocess

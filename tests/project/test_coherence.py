@@ -1,13 +1,14 @@
-"""The checklist, the findings, the formats and the exit status give one answer."""
+"""The checklist, the findings, all output formats and the exit status agree with each other."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 import yaml
+from directories import Tree
 
 from kafkalint.audit.examples import SNAPSHOT, without_markers
 from kafkalint.cli import run
@@ -16,8 +17,6 @@ from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Example
 from kafkalint.readers.live import snapshot
 from maintenance import coherence
-
-Tree = Callable[[Mapping[str, str]], Path]
 
 CHECKOUT = Path(__file__).parents[2]
 DIRECTORIES = [
@@ -45,9 +44,10 @@ def test_deployment(directory: str, environment: str, monkeypatch: pytest.Monkey
 
 
 def failing_examples() -> list[object]:
-    """Return the examples of violations and of running clusters.
+    """Return the bad rule examples that violate a requirement or describe a running cluster.
 
-    A default run has the first of each rule that decides a requirement or reports an outage.
+    The default selection has only the first example of each rule that decides a requirement or
+    reports an outage. The others are conformance tests.
     """
     cases = []
     for rule in catalogue.built_in():

@@ -1,4 +1,4 @@
-"""Where Compose's own loader cannot be built, the tests that need it say so."""
+"""The wrapper of Docker Compose's loader reports errors, and skips tests if Go is missing."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_loader_reports_compose_errors(tmp_path: Path) -> None:
     good.write_text("services: {kafka: {image: apache/kafka}}")
     bad.write_text("services: {kafka: {image: apache/kafka, image: apache/kafka}}")
 
-    taken, refusal = compose_loader.refusals([[good], [bad]])
+    no_error, error = compose_loader.refusals([[good], [bad]])
 
-    assert taken == ""
-    assert 'mapping key "image" already defined' in refusal
+    assert no_error == ""
+    assert 'mapping key "image" already defined' in error

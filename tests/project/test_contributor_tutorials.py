@@ -1,4 +1,4 @@
-"""The code of the tutorials for contributors works in a copy of the project, as it is printed.
+"""The code in the contributor tutorials works when it is applied to a copy of the project.
 
 A code block with a `title` is added to that file, a `diff` block is applied, and each line of an
 `sh` block is a pytest command that must pass.
@@ -50,7 +50,7 @@ def run_in(project: Path, *command: str, stdin: str = "") -> None:
 
 
 def apply_tutorial(project: Path, heading: str) -> list[str]:
-    """Make the changes that a tutorial prints, and return its commands."""
+    """Apply a tutorial's code blocks to the project, and return its shell commands."""
     commands = []
     for block in BLOCK.finditer(TUTORIALS[heading]):
         text = textwrap.dedent(block["text"])

@@ -1,4 +1,4 @@
-"""The documentation for browsers: it builds without a warning, with a page for each rule."""
+"""The documentation site builds without warnings, and has a page for each rule."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The comparison of two builds on pinned repositories."""
+"""The script that compares the findings of two kafkalint builds on pinned repositories."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ RULE = "unclean-leader-election-enabled"
 
 @pytest.fixture
 def pinned(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Return a list with one repository, which Git fetches from a local directory."""
+    """Write a list of one pinned repository, which Git fetches locally, and return its path."""
     remote = tmp_path / "remote/shop/infra"
     remote.mkdir(parents=True)
     (remote / "server.properties").write_text(BROKER)

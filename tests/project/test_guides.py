@@ -8,9 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 from directories import commit, git
+from invocation import Cli
 from transcripts import assert_current, output_of, replay
-
-from kafkalint.cli import run
 
 COMMENT = re.compile(r"(?<=<!-- comment -->\n).*(?=<!-- end of comment -->)", re.S)
 DIFF = re.compile(r"^```diff\n(.*?)^```", re.M | re.S)
@@ -19,19 +18,19 @@ pytestmark = pytest.mark.usefixtures("tree")
 
 
 @pytest.mark.slow
-def test_tutorial_reaches_ready(checkout: Path, update: bool) -> None:
+def test_tutorial_reaches_ready(cli: Cli, checkout: Path, update: bool) -> None:
     page = checkout / "docs/tutorial.md"
 
     assert_current(page, replay(page), update)
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["README.md", "README.ko.md"])
-def test_readme_reaches_ready(name: str, checkout: Path) -> None:
+def test_readme_reaches_ready(cli: Cli, name: str, checkout: Path) -> None:
     replay(checkout / name)
 
-    assert run(["check", "--require-ready"]) == 0
+    assert cli("check", "--require-ready").status == 0
 
 
 @pytest.mark.parametrize(
@@ -46,12 +45,12 @@ def test_guide_shows_the_real_report(guide: str, checkout: Path, update: bool) -
     assert_current(page, current, update)
 
 
-def test_adoption_guide_ends_with_a_passing_check(checkout: Path, update: bool) -> None:
+def test_adoption_guide_ends_with_a_passing_check(cli: Cli, checkout: Path, update: bool) -> None:
     page = checkout / "docs/guides/existing-repository.md"
 
     assert_current(page, replay(page), update)
-    assert run(["check", "--cluster", "orders", "--show", "accepted"]) == 0
-    assert run(["check"]) == 0
+    assert cli("check", "--cluster", "orders", "--show", "accepted").status == 0
+    assert cli("check").status == 0
 
 
 def test_custom_rules_guide_shows_the_real_finding(checkout: Path, update: bool) -> None:

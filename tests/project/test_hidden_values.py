@@ -1,7 +1,7 @@
-"""Knowing less never proves more.
+"""Making a value unknown never leads to a stronger conclusion.
 
-One value of a deployment at a time is replaced by a variable. That may not crash the audit, earn a
-tick, turn a tick into a violation, or add a high finding.
+Each value of a deployment is replaced in turn by an unresolved variable. That must not crash the
+audit, change a requirement's status to anything but unknown, or add a high-severity finding.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ KEYS_PER_DEPLOYMENT = 80
 EXCEPTIONS = {
     ("availability_zone", "zones"): "one variable puts all instances of a subnet in one zone",
 }
-"""Why a claim rightly follows from hiding a value, by the value's key and the claim."""
+"""The conclusions that may change when a value is hidden: the reason, by key and requirement."""
 
 ASSIGNMENT = re.compile(r"""(?m)^[ \t]*(?:export )?([\w.-]+)=([^\s"'\\]+)$""")
 VARIABLES = {
@@ -51,7 +51,7 @@ VARIABLES = {
 }
 PULUMI_UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 LITERAL_KEYS = {"apiVersion", "kind", "Type", "Ref", "Default", "source", "urn", "op"}
-"""Their formats allow no variable there."""
+"""The keys whose values cannot be variables in their file formats."""
 
 
 class Mutation(NamedTuple):
@@ -64,7 +64,7 @@ class Mutation(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """What an audit claims. Statuses are by cluster and requirement."""
+    """An audit's conclusions. `statuses` is keyed by cluster id and requirement."""
 
     statuses: dict[tuple[str, str], str]
     serious: set[str]
@@ -116,7 +116,7 @@ def yaml_mutations(node: yaml.Node, key: str, unknown: object) -> Iterator[Mutat
 
 
 def sample(files: set[str]) -> list[tuple[Path, Mutation]]:
-    """Return one value for each of some keys, so that frequent keys do not crowd out the others."""
+    """Choose one value for each sampled key, so that frequent keys do not crowd out the others."""
     by_key: dict[str, list[tuple[Path, Mutation]]] = {}
     for path in map(Path, sorted(files)):
         for mutation in mutations(path):
@@ -127,7 +127,7 @@ def sample(files: set[str]) -> list[tuple[Path, Mutation]]:
     return [generator.choice(by_key[key]) for key in keys[:KEYS_PER_DEPLOYMENT]]
 
 
-def audit(rules: Sequence[Rule]) -> Outcome:
+def audit_outcome(rules: Sequence[Rule]) -> Outcome:
     options = Options(pedantic=True, configuration=find_configuration(["."]))
     report = audit_paths(["."], options, rules)
     outcome = Outcome({}, set(), [crash.message for crash in report.crashes], set())
@@ -137,7 +137,7 @@ def audit(rules: Sequence[Rule]) -> Outcome:
             outcome.statuses[cluster.id, requirement] = assessment.status.value
     for finding in report.findings:
         if finding.severity >= Severity.HIGH:
-            # One violation can yield to another of the same requirement.
+            # Compare by requirement, because one of its findings can replace another.
             outcome.serious.update(finding.requirements or [finding.rule.id])
     return outcome
 
@@ -157,7 +157,7 @@ def test_hiding_a_value_proves_nothing_new(
 ) -> None:
     monkeypatch.chdir(shutil.copytree(ROOT / deployment, tmp_path / "infra"))
     rules = load_rules(Options(pedantic=True))
-    before = audit(rules)
+    before = audit_outcome(rules)
     chosen = sample(before.files)
     assert chosen
 
@@ -165,7 +165,7 @@ def test_hiding_a_value_proves_nothing_new(
     for path, (key, start, end, variable) in chosen:
         text = path.read_text(encoding="utf-8")
         path.write_text(text[:start] + variable + text[end:], encoding="utf-8")
-        for claim in sorted(new_claims(before, audit(rules))):
+        for claim in sorted(new_claims(before, audit_outcome(rules))):
             if (key, claim) not in EXCEPTIONS:
                 violations.append(f"{path}: hiding {key} ({text[start:end]}) gives {claim}")
         path.write_text(text, encoding="utf-8")

@@ -1,4 +1,4 @@
-"""The wheel holds what the checkout holds, and says the same elsewhere."""
+"""The wheel contains all rules and schemas, and gives the same output as the checkout."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.conformance
 ADDRESS = "https://example.com/acme/kafkalint"
 
 
-def run(*command: str | Path, cwd: Path) -> str:
+def run_program(*command: str | Path, cwd: Path) -> str:
     done = subprocess.run(
         [str(part) for part in command],
         cwd=cwd,
@@ -33,7 +33,7 @@ def run(*command: str | Path, cwd: Path) -> str:
 
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The wheel, built from the source distribution of what the Docker image is built from."""
+    """Build the wheel via a source distribution, from only the files of the Docker context."""
     checkout = Path(__file__).parents[2]
     directory, context = tmp_path_factory.mktemp("dist"), tmp_path_factory.mktemp("context")
     ignored = (checkout / ".dockerignore").read_text(encoding="utf-8").splitlines()
@@ -45,22 +45,22 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     text = project.read_text(encoding="utf-8")
     published = re.sub(r"(?m)^(# )?Repository = .*", f'Repository = "{ADDRESS}"', text)
     project.write_text(published, encoding="utf-8")
-    run(sys.executable, "-m", "build", "--outdir", directory, context, cwd=directory)
+    run_program(sys.executable, "-m", "build", "--outdir", directory, context, cwd=directory)
     (built,) = directory.glob("*.whl")
     return built
 
 
 @pytest.fixture(scope="module")
 def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Python of an environment that holds only the wheel and what it asks for."""
+    """Install the wheel into a new virtual environment, and return its Python executable."""
     directory = tmp_path_factory.mktemp("environment")
-    run(sys.executable, "-m", "venv", directory, cwd=directory)
+    run_program(sys.executable, "-m", "venv", directory, cwd=directory)
     python = directory / "bin/python"
-    run(python, "-m", "pip", "install", "--quiet", "--no-compile", wheel, cwd=directory)
+    run_program(python, "-m", "pip", "install", "--quiet", "--no-compile", wheel, cwd=directory)
     return python
 
 
-def tree(checkout: Path, directory: str) -> set[str]:
+def files_below(checkout: Path, directory: str) -> set[str]:
     files = (path for path in (checkout / directory).rglob("*") if path.is_file())
     return {path.relative_to(checkout).as_posix() for path in files}
 
@@ -68,7 +68,7 @@ def tree(checkout: Path, directory: str) -> set[str]:
 def test_every_rule_and_schema_is_in_the_wheel(wheel: Path, checkout: Path) -> None:
     with zipfile.ZipFile(wheel) as archive:
         names = {name.removeprefix("kafkalint/shipped/") for name in archive.namelist()}
-    assert tree(checkout, "rules") | tree(checkout, "schemas") <= names
+    assert files_below(checkout, "rules") | files_below(checkout, "schemas") <= names
 
 
 def test_nothing_else_is_in_the_wheel(wheel: Path) -> None:
@@ -83,16 +83,16 @@ def test_the_checkout_has_one_home_for_rules_and_schemas(checkout: Path) -> None
 
 def test_wheel_lists_the_same_rules(installed: Path, checkout: Path, tmp_path: Path) -> None:
     command = ("-m", "kafkalint", "rules", "--format", "json")
-    here = run(sys.executable, *command, cwd=checkout)
+    here = run_program(sys.executable, *command, cwd=checkout)
     assert json.loads(here)["rules"]
-    assert run(installed, *command, cwd=tmp_path) == here
+    assert run_program(installed, *command, cwd=tmp_path) == here
 
 
 def test_wheel_produces_the_same_report(installed: Path, checkout: Path, tmp_path: Path) -> None:
     shutil.copytree(checkout / "examples", tmp_path / "examples")
     command = ("-m", "kafkalint", "check", "examples", "--format", "json", "--fail-on", "never")
-    here: Any = json.loads(run(sys.executable, *command, cwd=checkout))
-    there = json.loads(run(installed, *command, cwd=tmp_path))
+    here: Any = json.loads(run_program(sys.executable, *command, cwd=checkout))
+    there = json.loads(run_program(installed, *command, cwd=tmp_path))
     assert here["findings"]
     assert there == here
 
@@ -102,9 +102,11 @@ def test_sarif_links_to_the_address_in_pyproject(
 ) -> None:
     shutil.copytree(checkout / "examples", tmp_path / "examples")
     command = ("-I", "-m", "kafkalint", "check", "--format", "sarif", "--fail-on", "never")
-    (sarif_run,) = json.loads(run(installed, *command, cwd=tmp_path))["runs"]
+    (sarif_run,) = json.loads(run_program(installed, *command, cwd=tmp_path))["runs"]
     assert sarif_run["tool"]["driver"]["informationUri"] == ADDRESS
 
 
 def test_console_script_runs(installed: Path, tmp_path: Path) -> None:
-    assert run(installed.parent / "kafkalint", "--version", cwd=tmp_path).startswith("kafkalint ")
+    assert run_program(installed.parent / "kafkalint", "--version", cwd=tmp_path).startswith(
+        "kafkalint "
+    )

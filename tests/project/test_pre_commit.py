@@ -1,4 +1,4 @@
-"""The hook, run by pre-commit itself."""
+"""kafkalint's pre-commit hook, run by the real pre-commit."""
 
 from __future__ import annotations
 

@@ -1,9 +1,8 @@
-"""The README shows the real report, and its examples are what it says they are."""
+"""The picture, commands, tables and links in the READMEs match the real behaviour."""
 
 from __future__ import annotations
 
 import io
-import json
 import re
 import runpy
 import shlex
@@ -12,11 +11,11 @@ from pathlib import Path
 
 import pytest
 from directories import write
+from invocation import Cli
 from rich.console import Console
 from rich.text import Text
 from transcripts import assert_current
 
-from kafkalint.cli import run
 from kafkalint.engine import requirements
 
 READMES = ("README.md", "README.ko.md")
@@ -26,7 +25,7 @@ PICTURED_PROBLEMS = {
     "min.insync.replicas=2": "min.insync.replicas=1\n    allow.everyone.if.no.acl.found=false",
     "client_authentication {": "client_authentication {\n    unauthenticated = true",
 }
-"""The edits of the MSK example whose report the picture shows."""
+"""The replacements that give the MSK example the findings in the README's picture."""
 CONFLUENT_CLUSTER = 'resource "confluent_kafka_cluster" "orders" {\n  standard {}\n}\n'
 SVG = """\
 <svg viewBox="0 0 {width} {height}" width="700" xmlns="http://www.w3.org/2000/svg">
@@ -42,14 +41,13 @@ SVG = """\
 """
 
 
-@pytest.mark.usefixtures("tree")
 @pytest.mark.parametrize(("language", "name"), [("en", "report.svg"), ("ko", "report.ko.svg")])
 def test_picture_shows_the_real_report(
     language: str,
     name: str,
     checkout: Path,
     update: bool,
-    capsys: pytest.CaptureFixture[str],
+    cli: Cli,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     shutil.copytree(checkout / "examples/msk", "infra")
@@ -59,10 +57,10 @@ def test_picture_shows_the_real_report(
     monkeypatch.setenv("COLUMNS", str(PICTURED_COLUMNS))
     monkeypatch.setenv("KAFKALINT_LANG", language)
 
-    run([*PICTURED.split()[1:], "--color", "always"])
+    result = cli(*PICTURED.split()[1:], "--color", "always")
 
     console = Console(record=True, width=PICTURED_COLUMNS, file=io.StringIO(), _environ={})
-    console.print(Text.from_ansi(capsys.readouterr().out.rstrip()))
+    console.print(Text.from_ansi(result.stdout.rstrip()))
     svg = console.export_svg(title=PICTURED, code_format=SVG, unique_id="report")
     # rich counts a Korean syllable as one column here, which would make them overlap.
     svg = re.sub(r' textLength="[\d.]+"(?=[^<]*[가-힣])', "", svg)
@@ -74,36 +72,36 @@ def test_picture_shows_the_real_report(
 
 
 @pytest.mark.parametrize("example", ["vms", "ec2", "msk", "strimzi"])
-def test_example_is_ready_and_has_no_problems(
-    example: str, checkout: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_example_is_ready_and_has_no_problems(example: str, checkout: Path, cli: Cli) -> None:
     path = str(checkout / "examples" / example)
 
-    assert run(["check", path, "--require-ready", "--fail-on", "medium", "--format", "json"]) == 0
+    result = cli("check", path, "--require-ready", "--fail-on", "medium", "--format", "json")
 
-    (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+    assert result.status == 0
+    (cluster,) = result.json["clusters"]
     assert (cluster["environment"], cluster["verdict"]) == ("production", "ready")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", READMES)
 def test_first_command_audits_the_examples_and_succeeds(
-    name: str, checkout: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+    name: str, checkout: Path, cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(checkout)
     content = (checkout / name).read_text(encoding="utf-8")
     arguments = content.partition(".venv/bin/kafkalint ")[2].partition("\n")[0]
 
-    assert run(shlex.split(arguments)) == 0
-    rows = capsys.readouterr().out.splitlines()
+    result = cli(*shlex.split(arguments))
+
+    assert result.status == 0
+    rows = result.stdout.splitlines()
     assert sum(row.count("✓") >= 9 for row in rows) == 4
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("tree")
 @pytest.mark.parametrize("name", READMES)
 def test_each_way_to_run_kafka_has_a_command_that_finds_its_cluster(
-    name: str, checkout: Path, capsys: pytest.CaptureFixture[str]
+    name: str, checkout: Path, cli: Cli
 ) -> None:
     shutil.copytree(checkout / "examples/webshop", ".", dirs_exist_ok=True)
     shutil.copytree(checkout / "examples/vms", ".", dirs_exist_ok=True)
@@ -114,8 +112,7 @@ def test_each_way_to_run_kafka_has_a_command_that_finds_its_cluster(
     platforms = []
     for pattern in re.findall(r"\| `kafkalint check (\S+)` \|$", content, re.M):
         paths = [path.as_posix() for path in Path().glob(pattern)]
-        run(["check", *paths, "--format", "json"])
-        (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+        (cluster,) = cli("check", *paths, "--format", "json").json["clusters"]
         platforms.append(cluster["platform"])
 
     assert platforms == ["compose", "vm", "msk", "confluent-cloud"]

@@ -1,4 +1,4 @@
-"""The release workflow's check of the address, and its last job with a stub for `gh`."""
+"""The release workflow's check of the repository URL, and its last job, with a stub for `gh`."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ Release = Callable[[str, str], str]
 
 @pytest.fixture
 def release(checkout: Path, tmp_path: Path) -> Release:
-    """Run the job for a tag, given the repository's other tags, and return its output."""
+    """Return a function that runs the release job, given a tag and the other existing tags."""
     text = (checkout / ".github/workflows/release.yml").read_text(encoding="utf-8")
     steps = yaml.safe_load(text)["jobs"]["github"]["steps"]
     script = GH_STUB + "\n".join(step["run"] for step in steps if "run" in step)

@@ -1,4 +1,4 @@
-"""With the project's settings, mypy rejects misuses of values and of the model's closed sets."""
+"""With the project's settings, mypy rejects misuses of `Value` and of the model's `Literal`s."""
 
 import json
 import subprocess

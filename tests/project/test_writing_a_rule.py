@@ -1,4 +1,4 @@
-"""The rule that the documentation shows is a rule, and does what it says."""
+"""The example rule in docs/writing-a-rule.md is valid and behaves as the page describes."""
 
 from __future__ import annotations
 
@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 import rule_examples as examples
+from directories import Tree
+from invocation import Cli
 
 from kafkalint import __version__
-from kafkalint.cli import run
 from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
 from kafkalint.engine.rules import custom_rules
 from kafkalint.engine.rules.rule import Rule
@@ -20,12 +21,11 @@ DOCUMENT = (Path(__file__).parents[2] / "docs/reference/rule-files.md").read_tex
 
 
 @pytest.fixture
-def directory(tmp_path: Path) -> Path:
-    written = re.search(r"```yaml\n(id: .*?)```", DOCUMENT, re.DOTALL)
-    assert written
-    name = written[1].split("\n")[0].removeprefix("id: ")
-    (tmp_path / f"{name}.yaml").write_text(written[1], encoding="utf-8")
-    return tmp_path
+def directory(tree: Tree) -> Path:
+    block = re.search(r"```yaml\n(id: .*?)```", DOCUMENT, re.DOTALL)
+    assert block
+    name = block[1].split("\n")[0].removeprefix("id: ")
+    return tree({f"{name}.yaml": block[1]})
 
 
 @pytest.fixture
@@ -44,19 +44,16 @@ def test_example_rule_has_its_keys_in_order(rule: Rule) -> None:
     assert list(rule.prose) == [key for key in KEYS if key in rule.prose]
 
 
-def test_findings_of_a_new_rule_fail_no_check(
-    directory: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_findings_of_a_new_rule_fail_no_check(cli: Cli, directory: Path) -> None:
     (file,) = directory.iterdir()
-    monkeypatch.chdir(directory)
     Path("server.properties").write_text("broker.id=1\nzookeeper.connect=zk1:2181\n")
     check = ["check", "--rules", ".", "--select", file.stem, "--fail-on", "low"]
-    assert run([*check, "--env", "production"]) == 1
+    assert cli(*check, "--env", "production").status == 1
     minor = __version__.rpartition(".")[0]
     file.write_text(file.read_text().replace("\nescalate:", f'\nsince: "{minor}"\nescalate:', 1))
-    assert run([*check, "--env", "production"]) == 0
-    written = capsys.readouterr().out
-    assert f"· {file.name} · new rule, fails no check yet" in " ".join(written.split())
+    result = cli(*check, "--env", "production")
+    assert result.status == 0
+    assert f"· {file.name} · new rule, fails no check yet" in " ".join(result.stdout.split())
 
 
 def test_order_of_keys_is_documented() -> None:
