@@ -1,16 +1,17 @@
-"""Advice names only versions, keys and resource kinds that the installed release has."""
+"""Fixes mention only versions, settings and resource kinds that the installed release supports."""
 
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.findings import Finding
 from kafkalint.knowledge import charts, strimzi_operator
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 VERSION_RULES = ("kafka-version-unsupported", "kafka-version-vulnerable")
 REJECTIONS = (
@@ -24,29 +25,25 @@ REJECTIONS = (
 KAFKA_RELEASE = re.compile(r"\b[2-9]\.\d+\.\d+\b")
 
 
-def findings(directory: Path, files: dict[str, str], *rules: str) -> list[Finding]:
-    for name, text in files.items():
-        (directory / name).write_text(text)
-    options = Options(environment="production", select=rules, pedantic=True)
-    report = audit_paths([str(directory)], options)
+def findings(files: dict[str, str], *rules: str) -> list[Finding]:
+    report = audit_files(files, select=rules, pedantic=True)
     assert report.clusters
-    assert not report.crashes
     return list(report.findings)
 
 
-def version_advice(directory: Path, files: dict[str, str]) -> str:
+def version_advice(files: dict[str, str]) -> str:
     """Return the first sentence of the only finding about the Kafka version."""
-    (finding,) = findings(directory, files, *VERSION_RULES)
+    (finding,) = findings(files, *VERSION_RULES)
     return re.split(r"\.(?:\s|$)", finding.fix)[0]
 
 
-def assert_accepted(directory: Path, files: dict[str, str]) -> None:
-    remaining = findings(directory, files, *VERSION_RULES, *REJECTIONS)
+def assert_accepted(files: dict[str, str]) -> None:
+    remaining = findings(files, *VERSION_RULES, *REJECTIONS)
     assert [finding.message for finding in remaining] == []
 
 
 def strimzi(operator: str, kafka: str, config: dict[str, str] | None = None) -> dict[str, str]:
-    """Return one broker: with ZooKeeper up to Strimzi 0.45, and in a node pool after that."""
+    """Return the files of one broker: with ZooKeeper up to Strimzi 0.45, later in a node pool."""
     api = f"kafka.strimzi.io/{strimzi_operator.releases()[operator].apis[-1]}"
     pods = {"replicas": 1, "storage": {"type": "ephemeral"}}
     listener = {"name": "plain", "port": 9092, "type": "internal", "tls": False}
@@ -125,41 +122,39 @@ def msk(instance_type: str, version: str) -> dict[str, str]:
     return {"main.tf": resource}
 
 
-def installation(directory: Path, name: str) -> list[Finding]:
-    """Return the findings about the version of a broker that is unpacked in `name`."""
+def installation_findings(name: str) -> list[Finding]:
+    """Return the version findings of a broker that is installed in `/opt/<name>`."""
     unit = f"[Service]\nExecStart=/opt/{name}/bin/kafka-server-start /etc/kafka/server.properties\n"
     settings = "node.id=1\nprocess.roles=broker\ncontroller.quorum.voters=9@quorum:9093\n"
     files = {"kafka.service": unit, "server.properties": f"{settings}log.dirs=/var/lib/kafka\n"}
-    return findings(directory, files, *VERSION_RULES)
+    return findings(files, *VERSION_RULES)
 
 
 class TestVersions:
     @pytest.mark.slow
     @pytest.mark.parametrize("operator", strimzi_operator.releases())
-    def test_advised_strimzi_and_kafka_run_together(self, tmp_path: Path, operator: str) -> None:
+    def test_advised_strimzi_and_kafka_run_together(self, operator: str) -> None:
         oldest = strimzi_operator.releases()[operator].kafka[0]
 
-        advice = version_advice(tmp_path, strimzi(operator, oldest))
+        advice = version_advice(strimzi(operator, oldest))
 
         (kafka,) = KAFKA_RELEASE.findall(advice)
         named_operators = re.findall(r"Strimzi (?:to )?(\d+\.\d+)", advice)
-        assert_accepted(tmp_path, strimzi([operator, *named_operators][-1], kafka))
+        assert_accepted(strimzi([operator, *named_operators][-1], kafka))
 
-    def test_operator_comes_first_only_if_it_runs_the_present_version(self, tmp_path: Path) -> None:
-        assert version_advice(tmp_path, strimzi("1.2", "4.3.1")).startswith(
-            "Upgrade Strimzi to 1.3.1 first"
-        )
-        assert findings(tmp_path, strimzi("1.3", "4.3.1"), *REJECTIONS) == []
-        assert "in turns" in version_advice(tmp_path, strimzi("1.0", "4.1.1"))
+    def test_operator_comes_first_only_if_it_runs_the_present_version(self) -> None:
+        assert version_advice(strimzi("1.2", "4.3.1")).startswith("Upgrade Strimzi to 1.3.1 first")
+        assert findings(strimzi("1.3", "4.3.1"), *REJECTIONS) == []
+        assert "in turns" in version_advice(strimzi("1.0", "4.1.1"))
 
-    def test_advice_names_the_operator_patch_that_added_the_version(self, tmp_path: Path) -> None:
-        advice = version_advice(tmp_path, strimzi("1.3", "4.3.1"))
+    def test_advice_names_the_operator_patch_that_added_the_version(self) -> None:
+        advice = version_advice(strimzi("1.3", "4.3.1"))
         assert advice.startswith("Upgrade Strimzi to 1.3.1 if it is older")
 
-    def test_operator_beyond_the_data_gets_no_version(self, tmp_path: Path) -> None:
+    def test_operator_beyond_the_data_gets_no_version(self) -> None:
         files = strimzi("1.3", "4.3.1")
         files["helmfile.yaml"] = files["helmfile.yaml"].replace("1.3.0", "7.0.0")
-        assert not re.search(r"\d", version_advice(tmp_path, files))
+        assert not re.search(r"\d", version_advice(files))
 
     @pytest.mark.parametrize(
         ("instance_type", "version", "offered"),
@@ -174,11 +169,11 @@ class TestVersions:
         ],
     )
     def test_msk_accepts_each_advised_version(
-        self, tmp_path: Path, instance_type: str, version: str, offered: str
+        self, instance_type: str, version: str, offered: str
     ) -> None:
-        assert version_advice(tmp_path, msk(instance_type, version)).endswith(f"({offered})")
+        assert version_advice(msk(instance_type, version)).endswith(f"({offered})")
         for advised in offered.split(", "):
-            assert_accepted(tmp_path, msk(instance_type, advised))
+            assert_accepted(msk(instance_type, advised))
 
     @pytest.mark.parametrize(
         ("image", "is_kraft", "advice", "tag"),
@@ -192,16 +187,16 @@ class TestVersions:
         ],
     )
     def test_image_has_the_advised_version(
-        self, tmp_path: Path, image: str, is_kraft: bool, advice: str, tag: str
+        self, image: str, is_kraft: bool, advice: str, tag: str
     ) -> None:
-        assert version_advice(tmp_path, compose(image, is_kraft=is_kraft)) == f"Upgrade to {advice}"
+        assert version_advice(compose(image, is_kraft=is_kraft)) == f"Upgrade to {advice}"
         repository, _, _ = image.partition(":")
-        assert_accepted(tmp_path, compose(f"{repository}:{tag}", is_kraft=is_kraft))
+        assert_accepted(compose(f"{repository}:{tag}", is_kraft=is_kraft))
 
-    def test_confluent_operator_follows_confluent_platform(self, tmp_path: Path) -> None:
-        assert "Confluent Platform 8.3" in version_advice(tmp_path, confluent_operator("7.4.0"))
-        assert_accepted(tmp_path, confluent_operator("8.3.0"))
-        assert_accepted(tmp_path, confluent_operator("7.9.0"))
+    def test_confluent_operator_follows_confluent_platform(self) -> None:
+        assert "Confluent Platform 8.3" in version_advice(confluent_operator("7.4.0"))
+        assert_accepted(confluent_operator("8.3.0"))
+        assert_accepted(confluent_operator("7.9.0"))
 
     @pytest.mark.parametrize(
         ("old", "advice", "new"),
@@ -210,12 +205,10 @@ class TestVersions:
             ("confluent-7.4.0", "Confluent Platform 8.3", "confluent-8.3.0"),
         ],
     )
-    def test_host_keeps_its_distribution(
-        self, tmp_path: Path, old: str, advice: str, new: str
-    ) -> None:
-        (finding,) = installation(tmp_path, old)
+    def test_host_keeps_its_distribution(self, old: str, advice: str, new: str) -> None:
+        (finding,) = installation_findings(old)
         assert finding.fix.startswith(f"Upgrade to {advice}")
-        assert installation(tmp_path, new) == []
+        assert installation_findings(new) == []
 
     @pytest.mark.parametrize(
         "files",
@@ -226,14 +219,12 @@ class TestVersions:
             bitnami("32.4.3"),
         ],
     )
-    def test_no_version_is_named_without_a_known_fix(
-        self, tmp_path: Path, files: dict[str, str]
-    ) -> None:
-        assert not re.search(r"\d", version_advice(tmp_path, files))
+    def test_no_version_is_named_without_a_known_fix(self, files: dict[str, str]) -> None:
+        assert not re.search(r"\d", version_advice(files))
 
-    def test_newer_setting_needs_a_newer_operator(self, tmp_path: Path) -> None:
+    def test_newer_setting_needs_a_newer_operator(self) -> None:
         files = strimzi("0.33", "3.4.0", {"log.message.timestamp.after.max.ms": "3600000"})
-        (finding,) = findings(tmp_path, files, "key-not-in-version")
+        (finding,) = findings(files, "key-not-in-version")
         assert "upgrade to Strimzi 0.38 and then to Kafka 3.6.0" in finding.fix
 
 
@@ -242,9 +233,9 @@ class TestKeysAndKinds:
     @pytest.mark.parametrize(
         "chart", ["11.8.0", "14.9.3", "18.0.4", "22.1.5", "26.8.5", "31.5.0", "32.4.3"]
     )
-    def test_chart_has_every_advised_value(self, tmp_path: Path, chart: str) -> None:
+    def test_chart_has_every_advised_value(self, chart: str) -> None:
         installed = charts.chart(charts.BITNAMI, chart)
-        advice = "\n".join(finding.fix for finding in findings(tmp_path, bitnami(chart)))
+        advice = "\n".join(finding.fix for finding in findings(bitnami(chart)))
 
         top_level_values = set(re.findall(r"^    (\w+):", advice, re.MULTILINE))
 
@@ -253,21 +244,21 @@ class TestKeysAndKinds:
         assert ("SASL_SSL" in advice) == (installed.newest >= (24,))
         assert ("allowInsecureImages" in advice) == (installed.newest >= (31, 1))
 
-    def test_advised_protocol_encrypts_the_listener_of_an_old_chart(self, tmp_path: Path) -> None:
+    def test_advised_protocol_encrypts_the_listener_of_an_old_chart(self) -> None:
         rule = "client-listener-plaintext"
-        (finding,) = findings(tmp_path, bitnami("18.0.4"), rule)
+        (finding,) = findings(bitnami("18.0.4"), rule)
         values = yaml.safe_load(finding.fix.split("\n\n")[1])
         release = {"name": "kafka", "chart": "bitnami/kafka", "version": "18.0.4"}
         helmfile = yaml.safe_dump({"releases": [{**release, "values": [values]}]})
 
         assert values == {"auth": {"clientProtocol": "sasl_tls"}}
-        assert findings(tmp_path, {"helmfile.yaml": helmfile}, rule) == []
+        assert findings({"helmfile.yaml": helmfile}, rule) == []
 
-    def test_old_operator_is_advised_nothing_that_its_crds_lack(self, tmp_path: Path) -> None:
+    def test_old_operator_is_advised_nothing_that_its_crds_lack(self) -> None:
         files = strimzi("0.26", "3.0.0", {"log.dirs": "/data"})
         files["kafka.yaml"] = files["kafka.yaml"].replace("replicas: 1", "replicas: 2")
 
-        advice = "\n".join(finding.fix for finding in findings(tmp_path, files))
+        advice = "\n".join(finding.fix for finding in findings(files))
 
         assert "spec.kafka.replicas" in advice
         assert "spec.kafka.storage" in advice

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.rules.test_advice_fits_release import findings
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 CHART = """\
 apiVersion: v2
@@ -40,25 +40,25 @@ def dependency(version: str, values: str = "events:\n  fullnameOverride: bus\n")
 
 @pytest.mark.parametrize("version", ["20.0.6", "26.8.5", "32.4.3"])
 @pytest.mark.parametrize("rule", ["image-withdrawn", "no-metrics-pipeline"])
-def test_short_and_full_fix_name_the_alias(tmp_path: Path, version: str, rule: str) -> None:
-    finding, *_ = findings(tmp_path, dependency(version), rule)
+def test_short_and_full_fix_name_the_alias(version: str, rule: str) -> None:
+    finding, *_ = findings(dependency(version), rule)
 
     assert finding.short_fix.startswith("Values under `events`: ")
     assert "\n    events:\n      " in finding.fix
 
 
 @pytest.mark.parametrize("version", ["20.0.6", "26.8.5", "32.4.3"])
-def test_kafka_settings_are_nested_once(tmp_path: Path, version: str) -> None:
-    (finding,) = findings(tmp_path, dependency(version), "authorizer-missing")
+def test_kafka_settings_are_nested_once(version: str) -> None:
+    (finding,) = findings(dependency(version), "authorizer-missing")
 
     assert finding.fix.count("events:") == 1
     assert "events" not in finding.short_fix
 
 
-def test_fix_for_a_misplaced_value_names_the_key_once(tmp_path: Path) -> None:
+def test_fix_for_a_misplaced_value_names_the_key_once() -> None:
     files = dependency("20.0.6", "offsetsTopicReplicationFactor: 3\n")
 
-    (finding,) = findings(tmp_path, files, "helm-values-ignored")
+    (finding,) = findings(files, "helm-values-ignored")
 
     assert finding.short_fix.count("events") == 1
 
@@ -70,14 +70,11 @@ def test_fix_for_a_misplaced_value_names_the_key_once(tmp_path: Path) -> None:
         ("{}\n", "events: {numPartitions: 6}\n", "events"),
     ],
 )
-def test_key_starts_at_the_file_with_the_values(
-    tmp_path: Path, outer: str, inner: str, key: str
-) -> None:
-    (tmp_path / "charts/billing").mkdir(parents=True)
+def test_key_starts_at_the_file_with_the_values(outer: str, inner: str, key: str) -> None:
     files = {f"charts/billing/{name}": text for name, text in dependency("20.0.6", inner).items()}
     files |= {"Chart.yaml": UMBRELLA, "values.yaml": outer}
 
-    (finding,) = findings(tmp_path, files, "broker-count-below-three")
+    (finding,) = findings(files, "broker-count-below-three")
 
     assert finding.short_fix.startswith(f"Values under `{key}`: replicaCount: 3")
 
@@ -90,10 +87,10 @@ def test_key_starts_at_the_file_with_the_values(
     ],
 )
 def test_only_a_bundled_chart_has_a_key(
-    tmp_path: Path, repository: str, chart: str, version: str, start: str
+    repository: str, chart: str, version: str, start: str
 ) -> None:
     release = RELEASE.format(repository=repository, chart=chart, version=version)
 
-    finding, *_ = findings(tmp_path, {"application.yaml": release}, "image-withdrawn")
+    finding, *_ = findings({"application.yaml": release}, "image-withdrawn")
 
     assert finding.short_fix.startswith(start)

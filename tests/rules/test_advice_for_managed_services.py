@@ -1,12 +1,12 @@
-"""Advice for a managed service names only what its users control."""
+"""Fixes for a managed service mention only settings that its users can change."""
 
 from __future__ import annotations
-
-from pathlib import Path
 
 import pytest
 
 from tests.rules.test_advice_fits_release import findings
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 CONFLUENT_CLUSTER = """\
 resource "confluent_kafka_cluster" "payments" {{
@@ -66,17 +66,17 @@ resource "aws_msk_topic" "refunds" {{
     ],
 )
 def test_confluent_cloud_gets_the_availability_for_its_type(
-    tmp_path: Path, tier: str, availability: str, advice: str, new_tier: str, new_availability: str
+    tier: str, availability: str, advice: str, new_tier: str, new_availability: str
 ) -> None:
     before = CONFLUENT_CLUSTER.format(tier=tier, availability=availability)
     after = CONFLUENT_CLUSTER.format(tier=new_tier, availability=new_availability)
 
-    (finding,) = findings(tmp_path, {"main.tf": before}, "zones")
+    (finding,) = findings({"main.tf": before}, "zones")
 
     assert f"availability {new_availability}" in finding.short_fix
     assert advice in finding.short_fix
     assert "deletes its data" in finding.fix
-    assert findings(tmp_path, {"main.tf": after}, "zones", "cc-basic-cluster") == []
+    assert findings({"main.tf": after}, "zones", "cc-basic-cluster") == []
 
 
 @pytest.mark.parametrize(("replicas", "min_isr"), [(1, 1), (2, 1), (2, 2), (3, 1), (3, 3)])
@@ -84,11 +84,11 @@ def test_confluent_cloud_gets_the_availability_for_its_type(
     "template", [CONFLUENT_TOPIC, AIVEN_TOPIC, SERVERLESS_TOPIC], ids=["cloud", "aiven", "msk"]
 )
 def test_topic_advice_needs_no_reassignment_or_restart(
-    tmp_path: Path, template: str, replicas: int, min_isr: int
+    template: str, replicas: int, min_isr: int
 ) -> None:
     files = {"main.tf": template.format(replicas=replicas, min_isr=min_isr)}
 
-    reported = findings(tmp_path, files, "min-isr")
+    reported = findings(files, "min-isr")
 
     assert reported
     for finding in reported:
@@ -98,21 +98,21 @@ def test_topic_advice_needs_no_reassignment_or_restart(
         assert "three brokers" not in advice
 
 
-def test_lag_alert_for_confluent_cloud_uses_its_metrics_api(tmp_path: Path) -> None:
+def test_lag_alert_for_confluent_cloud_uses_its_metrics_api() -> None:
     cluster = CONFLUENT_CLUSTER.format(tier="standard {}", availability="HIGH")
     rules = "groups:\n- name: kafka\n  rules:\n  - {{alert: Kafka, expr: {metric} > 1000}}\n"
     files = {"main.tf": cluster, "alerts.yml": rules.format(metric="kafka_topic_partitions")}
 
-    (finding,) = findings(tmp_path, files, "monitoring")
+    (finding,) = findings(files, "monitoring")
 
     metric = "confluent_kafka_server_consumer_lag_offsets"
     assert metric in finding.short_fix
-    assert findings(tmp_path, {"alerts.yml": rules.format(metric=metric)}, "monitoring") == []
+    assert findings({"alerts.yml": rules.format(metric=metric)}, "monitoring") == []
 
 
-def test_msk_serverless_is_not_given_a_setting_that_it_rejects(tmp_path: Path) -> None:
+def test_msk_serverless_is_not_given_a_setting_that_it_rejects() -> None:
     files = {"main.tf": SERVERLESS_TOPIC.format(replicas=3, min_isr=1)}
 
-    (finding,) = findings(tmp_path, files, "min-isr")
+    (finding,) = findings(files, "min-isr")
 
     assert finding.short_fix.startswith("Remove min.insync.replicas")

@@ -1,4 +1,4 @@
-"""Built-in rules meet stricter demands than the schema makes of custom rules."""
+"""Built-in rules satisfy stricter constraints than the schema imposes on custom rules."""
 
 from __future__ import annotations
 

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint.audit import Options, audit_paths
+pytestmark = pytest.mark.usefixtures("tree")
 
 PROJECT = """\
 services:
@@ -26,9 +25,9 @@ services:
 """
 
 
-def reported(directory: Path, options: Options) -> set[str]:
-    (directory / "compose.yml").write_text(PROJECT)
-    return {finding.name for finding in audit_paths([str(directory)], options).findings}
+def finding_names(**options: object) -> set[str]:
+    report = audit_files({"compose.yml": PROJECT}, **options)
+    return {finding.name for finding in report.findings}
 
 
 @pytest.mark.parametrize(
@@ -38,17 +37,15 @@ def reported(directory: Path, options: Options) -> set[str]:
         ("rf-exceeds-brokers/used-topic", "rf-exceeds-brokers/unused-topic"),
     ],
 )
-def test_problem_is_pedantic_unless_it_affects_clients(
-    tmp_path: Path, needed: str, spare: str
-) -> None:
-    by_default = reported(tmp_path, Options(environment="development"))
+def test_problem_is_pedantic_unless_it_affects_clients(needed: str, spare: str) -> None:
+    by_default = finding_names(environment="development")
 
     assert needed in by_default
     assert spare not in by_default
-    assert spare in reported(tmp_path, Options(environment="development", pedantic=True))
+    assert spare in finding_names(environment="development", pedantic=True)
 
 
 @pytest.mark.parametrize("name", ["control-port-exposed/zookeeper-client", "secret-in-plaintext"])
-def test_exposure_is_accepted_in_development(tmp_path: Path, name: str) -> None:
-    assert name in reported(tmp_path, Options(environment="production"))
-    assert name not in reported(tmp_path, Options(environment="development"))
+def test_exposure_is_accepted_in_development(name: str) -> None:
+    assert name in finding_names(environment="production")
+    assert name not in finding_names(environment="development")

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-
-from kafkalint import audit
+from invocation import Audit
 
 BROKER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk:2181\n"
 AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer"
@@ -33,10 +30,8 @@ AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer"
     ],
 )
 def test_setting_is_reported_only_when_it_applies(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, rule: str, inactive: str, activation: str
+    audit: Audit, rule: str, inactive: str, activation: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    options = audit.Options(environment="production", select=(rule,))
     for extra, count in (("", 0), (activation, 1)):
-        Path("server.properties").write_text(f"{BROKER}{inactive}\n{extra}\n")
-        assert len(audit.audit_paths(["."], options).active) == count
+        files = {"server.properties": f"{BROKER}{inactive}\n{extra}\n"}
+        assert len(audit(files, select=(rule,)).active) == count

@@ -1,16 +1,16 @@
-"""The messages of the requirements' rules: their subject, their values and their defaults."""
+"""The messages of readiness findings have the right subject and values, and label defaults."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
-from directories import write
 from empty_values import texts_with_gaps
+from invocation import Audit, Cli, audit_files
 
-from kafkalint.audit import Options, audit_paths
-from kafkalint.cli import run
 from kafkalint.reporters import _language
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
 COMPOSE = """\
@@ -51,14 +51,8 @@ spec: {partitions: 3, replicas: 1}
 ONE_REPLICA = "replication-factor-below-two"
 
 
-@pytest.fixture(autouse=True)
-def _project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
 def messages(rule: str, files: dict[str, str]) -> list[str]:
-    write(Path(), files)
-    report = audit_paths(["."], Options("production", select=(rule,)))
+    report = audit_files(files, select=(rule,))
     return [finding.message for finding in report.findings]
 
 
@@ -117,9 +111,8 @@ def test_brokers_without_rack_are_named_if_others_have_one() -> None:
     ]
 
 
-def test_korean_has_the_same_wording_and_label() -> None:
-    write(Path(), {"server.properties": BROKER})
-    report = audit_paths(["."], Options("production", select=(ONE_REPLICA,)))
+def test_korean_has_the_same_wording_and_label(audit: Audit) -> None:
+    report = audit({"server.properties": BROKER}, select=(ONE_REPLICA,))
     with _language.use_language("ko"):
         (finding,) = _language.localized(report).findings
     assert finding.message == "새 토픽의 복제본이 1개입니다 (Kafka 기본값)."
@@ -127,11 +120,11 @@ def test_korean_has_the_same_wording_and_label() -> None:
 
 @pytest.mark.slow
 def test_no_text_about_the_deployments_lacks_a_value(
-    checkout: Path, monkeypatch: pytest.MonkeyPatch
+    audit: Audit, checkout: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(checkout / "tests/deployments")
 
-    report = audit_paths(["."], Options("production", pedantic=True))
+    report = audit(pedantic=True)
 
     assert report.findings
     assert texts_with_gaps(report) == []
@@ -146,30 +139,23 @@ def test_empty_value_is_shown_as_quotes() -> None:
     assert message.endswith('enables "", but sasl.mechanism.inter.broker.protocol is "".')
 
 
-def test_text_that_is_no_version_leaves_no_gap_in_the_heading() -> None:
+def test_text_that_is_no_version_leaves_no_gap_in_the_heading(audit: Audit) -> None:
     service = (
         'resource "aiven_kafka" "bus" {\n  kafka_user_config { kafka_version = "latest" }\n}\n'
     )
-    write(Path(), {"main.tf": service})
 
-    report = audit_paths(["."], Options())
+    report = audit({"main.tf": service})
 
     assert report.clusters
     assert texts_with_gaps(report) == []
 
 
-def test_element_of_a_supplied_map_is_reported_where_it_is_used(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_element_of_a_supplied_map_is_reported_where_it_is_used(cli: Cli) -> None:
     topic = 'resource "kafka_topic" "orders" {\n  replication_factor = var.replicas["orders"]\n}\n'
-    write(
-        Path(),
-        {"main.tf": topic + 'variable "replicas" {}\n', "ci.env": "TF_VAR_replicas={orders=1}"},
-    )
+    files = {"main.tf": topic + 'variable "replicas" {}\n', "ci.env": "TF_VAR_replicas={orders=1}"}
 
-    run(["check", "--var-file", "ci.env", "--select", ONE_REPLICA])
+    text = cli("check", "--var-file", "ci.env", "--select", ONE_REPLICA, files=files).stdout
 
-    text = capsys.readouterr().out
     assert "--> main.tf:2 " in text
     assert " :1" not in text
 
@@ -177,7 +163,7 @@ def test_element_of_a_supplied_map_is_reported_where_it_is_used(
 @pytest.mark.parametrize(
     "dimensions", ['{ "Cluster Name" = aws_msk_cluster.orders.cluster_name }', "{}"]
 )
-def test_wrong_dimensions_are_reported_at_the_alarm(dimensions: str) -> None:
+def test_wrong_dimensions_are_reported_at_the_alarm(audit: Audit, dimensions: str) -> None:
     alarm = f"""\
 resource "aws_cloudwatch_metric_alarm" "replicas" {{
   namespace   = "AWS/Kafka"
@@ -186,9 +172,8 @@ resource "aws_cloudwatch_metric_alarm" "replicas" {{
 }}
 """
     cluster = MSK.replace("  kafka_version", '  cluster_name = "orders"\n  kafka_version')
-    write(Path(), {"main.tf": cluster, "alarms.tf": alarm})
 
-    report = audit_paths(["."], Options(select=("alert-metric-not-emitted",)))
+    report = audit({"main.tf": cluster, "alarms.tf": alarm}, select=("alert-metric-not-emitted",))
 
     (finding,) = report.findings
     assert {location.path for location in finding.locations} == {"alarms.tf"}

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-
-from kafkalint import audit
+from invocation import Audit
 
 FILES = {
     "server.properties": "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk:2181\n",
@@ -23,13 +20,8 @@ resource "confluent_kafka_cluster" "orders" {
 
 
 @pytest.mark.parametrize("name", FILES)
-def test_msk_rules_do_not_pass_on_other_platforms(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    Path(name).write_text(FILES[name])
-
-    report = audit.audit_paths(["."], audit.Options(environment="production"))
+def test_msk_rules_do_not_pass_on_other_platforms(audit: Audit, name: str) -> None:
+    report = audit({name: FILES[name]})
 
     assert report.passed
-    assert [each.rule.id for each in report.passed if each.rule.id.startswith("msk-")] == []
+    assert [check.rule.id for check in report.passed if check.rule.id.startswith("msk-")] == []

@@ -1,4 +1,4 @@
-"""Prometheus itself says which alerts fire in an outage: the proposed ones, not the reported."""
+"""promtool confirms that alerts reported as ineffective miss an outage, and proposed ones fire."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from typing import NamedTuple
 import prometheus_alerts
 import pytest
 import yaml
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.knowledge import signals
 
 pytestmark = pytest.mark.conformance
@@ -26,7 +26,7 @@ ONE_OFFLINE = {f'{OFFLINE}{{instance="1"}}': "0x10 1x50", f'{OFFLINE}{{instance=
 
 
 class Outage(NamedTuple):
-    """An alert that misses an outage. `series` are metrics, a value each minute."""
+    """An alert that misses an outage. `series` has the metrics' values, one per minute."""
 
     expression: str
     signal: str
@@ -36,7 +36,7 @@ class Outage(NamedTuple):
     rules: str = ""  # of the JMX exporter
 
 
-SILENT = {
+MISSED_OUTAGES = {
     "a threshold above one": Outage(f"sum({OFFLINE}) > 1", "offline partitions", ONE_OFFLINE),
     "an average over brokers": Outage(f"avg({OFFLINE}) >= 1", "offline partitions", ONE_OFFLINE),
     "an hour of waiting": Outage(
@@ -82,29 +82,27 @@ SILENT = {
 }
 
 
-@pytest.mark.parametrize("outage", SILENT.values(), ids=SILENT)
+@pytest.mark.parametrize("outage", MISSED_OUTAGES.values(), ids=MISSED_OUTAGES)
 def test_reported_alert_is_silent_where_the_proposed_one_fires(
-    outage: Outage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    audit: Audit, outage: Outage, tmp_path: Path
 ) -> None:
-    written = {"alert": "Written", "expr": outage.expression, "for": outage.duration}
-    monkeypatch.chdir(tmp_path)
-    rules = {"groups": [{"name": "kafka", "rules": [written]}]}
-    Path("rules.yml").write_text(yaml.safe_dump(rules))
-    Path("jmx.yml").write_text(outage.rules)
-    report = audit_paths(["rules.yml"], Options())
+    existing = {"alert": "Written", "expr": outage.expression, "for": outage.duration}
+    rules = {"groups": [{"name": "kafka", "rules": [existing]}]}
+    files = {"rules.yml": yaml.safe_dump(rules), "jmx.yml": outage.rules}
+    report = audit(files, paths=["rules.yml"])
     reported = {finding.rule.id for finding in report.findings if finding.rule.kind == "alert"}
     assert reported & {"alert-ineffective", "alert-metric-not-emitted"}
 
     expression = signals.load()[outage.signal].expression(outage.exporter)
     proposed = prometheus_alerts.alert(outage.signal, expression)
-    fires = prometheus_alerts.firing(outage.series, tmp_path, written, proposed)
+    fires = prometheus_alerts.firing(outage.series, tmp_path, existing, proposed)
     assert fires == [False, True]
 
 
 def test_alert_on_each_controller_fires_on_a_healthy_cluster(tmp_path: Path) -> None:
-    """That is what `alert-ineffective` says of it; the proposed one adds the controllers up."""
+    """`alert-ineffective` reports this false alarm, and proposes a sum over the controllers."""
     series = {f'{CONTROLLER}{{instance="{node}"}}': f"{node == 1:d}x60" for node in (1, 2, 3)}
-    written = {"alert": "Written", "expr": f"{CONTROLLER} != 1", "for": "1m"}
+    existing = {"alert": "Written", "expr": f"{CONTROLLER} != 1", "for": "1m"}
     expression = signals.load()["the active controller"].expression("jmx")
     proposed = prometheus_alerts.alert("the active controller", expression)
-    assert prometheus_alerts.firing(series, tmp_path, written, proposed) == [True, False]
+    assert prometheus_alerts.firing(series, tmp_path, existing, proposed) == [True, False]

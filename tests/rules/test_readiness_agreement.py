@@ -1,4 +1,4 @@
-"""The rules report every violation that a proof meets, in the inputs of all rule examples."""
+"""In every rule example, a requirement is not met exactly if a finding violates it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""No behaviour depends on the words of a rule file, or of the reasons in its findings."""
+"""Findings, severities and edits do not depend on the wording of rules or reasons."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.conformance
 
 
 def nonsense(value: Any, is_named_by_rule: bool = False) -> Any:
-    """Return a rule with nonsense for every text. Only the placeholders are kept."""
+    """Return a parsed rule file with every text replaced by nonsense, keeping its placeholders."""
     if isinstance(value, str):
         return "Xyzzy" + "".join(f" {{{part.text}}}" for part, _ in Template(value).expressions)
     if isinstance(value, list):

@@ -1,4 +1,4 @@
-"""Every rule file is whole, keeps the house rules, and does what its examples say."""
+"""Every built-in rule file is valid, follows the conventions, and passes its examples."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ RULES = catalogue.built_in()
 
 
 def all_examples() -> Iterator[object]:
-    """Yield the examples of all rules. The quick tests have a rule's first of each verdict."""
+    """Yield all rules' examples. All but a rule's first of each verdict are marked as slow."""
     for rule in RULES:
         verdicts = set()
         for number, example in enumerate(rule.examples, 1):

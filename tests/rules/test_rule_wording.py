@@ -32,7 +32,7 @@ pytestmark = pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.gro
 
 
 def texts(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
-    """Yield the path and content of every text for users in a rule."""
+    """Yield the key path and the content of every user-facing text in a rule."""
     if isinstance(value, str):
         yield path, value
     elif isinstance(value, list):
@@ -110,6 +110,6 @@ def test_expressions_contain_no_wording(rule: Rule) -> None:
 
 
 def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
-    """Nothing quotes them for the shell."""
+    """Placeholders in inline code are not shell-quoted, so a name could inject a command."""
     for _, text in texts(rule.prose):
         assert not [code for code in re.findall(r"`[^`]*`", text) if placeholders(code)]

@@ -1,4 +1,4 @@
-"""The limits of "Choosing a severity" in docs/reference/rule-files.md."""
+"""Built-in rules keep to the limits in "Choosing a severity" of docs/reference/rule-files.md."""
 
 from __future__ import annotations
 

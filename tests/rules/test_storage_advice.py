@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
-
-from kafkalint.audit import Options, audit_paths
+from invocation import audit_files
 
 STATEFUL_SET = """\
 apiVersion: apps/v1
@@ -42,8 +40,7 @@ pytestmark = pytest.mark.usefixtures("tree")
 
 
 def short_fixes(manifest: str) -> list[str]:
-    Path("kafka.yaml").write_text(manifest)
-    report = audit_paths(["."], Options("production", select=("storage",)))
+    report = audit_files({"kafka.yaml": manifest}, select=("storage",))
     assert report.clusters
     return [finding.short_fix for finding in report.findings]
 

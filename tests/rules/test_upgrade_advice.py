@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-
-from kafkalint import audit
+from invocation import Audit
 
 
 @pytest.mark.parametrize("problem", ["unsupported", "vulnerable"])
@@ -18,11 +15,10 @@ from kafkalint import audit
     ],
 )
 def test_advice_depends_on_the_metadata_mode(
-    problem: str, mode: str, start: str, tmp_path: Path
+    audit: Audit, problem: str, mode: str, start: str
 ) -> None:
-    (tmp_path / "server.properties").write_text(f"{mode}remote.log.storage.system.enable=true\n")
-    options = audit.Options(kafka_version="3.9", select=(f"kafka-version-{problem}",))
+    files = {"server.properties": f"{mode}remote.log.storage.system.enable=true\n"}
 
-    (finding,) = audit.audit_paths([str(tmp_path)], options).findings
+    (finding,) = audit(files, kafka_version="3.9", select=(f"kafka-version-{problem}",)).findings
 
     assert finding.fix.startswith(start)
