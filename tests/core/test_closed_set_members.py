@@ -1,4 +1,4 @@
-"""Conversion of input to the members of closed sets."""
+"""Converting input strings to members of closed sets (`Literal` types)."""
 
 import pytest
 

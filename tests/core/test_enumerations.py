@@ -1,4 +1,4 @@
-"""Lists of names within a sentence."""
+"""Formatting a list of names for use in a sentence."""
 
 from __future__ import annotations
 

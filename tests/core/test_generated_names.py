@@ -1,4 +1,4 @@
-"""Generated names are translated by their form, and keep the user's names inside them."""
+"""Generated names such as "topic orders" are translated to Korean, except the user's part."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Misspelt host names."""
+"""Detection of misspelt host names."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What is known of an unknown value never passes for its data."""
+"""The known part of a partly unknown `Value` is never returned as its complete data."""
 
 import pytest
 

@@ -4,23 +4,23 @@ from __future__ import annotations
 
 import ntpath
 import os
-from pathlib import Path, PureWindowsPath
+from pathlib import PureWindowsPath
 from types import SimpleNamespace
 
 import pytest
+from directories import Tree
 
 from kafkalint.core import paths
 
 
 @pytest.fixture
-def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
-    monkeypatch.chdir(tmp_path)
-    return tmp_path.as_posix()
+def working_directory(tree: Tree) -> str:
+    return tree({}).as_posix()
 
 
 @pytest.fixture
 def windows(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Apply the rules of Windows, in a working directory that was entered by its short name."""
+    """Simulate Windows paths, with a working directory that was entered by its 8.3 short name."""
     long_names = {r"C:\INFRAS~1": r"C:\infrastructure"}
     monkeypatch.setattr(ntpath, "realpath", lambda path, strict: long_names[path])
     system = SimpleNamespace(
@@ -31,12 +31,12 @@ def windows(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 class TestOnThisSystem:
-    def test_relative_paths_start_at_the_working_directory(self, here: str) -> None:
-        assert paths.absolute("prod/../kafka") == f"{here}/kafka"
-        assert paths.relative(f"{here}/prod/kafka") == "prod/kafka"
+    def test_relative_paths_start_at_the_working_directory(self, working_directory: str) -> None:
+        assert paths.absolute("prod/../kafka") == f"{working_directory}/kafka"
+        assert paths.relative(f"{working_directory}/prod/kafka") == "prod/kafka"
 
-    def test_empty_path_is_the_working_directory(self, here: str) -> None:
-        assert paths.absolute("") == here
+    def test_empty_path_is_the_working_directory(self, working_directory: str) -> None:
+        assert paths.absolute("") == working_directory
         assert paths.relative("", "prod") == ".."
         assert paths.relative("prod", "") == "prod"
 

@@ -64,10 +64,10 @@ COMPUTED = {
     "unread.": ["unreachable", "misconfigured", "failed"],
     "verdict.": [*Verdict],
 }
-"""The endings that the code appends to each prefix of a key."""
+"""For phrase keys that the code builds at run time, the possible suffixes of each prefix."""
 
 Use = tuple[list[str], set[str]]
-"""The keys that a call can look up, and the names of the values that it passes."""
+"""The phrase keys that a call can look up, and the placeholder names that it supplies."""
 
 
 def placeholders(text: str) -> set[str]:
@@ -109,7 +109,7 @@ def dotted_literals(expression: ast.AST) -> Iterator[ast.Constant]:
 
 
 def lookups(module: ast.Module) -> Iterator[ast.Constant]:
-    """Yield the literals that are passed to `find`, or compared with an attribute `key`."""
+    """Yield the string literals that are passed to `find` or compared with a `.key` attribute."""
     constants = {}
     for statement in module.body:
         match statement:
@@ -130,7 +130,7 @@ def lookups(module: ast.Module) -> Iterator[ast.Constant]:
 
 
 def unchecked_keys(module: ast.Module) -> Iterator[ast.Constant]:
-    """Yield the literals that equal a key, but are neither a lookup nor the key of a call."""
+    """Yield the string literals that equal a phrase key but are not used in a checked lookup."""
     checked = set(lookups(module))
     for node in ast.walk(module):
         match node:

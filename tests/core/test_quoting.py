@@ -1,4 +1,4 @@
-"""The values that a report may repeat."""
+"""Which values from the audited files a report may quote."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A reason is data until it is rendered."""
+"""A `Reason` keeps its phrase key and values, and becomes text only when it is rendered."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Patterns are compiled when they are first used; here all of them are."""
+"""Every lazily compiled regular expression is valid, and fast on repetitive input."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ REPEATED = (
     *('"', "'", "\\", '\\"', "{", "{{", "${", "$(", "{%", "(", "[", ":", "@", "a:b@", "--a "),
     *("image: ", "kafka", "listeners", "selector:", "server a", "CN=a,", "eyJ-"),
 )
-"""What a stranger can put into a file as often as there is room."""
+"""Fragments that a hostile file could repeat to cause excessive backtracking."""
 LENGTHS = (500, 8000)
 QUADRATIC = re.compile("a+b")
 """The cheapest kind of pattern that scans to the end of the text from every position."""
@@ -74,7 +74,7 @@ def test_quadratic_pattern_counts_as_slow(pattern: str, repeated: str) -> None:
 
 
 def measure_limit() -> float:
-    """Return half the processor seconds that `QUADRATIC` takes on this machine now."""
+    """Return the time limit for a search: half the CPU seconds that `QUADRATIC` takes now."""
     return seconds_of(QUADRATIC, "a" * max(LENGTHS)) / 2
 
 
