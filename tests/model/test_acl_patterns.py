@@ -1,12 +1,9 @@
-"""The one-line fix of an ACL that matches nothing gives the pattern that was meant."""
+"""The short fix for an ACL that matches no resource suggests the intended name and pattern."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-
-from kafkalint.cli import run
+from invocation import Cli
 
 KAFKA_PROVIDER = """\
 resource "kafka_topic" "fares" {
@@ -64,15 +61,8 @@ FILES = {"kafka.tf": KAFKA_PROVIDER, "confluent.tf": CONFLUENT, "user.yaml": STR
     ],
 )
 def test_fix_gives_name_and_pattern_type(
-    file: str,
-    name: str,
-    pattern: str,
-    advice: str,
-    tmp_path: Path,
-    capsys: pytest.CaptureFixture[str],
+    cli: Cli, file: str, name: str, pattern: str, advice: str
 ) -> None:
-    (tmp_path / file).write_text(FILES[file] % (name, pattern))
+    result = cli("check", "--env", "production", files={file: FILES[file] % (name, pattern)})
 
-    run(["check", "--env", "production", str(tmp_path)])
-
-    assert advice in " ".join(capsys.readouterr().out.split())
+    assert advice in " ".join(result.stdout.split())

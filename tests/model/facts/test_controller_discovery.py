@@ -1,15 +1,14 @@
-"""A broker without a vote depends on the controllers that its settings list."""
+"""A broker that is not a voter depends on the controllers that its own settings list."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 import yaml
+from invocation import Audit
 from kraft_snapshots import BOOTSTRAP_SERVERS, VOTERS, kraft, node_settings
 from msgspec.structs import replace
 
-from kafkalint import audit
+from kafkalint.audit import Options, audit_clusters
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import stopping
@@ -36,7 +35,7 @@ def effects_of_losses(report: Report) -> str:
 )
 def test_only_listed_voter_is_not_safe_to_stop(key: str, value: str) -> None:
     cluster = cluster_with(key, value)
-    report = audit.audit_clusters([cluster], (), audit.Options("production"))
+    report = audit_clusters([cluster], (), Options("production"))
 
     assert stopping.evaluate(cluster, ["1"]).is_safe is None
     assert stopping.evaluate(cluster, ["2"]).is_safe
@@ -74,9 +73,8 @@ def test_unread_addresses_prove_no_safe_stop() -> None:
 @pytest.mark.parametrize(
     ("servers", "continues"), [("kafka-1:9093", False), ("kafka-1:9093,kafka-2:9093", True)]
 )
-@pytest.mark.usefixtures("tree")
 def test_files_with_one_listed_voter_do_not_show_that_writes_continue(
-    servers: str, continues: bool
+    audit: Audit, servers: str, continues: bool
 ) -> None:
     services = {}
     for number in (1, 2, 3, 4):
@@ -85,8 +83,7 @@ def test_files_with_one_listed_voter_do_not_show_that_writes_continue(
         settings[BOOTSTRAP_SERVERS] = servers
         variables = {f"KAFKA_{key.upper().replace('.', '_')}": settings[key] for key in settings}
         services[name] = {"image": "apache/kafka:4.1.0", "environment": variables}
-    Path("compose.yaml").write_text(yaml.safe_dump({"services": services}))
 
-    effects = effects_of_losses(audit.audit_paths(["."], audit.Options()))
+    effects = effects_of_losses(audit({"compose.yaml": yaml.safe_dump({"services": services})}))
 
     assert ("writes continue" in effects) is continues

@@ -1,4 +1,4 @@
-"""Topic settings that controllers keep or act upon, whatever the brokers' files say."""
+"""Topic defaults for which the controllers' settings apply instead of the brokers'."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from kafkalint.model.facts.topics import (
 
 
 def topic_of(version: str, on_brokers: str, on_controllers: str, key: str) -> Topic:
-    """A topic that sets nothing, in a cluster of one broker and one controller."""
+    """Return a topic without overrides, in a cluster of one broker and one controller."""
     name = key.replace(".", "__")
     made = cluster(
         kafka("broker", version, process__roles="broker", **{name: on_brokers}),
@@ -33,9 +33,9 @@ class TestMinInsyncReplicas:
         assert min_isr(topic_of("4.0", "2", "1", self.KEY)).data == 2
 
     def test_differing_controller_value_makes_min_isr_unknown_since_4_1(self) -> None:
-        said = min_isr(topic_of("4.1", "2", "1", self.KEY))
-        assert said.is_unknown
-        assert "the controllers have min.insync.replicas=1" in str(said.reason)
+        value = min_isr(topic_of("4.1", "2", "1", self.KEY))
+        assert value.is_unknown
+        assert "the controllers have min.insync.replicas=1" in str(value.reason)
 
     @pytest.mark.parametrize("version", ["3.9", "4.1"])
     def test_brokers_and_controllers_agree(self, version: str) -> None:
@@ -57,8 +57,8 @@ class TestUncleanElection:
     @pytest.mark.parametrize("on_controllers", ["true", "false"])
     def test_the_controllers_elect(self, version: str, on_controllers: str) -> None:
         on_brokers = "false" if on_controllers == "true" else "true"
-        said = unclean_election(topic_of(version, on_brokers, on_controllers, self.KEY))
-        assert said.data is (on_controllers == "true")
+        value = unclean_election(topic_of(version, on_brokers, on_controllers, self.KEY))
+        assert value.data is (on_controllers == "true")
 
     def test_controllers_that_differ(self) -> None:
         made = cluster(

@@ -1,4 +1,4 @@
-"""What a key is on a node: written, or by another name, or by default."""
+"""A node's effective value of a setting: explicit, from a synonym, or the default."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from kafkalint.model.facts.settings import effective
 
 
 class TestTheIdOfANode:
-    """Kafka reads node.id and broker.id one for the other (KafkaConfig.populateSynonyms)."""
+    """Kafka treats node.id and broker.id as synonyms (KafkaConfig.populateSynonyms)."""
 
     @pytest.mark.parametrize(("written", "other"), [("node", "broker"), ("broker", "node")])
     def test_node_id_and_broker_id_are_synonyms(self, written: str, other: str) -> None:
         node = kafka(version="4.1", **{f"{written}__id": "7"})
-        said = effective(node, f"{other}.id")
-        assert said.data == 7
-        assert said.origins == node.settings[f"{written}.id"].origins
+        value = effective(node, f"{other}.id")
+        assert value.data == 7
+        assert value.origins == node.settings[f"{written}.id"].origins
 
     def test_explicit_node_id_and_broker_id_stay_separate(self) -> None:
         node = kafka(version="4.1", node__id="7", broker__id="8")

@@ -1,4 +1,4 @@
-"""What the loss of replicas and votes does."""
+"""The formulas that predict availability after replicas or quorum voters fail."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a cluster survives, from what its files say."""
+"""Which broker and zone failures a cluster survives, according to its configuration."""
 
 from __future__ import annotations
 
@@ -17,7 +17,9 @@ load()
 VOTERS = "1@k1:9093,2@k2:9093,3@k3:9093"
 
 
-def three(rf: str, m: str, racks: tuple[str, ...] = ("a", "b", "c"), **more: str) -> Cluster:
+def three_node_cluster(
+    rf: str, m: str, racks: tuple[str, ...] = ("a", "b", "c"), **more: str
+) -> Cluster:
     return cluster(
         *(
             combined(
@@ -33,11 +35,11 @@ def three(rf: str, m: str, racks: tuple[str, ...] = ("a", "b", "c"), **more: str
     )
 
 
-def outcome(of: Cluster, failed: str, subject: str) -> failure_outcomes.Outcome:
+def outcome(deployment: Cluster, failed: str, subject: str) -> failure_outcomes.Outcome:
     (found,) = (
-        each
-        for each in failure_outcomes.outcomes(of)
-        if each.failure == failed and str(each.subject) == subject
+        candidate
+        for candidate in failure_outcomes.outcomes(deployment)
+        if candidate.failure == failed and str(candidate.subject) == subject
     )
     return found
 
@@ -46,43 +48,43 @@ NOTHING_SET = "topics using broker defaults"
 
 
 def test_three_zones_three_replicas_two_in_sync_survive_everything() -> None:
-    good = three("3", "2")
+    good = three_node_cluster("3", "2")
     for what in ("any broker", "any zone"):
         for subject in (NOTHING_SET, "topic __consumer_offsets", "the controller quorum"):
             assert outcome(good, what, subject).writes.data is True
 
 
 def test_topic_that_cannot_be_created_survives_nothing() -> None:
-    named = {str(each.subject) for each in failure_outcomes.outcomes(three("4", "2"))}
+    named = {str(each.subject) for each in failure_outcomes.outcomes(three_node_cluster("4", "2"))}
     assert "topics using broker defaults" not in named
     assert "topic __consumer_offsets" in named
 
 
 def test_two_replicas_that_must_both_be_in_sync_stop_with_any_broker() -> None:
-    bad = outcome(three("2", "2"), "any broker", NOTHING_SET)
+    bad = outcome(three_node_cluster("2", "2"), "any broker", NOTHING_SET)
     assert bad.writes.data is False
     assert str(bad.cause) == "replication factor 2 with min.insync.replicas 2 stops acks=all writes"
 
 
 def test_two_replicas_over_three_zones_stop_with_any_zone() -> None:
-    bad = outcome(three("2", "2"), "any zone", NOTHING_SET)
+    bad = outcome(three_node_cluster("2", "2"), "any zone", NOTHING_SET)
     assert bad.writes.data is False
     assert str(bad.cause).startswith("replication factor 2 over 3 zones")
 
 
 def test_two_zones_lose_the_quorum_however_it_is_split() -> None:
-    split = three("3", "2", racks=("a", "a", "b"))
+    split = three_node_cluster("3", "2", racks=("a", "a", "b"))
     assert outcome(split, "any zone", "the controller quorum").writes.data is False
     assert outcome(split, "any zone", NOTHING_SET).writes.data is False
 
 
 def test_one_replica_writes_on_and_loses_data() -> None:
-    weak = outcome(three("2", "1"), "any broker", NOTHING_SET)
+    weak = outcome(three_node_cluster("2", "1"), "any broker", NOTHING_SET)
     assert (weak.writes.data, weak.durable.data) == (True, False)
 
 
 def test_an_unknown_number_leaves_the_verdict_unknown_and_others_decided() -> None:
-    unclear = three("${RF}", "2")
+    unclear = three_node_cluster("${RF}", "2")
     assert outcome(unclear, "any broker", NOTHING_SET).writes.is_unknown
     assert outcome(unclear, "any broker", "topic __consumer_offsets").writes.data is True
 
@@ -106,7 +108,9 @@ def test_more_in_sync_replicas_than_replicas_refuse_all_writes_before_3_7() -> N
 
 
 def test_a_declared_topic_counts_with_its_own_numbers() -> None:
-    declared = cluster(*three("3", "2").nodes, topics=(topic("orders", 1), topic("audit", -1)))
+    declared = cluster(
+        *three_node_cluster("3", "2").nodes, topics=(topic("orders", 1), topic("audit", -1))
+    )
     assert outcome(declared, "any broker", "topic orders").writes.data is False
     factors = {t.name: replication_factor(t).data for t in topics(declared)}
     assert (factors["orders"], factors["audit"]) == (1, 3)
@@ -145,7 +149,7 @@ def test_bootstrap_servers_do_not_determine_voter_count() -> None:
 
 
 def test_settings_that_an_internal_topic_takes_its_numbers_from() -> None:
-    found = {each.name: each for each in topics(three("3", "2"))}
+    found = {each.name: each for each in topics(three_node_cluster("3", "2"))}
     internal = found["__transaction_state"]
     assert replication_key(internal) == "transaction.state.log.replication.factor"
     assert min_isr_key(internal) == "transaction.state.log.min.isr"

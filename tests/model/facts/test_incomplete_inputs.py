@@ -1,15 +1,14 @@
-"""What an input leaves out or leaves unresolved decides only the statuses that depend on it."""
+"""A missing or unresolved input affects only the requirements that depend on it."""
 
 from __future__ import annotations
 
 import json
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from checklists import statuses_of
+from invocation import Audit
 
-from kafkalint.audit import Options, audit_paths
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, absent
 from kafkalint.model import Cluster, Node
@@ -53,7 +52,8 @@ def test_unresolved_constraint_of_swarm_does_not_hide_the_zone(zones: str, statu
 
 
 @pytest.mark.parametrize(("name", "kind"), [("kafka", "unreadable"), ("logs", "skipped")])
-def test_event_hub_is_an_unchecked_cluster_only_if_named_so(name: str, kind: str) -> None:
+def test_event_hub_is_an_unchecked_cluster_only_if_named_so(
+    audit: Audit, name: str, kind: str
+) -> None:
     source = f'# Clients may use Kafka.\nresource "azurerm_eventhub_namespace" "{name}" {{}}\n'
-    Path("main.tf").write_text(source)
-    assert [notice.kind for notice in audit_paths(["."], Options()).notices] == [kind]
+    assert [notice.kind for notice in audit({"main.tf": source}).notices] == [kind]

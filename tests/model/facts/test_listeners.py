@@ -1,4 +1,4 @@
-"""Listeners as Kafka resolves them: names, protocols, addresses, who uses them."""
+"""Resolving listeners as Kafka does: their names, protocols, addresses and users."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, list
 load()
 
 
-def of(node: Node) -> dict[str, Listener]:
+def listeners_by_name(node: Node) -> dict[str, Listener]:
     cluster(node)
     return {listener.name: listener for listener in listeners(node)}
 
 
-def only(node: Node) -> Listener:
-    (found,) = of(node).values()
+def only_listener(node: Node) -> Listener:
+    (found,) = listeners_by_name(node).values()
     return found
 
 
@@ -55,7 +55,7 @@ def test_a_listeners_text_has_endpoints(text: str, points: list[Endpoint]) -> No
 
 @pytest.mark.parametrize("version", ["", "2.8", "4.1"])
 def test_by_default_kafka_listens_in_plaintext_in_every_version(version: str) -> None:
-    listener = only(kafka(version=version, zookeeper__connect="zk:2181"))
+    listener = only_listener(kafka(version=version, zookeeper__connect="zk:2181"))
     assert (listener.name, listener.port.data) == ("PLAINTEXT", 9092)
     assert listener.protocol.data == "PLAINTEXT"
     assert listener.protocol.is_default
@@ -63,31 +63,31 @@ def test_by_default_kafka_listens_in_plaintext_in_every_version(version: str) ->
 
 def test_before_three_host_and_port_do_where_listeners_are_absent() -> None:
     settings = {"zookeeper__connect": "zk:2181", "host__name": "a", "port": "9095"}
-    older = only(kafka(version="2.8", **settings))
+    older = only_listener(kafka(version="2.8", **settings))
     assert (older.host.data, older.port.data, older.protocol.data) == ("a", 9095, "PLAINTEXT")
-    assert only(kafka(version="3.0", **settings)).port.data == 9092
+    assert only_listener(kafka(version="3.0", **settings)).port.data == 9092
 
 
 def test_listeners_of_partial_config_are_unknown() -> None:
-    listener = only(kafka(incomplete_reason=verbatim("an overlay without its base")))
+    listener = only_listener(kafka(incomplete_reason=verbatim("an overlay without its base")))
     assert listener.name == "?"
     assert listener.protocol.is_unknown
     assert listener.is_client.is_unknown
 
 
 def test_placeholder_may_contain_more_listeners() -> None:
-    found = of(zk_broker(listeners="SSL://:9093,${MORE}"))
+    found = listeners_by_name(zk_broker(listeners="SSL://:9093,${MORE}"))
     assert list(found) == ["SSL", "?"]
     assert found["SSL"].protocol.data == "SSL"
     assert str(found["?"].protocol.reason) == "${MORE} in listeners has no value in these files"
 
 
 def test_zookeeper_has_no_listeners_of_this_kind() -> None:
-    assert of(zookeeper(clientPort="2181")) == {}
+    assert listeners_by_name(zookeeper(clientPort="2181")) == {}
 
 
 def test_protocol_map_is_case_insensitive() -> None:
-    found = of(
+    found = listeners_by_name(
         zk_broker(
             listeners="internal://:1,PLAINTEXT://:2",
             listener__security__protocol__map="Internal:ssl, PLAINTEXT:SASL_SSL",
@@ -107,7 +107,7 @@ def test_a_map_with_names_that_are_put_together_elsewhere() -> None:
 
 def test_a_protocol_points_at_the_map_and_then_at_the_listeners() -> None:
     node = zk_broker(listeners="A://:1", listener__security__protocol__map="A:PLAINTEXT")
-    lines = [origin.line for origin in only(node).protocol.origins]
+    lines = [origin.line for origin in only_listener(node).protocol.origins]
     assert lines == [4, 3]
 
 
@@ -120,13 +120,15 @@ def test_a_protocol_points_at_the_map_and_then_at_the_listeners() -> None:
     ],
 )
 def test_listener_missing_from_protocol_map(mapping: str, reason: str) -> None:
-    listener = only(zk_broker(listeners="A://:1", listener__security__protocol__map=mapping))
+    listener = only_listener(
+        zk_broker(listeners="A://:1", listener__security__protocol__map=mapping)
+    )
     assert listener.protocol.is_unknown
     assert str(listener.protocol.reason) == reason
 
 
 def test_a_map_that_is_not_here_leaves_names_of_protocols_their_meaning() -> None:
-    found = of(
+    found = listeners_by_name(
         kafka(incomplete_reason=verbatim("an overlay"), listeners="SSL://:9092,CLIENTS://:9093")
     )
     assert found["SSL"].protocol.data == "SSL"
@@ -134,23 +136,25 @@ def test_a_map_that_is_not_here_leaves_names_of_protocols_their_meaning() -> Non
 
 
 def test_a_map_that_is_filled_in_may_give_any_name_another_meaning() -> None:
-    listener = only(zk_broker(listeners="SSL://:1", listener__security__protocol__map="${MAP}"))
+    listener = only_listener(
+        zk_broker(listeners="SSL://:1", listener__security__protocol__map="${MAP}")
+    )
     assert listener.protocol.is_unknown
 
 
 def test_kraft_maps_controllers_to_plaintext_where_nothing_is_secure() -> None:
-    found = of(combined(listeners="PLAINTEXT://:9092,CONTROLLER://:9093"))
+    found = listeners_by_name(combined(listeners="PLAINTEXT://:9092,CONTROLLER://:9093"))
     assert found["CONTROLLER"].protocol.data == "PLAINTEXT"
     assert found["CONTROLLER"].protocol.is_default
 
 
 def test_kraft_adds_no_default_mapping_with_secure_listener() -> None:
-    found = of(combined(listeners="SSL://:9092,CONTROLLER://:9093"))
+    found = listeners_by_name(combined(listeners="SSL://:9092,CONTROLLER://:9093"))
     assert found["CONTROLLER"].protocol.is_unknown
 
 
 def test_controllers_brokers_and_clients_have_listeners_of_their_own() -> None:
-    found = of(
+    found = listeners_by_name(
         combined(
             listeners="BETWEEN://:1,CLIENTS://:2,CONTROLLER://:3",
             listener__security__protocol__map="BETWEEN:SSL,CLIENTS:SSL,CONTROLLER:SSL",
@@ -169,7 +173,7 @@ def test_controllers_brokers_and_clients_have_listeners_of_their_own() -> None:
 
 
 def test_the_only_listener_is_for_brokers_and_for_clients() -> None:
-    listener = only(
+    listener = only_listener(
         zk_broker(
             listeners="A://:1",
             listener__security__protocol__map="A:SSL",
@@ -181,9 +185,9 @@ def test_the_only_listener_is_for_brokers_and_for_clients() -> None:
 
 
 def test_default_plaintext_inter_broker_listener_also_serves_clients() -> None:
-    left_open = of(zk_broker(listeners="PLAINTEXT://:1,SSL://:2"))["PLAINTEXT"]
+    left_open = listeners_by_name(zk_broker(listeners="PLAINTEXT://:1,SSL://:2"))["PLAINTEXT"]
     assert (left_open.is_inter_broker.data, left_open.is_client.data) == (True, True)
-    chosen = of(
+    chosen = listeners_by_name(
         zk_broker(
             listeners="PLAINTEXT://:1,SSL://:2", security__inter__broker__protocol="PLAINTEXT"
         )
@@ -197,13 +201,13 @@ def test_a_controller_alone_has_neither_brokers_nor_clients() -> None:
         controller__listener__names="PLAINTEXT",
         listeners="PLAINTEXT://:9093",
     )
-    listener = only(node)
+    listener = only_listener(node)
     assert (listener.is_controller.data, listener.is_inter_broker.data) == (True, False)
     assert listener.is_client.data is False
 
 
 def test_in_zookeeper_mode_a_part_of_a_configuration_has_no_controller_listeners() -> None:
-    listener = only(
+    listener = only_listener(
         kafka(
             incomplete_reason=verbatim("started by a script"),
             zookeeper__connect="zk:2181",
@@ -215,7 +219,7 @@ def test_in_zookeeper_mode_a_part_of_a_configuration_has_no_controller_listeners
 
 
 def test_clients_receive_advertised_addresses() -> None:
-    found = of(
+    found = listeners_by_name(
         zk_broker(
             listeners="A://:1,B://:2,C://:3",
             listener__security__protocol__map="A:SSL,B:SSL,C:SSL",
@@ -244,7 +248,7 @@ def test_clients_receive_advertised_addresses() -> None:
     ],
 )
 def test_detects_loopback_binding(host: str, bound: bool) -> None:
-    assert is_bound_to_loopback(only(zk_broker(listeners=f"SSL://{host}:1"))).data is bound
+    assert is_bound_to_loopback(only_listener(zk_broker(listeners=f"SSL://{host}:1"))).data is bound
 
 
 def published(host_ip: str, target: int = 9092) -> Port:
@@ -276,15 +280,15 @@ def in_container(*ports: Port, host: str = "", network: str = "") -> Node:
     ],
 )
 def test_listener_reachability(node: Node, reach: str) -> None:
-    assert exposure(only(node)).data == reach
+    assert exposure(only_listener(node)).data == reach
 
 
 def test_unknown_port_makes_reachability_unknown() -> None:
     hidden = Port(
         unknown(verbatim("${PORT} has no value"), HERE), absent(HERE), known("", HERE), HERE
     )
-    assert exposure(only(in_container(hidden))).is_unknown
-    assert exposure(only(in_container(network="service:vpn"))).is_unknown
+    assert exposure(only_listener(in_container(hidden))).is_unknown
+    assert exposure(only_listener(in_container(network="service:vpn"))).is_unknown
 
 
 def published(node: Node, *ports: int) -> Node:
@@ -302,19 +306,22 @@ def two_listeners(address: str) -> Node:
 
 
 def test_the_brokers_own_listener_is_not_for_clients() -> None:
-    found = of(published(two_listeners("kafka"), 9093))
+    found = listeners_by_name(published(two_listeners("kafka"), 9093))
     assert found["IN"].is_client.data is False
     assert found["OUT"].is_client.data is True
 
 
 @pytest.mark.parametrize("address", ["kafka", "localhost", ""])
 def test_published_port_unneeded_by_brokers_serves_clients(address: str) -> None:
-    assert of(published(two_listeners(address), 9092, 9093))["IN"].is_client.data is True
+    assert (
+        listeners_by_name(published(two_listeners(address), 9092, 9093))["IN"].is_client.data
+        is True
+    )
 
 
 def test_remote_brokers_need_published_ports() -> None:
     node = two_listeners("kafka-1.example.com")
-    assert of(published(node, 9092, 9093))["IN"].is_client.data is False
+    assert listeners_by_name(published(node, 9092, 9093))["IN"].is_client.data is False
 
 
 def test_published_listener_of_unknown_use_serves_clients() -> None:
@@ -324,7 +331,7 @@ def test_published_listener_of_unknown_use_serves_clients() -> None:
         listeners="IN://:9092,OUT://:9093",
         advertised__listeners="IN://kafka:9092,OUT://broker.example.com:9093",
     )
-    found = of(published(node, 9093))
+    found = listeners_by_name(published(node, 9093))
     assert found["OUT"].is_client.data is True
     assert found["IN"].is_client.is_unknown
 
@@ -337,7 +344,7 @@ def test_advertised_listeners_are_exposed_despite_unknown_values() -> None:
         listener__security__protocol__map="IN:PLAINTEXT,OUT:SSL",
         inter__broker__listener__name="IN",
     )
-    found = of(node)
+    found = listeners_by_name(node)
     assert list(found) == ["IN", "OUT", "?"]
     assert (found["IN"].is_inter_broker.data, found["OUT"].is_client.data) == (True, True)
     assert found["OUT"].protocol.data == "SSL"
@@ -352,7 +359,7 @@ def test_a_controllers_listener_is_the_one_at_which_the_others_find_it() -> None
         listeners="IN://:9092,QUORUM://:9094",
         listener__security__protocol__map="IN:SSL,QUORUM:PLAINTEXT",
     )
-    found = of(node)
+    found = listeners_by_name(node)
     assert found["QUORUM"].is_controller.data is True
     assert found["IN"].is_controller.data is False
 
@@ -361,14 +368,14 @@ def test_a_controllers_listener_is_the_one_at_which_the_others_find_it() -> None
 def test_before_three_the_protocol_is_known_where_host_and_port_are_not(port: str) -> None:
     node = zk_broker(port=port)
     node.settings["host.name"] = unknown(verbatim("{{ host }} has no value in these files"), HERE)
-    listener = only(node)
+    listener = only_listener(node)
     assert listener.protocol.data == "PLAINTEXT"
     assert listener.host.is_unknown
     assert listener.is_client.data is True
 
 
 def test_sole_listener_is_the_inter_broker_listener() -> None:
-    listener = only(
+    listener = only_listener(
         kafka(incomplete_reason=verbatim("its image is not known"), listeners="OUT://:9092")
     )
     assert listener.is_inter_broker.data is True

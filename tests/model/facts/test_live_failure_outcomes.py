@@ -1,4 +1,4 @@
-"""What losing a broker, a machine or a rack does to a running cluster, and what would help."""
+"""The effects of losing a broker, host or rack of a running cluster, and the proposed fixes."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 NONE: frozenset[int] = frozenset()
 
 Topics = Mapping[str, tuple[int, Sequence[tuple[int, ...]]]]
-"""By name: min.insync.replicas, and the brokers of each partition."""
+"""By topic name: its min.insync.replicas, and the replicas of each of its partitions."""
 
 
 @pytest.fixture(autouse=True, scope="module")
-def _loaded() -> None:
+def _load_vocabulary() -> None:
     vocabulary.load()
 
 
@@ -41,7 +41,7 @@ def cluster(
     voters: int = 0,
     silent: tuple[int, ...] = (),
 ) -> Cluster:
-    """A cluster with these topics, all of their replicas in sync."""
+    """Return a running cluster with these topics and all replicas in sync."""
     now = 1_700_000_060_000
     members = tuple(
         seen.QuorumMember(n, "", 9, 0, now - 60_000 * (n in silent), now)
@@ -84,7 +84,7 @@ def cluster(
     )
 
 
-def after(found: Cluster, kind: str, name: str) -> Loss:
+def loss_of(found: Cluster, kind: str, name: str) -> Loss:
     [loss] = [each for each in losses(found) if (each.kind, each.name) == (kind, name)]
     return loss
 
@@ -136,13 +136,13 @@ TOPICS: Topics = {
 
 class TestLosses:
     def test_a_broker(self) -> None:
-        loss = after(cluster(TOPICS), "broker", "1")
+        loss = loss_of(cluster(TOPICS), "broker", "1")
 
         assert (loss.partitions, loss.offline, loss.refusing) == (6, 1, 1)
         assert loss.worst == (AffectedTopic("one", 2, 1, 0), AffectedTopic("two", 1, 0, 1))
 
     def test_a_rack_takes_all_of_its_brokers(self) -> None:
-        loss = after(cluster(TOPICS), "rack", "a")
+        loss = loss_of(cluster(TOPICS), "rack", "a")
 
         assert loss.brokers == (1, 4)
         assert (loss.offline, loss.refusing) == (1, 2)
@@ -150,7 +150,7 @@ class TestLosses:
     def test_host_loss_equals_broker_loss_on_dedicated_hosts(self) -> None:
         found = cluster(TOPICS)
 
-        assert after(found, "host", "kafka-1").offline == after(found, "broker", "1").offline
+        assert loss_of(found, "host", "kafka-1").offline == loss_of(found, "broker", "1").offline
 
     def test_already_unhealthy_partitions_are_counted(self) -> None:
         ill = seen.Partition(0, -1, (1, 2), (2,))
@@ -160,7 +160,7 @@ class TestLosses:
                 topics=(seen.Topic("ill", partitions=(ill,)),),
             )
         )
-        assert after(found, "broker", "3").offline == 1
+        assert loss_of(found, "broker", "3").offline == 1
 
     def test_existing_losses_are_excluded(self) -> None:
         part = seen.Partition(0, 1, (1, 2), (1,), offline=(2,))
@@ -172,15 +172,15 @@ class TestLosses:
         assert [loss.name for loss in losses(found) if loss.kind == "broker"] == ["1"]
 
     def test_losing_voters_loses_the_quorum(self) -> None:
-        assert after(cluster(TOPICS, voters=3), "broker", "1").quorum.data is True
-        assert after(cluster(TOPICS, voters=1), "broker", "1").quorum.data is False
-        assert after(cluster(TOPICS, voters=3), "rack", "a").quorum.data is True
+        assert loss_of(cluster(TOPICS, voters=3), "broker", "1").quorum.data is True
+        assert loss_of(cluster(TOPICS, voters=1), "broker", "1").quorum.data is False
+        assert loss_of(cluster(TOPICS, voters=3), "rack", "a").quorum.data is True
 
     def test_a_voter_that_is_missing_already_makes_the_next_one_fatal(self) -> None:
         found = cluster(TOPICS, voters=3, silent=(2,))
 
-        assert after(found, "broker", "1").quorum.data is False
-        assert after(found, "broker", "4").quorum.data is True
+        assert loss_of(found, "broker", "1").quorum.data is False
+        assert loss_of(found, "broker", "4").quorum.data is True
 
     def test_racks_are_left_out_where_one_is_not_known(self) -> None:
         found = cluster(TOPICS, {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: ""})
@@ -190,7 +190,7 @@ class TestLosses:
     def test_at_most_ten_topics_are_named(self) -> None:
         topics = {f"t{n}": (1, [(1,)]) for n in range(15)}
 
-        assert len(after(cluster(topics), "broker", "1").worst) == 10
+        assert len(loss_of(cluster(topics), "broker", "1").worst) == 10
 
     @pytest.mark.slow
     @given(
@@ -298,7 +298,7 @@ class TestRemedies:
         self, m: int, order: list[int], rf: int
     ) -> None:
         for remedy in remedies(cluster({"t": (m, [tuple(order[:rf])])})):
-            for replicas, enforced in changed(remedy, rf, m):
+            for replicas, enforced in proposed_replication(remedy, rf, m):
                 assert failure_formulas.writes_continue(replicas, enforced, 1)
                 assert (
                     failure_formulas.writes_continue(
@@ -310,8 +310,8 @@ class TestRemedies:
                 )
 
 
-def changed(remedy: Recommendation, rf: int, m: int) -> Iterator[tuple[int, int]]:
-    """Replicas and what is enforced after the change, as its text says."""
+def proposed_replication(remedy: Recommendation, rf: int, m: int) -> Iterator[tuple[int, int]]:
+    """Yield the replication factor and effective min ISR that a recommendation proposes."""
     numbers = [
         int(word.strip(",")) for word in str(remedy.text).split() if word.strip(",").isdigit()
     ]

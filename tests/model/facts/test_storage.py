@@ -1,4 +1,4 @@
-"""Where data is kept."""
+"""Resolving a node's data directories and the storage that holds them."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ SOMEWHERE = Mount(
 )
 
 
-def only(node: Node) -> Directory:
+def only_directory(node: Node) -> Directory:
     cluster(node)
     (found,) = directories(node)
     return found
@@ -52,7 +52,7 @@ def broker(path: str = "/var/lib/kafka/data", name: str = "kafka") -> Node:
     ],
 )
 def test_new_volume_is_named_after_node_and_directory(path: str, mount: str | None) -> None:
-    assert new_mount(only(contained(broker(path)))).or_else(None) == mount
+    assert new_mount(only_directory(contained(broker(path)))).or_else(None) == mount
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_new_volume_is_named_after_node_and_directory(path: str, mount: str | No
     [("/tmp", True), ("/tmp/kafka-logs", True), ("/tmpfiles", False), ("/var/lib/kafka", False)],
 )
 def test_detects_temporary_directories(path: str, cleared: bool) -> None:
-    assert is_temporary(only(broker(path))).data is cleared
+    assert is_temporary(only_directory(broker(path))).data is cleared
 
 
 @pytest.mark.parametrize(
@@ -79,13 +79,15 @@ def test_detects_temporary_directories(path: str, cleared: bool) -> None:
 def test_resolves_container_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str
 ) -> None:
-    assert storage_kind(only(contained(broker(), *mounts, image_volumes=image))).data == kept
+    assert (
+        storage_kind(only_directory(contained(broker(), *mounts, image_volumes=image))).data == kept
+    )
 
 
 def test_unknown_directory_without_mounts_is_ephemeral() -> None:
-    assert storage_kind(only(contained(broker("${DIR}")))).data == "container"
+    assert storage_kind(only_directory(contained(broker("${DIR}")))).data == "container"
     held = contained(broker("${DIR}"), mount("volume", "v", "/srv"))
-    assert storage_kind(only(held)).is_unknown
+    assert storage_kind(only_directory(held)).is_unknown
 
 
 @pytest.mark.parametrize(
@@ -108,7 +110,7 @@ def test_parent_directory_determines_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str | None
 ) -> None:
     found = storage_kind(
-        only(contained(broker("/kafka/logs-${HOSTNAME}"), *mounts, image_volumes=image))
+        only_directory(contained(broker("/kafka/logs-${HOSTNAME}"), *mounts, image_volumes=image))
     )
     assert found.or_else(None) == kept
 
@@ -117,14 +119,14 @@ def test_parent_directory_determines_storage(
     ("path", "cleared"), [("/tmp/${ID}", True), ("/srv/${ID}/logs", False), ("${DIR}/logs", None)]
 )
 def test_parent_directory_determines_temporary_storage(path: str, cleared: bool | None) -> None:
-    assert is_temporary(only(broker(path))).or_else(None) is cleared
+    assert is_temporary(only_directory(broker(path))).or_else(None) is cleared
 
 
 def test_a_volume_beside_the_data_misses_it() -> None:
     beside = contained(broker("/tmp/kafka-logs"), mount("volume", "v", "/var/lib/kafka/data"))
-    assert misplaced_mount(only(beside)).data == "/var/lib/kafka/data"
+    assert misplaced_mount(only_directory(beside)).data == "/var/lib/kafka/data"
     certificates = contained(broker(), mount("volume", "certs", "/etc/kafka/secrets"))
-    assert misplaced_mount(only(certificates)).data == ""
+    assert misplaced_mount(only_directory(certificates)).data == ""
 
 
 @pytest.mark.parametrize(
@@ -134,20 +136,24 @@ def test_a_volume_beside_the_data_misses_it() -> None:
 def test_fix_moves_data_out_of_tmp_or_remounts_the_volume(
     path: str, kept: str | None, target: str | None
 ) -> None:
-    beside = only(contained(broker(path), mount("volume", "v", "/var/lib/kafka/data")))
+    beside = only_directory(contained(broker(path), mount("volume", "v", "/var/lib/kafka/data")))
     assert kept_path(beside).or_else(None) == kept
     assert mount_target(beside).or_else(None) == target
 
 
 def test_data_in_tmp_goes_to_a_new_volume_where_the_image_has_one() -> None:
-    apart = only(contained(broker("/tmp/kafka-logs"), image_volumes=("/var/lib/kafka/data",)))
+    apart = only_directory(
+        contained(broker("/tmp/kafka-logs"), image_volumes=("/var/lib/kafka/data",))
+    )
     assert kept_path(apart).data == "/var/lib/kafka/data"
     assert new_mount(apart).data == "kafka-data:/var/lib/kafka/data"
-    assert kept_path(only(broker("/tmp/kafka-logs"))).is_absent
+    assert kept_path(only_directory(broker("/tmp/kafka-logs"))).is_absent
 
 
 def test_directory_named_after_the_host_gets_a_lasting_name_in_the_volume_of_the_image() -> None:
-    by_host = only(contained(broker("/kafka/kafka-logs-${HOSTNAME}"), image_volumes=("/kafka",)))
+    by_host = only_directory(
+        contained(broker("/kafka/kafka-logs-${HOSTNAME}"), image_volumes=("/kafka",))
+    )
     assert kept_path(by_host).data == "/kafka/data"
     assert new_mount(by_host).data == "kafka-data:/kafka"
 
@@ -171,11 +177,11 @@ def test_the_same_directory_with_directories_inside_is_not_shared() -> None:
 def test_zookeeper_keeps_its_files_in_a_directory_of_their_version() -> None:
     data = mount("volume", "d", "/var/lib/zookeeper/data/version-2")
     server = contained(zookeeper(dataDir="/var/lib/zookeeper/data"), data)
-    assert storage_kind(only(server)).data == "volume"
-    assert misplaced_mount(only(server)).data == ""
+    assert storage_kind(only_directory(server)).data == "volume"
+    assert misplaced_mount(only_directory(server)).data == ""
     beside = mount("volume", "d", "/var/lib/zookeeper/data/version-1")
     lost = contained(zookeeper(dataDir="/var/lib/zookeeper/data"), beside)
-    assert storage_kind(only(lost)).data == "container"
+    assert storage_kind(only_directory(lost)).data == "container"
 
 
 @pytest.mark.parametrize(("platform", "is_new"), [("compose", True), ("strimzi", False)])

@@ -1,4 +1,4 @@
-"""What topics get where the brokers do not say the same."""
+"""The defaults of topics when the brokers have different settings."""
 
 from __future__ import annotations
 
