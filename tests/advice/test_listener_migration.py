@@ -1,4 +1,4 @@
-"""The security runbook: each step is valid, is omitted once done, and the last one is secure."""
+"""The runbook that secures a listener has valid steps, omits finished ones, and ends secure."""
 
 from __future__ import annotations
 
@@ -8,12 +8,13 @@ from pathlib import Path
 
 import pytest
 import yaml
+from invocation import Audit, Cli, audit_files
 
-from kafkalint import audit
-from kafkalint.cli import run
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules import catalogue, runbook
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 [RULE] = [rule for rule in catalogue.built_in() if rule.id == "no-client-authentication"]
 ZOOKEEPER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
@@ -33,16 +34,8 @@ STORES = "ssl.keystore.location=/etc/kafka/k.p12\nssl.truststore.location=/etc/k
 AUTHORIZER = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n"
 
 
-@pytest.fixture(autouse=True)
-def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
-
-
-def check(text: str, name: str = "server.properties") -> Report:
-    Path(name).write_text(text)
-    report = audit.audit_paths(["."], audit.Options())
-    assert report.crashes == []
-    return report
+def audit_broker(properties: str) -> Report:
+    return audit_files({"server.properties": properties})
 
 
 def steps(report: Report, language: str = "en") -> dict[str, str]:
@@ -53,11 +46,11 @@ def steps(report: Report, language: str = "en") -> dict[str, str]:
     }
 
 
-def broken(report: Report) -> set[str]:
+def rules_with_broken_impact(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.active if finding.problem.impact == "broken"}
 
 
-def filled(text: str) -> str:
+def fill_placeholders(text: str) -> str:
     return re.sub(r"<([\w-]+)>", r"x7\1", text)
 
 
@@ -88,15 +81,15 @@ def assert_secure(report: Report) -> None:
     ],
 )
 def test_each_step_is_valid_and_omitted_once_done(text: str) -> None:
-    first = report = check(text)
+    first = report = audit_broker(text)
     for title, step in steps(first).items():
-        lines = re.findall(r"(?m)^    ([\w.-]+=.*\n)", filled(step))
+        lines = re.findall(r"(?m)^    ([\w.-]+=.*\n)", fill_placeholders(step))
         if lines and title != "Move the clients":
             assert title in steps(report)
             by_key = {line.partition("=")[0]: line for line in (*text.splitlines(True), *lines)}
             text = "".join(line for key, line in by_key.items() if key not in removed_keys(step))
-            report = check(text)
-            assert broken(report) <= broken(first), title
+            report = audit_broker(text)
+            assert rules_with_broken_impact(report) <= rules_with_broken_impact(first), title
             assert title not in steps(report)
     assert_secure(report)
 
@@ -110,33 +103,33 @@ def test_each_step_is_valid_and_omitted_once_done(text: str) -> None:
         ("bitnamilegacy/kafka:3.9.0", "KAFKA_CFG_"),
     ],
 )
-def test_images_accept_the_variables_of_each_step(image: str, prefix: str) -> None:
+def test_images_accept_the_variables_of_each_step(audit: Audit, image: str, prefix: str) -> None:
     pairs = (line.split("=") for line in KRAFT.splitlines())
     variables = {prefix + key.upper().replace(".", "_"): value for key, value in pairs}
     variables["CLUSTER_ID"] = "5L6g3nShT-eMCtK--X86sw"
     volumes = ["/srv/tls:/etc/kafka/tls", "/srv/tls:/opt/bitnami/kafka/config/certs"]
     compose = {"services": {"k1": {"image": image, "environment": variables, "volumes": volumes}}}
-    first = report = check(json.dumps(compose, indent=2), "compose.yml")
+    first = report = audit({"compose.yml": json.dumps(compose, indent=2)})
     for title, step in steps(first).items():
-        lines = re.findall(r"(?m)^      (KAFKA_\w+): (.*)", filled(step))
+        lines = re.findall(r"(?m)^      (KAFKA_\w+): (.*)", fill_placeholders(step))
         variables |= {name: yaml.safe_load(value) for name, value in lines}
         for key in removed_keys(step):
             del variables[prefix + key.upper().replace(".", "_")]
-        report = check(json.dumps(compose, indent=2), "compose.yml")
-        assert broken(report) <= broken(first), title
+        report = audit({"compose.yml": json.dumps(compose, indent=2)})
+        assert rules_with_broken_impact(report) <= rules_with_broken_impact(first), title
     assert_secure(report)
 
 
 def test_final_configuration_of_the_report_is_secure() -> None:
-    fixes = {finding.rule.id: finding.fix for finding in check(KRAFT).active}
+    fixes = {finding.rule.id: finding.fix for finding in audit_broker(KRAFT).active}
     assert "kafkalint explain no-client-authentication" in fixes[RULE.id]
     lines = re.findall(r"(?m)^    (.*\n)", fixes[RULE.id] + fixes["authorizer-missing"])
-    assert_secure(check(KRAFT + filled("".join(lines))))
+    assert_secure(audit_broker(KRAFT + fill_placeholders("".join(lines))))
 
 
 def test_brokers_follow_dedicated_controllers() -> None:
     Path("controller.properties").write_text(CONTROLLER)
-    step = steps(check(BROKER))["Move the traffic between the nodes"]
+    step = steps(audit_broker(BROKER))["Move the traffic between the nodes"]
     assert step.count("controller.listener.names=CONTROLLERTLS,CONTROLLER\n") == 2
     assert step.count("inter.broker.listener.name=") == 1
     assert "9093" not in step
@@ -150,49 +143,50 @@ def test_brokers_follow_dedicated_controllers() -> None:
     ],
 )
 def test_incomplete_files_get_no_procedure(text: str, title: str) -> None:
-    assert list(steps(check(text))) == [title]
+    assert list(steps(audit_broker(text))) == [title]
 
 
 def test_existing_keystore_and_acls_are_kept() -> None:
     lenient = "allow.everyone.if.no.acl.found=true\nsuper.users=User:ops\n"
-    text = "".join(steps(check(KRAFT + STORES + AUTHORIZER + lenient)).values())
+    text = "".join(steps(audit_broker(KRAFT + STORES + AUTHORIZER + lenient)).values())
     assert "ssl.keystore.location" not in text
     assert "User:*" not in text
     assert set(re.findall(r"super\.users=([^;]*)", text)) == {"User:ops"}
 
 
-def test_listeners_of_a_mounted_file_change_in_the_file() -> None:
+def test_listeners_of_a_mounted_file_change_in_the_file(audit: Audit) -> None:
     Path("server.properties").write_text(f"{ZOOKEEPER}listeners=PLAINTEXT://:9092\n")
     text = (
         "services:\n  kafka:\n    image: bitnamilegacy/kafka:3.6.0\n    volumes:\n"
         "      - ./server.properties:/bitnami/kafka/config/server.properties\n"
     )
-    assert "    listeners=PLAINTEXT://:9092," in "".join(steps(check(text, "compose.yml")).values())
+    report = audit({"compose.yml": text})
+    assert "    listeners=PLAINTEXT://:9092," in "".join(steps(report).values())
 
 
 @pytest.mark.parametrize("prefix", ["KAFKA_", "KAFKA_CFG_"])
-def test_unknown_image_keeps_its_variable_prefix(prefix: str) -> None:
+def test_unknown_image_keeps_its_variable_prefix(audit: Audit, prefix: str) -> None:
     text = (
         "services:\n  kafka:\n    image: acme/kafka:3\n    environment:\n"
         f"      {prefix}ZOOKEEPER_CONNECT: zk1:2181\n      {prefix}LISTENERS: PLAINTEXT://:9092\n"
     )
-    printed = "".join(steps(check(text, "compose.yml")).values())
+    printed = "".join(steps(audit({"compose.yml": text})).values())
     assert f'{prefix}LISTENERS: "PLAINTEXT://:9092,' in printed
 
 
 def test_successor_of_an_unknown_port_avoids_the_usual_ports() -> None:
-    report = check(ZOOKEEPER + "listeners=PLAINTEXT://:${port}\n")
+    report = audit_broker(ZOOKEEPER + "listeners=PLAINTEXT://:${port}\n")
     assert "listeners=PLAINTEXT://:${port},SECURE://:9094\n" in "".join(steps(report).values())
 
 
 def test_hosts_are_quoted_in_commands() -> None:
-    text = "".join(steps(check(ZOOKEEPER + "listeners=PLAINTEXT://a;id:9092\n")).values())
+    text = "".join(steps(audit_broker(ZOOKEEPER + "listeners=PLAINTEXT://a;id:9092\n")).values())
     assert "--bootstrap-server 'a;id:9092'" in text
     assert "kafka-node 'DNS:a;id'" in text
 
 
 def test_korean_has_the_same_settings_and_commands() -> None:
-    report = check(KRAFT)
+    report = audit_broker(KRAFT)
     english, korean = ("".join(steps(report, language).values()) for language in ("en", "ko"))
     assert english != korean
     assert re.findall(r"(?m)^    .*", english) == re.findall(r"(?m)^    .*", korean)
@@ -207,10 +201,9 @@ def test_korean_has_the_same_settings_and_commands() -> None:
         ("no-such-rule", "no rule is called"),
     ],
 )
-def test_explain_with_a_path(rule: str, printed: str, capsys: pytest.CaptureFixture[str]) -> None:
-    Path("server.properties").write_text(KRAFT)
-    run(["explain", rule, "."])
-    assert printed in "".join(capsys.readouterr())
+def test_explain_with_a_path(cli: Cli, rule: str, printed: str) -> None:
+    result = cli("explain", rule, ".", files={"server.properties": KRAFT})
+    assert printed in result.stdout + result.stderr
 
 
 @pytest.mark.parametrize(
@@ -226,15 +219,14 @@ def test_explain_with_a_path(rule: str, printed: str, capsys: pytest.CaptureFixt
         ),
     ],
 )
-def test_rules_ignore_problems_of_neighbouring_rules(text: str, rule: str) -> None:
-    Path("server.properties").write_text(text)
-    report = audit.audit_paths(["."], audit.Options(select=(rule,)))
+def test_rules_ignore_problems_of_neighbouring_rules(audit: Audit, text: str, rule: str) -> None:
+    report = audit({"server.properties": text}, select=(rule,))
     assert report.clusters
     assert report.findings == ()
 
 
-def test_single_broker_replicates_nothing() -> None:
-    report = check("services:\n  kafka:\n    image: bitnamilegacy/kafka:3.4.0\n", "compose.yml")
+def test_single_broker_replicates_nothing(audit: Audit) -> None:
+    report = audit({"compose.yml": "services:\n  kafka:\n    image: bitnamilegacy/kafka:3.4.0\n"})
     rules = {finding.rule.id for finding in (*report.findings, *report.implied)}
     assert "client-listener-plaintext" in rules
     assert "inter-broker-plaintext" not in rules

@@ -1,13 +1,13 @@
-"""Clients of an open listener are sent to a secure one that they can already reach."""
+"""The fix for an unauthenticated listener moves its clients to an existing secure listener."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from invocation import audit_files
 
-from kafkalint import audit
 from kafkalint.engine.findings import Finding
+
+pytestmark = pytest.mark.usefixtures("tree")
 
 BROKER = """\
 broker.id=1
@@ -48,9 +48,8 @@ def broker(
     return BROKER.format(name=name, host=host, inter_broker=inter_broker, client_auth=client_auth)
 
 
-def open_listener(path: Path, text: str) -> Finding:
-    path.write_text(text)
-    report = audit.audit_paths([str(path)], audit.Options(environment="production"))
+def authentication_finding(file: str, text: str) -> Finding:
+    report = audit_files({file: text}, paths=[file])
     rules = ("no-client-authentication", "tls-listener-without-client-auth")
     findings = {finding.rule.id: finding for finding in report.active}
     return next(findings[rule] for rule in rules if rule in findings)
@@ -65,10 +64,8 @@ def open_listener(path: Path, text: str) -> Finding:
     ],
     ids=["properties", "shared-with-brokers", "strimzi"],
 )
-def test_clients_move_to_the_secure_listener(
-    tmp_path: Path, file: str, text: str, target: str
-) -> None:
-    finding = open_listener(tmp_path / file, text)
+def test_clients_move_to_the_secure_listener(file: str, text: str, target: str) -> None:
+    finding = authentication_finding(file, text)
 
     assert f"to listener {target}".lower() in finding.short_fix.lower()
     assert "port 9093" in finding.fix
@@ -84,24 +81,24 @@ def test_clients_move_to_the_secure_listener(
     ],
     ids=["other-host", "optional-certificates", "external-clients"],
 )
-def test_listener_is_added_if_none_suits_the_clients(tmp_path: Path, file: str, text: str) -> None:
-    finding = open_listener(tmp_path / file, text)
+def test_listener_is_added_if_none_suits_the_clients(file: str, text: str) -> None:
+    finding = authentication_finding(file, text)
 
     assert "Move the clients to listener" not in finding.fix
     assert "SASL_SSL" in finding.fix
 
 
-def test_brokers_move_before_their_listener_is_removed(tmp_path: Path) -> None:
+def test_brokers_move_before_their_listener_is_removed() -> None:
     text = broker(name="SSL").replace(",NODES://k1:9094", "")
     text = text.replace("inter.broker.listener.name=NODES\n", "").replace("OPEN", "PLAINTEXT")
 
-    fix = open_listener(tmp_path / "server.properties", text).fix
+    fix = authentication_finding("server.properties", text).fix
 
     assert fix.index("The brokers replicate through") < fix.index("Remove PLAINTEXT")
 
 
-def test_msk_clients_move_to_the_enabled_method(tmp_path: Path) -> None:
-    finding = open_listener(tmp_path / "main.tf", MSK)
+def test_msk_clients_move_to_the_enabled_method() -> None:
+    finding = authentication_finding("main.tf", MSK)
 
     assert "to SCRAM, then" in finding.short_fix
     assert "iam" not in finding.fix.lower()
