@@ -54,10 +54,10 @@ def settings(value: str, *names: str) -> Handler:
     """Return a DescribeConfigs handler that reports `value` for each name on every resource."""
 
     def answer(request: Any) -> Any:
-        message_class = response("DescribeConfigs")
-        result = message_class.DescribeConfigsResult
+        schema = response("DescribeConfigs")
+        result = schema.DescribeConfigsResult
         entry = result.DescribeConfigsResourceResult
-        return message_class(
+        return schema(
             results=[
                 result(
                     error_code=0,
@@ -85,8 +85,8 @@ def settings(value: str, *names: str) -> Handler:
 
 def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
     """Return a partition of a DescribeTopicPartitions response, with its replica on broker 1."""
-    message_class = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
-    return message_class.DescribeTopicPartitionsResponsePartition(
+    schema = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    return schema.DescribeTopicPartitionsResponsePartition(
         error_code=0,
         partition_index=number,
         leader_id=leader,
@@ -101,19 +101,15 @@ def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
 
 def topic(name: str | None, *partitions: Any, error: int = 0) -> Any:
     """Return a topic of a DescribeTopicPartitions response."""
-    message_class = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
-    return message_class(
-        error_code=error, name=name, is_internal=False, partitions=list(partitions)
-    )
+    schema = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    return schema(error_code=error, name=name, is_internal=False, partitions=list(partitions))
 
 
 def page(*topics: Any, following: tuple[str, int] | None = None) -> Any:
     """Return a DescribeTopicPartitions response; `following` is the next topic and partition."""
-    message_class = response("DescribeTopicPartitions")
-    cursor = following and message_class.Cursor(
-        topic_name=following[0], partition_index=following[1]
-    )
-    return message_class(topics=list(topics), next_cursor=cursor)
+    schema = response("DescribeTopicPartitions")
+    cursor = following and schema.Cursor(topic_name=following[0], partition_index=following[1])
+    return schema(topics=list(topics), next_cursor=cursor)
 
 
 class FakeCluster:
@@ -163,20 +159,20 @@ class FakeCluster:
         return getattr(self, f"_{_snake_case(name)}")(request)
 
     def _api_versions(self, request: Any) -> Any:
-        message_class = response("ApiVersions")
+        schema = response("ApiVersions")
         keys = [
-            message_class.ApiVersion(
+            schema.ApiVersion(
                 api_key=REQUEST_CLASSES[name].API_KEY, min_version=low, max_version=high
             )
             for name, (low, high) in self.versions.items()
         ]
-        return message_class(error_code=0, api_keys=keys)
+        return schema(error_code=0, api_keys=keys)
 
     def _metadata(self, request: Any) -> Any:
-        message_class = response("Metadata")
-        return message_class(
+        schema = response("Metadata")
+        return schema(
             brokers=[
-                message_class.MetadataResponseBroker(
+                schema.MetadataResponseBroker(
                     node_id=broker.number, host="127.0.0.1", port=broker.port, rack=None
                 )
                 for broker in self.brokers
@@ -187,14 +183,14 @@ class FakeCluster:
         )
 
     def _describe_cluster(self, request: Any) -> Any:
-        message_class = response("DescribeCluster")
-        return message_class(
+        schema = response("DescribeCluster")
+        return schema(
             error_code=0,
             endpoint_type=1,
             cluster_id=CLUSTER_ID,
             controller_id=1,
             brokers=[
-                message_class.DescribeClusterBroker(
+                schema.DescribeClusterBroker(
                     broker_id=broker.number, host="127.0.0.1", port=broker.port, rack=None
                 )
                 for broker in self.brokers
@@ -218,23 +214,23 @@ class FakeCluster:
         return response("DescribeClientQuotas")(error_code=0, error_message=None, entries=[])
 
     def _list_partition_reassignments(self, request: Any) -> Any:
-        message_class = response("ListPartitionReassignments")
-        return message_class(error_code=0, error_message=None, topics=[])
+        schema = response("ListPartitionReassignments")
+        return schema(error_code=0, error_message=None, topics=[])
 
     def _list_groups(self, request: Any) -> Any:
         return response("ListGroups")(error_code=0, groups=[])
 
     def _describe_log_dirs(self, request: Any) -> Any:
-        message_class = response("DescribeLogDirs")
-        result_class = message_class.DescribeLogDirsResult
+        schema = response("DescribeLogDirs")
+        result_class = schema.DescribeLogDirsResult
         log_directory = result_class(
             error_code=0, log_dir="/data", topics=[], total_bytes=100, usable_bytes=60
         )
-        return message_class(error_code=0, results=[log_directory])
+        return schema(error_code=0, results=[log_directory])
 
     def _describe_quorum(self, request: Any) -> Any:
-        message_class = response("DescribeQuorum")
-        topic = message_class.TopicData
+        schema = response("DescribeQuorum")
+        topic = schema.TopicData
         partition = topic.PartitionData
         voter = partition.ReplicaState
         state = voter(replica_id=1, log_end_offset=10)
@@ -248,7 +244,7 @@ class FakeCluster:
             observers=[],
         )
         topics = [topic(topic_name="__cluster_metadata", partitions=[quorum])]
-        return message_class(error_code=0, topics=topics, nodes=[])
+        return schema(error_code=0, topics=topics, nodes=[])
 
 
 REQUESTS = (

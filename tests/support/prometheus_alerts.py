@@ -48,31 +48,25 @@ def _fires(name: str, series: dict[str, str], directory: Path) -> bool:
     }
     file = directory / "test.yml"
     file.write_text(yaml.safe_dump({"rule_files": ["tested.yml"], "tests": [test]}))
-    problem = _test_rules(file)
+    problem = _promtool_errors("test", "rules", str(file))
     assert not problem or "got:" in problem, problem
     return not problem
 
 
 def metric_problems(text: str) -> str:
     """Return the problems that `promtool check metrics` finds; "" if it accepts the text."""
-    command = [str(_promtool()), "check", "metrics"]
-    process = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
-    return f"{process.returncode}: {process.stdout}{process.stderr}" if process.returncode else ""
+    return _promtool_errors("check", "metrics", stdin=text)
 
 
 def configuration_problems(file: Path) -> str:
     """Return the problems of a Prometheus configuration and its rule files; "" if it has none."""
-    command = [str(_promtool()), "check", "config", str(file)]
-    process = subprocess.run(command, capture_output=True, text=True, check=False)
-    return process.stdout + process.stderr if process.returncode else ""
+    return _promtool_errors("check", "config", str(file))
 
 
-def _test_rules(file: Path) -> str:
-    """Run `promtool test rules` on the file, and return its failures; "" if it passes."""
-    process = subprocess.run(
-        [str(_promtool()), "test", "rules", str(file)], capture_output=True, text=True, check=False
-    )
-    return process.stdout + process.stderr if process.returncode else ""
+def _promtool_errors(*arguments: str, stdin: str = "") -> str:
+    command = [str(_promtool()), *arguments]
+    process = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False)
+    return f"{process.returncode}: {process.stdout}{process.stderr}" if process.returncode else ""
 
 
 @cache
