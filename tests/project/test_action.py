@@ -626,7 +626,7 @@ RENAMED_RESOURCE = CLUSTER.replace('"orders" {', '"purchases" {')
 ACCEPTANCE = "Rename orders\n\nKafkalint-Accept: deletes-data topic orders: it is refilled nightly"
 
 
-class HostedRepository:
+class Repository:
     """A simulated GitHub repository with existing findings. Each job gets a shallow checkout."""
 
     def __init__(self, directory: Path, runner: Runner, api: FakeGitHubApi) -> None:
@@ -683,13 +683,13 @@ class HostedRepository:
 
 
 @pytest.fixture
-def hosted(tmp_path: Path, runner: Runner, api: FakeGitHubApi) -> HostedRepository:
-    return HostedRepository(tmp_path, runner, api)
+def hosted(tmp_path: Path, runner: Runner, api: FakeGitHubApi) -> Repository:
+    return Repository(tmp_path, runner, api)
 
 
 class TestSparseAndBloblessCheckout:
     @pytest.fixture(autouse=True)
-    def _monorepo(self, hosted: HostedRepository) -> None:
+    def _monorepo(self, hosted: Repository) -> None:
         hosted.sparse_directory = "prod"
         hosted.git("checkout", "main")
         (hosted.origin / "analytics").mkdir()
@@ -697,12 +697,12 @@ class TestSparseAndBloblessCheckout:
         hosted.base = hosted.commit(CLUSTER, path="analytics/main.tf")
         hosted.git("checkout", "-B", "change")
 
-    def test_comment_passes(self, hosted: HostedRepository) -> None:
+    def test_comment_passes(self, hosted: Repository) -> None:
         hosted.commit(f"# Owned by the platform team.\n{CLUSTER}")
         job = hosted.pull_request()
         assert job.status == 0, job.log
 
-    def test_deleted_production_cluster_fails(self, hosted: HostedRepository) -> None:
+    def test_deleted_production_cluster_fails(self, hosted: Repository) -> None:
         hosted.git("rm", "prod/main.tf")
         hosted.git("commit", "-m", "Remove the cluster")
         job = hosted.pull_request()
@@ -712,7 +712,7 @@ class TestSparseAndBloblessCheckout:
 
 class TestChanges:
     def test_harmless_change_passes_without_code_scanning_or_cache(
-        self, hosted: HostedRepository
+        self, hosted: Repository
     ) -> None:
         hosted.runner.failing_actions = (UPLOAD, "actions/cache/save")
         hosted.commit(LARGER_BROKERS)
@@ -722,19 +722,19 @@ class TestChanges:
         assert re.search(r"is \*\*NOT READY\*\*\. \d+ findings are older", job.summary)
         assert "NOT READY" not in hosted.comment
 
-    def test_require_ready_fails_for_old_violations(self, hosted: HostedRepository) -> None:
+    def test_require_ready_fails_for_old_violations(self, hosted: Repository) -> None:
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request(require_ready="true")
         assert (job.status, job.outputs["findings"]) == (1, "0"), job.log
 
-    def test_upload_is_skipped_without_code_scanning(self, hosted: HostedRepository) -> None:
+    def test_upload_is_skipped_without_code_scanning(self, hosted: Repository) -> None:
         hosted.api.analyses_status = 403
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request()
         assert (job.status, UPLOAD in job.used, "error" in job.commands) == (0, False, False)
         assert "code scanning was skipped" in job.summary
 
-    def test_harmful_change_fails_and_is_annotated(self, hosted: HostedRepository) -> None:
+    def test_harmful_change_fails_and_is_annotated(self, hosted: Repository) -> None:
         hosted.runner.failing_actions = (UPLOAD,)
         hosted.commit(RENAMED_RESOURCE)
         job = hosted.pull_request()
@@ -743,7 +743,7 @@ class TestChanges:
 
     @pytest.mark.parametrize(("branch", "status"), [("main", 2), ("change", 1)])
     def test_pull_request_target_needs_a_checkout_of_the_head(
-        self, hosted: HostedRepository, branch: str, status: int
+        self, hosted: Repository, branch: str, status: int
     ) -> None:
         head = {"sha": hosted.commit(RENAMED_RESOURCE), "repo": {"fork": True}}
         request = {"number": 7, "base": {"sha": hosted.base}, "head": head}
@@ -752,7 +752,7 @@ class TestChanges:
         assert job.status == status, job.log
         assert ("does not contain the pull request" in job.log) is (branch == "main")
 
-    def test_trailer_deep_in_the_history_accepts_the_effect(self, hosted: HostedRepository) -> None:
+    def test_trailer_deep_in_the_history_accepts_the_effect(self, hosted: Repository) -> None:
         old = alerts(hosted.run({}))
         hosted.commit(RENAMED_RESOURCE, ACCEPTANCE)
         for number in range(25):
@@ -763,7 +763,7 @@ class TestChanges:
         assert alerts(job) == old != []
 
     def test_unrelated_change_gets_no_comment_when_the_base_has_moved(
-        self, hosted: HostedRepository
+        self, hosted: Repository
     ) -> None:
         hosted.commit("Notes", path="notes.txt")
         hosted.git("checkout", "main")
@@ -771,7 +771,7 @@ class TestChanges:
         job = hosted.pull_request()
         assert (job.status, hosted.api.changes) == (0, []), job.log
 
-    def test_comment_does_not_go_stale(self, hosted: HostedRepository) -> None:
+    def test_comment_does_not_go_stale(self, hosted: Repository) -> None:
         hosted.commit(RENAMED_RESOURCE)
         hosted.pull_request()
         hosted.commit(CLUSTER)
@@ -795,7 +795,7 @@ resource "kafka_topic" "clicks" {
 class TestOfferedEntries:
     """Applying the suppressions that the action's comment suggests makes a failing job pass."""
 
-    def failures(self, hosted: HostedRepository) -> set[str]:
+    def failures(self, hosted: Repository) -> set[str]:
         """Return the fingerprints of the unsuppressed high and critical findings in the origin."""
         program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
         command = [program, "check", "--format=json"]
@@ -814,7 +814,7 @@ class TestOfferedEntries:
         ids=["topic", "broker", "template"],
     )
     def test_entry_passes_the_pull_request_and_the_default_branch(
-        self, hosted: HostedRepository, files: dict[str, str]
+        self, hosted: Repository, files: dict[str, str]
     ) -> None:
         old_failures = self.failures(hosted)
         write(hosted.origin, files)
@@ -830,7 +830,7 @@ class TestOfferedEntries:
         hosted.git("merge", "--squash", "change")
         assert self.failures(hosted) <= old_failures
 
-    def test_suppression_alone_gets_a_comment(self, hosted: HostedRepository) -> None:
+    def test_suppression_alone_gets_a_comment(self, hosted: Repository) -> None:
         hosted.commit("suppress: [{rule: tls, reason: it is internal}]\n", path=".kafkalint.yaml")
         assert hosted.pull_request().status == 0
         assert "this change suppresses tls: it is internal" in hosted.comment
@@ -843,7 +843,7 @@ class TestEvents:
         ids=["ordinary", "new branch", "forced"],
     )
     def test_push_reports_only_what_it_adds(
-        self, hosted: HostedRepository, fields: dict[str, Any]
+        self, hosted: Repository, fields: dict[str, Any]
     ) -> None:
         hosted.commit(BROKER, path="server.properties")
         hosted.commit("Notes", path="notes.txt")
@@ -851,12 +851,12 @@ class TestEvents:
         assert "::error file=server.properties" in job.log
         assert "::error file=prod/" not in job.log
 
-    def test_old_findings_fail_only_without_a_base(self, hosted: HostedRepository) -> None:
+    def test_old_findings_fail_only_without_a_base(self, hosted: Repository) -> None:
         hosted.commit("Notes", path="notes.txt")
         assert hosted.run({"merge_group": {"base_sha": hosted.base}}).status == 0
         assert hosted.run({"schedule": "0 3 * * *"}).status == 1
 
-    def test_baseline_closes_alerts(self, hosted: HostedRepository) -> None:
+    def test_baseline_closes_alerts(self, hosted: Repository) -> None:
         program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
         command = [program, "check", "--write-baseline", "baseline.json"]
         subprocess.run(command, cwd=hosted.origin, check=True)
@@ -865,7 +865,7 @@ class TestEvents:
         assert alerts(hosted.push()) == []
 
     @pytest.mark.parametrize("event_name", ["merge_group", "push"])
-    def test_squash_needs_the_trailer(self, hosted: HostedRepository, event_name: str) -> None:
+    def test_squash_needs_the_trailer(self, hosted: Repository, event_name: str) -> None:
         event: dict[str, Any] = {"merge_group": {"base_sha": hosted.base}}
         if event_name == "push":
             repository = {"default_branch": "main"}
@@ -880,7 +880,7 @@ class TestEvents:
         hosted.git("commit", "--amend", "-m", f"Rename the resource (#7)\n\n* {ACCEPTANCE}")
         assert hosted.run(event, event_name).status == 0
 
-    def test_fetch_sends_the_token_once(self, hosted: HostedRepository, api: FakeGitHubApi) -> None:
+    def test_fetch_sends_the_token_once(self, hosted: Repository, api: FakeGitHubApi) -> None:
         api.refuses = True
         hosted.git("remote", "add", "origin", f"{api.url}/webshop/infra")
         hosted.git("config", f"http.{api.url}/.extraheader", "Authorization: stored")
@@ -934,7 +934,7 @@ def test_act_runs_the_action_twice_in_one_job(
 ) -> None:
     if not shutil.which("act"):
         (pytest.fail if os.environ.get("CI") else pytest.skip)("act is not installed")
-    hosted = HostedRepository(tmp_path, fresh_runner, api)
+    hosted = Repository(tmp_path, fresh_runner, api)
     change = hosted.commit(RENAMED_RESOURCE.replace("m5.large", "m5.xlarge"))
     head = {"sha": change, "repo": {"fork": False}}
     event = {"number": 7, "pull_request": {"number": 7, "base": {"sha": hosted.base}, "head": head}}
