@@ -11,7 +11,7 @@ import pytest
 from directories import Tree, write
 from invocation import Audit, Cli, audit_files, run_cli
 from multitool import Multitool, install
-from real_kafka import (  # noqa: F401
+from real_kafka_summary import (  # noqa: F401
     pytest_configure,
     pytest_sessionfinish,
     pytest_terminal_summary,

@@ -12,7 +12,7 @@ from ready_clusters import (
     MIN_ISR_UNKNOWN,
     ONE_REPLICA,
     example,
-    open_requirements,
+    unmet_requirements,
 )
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,7 @@ UNIT = "[Service]\nExecStart=/bin/kafka-server-start /etc/server.properties\n"
 )
 def test_only_a_violating_value_costs_its_requirement(tree, script, expected):
     tree(example("vms") | {"admin.sh": script})
-    assert open_requirements() == expected
+    assert unmet_requirements() == expected
 
 
 @pytest.mark.parametrize(
@@ -67,19 +67,19 @@ def test_only_a_violating_value_costs_its_requirement(tree, script, expected):
 )
 def test_edit_of_the_brokers_resource_costs_all_requirements(tree, script, expected):
     tree(example("strimzi") | {"ops/deploy.sh": script})
-    assert open_requirements() == expected
+    assert unmet_requirements() == expected
 
 
 @pytest.mark.parametrize("path", ["tests/a.sh", "smoke-test.sh", "examples/a.sh", "README"])
 def test_tests_examples_and_documentation_do_not_count(tree, path):
     tree(example("vms") | {path: ONE_REPLICA})
-    assert open_requirements() == {}
+    assert unmet_requirements() == {}
 
 
 def test_command_belongs_to_the_nearest_cluster(tree):
     tree(example("vms", "eu") | example("msk", "us") | {"us/bin/tune.sh": LOWER_MIN_ISR})
-    assert open_requirements("eu") == {}
-    assert open_requirements("us") == MIN_ISR_UNKNOWN
+    assert unmet_requirements("eu") == {}
+    assert unmet_requirements("us") == MIN_ISR_UNKNOWN
 
 
 def test_script_in_chart_values_counts(audit):
@@ -140,4 +140,4 @@ def test_pull_request_that_removes_a_script_affects_the_cluster(tree, cli):
 def test_backup_of_the_brokers_file_is_no_edit(tree):
     script = "ssh kafka-1 cat /etc/kafka/server.properties > backup/server.properties"
     tree(example("vms") | {"ops/support/bundle.sh": script})
-    assert open_requirements() == {}
+    assert unmet_requirements() == {}

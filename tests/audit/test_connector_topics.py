@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from ready_clusters import DURABILITY_UNKNOWN, example, open_requirements
+from ready_clusters import DURABILITY_UNKNOWN, example, unmet_requirements
 
 pytestmark = pytest.mark.slow
 
@@ -68,7 +68,7 @@ resource "aws_mskconnect_connector" "changes" {{
 )
 def test_each_listed_group_counts_like_a_topic(tree, config, expected):
     tree(example("strimzi") | {"connect.yaml": WORKER, "connectors/a.yaml": connector(config)})
-    assert open_requirements() == expected
+    assert unmet_requirements() == expected
 
 
 @pytest.mark.parametrize(
@@ -84,21 +84,21 @@ def test_each_listed_group_counts_like_a_topic(tree, config, expected):
 def test_connector_that_creates_no_topics_in_the_cluster_does_not_count(tree, old, new):
     manifests = f"{WORKER}---\n{connector({REPLICAS: 1})}"
     tree(example("strimzi") | {"connect.yaml": manifests.replace(old, new)})
-    assert open_requirements() == {}
+    assert unmet_requirements() == {}
 
 
 def test_msk_connector_counts_only_for_the_cluster_of_its_brokers(tree):
     other = 'resource "aws_msk_serverless_cluster" "other" {}\n'
     files = {"other.tf": other, "connect.tf": msk_connector("aws_msk_cluster.orders")}
     tree(example("msk") | files)
-    assert open_requirements("main.tf") == NOT_MET
+    assert unmet_requirements("main.tf") == NOT_MET
 
     tree({"connect.tf": msk_connector("aws_msk_serverless_cluster.other")})
-    assert open_requirements("main.tf") == {}
+    assert unmet_requirements("main.tf") == {}
 
 
 def test_msk_connector_finds_its_cluster_with_a_data_source(tree):
     lookup = 'data "aws_msk_cluster" "it" { cluster_name = "orders" }\n'
     files = {"connect/main.tf": lookup + msk_connector("data.aws_msk_cluster.it")}
     tree(example("msk", "cluster") | files)
-    assert open_requirements("cluster") == NOT_MET
+    assert unmet_requirements("cluster") == NOT_MET

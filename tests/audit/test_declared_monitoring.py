@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from directories import Tree, commit
 from invocation import Audit, Cli
-from monitored_strimzi import KAFKA, RULES, monitoring
+from monitored_strimzi import KAFKA, RULES, monitoring_status
 
 DECLARATION = {".kafkalint.yaml": "declared:\n  monitoring: Grafana Cloud, folder Kafka\n"}
 WITHOUT_EXPORTER = KAFKA.replace("  kafkaExporter: {}\n", "")
@@ -26,7 +26,7 @@ def test_declaration_answers_only_for_what_is_missing(
     tree: Tree, kafka: str, rules: str, expected: str
 ) -> None:
     tree({**DECLARATION, "kafka.yaml": kafka, "rules.yaml": rules})
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 def test_contradicted_declaration_gets_a_notice(tree: Tree, audit: Audit) -> None:

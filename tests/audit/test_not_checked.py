@@ -8,7 +8,7 @@ from collections.abc import Mapping
 import pytest
 from directories import Tree, commit, git
 from invocation import Audit, Cli, CommandResult, audit_files
-from ready_clusters import ALL_UNKNOWN, example, open_requirements
+from ready_clusters import ALL_UNKNOWN, example, unmet_requirements
 
 PROGRAM = """\
 import pulumi_aws as aws
@@ -227,7 +227,7 @@ def test_script_with_its_own_broker_belongs_to_no_other_cluster(
     tree({**example("vms", "vms"), "analytics/boot.sh": script, **files})
 
     assert unchecked_deployments() == {"analytics" if files else "analytics/boot.sh"}
-    assert open_requirements("vms") == {}
+    assert unmet_requirements("vms") == {}
 
 
 @pytest.mark.parametrize("files", [{"analytics/main.tf": MACHINES}, {}], ids=["machine", "alone"])
@@ -255,7 +255,7 @@ def test_script_that_edits_a_known_file_belongs_to_its_cluster(tree: Tree, scrip
     tree({**example("vms", "vms"), "vms/deploy.sh": script})
 
     assert unchecked_deployments() == set()
-    assert open_requirements("vms") == ALL_UNKNOWN
+    assert unmet_requirements("vms") == ALL_UNKNOWN
 
 
 @pytest.mark.parametrize(

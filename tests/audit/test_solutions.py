@@ -10,7 +10,7 @@ from unittest import mock
 import pytest
 from directories import Tree
 from invocation import Cli
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint import reporters
 from kafkalint.audit import Options, pipeline

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 import pytest
 from directories import Tree
 from invocation import Cli, audit_files
-from ready_clusters import ALL_UNKNOWN, example, open_requirements
+from ready_clusters import ALL_UNKNOWN, example, unmet_requirements
 
 from kafkalint.engine.findings import Report
 
@@ -143,17 +143,17 @@ def test_broken_topic_affects_only_its_own_cluster(tree: Tree) -> None:
     (cluster,) = audit_requirements().clusters
 
     tree({"teams/topic.yaml": with_conflict(TOPIC.replace("CLUSTER", "another"))})
-    assert open_requirements() == {}
+    assert unmet_requirements() == {}
 
     tree({"teams/topic.yaml": with_conflict(TOPIC.replace("CLUSTER", cluster.name))})
-    assert open_requirements() == ALL_UNKNOWN
+    assert unmet_requirements() == ALL_UNKNOWN
 
 
 def test_violation_in_a_valid_file_stands_but_is_not_edited(tree: Tree, cli: Cli) -> None:
     main = example("msk")["main.tf"].replace("replicas=2", "replicas=1")
     tree({"main.tf": main, "variables.tf": 'variable "name" {\n'})
 
-    assert open_requirements() == {**ALL_UNKNOWN, "min-isr": "not-met"}
+    assert unmet_requirements() == {**ALL_UNKNOWN, "min-isr": "not-met"}
     result = cli("fix", "--new")
     assert result.status == 1
     assert result.stdout == ""

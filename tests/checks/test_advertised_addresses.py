@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from model_builders import HERE, cluster, kafka, outcome, written
+from model_builders import HERE, cluster, explicit_value, kafka, problem_summary
 
 from kafkalint.checks.listeners.advertised import advertised_addresses
 from kafkalint.core.phrases import verbatim
@@ -32,11 +32,11 @@ def in_container(
     profiles: tuple[str, ...] = (),
     inter_broker: str = "A",
 ) -> Node:
-    settings = {key: written(text) for key, text in KRAFT.items()}
-    settings["listeners"] = written(listeners)
-    settings["inter.broker.listener.name"] = written(inter_broker)
+    settings = {key: explicit_value(text) for key, text in KRAFT.items()}
+    settings["listeners"] = explicit_value(listeners)
+    settings["inter.broker.listener.name"] = explicit_value(inter_broker)
     settings["advertised.listeners"] = (
-        advertised if isinstance(advertised, Value) else written(advertised)
+        advertised if isinstance(advertised, Value) else explicit_value(advertised)
     )
     published = tuple(
         Port(known(target, HERE), known(number, HERE), known("", HERE), HERE)
@@ -60,7 +60,7 @@ def compose(*nodes: Node, related_services: tuple[RelatedService, ...] = ()) -> 
 
 
 def problem(node: Node) -> str:
-    return outcome(advertised_addresses(node))
+    return problem_summary(advertised_addresses(node))
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def problem(node: Node) -> str:
 def test_one_file(settings: dict[str, str], expected: str) -> None:
     node = kafka(zookeeper__connect="zk:2181")
     for key, text in {"listeners": "PLAINTEXT://:9092", **settings}.items():
-        node.settings[key] = written(text)
+        node.settings[key] = explicit_value(text)
     cluster(node)
     assert expected in problem(node)
     assert (problem(node) == "") is (expected == "")
@@ -268,9 +268,9 @@ def test_the_brokers_own_listener_by_its_name(called: str, is_inter_broker: bool
 @pytest.mark.parametrize("own", ["BROKERS", "INTERNAL"])
 def test_loopback_brokers_imply_local_clients(own: str) -> None:
     settings = {
-        "process.roles": written("broker"),
-        "listeners": written(f"CLIENTS://127.0.0.1:9092,{own}://127.0.0.1:9093"),
-        "inter.broker.listener.name": written(own),
+        "process.roles": explicit_value("broker"),
+        "listeners": explicit_value(f"CLIENTS://127.0.0.1:9092,{own}://127.0.0.1:9093"),
+        "inter.broker.listener.name": explicit_value(own),
     }
     nodes = tuple(Node(f"broker {number}", HERE, settings=settings) for number in (1, 2))
     Cluster("c", HERE, id="c", platform="live", nodes=nodes, running=Running())

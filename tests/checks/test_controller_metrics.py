@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from directories import Tree
 from invocation import Cli
-from monitored_strimzi import MONITOR, RULES, monitoring
+from monitored_strimzi import MONITOR, RULES, monitoring_status
 
 ALERTS = "groups:" + RULES.partition("groups:")[2]
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
@@ -107,24 +107,24 @@ def test_static_targets_must_include_a_controller(
     tree: Tree, deployment: Callable[[], dict[str, str]], further_targets: str, expected: str
 ) -> None:
     tree(deployment() | prometheus(f"{BROKERS}, {further_targets}"))
-    assert monitoring().partition(":")[0] == expected
+    assert monitoring_status().partition(":")[0] == expected
 
 
 def test_controllers_without_an_exporter_report_nothing(tree: Tree) -> None:
     tree(compose(without_agent="c1 c2") | {"alerts.yml": ALERTS})
-    assert monitoring() == "not-met"
+    assert monitoring_status() == "not-met"
 
 
 def test_controllers_that_are_described_elsewhere_may_be_scraped_there(tree: Tree) -> None:
     tree(machines("b1 b2") | prometheus(BROKERS))
-    assert monitoring().startswith("unknown: only KRaft controllers report")
+    assert monitoring_status().startswith("unknown: only KRaft controllers report")
 
 
 def test_alert_on_the_lag_exporter_needs_no_controller(tree: Tree) -> None:
     metric = "kafka_controller_kafkacontroller_offlinepartitionscount > 0"
     leaderless = "kafka_topic_partition_replicas unless kafka_topic_partition_leader"
     tree(compose() | prometheus(BROKERS) | {"alerts.yml": ALERTS.replace(metric, leaderless)})
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.slow
@@ -173,7 +173,7 @@ def test_monitors_must_select_a_controller_pool(
     tree: Tree, selectors: list[str], expected: str
 ) -> None:
     tree(strimzi(*selectors))
-    assert monitoring().partition(":")[0] == expected
+    assert monitoring_status().partition(":")[0] == expected
 
 
 @pytest.mark.slow
@@ -189,4 +189,4 @@ def test_monitors_must_select_a_controller_pool(
 )
 def test_fix_leaves_a_working_alert(cli: Cli, files: dict[str, str]) -> None:
     cli("fix", "--select", "monitoring", "--write", files=files)
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"

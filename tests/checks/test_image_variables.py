@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from model_builders import HERE, cluster, mount, written
+from model_builders import HERE, cluster, explicit_value, mount
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.containers.startup import image_startup
@@ -33,7 +33,9 @@ def kafka(repository: str, version: str = "3.7", **variables: str) -> Node:
     """Return a node with the settings that the image derives from these environment variables."""
     family = images.recognise(repository)
     assert family is not None
-    environment = {name: written(text, line) for line, (name, text) in enumerate(variables.items())}
+    environment = {
+        name: explicit_value(text, line) for line, (name, text) in enumerate(variables.items())
+    }
     release = known(version, HERE) if version else unknown(verbatim("no tag"), HERE)
     applied = images.apply(family, environment, version=release, anchor=HERE)
     image = Image(known(repository, HERE), repository, known("x", HERE), family=family.name)
@@ -172,7 +174,7 @@ def check_with_mounted_file(file: dict[str, str], **variables: str) -> list[Chec
     other = Node(
         "kafka",
         HERE,
-        settings={key: written(text) for key, text in file.items()},
+        settings={key: explicit_value(text) for key, text in file.items()},
         version=node.version,
         container=container,
         ignores_environment=True,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from model_builders import HERE, cluster, kafka, outcome, written, zookeeper
+from model_builders import HERE, cluster, explicit_value, kafka, problem_summary, zookeeper
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
 from kafkalint.core.phrases import verbatim
@@ -33,7 +33,7 @@ def kraft(roles: str, listeners: str, names: str = "CONTROLLER", version: str = 
 
 
 def with_setting(node: Node, key: str, text: str) -> Node:
-    node.settings[key] = written(text, 9)
+    node.settings[key] = explicit_value(text, 9)
     return node
 
 
@@ -61,7 +61,7 @@ def with_setting(node: Node, key: str, text: str) -> Node:
     ],
 )
 def test_listeners_setting_is_validated(listeners: str, problem: str) -> None:
-    assert outcome(listener_config(broker(listeners=listeners))) == problem
+    assert problem_summary(listener_config(broker(listeners=listeners))) == problem
 
 
 def test_only_four_security_protocols_are_valid() -> None:
@@ -73,12 +73,12 @@ def test_only_four_security_protocols_are_valid() -> None:
 
 def test_advertised_listener_must_be_bound() -> None:
     node = broker(listeners="SSL://:9092", advertised__listeners="PLAINTEXT://kafka:9092")
-    assert outcome(listener_config(node)) == "listener-not-opened PLAINTEXT"
+    assert problem_summary(listener_config(node)) == "listener-not-opened PLAINTEXT"
 
 
 def test_advertised_listeners_without_listeners_are_unknown() -> None:
     node = broker(advertised__listeners="PLAINTEXT://kafka:9092,SSL://kafka:9093")
-    assert outcome(listener_config(node)) == "?"
+    assert problem_summary(listener_config(node)) == "?"
 
 
 @pytest.mark.parametrize(
@@ -122,11 +122,11 @@ def test_advertised_listeners_without_listeners_are_unknown() -> None:
 def test_controller_listeners_fit_the_roles(
     roles: str, listeners: str, names: str, problem: str
 ) -> None:
-    assert outcome(listener_config(kraft(roles, listeners, names))) == problem
+    assert problem_summary(listener_config(kraft(roles, listeners, names))) == problem
 
 
 def test_controller_names_are_checked_since_3_1() -> None:
-    assert outcome(listener_config(kraft("broker", "PLAINTEXT://:9092", "", "3.0"))) == ""
+    assert problem_summary(listener_config(kraft("broker", "PLAINTEXT://:9092", "", "3.0"))) == ""
 
 
 @pytest.mark.parametrize(
@@ -150,14 +150,14 @@ def test_a_controller_alone_advertises_nothing_up_to_3_8(version: str, is_reject
 
 def test_zookeeper_mode_refuses_controller_names_unless_it_migrates() -> None:
     node = broker(listeners="PLAINTEXT://:9092", controller__listener__names="CONTROLLER")
-    assert "controller-names-with-zookeeper" in outcome(listener_config(node))
+    assert "controller-names-with-zookeeper" in problem_summary(listener_config(node))
     migrating = broker(
         listeners="PLAINTEXT://:9092",
         controller__listener__names="CONTROLLER",
         zookeeper__metadata__migration__enable="true",
         **{MAP: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"},
     )
-    assert outcome(listener_config(migrating)) == ""
+    assert problem_summary(listener_config(migrating)) == ""
 
 
 def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Node:
@@ -171,7 +171,7 @@ def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Nod
     node = Node(
         "kafka",
         HERE,
-        settings={key: written(text) for key, text in settings.items()},
+        settings={key: explicit_value(text) for key, text in settings.items()},
         version=known("3.9", HERE),
         container=Container("kafka", image),
     )
@@ -192,7 +192,7 @@ def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Nod
 )
 def test_3_9_0_refuses_a_wildcard(family: str, tag: str, host: str, is_rejected: bool) -> None:
     node = in_image(family, tag, f"PLAINTEXT://:9092,CONTROLLER://{host}:9093")
-    assert ("controller-binds-wildcard" in outcome(listener_config(node))) is is_rejected
+    assert ("controller-binds-wildcard" in problem_summary(listener_config(node))) is is_rejected
 
 
 def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:
@@ -200,19 +200,21 @@ def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:
     node = in_image(
         "apache-kafka", "3.9.0", listeners, "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
     )
-    assert outcome(listener_config(node)) == ""
+    assert problem_summary(listener_config(node)) == ""
 
 
 def test_zookeeper_servers_have_no_listeners() -> None:
     node = zookeeper(clientPort="2181")
     cluster(node)
-    assert outcome(listener_config(node)) == outcome(inter_broker_config(node)) == ""
+    assert (
+        problem_summary(listener_config(node)) == problem_summary(inter_broker_config(node)) == ""
+    )
 
 
 def test_listeners_that_are_filled_in_elsewhere() -> None:
     node = broker(listeners="${LISTENERS}")
-    assert outcome(listener_config(node)) == "?"
-    assert outcome(inter_broker_config(node)) == "?"
+    assert problem_summary(listener_config(node)) == "?"
+    assert problem_summary(inter_broker_config(node)) == "?"
 
 
 @pytest.mark.parametrize(
@@ -256,22 +258,22 @@ def test_listeners_that_are_filled_in_elsewhere() -> None:
     ],
 )
 def test_inter_broker_listener(settings: dict[str, str], problem: str) -> None:
-    assert outcome(inter_broker_config(broker(**settings))) == problem
+    assert problem_summary(inter_broker_config(broker(**settings))) == problem
 
 
 def test_a_combined_node_does_not_replicate_over_the_controller_listener() -> None:
     node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093")
     with_setting(node, "inter.broker.listener.name", "CONTROLLER")
-    assert "not-advertised" in outcome(inter_broker_config(node))
+    assert "not-advertised" in problem_summary(inter_broker_config(node))
 
 
 def test_one_of_two_ways_may_be_left_out_by_a_template() -> None:
     node = broker(listeners="SSL://:9092", security__inter__broker__protocol="SSL")
     node.settings["inter.broker.listener.name"] = unknown(verbatim("a condition decides it"), HERE)
-    assert outcome(inter_broker_config(node)) == "?"
+    assert problem_summary(inter_broker_config(node)) == "?"
 
 
 def test_a_key_that_is_not_set_in_a_partial_file() -> None:
     node = kafka(incomplete_reason=verbatim("an overlay"), listeners="SSL://:9092")
     cluster(node)
-    assert outcome(inter_broker_config(node)) == "?"
+    assert problem_summary(inter_broker_config(node)) == "?"

@@ -7,7 +7,7 @@ import json
 import pytest
 from directories import Tree
 from invocation import Cli
-from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring, statuses
+from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring_status, statuses
 
 WITHOUT_EXPORTER = KAFKA.replace("  kafkaExporter: {}\n", "")
 REPORTER = "metricsConfig: {type: strimziMetricsReporter}"
@@ -39,7 +39,7 @@ DELETION = "{$patch: delete, apiVersion: monitoring.coreos.com/v1, kind: Prometh
 
 def test_lag_alert_needs_a_lag_exporter(tree: Tree) -> None:
     tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
-    assert monitoring().endswith("reports kafka_consumergroup_lag")
+    assert monitoring_status().endswith("reports kafka_consumergroup_lag")
 
 
 @pytest.mark.slow
@@ -47,7 +47,7 @@ def test_fix_adds_the_exporter_that_an_alert_needs(tree: Tree, cli: Cli) -> None
     tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES})
 
     cli("fix", "--select", "monitoring", "--write")
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_exporter_in_its_own_deployment(
 ) -> None:
     exporter = DEPLOYMENT % (replicas, address)
     tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/app.yaml": exporter})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_exporter_in_its_own_deployment(
 )
 def test_exporter_in_its_own_compose_project(tree: Tree, directory: str, expected: str) -> None:
     tree({"kafka/compose.yaml": COMPOSE, f"{directory}/compose.yaml": EXPORTER_PROJECT})
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 def test_exporter_in_the_project_of_other_brokers_does_not_count(tree: Tree) -> None:
@@ -89,7 +89,7 @@ def test_datadog_annotation_collects_metrics(tree: Tree, key: str, expected: str
     annotations = {f"ad.datadoghq.com/kafka.{key}": '{"kafka": {}}'}
     template = json.dumps({"pod": {"metadata": {"annotations": annotations}}})
     tree({"kafka.yaml": WITHOUT_EXPORTER.replace(REPORTER, f"template: {template}")})
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 @pytest.mark.parametrize(
@@ -107,10 +107,10 @@ def test_monitor_of_other_pods_does_not_hide_a_wrong_namespace(tree: Tree, selec
         "others.yaml": MONITOR.replace("matchLabels: {strimzi.io/cluster: orders}", selector),
     }
     tree(files)
-    assert monitoring() == "not-met"
+    assert monitoring_status() == "not-met"
 
     tree({"platform/metrics/prometheus/monitors/data/kafka.yaml": MONITOR})
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(
@@ -137,7 +137,7 @@ def test_rules_and_monitors_count_as_kustomize_builds_them(
         "rules/kafka.yaml": RULES,
     }
     tree(files)
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 @pytest.mark.slow
@@ -146,7 +146,7 @@ def test_fix_does_not_rely_on_what_a_kustomization_omits(tree: Tree, cli: Cli) -
     tree({**files, "kustomization.yaml": "resources: [kafka.yaml]\n"})
 
     cli("fix", "--select", "monitoring", "--write")
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(
@@ -168,7 +168,7 @@ def test_metric_must_survive_the_relabeling(
     step = f"{{action: {action}, sourceLabels: [__name__], regex: '{pattern}'}}"
     monitor = MONITOR.replace("tcp-prometheus", f"tcp-prometheus, metricRelabelings: [{step}]")
     tree({"kafka.yaml": KAFKA, "rules.yaml": RULES, "monitor.yaml": monitor})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -186,7 +186,7 @@ def test_metric_must_survive_the_relabeling(
 def test_exporter_in_the_values_of_its_chart(tree: Tree, values: str, expected: str) -> None:
     values = values.replace("BROKERS", "'orders-kafka-bootstrap:9093'")
     tree({"kafka.yaml": WITHOUT_EXPORTER, "rules.yaml": RULES, "lag/values.yaml": values})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -198,4 +198,4 @@ def test_exporter_in_the_values_of_its_chart(tree: Tree, values: str, expected: 
 )
 def test_collector_of_another_tool_may_expose_metrics(tree: Tree, path: str, content: str) -> None:
     tree({"compose.yaml": COMPOSE, path: content})
-    assert monitoring() == "unknown: no-alerts"
+    assert monitoring_status() == "unknown: no-alerts"

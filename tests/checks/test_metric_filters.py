@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from directories import Tree
 from invocation import Cli
-from monitored_strimzi import KAFKA, RULES, monitoring
+from monitored_strimzi import KAFKA, RULES, monitoring_status
 from ready_clusters import example
-from ready_strimzi import open_with, resource
+from ready_strimzi import resource, unmet_requirements_with
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -31,8 +31,8 @@ SERVER_GAUGES = ALL_GAUGES.replace("\\w+", "server")
 )
 def test_jmx_exporter_must_report_the_metric(rules: str, option: str, expected: str) -> None:
     configuration = f"lowercaseOutputName: true\n{option}\nrules:\n{rules}\n"
-    open_with(resource("ConfigMap", {"data": {"config.yaml": configuration}}))
-    assert monitoring().startswith(expected)
+    unmet_requirements_with(resource("ConfigMap", {"data": {"config.yaml": configuration}}))
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_lag_exporter_must_report_what_is_selected(
 ) -> None:
     expression = f"kafka_consumergroup_lag{{{selector}}} > 100"
     rules = resource("PrometheusRule", {"spec.groups.0.rules.2.expr": expression})
-    statuses = open_with(resource("Kafka", {"spec.kafkaExporter": exporter}), rules)
+    statuses = unmet_requirements_with(resource("Kafka", {"spec.kafkaExporter": exporter}), rules)
     assert statuses == ({} if is_met else {"monitoring": "unknown"})
 
 
@@ -74,22 +74,24 @@ def test_pods_need_the_label_that_their_monitor_selects(
     kind: str, path: str, expected: str
 ) -> None:
     monitor = resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
-    open_with(resource(kind, {path: {"scrape": "yes"}}), monitor)
-    assert monitoring().endswith(expected)
+    unmet_requirements_with(resource(kind, {path: {"scrape": "yes"}}), monitor)
+    assert monitoring_status().endswith(expected)
 
 
 def test_label_on_the_kafka_and_its_pool_reaches_all_pods() -> None:
     monitor = resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
     label: dict[str, object] = {"metadata.labels.scrape": "yes"}
-    open_with(resource("Kafka", label), resource("KafkaNodePool", label), monitor)
-    assert monitoring() == "met"
+    unmet_requirements_with(resource("Kafka", label), resource("KafkaNodePool", label), monitor)
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.slow
 def test_fix_adds_a_monitor_that_selects_the_pods(cli: Cli) -> None:
-    open_with(resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}}))
+    unmet_requirements_with(
+        resource("PodMonitor", {"spec.selector.matchLabels": {"scrape": "yes"}})
+    )
     cli("fix", "--select", "monitoring", "--write")
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(
@@ -104,14 +106,14 @@ def test_fix_adds_a_monitor_that_selects_the_pods(cli: Cli) -> None:
 def test_job_for_a_console_scrapes_no_pod_of_strimzi(tree: Tree, job: str) -> None:
     jobs = f"scrape_configs: [{{job_name: kafka, {job}}}]"
     tree({"kafka.yaml": KAFKA, "rules.yaml": RULES, "prometheus.yml": jobs})
-    assert monitoring().startswith("unknown: nothing shows that the scrape job")
+    assert monitoring_status().startswith("unknown: nothing shows that the scrape job")
 
 
 def test_job_for_a_console_scrapes_no_machine(tree: Tree) -> None:
     targets = "[{targets: ['akhq.example.com:8080', 'localhost:9308']}]"
     jobs = f"scrape_configs: [{{job_name: kafka, static_configs: {targets}}}]"
     tree({**example("vms"), "prometheus.yml": jobs})
-    assert monitoring().startswith("unknown: the scrape jobs at prometheus.yml:1")
+    assert monitoring_status().startswith("unknown: the scrape jobs at prometheus.yml:1")
 
 
 @pytest.mark.parametrize(
@@ -134,18 +136,20 @@ services:
   {service}
 """
     tree({"compose.yaml": compose, "alerts.yml": example("vms")["alerts.yml"]})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 def test_rules_for_connect_do_not_stand_in_for_those_of_the_brokers() -> None:
     connect = "rules:\n- pattern: kafka.(.+)<type=(.+), a=(.+), b=(.+)><>(.+-total|.+-avg)\n"
     brokers = f"lowercaseOutputName: true\nrules:\n{SERVER_GAUGES}"
-    open_with(resource("ConfigMap", {"data": {"connect.yaml": connect, "config.yaml": brokers}}))
-    assert monitoring().startswith("unknown: `rules`")
+    unmet_requirements_with(
+        resource("ConfigMap", {"data": {"connect.yaml": connect, "config.yaml": brokers}})
+    )
+    assert monitoring_status().startswith("unknown: `rules`")
 
 
 def test_user_data_must_not_filter_out_the_controller(tree: Tree) -> None:
     files = example("ec2")
     script = files["user-data.sh.tftpl"].replace("kafka.controller:*", "java.lang:*")
     tree({**files, "user-data.sh.tftpl": script})
-    assert monitoring().startswith("unknown: `includeObjectNames` at user-data.sh.tftpl:")
+    assert monitoring_status().startswith("unknown: `includeObjectNames` at user-data.sh.tftpl:")

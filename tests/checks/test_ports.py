@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from container_builders import deployed, node, port, related_service, variables
-from model_builders import HERE, mount, written
+from container_builders import cluster_of, node, port, related_service, variables
+from model_builders import HERE, explicit_value, mount
 
 from kafkalint.checks.listeners.admin_consoles import admin_interface
 from kafkalint.checks.listeners.ports import (
@@ -43,9 +43,9 @@ def broker(*ports: Port, **options: object) -> Node:
 
 def only_port(owner: Node | RelatedService) -> PublishedPort:
     cluster = (
-        deployed(owner)
+        cluster_of(owner)
         if isinstance(owner, Node)
-        else deployed(node(settings={**LISTENERS}), related_services=(owner,))
+        else cluster_of(node(settings={**LISTENERS}), related_services=(owner,))
     )
     (found,) = all_ports(cluster)
     return found
@@ -109,12 +109,16 @@ def test_a_listener_with_tls_and_a_login_is_guarded(number: int, expected: bool)
 
 def test_listeners_on_the_host_network_are_open_without_published_ports() -> None:
     shared = broker(port(8080), network_mode=known("host", HERE))
-    assert [published.name for published in all_ports(deployed(shared))] == ["9092", "9095", "9093"]
+    assert [published.name for published in all_ports(cluster_of(shared))] == [
+        "9092",
+        "9095",
+        "9093",
+    ]
 
 
 def test_udp_ports_are_ignored() -> None:
     datagrams = Port(known(9092, HERE), known(9092, HERE), known("", HERE), HERE, protocol="udp")
-    assert list(all_ports(deployed(broker(datagrams)))) == []
+    assert list(all_ports(cluster_of(broker(datagrams)))) == []
 
 
 @pytest.mark.parametrize(
@@ -167,11 +171,11 @@ def test_ports_of_related_services(repository: str, role: str, number: int, inte
 
 def test_api_port_follows_its_settings() -> None:
     connect = related_service("confluentinc/cp-kafka-connect", "connect", port(9083))
-    connect.settings["listeners"] = written("http://0.0.0.0:9083,https://0.0.0.0:9443")
+    connect.settings["listeners"] = explicit_value("http://0.0.0.0:9083,https://0.0.0.0:9443")
     assert admin_interface(only_port(connect)).data == "connect"
-    connect.settings["listeners"] = written("http://0.0.0.0:${PORT}")
+    connect.settings["listeners"] = explicit_value("http://0.0.0.0:${PORT}")
     assert admin_interface(only_port(connect)).is_unknown
-    connect.settings["listeners"] = written("http://0.0.0.0:8083")
+    connect.settings["listeners"] = explicit_value("http://0.0.0.0:8083")
     assert admin_interface(only_port(connect)).data == ""
 
 

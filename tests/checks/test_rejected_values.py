@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from model_builders import cluster, kafka, outcome
+from model_builders import cluster, kafka, problem_summary
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
 from kafkalint.checks.quorum import quorum_config, unique_node_id, unused_id
@@ -36,15 +36,15 @@ def zookeeper_mode_broker(version: str = "3.6", **settings: str) -> Node:
 def test_minimal_configurations_have_no_startup_errors() -> None:
     for node in (combined_node(), zookeeper_mode_broker(broker__id="3")):
         for problem in (listener_config, inter_broker_config, unique_node_id):
-            assert outcome(problem(node)) == ""
-    assert outcome(quorum_config(combined_node())) == ""
+            assert problem_summary(problem(node)) == ""
+    assert problem_summary(quorum_config(combined_node())) == ""
 
 
 class TestListeners:
     @pytest.mark.parametrize("key", ["listeners", "advertised__listeners"])
     def test_empty_list_is_rejected(self, key: str) -> None:
         name = key.replace("__", ".")
-        assert outcome(listener_config(combined_node(**{key: " "}))) == f"list-empty {name}"
+        assert problem_summary(listener_config(combined_node(**{key: " "}))) == f"list-empty {name}"
 
     @pytest.mark.parametrize(
         ("version", "problem"),
@@ -52,11 +52,11 @@ class TestListeners:
     )
     def test_a_comma_too_many(self, version: str, problem: str) -> None:
         node = combined_node(version, listeners="PLAINTEXT://:9092,CONTROLLER://:9093,")
-        assert outcome(listener_config(node)) == problem
+        assert problem_summary(listener_config(node)) == problem
 
     def test_an_empty_map_maps_nothing(self) -> None:
         node = combined_node(listener__security__protocol__map="")
-        assert "protocol-missing PLAINTEXT" in outcome(listener_config(node))
+        assert "protocol-missing PLAINTEXT" in problem_summary(listener_config(node))
 
     @pytest.mark.parametrize(
         ("entry", "code", "entries"),
@@ -73,19 +73,24 @@ class TestListeners:
 
     def test_commas_at_the_end_of_a_map_are_passed_over(self) -> None:
         text = "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,,"
-        assert outcome(listener_config(combined_node(listener__security__protocol__map=text))) == ""
+        assert (
+            problem_summary(listener_config(combined_node(listener__security__protocol__map=text)))
+            == ""
+        )
 
     def test_controllers_alone_are_advertised(self) -> None:
         node = combined_node(advertised__listeners="CONTROLLER://c1:9093")
-        assert "broker-listener-missing" in outcome(listener_config(node))
+        assert "broker-listener-missing" in problem_summary(listener_config(node))
 
     def test_a_controller_is_advertised_as_every_address(self) -> None:
         shown = "PLAINTEXT://k1:9092,CONTROLLER://0.0.0.0:9093"
-        problem = outcome(listener_config(combined_node(advertised__listeners=shown)))
+        problem = problem_summary(listener_config(combined_node(advertised__listeners=shown)))
         assert problem == "controller-advertises-wildcard CONTROLLER"
 
     def test_names_are_compared_letter_by_letter(self) -> None:
-        problem = outcome(listener_config(combined_node(controller__listener__names="controller")))
+        problem = problem_summary(
+            listener_config(combined_node(controller__listener__names="controller"))
+        )
         assert "controller-name-misspelt CONTROLLER" in problem
 
     @pytest.mark.parametrize(("version", "is_rejected"), [("4.0", True), ("4.1", False)])
@@ -97,28 +102,30 @@ class TestListeners:
             controller__listener__names="CONTROLLER, SECOND",
             listeners="PLAINTEXT://:9092,CONTROLLER://:9093,SECOND://:9094",
         )
-        assert ("controller-name-misspelt SECOND" in outcome(listener_config(node))) is is_rejected
+        assert (
+            "controller-name-misspelt SECOND" in problem_summary(listener_config(node))
+        ) is is_rejected
 
     def test_early_listeners_are_opened(self) -> None:
-        problem = outcome(listener_config(combined_node(early__start__listeners="ADMIN")))
+        problem = problem_summary(listener_config(combined_node(early__start__listeners="ADMIN")))
         assert problem == "listener-not-opened ADMIN"
 
     def test_one_port_for_two_kinds_of_addresses(self) -> None:
         both = "PLAINTEXT://127.0.0.1:9092,CONTROLLER://[::1]:9092"
-        assert "port-duplicate 9092" in outcome(
+        assert "port-duplicate 9092" in problem_summary(
             listener_config(combined_node("3.5", listeners=both))
         )
-        assert outcome(listener_config(combined_node("3.6", listeners=both))) == ""
+        assert problem_summary(listener_config(combined_node("3.6", listeners=both))) == ""
 
 
 class TestTheControlPlane:
     def test_control_plane_listener_is_rejected_in_kraft(self) -> None:
         node = combined_node("3.9", control__plane__listener__name="CONTROLLER")
-        assert "control-plane-in-kraft" in outcome(listener_config(node))
+        assert "control-plane-in-kraft" in problem_summary(listener_config(node))
 
     def test_control_plane_listener_is_ignored_in_kafka_4(self) -> None:
         node = combined_node("4.0", control__plane__listener__name="CONTROLLER")
-        assert outcome(listener_config(node)) == ""
+        assert problem_summary(listener_config(node)) == ""
 
     @pytest.mark.parametrize(
         ("name", "problem"),
@@ -134,12 +141,14 @@ class TestTheControlPlane:
             listener__security__protocol__map="PLAINTEXT:PLAINTEXT,PLANE:PLAINTEXT",
             control__plane__listener__name=name,
         )
-        assert outcome(listener_config(node)) == problem
+        assert problem_summary(listener_config(node)) == problem
 
 
 class TestBetweenBrokers:
     def test_empty_inter_broker_listener_name_is_rejected(self) -> None:
-        problem = outcome(inter_broker_config(combined_node(inter__broker__listener__name="")))
+        problem = problem_summary(
+            inter_broker_config(combined_node(inter__broker__listener__name=""))
+        )
         assert problem == "name-empty"
 
     @pytest.mark.parametrize(("version", "is_rejected"), [("3.9", False), ("4.0", True)])
@@ -157,12 +166,12 @@ class TestBetweenBrokers:
 
 class TestTheQuorum:
     def test_a_negative_id(self) -> None:
-        assert outcome(quorum_config(combined_node(node__id="-1"))) == "id-negative"
+        assert problem_summary(quorum_config(combined_node(node__id="-1"))) == "id-negative"
 
     def test_no_voters(self) -> None:
         node = kafka(version="4.1", process__roles="broker", node__id="4")
         cluster(node)
-        assert outcome(quorum_config(node)) == "voters-missing"
+        assert problem_summary(quorum_config(node)) == "voters-missing"
 
     def test_missing_voters_in_a_shared_config_fragment(self) -> None:
         node = kafka(version="4.1", process__roles="broker")
@@ -182,13 +191,13 @@ class TestTheQuorum:
     @pytest.mark.parametrize("entry", ["c1:9093", "[::1]:9093", "c_1.example:9093"])
     def test_bootstrap_servers(self, entry: str) -> None:
         node = combined_node(controller__quorum__bootstrap__servers=entry)
-        assert outcome(quorum_config(node)) == ""
+        assert problem_summary(quorum_config(node)) == ""
 
     def test_bootstrap_servers_came_with_3_9(self) -> None:
         node = combined_node(
             "3.7", controller__quorum__voters="", controller__quorum__bootstrap__servers="c1:9093"
         )
-        assert outcome(quorum_config(node)) == "voters-missing"
+        assert problem_summary(quorum_config(node)) == "voters-missing"
 
     @pytest.mark.parametrize(
         ("version", "is_rejected"), [("3.2", False), ("3.3", True), ("3.9", True), ("4.0", False)]
@@ -203,18 +212,18 @@ class TestTheQuorum:
         assert bool(quorum_config(node).codes) is is_rejected
 
     def test_quorum_of_the_kraft_preview_is_unknown(self) -> None:
-        assert outcome(quorum_config(combined_node("2.8", node__id="5"))) == "?"
+        assert problem_summary(quorum_config(combined_node("2.8", node__id="5"))) == "?"
 
 
 class TestIdsOfZooKeeper:
     @pytest.mark.parametrize(("number", "is_rejected"), [("1000", False), ("1001", True)])
     def test_reserved_broker_id_is_rejected(self, number: str, is_rejected: bool) -> None:
         node = zookeeper_mode_broker(broker__id=number)
-        assert ("id-reserved" in outcome(unique_node_id(node))) is is_rejected
+        assert ("id-reserved" in problem_summary(unique_node_id(node))) is is_rejected
 
     def test_id_generation_disabled(self) -> None:
         node = zookeeper_mode_broker(broker__id="1001", broker__id__generation__enable="false")
-        assert outcome(unique_node_id(node)) == ""
+        assert problem_summary(unique_node_id(node)) == ""
 
     def test_later_nodes_get_free_ids(self) -> None:
         nodes = [

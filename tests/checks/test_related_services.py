@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from model_builders import HERE, written
+from model_builders import HERE, explicit_value
 
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Mount, Variable
@@ -18,10 +18,10 @@ def container(image: str, variables: dict[str, str], *mounts: str) -> Container:
     repository, _, tag = image.partition(":")
     return Container(
         "program",
-        Image(written(image), repository, written(tag)),
-        variables=tuple(Variable(name, written(text)) for name, text in variables.items()),
+        Image(explicit_value(image), repository, explicit_value(tag)),
+        variables=tuple(Variable(name, explicit_value(text)) for name, text in variables.items()),
         mounts=tuple(
-            Mount("bind", written(source), written(target), HERE)
+            Mount("bind", explicit_value(source), explicit_value(target), HERE)
             for source, _, target in (mount.partition(":") for mount in mounts)
         ),
     )

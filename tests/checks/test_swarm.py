@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from container_builders import deployed, node
+from container_builders import cluster_of, node
 from model_builders import HERE, mount
 
 from kafkalint.checks import CheckResult
@@ -31,7 +31,7 @@ def broker(*mounts: Mount, name: str = "kafka", **options: object) -> Node:
 @pytest.mark.parametrize(("number", "many"), [(1, False), (3, True), (0, False)])
 def test_detects_service_with_several_replicas(number: int, many: bool) -> None:
     copied = broker(replicas=known(number, HERE))
-    deployed(copied)
+    cluster_of(copied)
     assert has_many_copies(copied).data is many
 
 
@@ -39,13 +39,13 @@ def test_a_global_service_may_have_one_replica() -> None:
     everywhere = broker(
         replicas=unknown(verbatim("one on every machine"), HERE), deploy_mode=known("global", HERE)
     )
-    deployed(everywhere, platform="swarm")
+    cluster_of(everywhere, platform="swarm")
     assert has_many_copies(everywhere).is_unknown
 
 
 def test_an_open_number_of_copies() -> None:
     copied = broker(replicas=unknown(verbatim("${N}"), HERE))
-    deployed(copied)
+    cluster_of(copied)
     assert has_many_copies(copied).is_unknown
 
 
@@ -64,14 +64,14 @@ def test_copies_on_one_machine_share_its_volumes(
     platform: str, options: dict[str, object], shares: bool
 ) -> None:
     copied = broker(DATA, **options)
-    deployed(copied, platform=platform)
+    cluster_of(copied, platform=platform)
     assert ("same-volume" in tuple(identical_replicas(copied).codes)) is shares
 
 
 def test_a_volume_for_each_task() -> None:
     own = Mount("volume", unknown(verbatim("{{.Task.Slot}}"), HERE), DATA.target, HERE)
     copied = broker(own)
-    deployed(copied)
+    cluster_of(copied)
     assert tuple(identical_replicas(copied).codes) == ()
 
 
@@ -89,7 +89,7 @@ def test_a_volume_for_each_task() -> None:
 )
 def test_a_task_and_its_volume(constraints: tuple[str, ...], is_unpinned: bool) -> None:
     placed = broker(DATA, constraints=tuple(known(text, HERE) for text in constraints))
-    deployed(placed, platform="swarm")
+    cluster_of(placed, platform="swarm")
     assert (unpinned_volume(placed).codes == ["not-pinned"]) is is_unpinned
 
 
@@ -97,18 +97,18 @@ def test_shared_label_does_not_pin_a_service() -> None:
     label = (known("node.labels.kafka == true", HERE),)
     one = broker(DATA, name="a", constraints=label)
     two = broker(DATA, name="b", constraints=(known("node.labels.kafka==true", HERE),))
-    deployed(one, two, platform="swarm")
+    cluster_of(one, two, platform="swarm")
     assert unpinned_volume(one).codes == ["not-pinned"]
     assert has_placement_label(one)
     server = node("zookeeper", {}, "zk", "zookeeper", constraints=label)
-    deployed(one, server, platform="swarm")
+    cluster_of(one, server, platform="swarm")
     one.memo.clear()
     assert unpinned_volume(one) == CheckResult()
 
 
 def test_a_constraint_that_is_filled_in_elsewhere() -> None:
     placed = broker(DATA, constraints=(unknown(verbatim("${MACHINE}"), HERE),))
-    deployed(placed, platform="swarm")
+    cluster_of(placed, platform="swarm")
     assert unpinned_volume(placed).unknown
 
 
@@ -121,7 +121,7 @@ def test_a_constraint_that_is_filled_in_elsewhere() -> None:
 )
 def test_volumes_that_every_machine_reaches(volume: Mount) -> None:
     placed = broker(volume)
-    deployed(placed, platform="swarm")
+    cluster_of(placed, platform="swarm")
     assert unpinned_volume(placed) == CheckResult()
 
 
@@ -135,7 +135,7 @@ def test_volumes_that_every_machine_reaches(volume: Mount) -> None:
 )
 def test_volumes_that_may_be_anywhere(volume: Mount) -> None:
     placed = broker(volume)
-    deployed(placed, platform="swarm")
+    cluster_of(placed, platform="swarm")
     assert unpinned_volume(placed).unknown
 
 
@@ -143,5 +143,5 @@ def test_mount_may_hold_data_when_log_directory_is_unknown() -> None:
     placed = node(
         "example/kafka", {}, incomplete_reason=verbatim("the image is unknown"), mounts=(DATA,)
     )
-    deployed(placed, platform="swarm")
+    cluster_of(placed, platform="swarm")
     assert unpinned_volume(placed).unknown

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from directories import Tree, commit, git, write
 from invocation import Cli, CommandResult, run_cli
-from offered_entries import paste
+from suggested_entries import apply_suggestions
 
 from kafkalint import reporters
 from kafkalint.audit.examples import audit_example
@@ -87,7 +87,7 @@ def test_printed_entries_and_one_command_pass_the_check(
     report = check_change(form).stdout
     trailers = re.findall(r"Kafkalint-Accept: .*", report)
     assert len(trailers) == len(set(trailers))
-    paste(check_change("markdown").stdout)
+    apply_suggestions(check_change("markdown").stdout)
     git("add", "-A")
     run_offered_command(report, alternative)
     result = check_change("markdown", "--suppressions-from", "main")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from fake_cluster import GARBAGE, HANG, FakeCluster, response, settings
+from fake_cluster import GARBAGE, HANG, FakeCluster, configs_handler, response_class
 from invocation import CommandResult, run_cli
 from jsonschema import Draft202012Validator
 from multitool import Multitool
@@ -162,7 +162,7 @@ class TestSnapshots:
     @pytest.mark.parametrize("name", ["taken.json", "taken.snapshot"])
     def test_no_command_takes_it_for_the_settings_of_a_client(self, name: str) -> None:
         fake = FakeCluster(
-            3, {"DescribeConfigs": settings("true", "unclean.leader.election.enable")}
+            3, {"DescribeConfigs": configs_handler("true", "unclean.leader.election.enable")}
         )
         result = run_live("--bootstrap", fake.bootstrap[0], "--snapshot", name, "--format", "json")
         fake.close()
@@ -204,7 +204,7 @@ class TestSnapshots:
     def test_output_path_is_validated_before_connecting(self, cluster: FakeCluster) -> None:
         result = run_live("--bootstrap", cluster.bootstrap[0], "--snapshot", "nowhere/taken.json")
         assert result.status == 2
-        assert cluster.asked == []
+        assert cluster.requests == []
 
 
 class TestSecrets:
@@ -218,11 +218,11 @@ class TestSecrets:
         """The fake broker returns the client's password in an error message and in settings."""
 
         def repeat(request: object) -> object:
-            return response("DescribeAcls")(
+            return response_class("DescribeAcls")(
                 error_code=-1, error_message=f"who is {SECRET}?", resources=[]
             )
 
-        secret_settings = settings(
+        secret_settings = configs_handler(
             SECRET, "listener.name.x.ssl.keystore.password", "my.plugin.secret"
         )
         fake = FakeCluster(handlers={"DescribeAcls": repeat, "DescribeConfigs": secret_settings})
@@ -274,4 +274,4 @@ class TestSarif:
 
         sarif = json.loads(Path("report.sarif").read_text())
         assert list(Draft202012Validator(multitool.schema).iter_errors(sarif)) == []
-        assert multitool.complaints(Path("report.sarif")) == []
+        assert multitool.validate(Path("report.sarif")) == []

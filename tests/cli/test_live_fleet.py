@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from directories import Tree
-from fake_cluster import FakeCluster, making
+from fake_cluster import FakeCluster, cluster_factory
 from invocation import Cli, CommandResult, run_cli
 from jsonschema import validate
 from prometheus_alerts import metric_problems
@@ -27,7 +27,7 @@ QUICK = ("--no-probe", "--fail-on", "never")
 @pytest.fixture(autouse=True)
 def orders(tree: Tree) -> Iterator[FakeCluster]:
     """Declare two reachable clusters and two unreadable ones, and yield the cluster "orders"."""
-    with making() as make:
+    with cluster_factory() as make:
         first, second = make(size=2), make()
         clusters = {
             "orders": {

@@ -80,7 +80,7 @@ def test_example_is_compared_with_its_expected_result(
         verdict=verdict,
         files={"server.properties": f"node.id=1\nprocess.roles=broker\n{LINES[line]}\n"},
     )
-    problems = examples.faults(rule, example, (directory,))
+    problems = examples.mismatches(rule, example, (directory,))
     assert len(problems) == len(expected)
     for problem, start in zip(problems, expected, strict=True):
         assert problem.startswith(start)
@@ -89,19 +89,19 @@ def test_example_is_compared_with_its_expected_result(
 def test_the_first_line_can_be_marked(rule: Rule, directory: str) -> None:
     text = "# finding:\nnum.partitions=1\nnode.id=1\nprocess.roles=broker\n"
     example = rule.examples[1]._replace(files={"server.properties": text})
-    assert examples.faults(rule, example, (directory,)) == []
+    assert examples.mismatches(rule, example, (directory,)) == []
 
 
 def test_example_without_a_cluster_is_invalid(rule: Rule, directory: str) -> None:
     example = rule.examples[0]._replace(files={"server.properties": "hello=world\n"})
-    assert "no cluster was found" in examples.faults(rule, example, (directory,))
+    assert "no cluster was found" in examples.mismatches(rule, example, (directory,))
 
 
 def test_several_files_and_one_to_check(rule: Rule, directory: str) -> None:
     text = "node.id={}\nprocess.roles=broker\nnum.partitions={}\n"
     files = {"a/server.properties": text.format(1, 1), "b/server.properties": text.format(2, 6)}
     example = rule.examples[0]._replace(files=files, check="b/server.properties")
-    assert examples.faults(rule, example, (directory,)) == []
+    assert examples.mismatches(rule, example, (directory,)) == []
 
 
 SNAPSHOT = """\
@@ -137,7 +137,7 @@ def test_snapshot_example_is_audited_as_a_running_cluster(
     example = rule.examples[0]._replace(
         verdict=verdict, files={examples.SNAPSHOT: text}, finds=finds
     )
-    problems = examples.faults(rule, example, (directory,))
+    problems = examples.mismatches(rule, example, (directory,))
     assert len(problems) == len(expected)
     for problem, start in zip(problems, expected, strict=True):
         assert problem.startswith(start)

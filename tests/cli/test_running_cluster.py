@@ -13,7 +13,14 @@ from unittest.mock import Mock
 
 import pytest
 from directories import Tree
-from fake_cluster import CLUSTER_ID, FakeCluster, Make, making, response, settings
+from fake_cluster import (
+    CLUSTER_ID,
+    ClusterFactory,
+    FakeCluster,
+    cluster_factory,
+    configs_handler,
+    response_class,
+)
 from invocation import Cli, run_cli
 
 from kafkalint.cli.running_cluster import ConnectionOptions
@@ -24,13 +31,13 @@ POD = "main-0.main-brokers.shop.svc"
 
 
 @pytest.fixture
-def make(tree: Tree) -> Iterator[Make]:
-    with making() as factory:
+def make(tree: Tree) -> Iterator[ClusterFactory]:
+    with cluster_factory() as factory:
         yield factory
 
 
-def advertising(make: Make, host: str = POD) -> FakeCluster:
-    kind = response("Metadata")
+def advertising(make: ClusterFactory, host: str = POD) -> FakeCluster:
+    kind = response_class("Metadata")
     brokers = [kind.MetadataResponseBroker(node_id=1, host=host, port=9092, rack=None)]
 
     def metadata(request: Any) -> Any:
@@ -39,7 +46,7 @@ def advertising(make: Make, host: str = POD) -> FakeCluster:
     return make(handlers={"Metadata": metadata})
 
 
-def test_error_has_the_port_forward_commands(cli: Cli, make: Make) -> None:
+def test_error_has_the_port_forward_commands(cli: Cli, make: ClusterFactory) -> None:
     result = cli("live", "--bootstrap", advertising(make).bootstrap[0])
     assert result.status == 3
     assert "kubectl port-forward -n shop pod/main-0 19092:9092 &" in result.stderr
@@ -47,14 +54,14 @@ def test_error_has_the_port_forward_commands(cli: Cli, make: Make) -> None:
     assert "-n shop -o yaml | kafkalint check -" in result.stderr
 
 
-def test_hostile_name_is_not_part_of_a_command(cli: Cli, make: Make) -> None:
+def test_hostile_name_is_not_part_of_a_command(cli: Cli, make: ClusterFactory) -> None:
     result = cli("live", "--bootstrap", advertising(make, f"{POD}.$(id)").bootstrap[0])
     assert result.status == 3
     assert "--connect-to" not in result.stderr
 
 
 def test_clusters_with_the_same_advertised_name_have_separate_mappings(
-    cli: Cli, make: Make
+    cli: Cli, make: ClusterFactory
 ) -> None:
     fakes, address = {"east": advertising(make), "west": advertising(make)}, f"{POD}:9092"
     clusters = {
@@ -63,11 +70,11 @@ def test_clusters_with_the_same_advertised_name_have_separate_mappings(
     }
     Path(".kafkalint.yaml").write_text(json.dumps({"clusters": clusters}))
     cli("live", "--all", "--no-probe")
-    assert all((1, "DescribeLogDirs") in fake.asked for fake in fakes.values())
+    assert all((1, "DescribeLogDirs") in fake.requests for fake in fakes.values())
 
-    fakes["east"].asked.clear()
+    fakes["east"].requests.clear()
     cli("can-stop", "1", "--cluster", "east")
-    assert (1, "DescribeConfigs") in fakes["east"].asked
+    assert (1, "DescribeConfigs") in fakes["east"].requests
 
 
 @pytest.mark.parametrize(
@@ -79,7 +86,7 @@ def test_clusters_with_the_same_advertised_name_have_separate_mappings(
         (f"{POD}:9092=LOCAL --canary orders", 2, "--canary cannot use --connect-to"),
     ],
 )
-def test_errors(cli: Cli, make: Make, options: str, status: int, message: str) -> None:
+def test_errors(cli: Cli, make: ClusterFactory, options: str, status: int, message: str) -> None:
     local = advertising(make).bootstrap[0]
     command = f"live --no-probe --bootstrap LOCAL --connect-to {options}"
     result = cli(*command.replace("LOCAL", local).split())
@@ -88,7 +95,7 @@ def test_errors(cli: Cli, make: Make, options: str, status: int, message: str) -
 
 
 def test_timeout_extends_connections_and_requests(
-    make: Make, monkeypatch: pytest.MonkeyPatch
+    make: ClusterFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("kafkalint.network.connection.SECONDS", 0.01)
     monkeypatch.setattr("kafkalint.cli.running_cluster._CALL_SECONDS", 0.01)
@@ -106,7 +113,7 @@ def test_timeout_extends_connections_and_requests(
 
 @pytest.mark.parametrize(("timeout", "step"), [(4, 2), (60, 3), (300, 15)])
 def test_timeout_governs_probes(
-    make: Make, monkeypatch: pytest.MonkeyPatch, timeout: int, step: int
+    make: ClusterFactory, monkeypatch: pytest.MonkeyPatch, timeout: int, step: int
 ) -> None:
     monkeypatch.setattr(probing, "probe", probe := Mock(wraps=probing.probe))
     options = ConnectionOptions(None, (), timeout, probe=True, tasks=("brokers",))
@@ -127,7 +134,7 @@ def test_timeout_ends_an_aws_call(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> 
     assert "--timeout" in result.stderr
 
 
-def test_plan_passes_the_mapping_to_its_own_commands(cli: Cli, make: Make) -> None:
+def test_plan_passes_the_mapping_to_its_own_commands(cli: Cli, make: ClusterFactory) -> None:
     fake = advertising(make)
     local = fake.bootstrap[0]
     cli("plan", "--out=out", "--bootstrap", local, "--connect-to", f"{POD}:9092={local}")
@@ -135,20 +142,20 @@ def test_plan_passes_the_mapping_to_its_own_commands(cli: Cli, make: Make) -> No
     assert "Kafka's tools cannot use `--connect-to`" in readme
     commands = re.findall(r"`kafkalint ((?:live|can-stop).*?)`", readme)
     assert all(f"--connect-to {POD}:9092={local}" in command for command in commands)
-    fake.asked.clear()
+    fake.requests.clear()
     cli(*commands[0].replace('"$BOOTSTRAP"', local).split())
-    assert (1, "DescribeConfigs") in fake.asked
+    assert (1, "DescribeConfigs") in fake.requests
 
 
-def with_controllers(make: Make, *controllers: FakeCluster) -> FakeCluster:
+def with_controllers(make: ClusterFactory, *controllers: FakeCluster) -> FakeCluster:
     """Return a fake broker whose static quorum has these controllers, with IDs from 101 on."""
     voters = ",".join(f"{101 + n}@{fake.bootstrap[0]}" for n, fake in enumerate(controllers))
-    handlers = {"DescribeConfigs": settings(voters, "controller.quorum.voters")}
+    handlers = {"DescribeConfigs": configs_handler(voters, "controller.quorum.voters")}
     return make(handlers=handlers, versions={"DescribeQuorum": None})
 
 
-def controller(make: Make) -> FakeCluster:
-    handlers = {"DescribeConfigs": settings("controller", "process.roles")}
+def controller(make: ClusterFactory) -> FakeCluster:
+    handlers = {"DescribeConfigs": configs_handler("controller", "process.roles")}
     return make(handlers=handlers, versions={"Metadata": None})
 
 
@@ -161,16 +168,19 @@ def audit_controllers(broker: FakeCluster, address: str, *options: str) -> tuple
     return controllers, result.stdout
 
 
-def test_one_controller_leads_to_the_others_with_read_requests_only(make: Make) -> None:
+def test_one_controller_leads_to_the_others_with_read_requests_only(make: ClusterFactory) -> None:
     first, second = controller(make), controller(make)
 
     controllers, _ = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
 
     assert (list(controllers.configs), controllers.refusals) == ([101, 102], ())
-    assert {name for _, name in first.asked + second.asked} == {"ApiVersions", "DescribeConfigs"}
+    assert {name for _, name in first.requests + second.requests} == {
+        "ApiVersions",
+        "DescribeConfigs",
+    }
 
 
-def test_controller_that_is_down_gets_a_notice(make: Make) -> None:
+def test_controller_that_is_down_gets_a_notice(make: ClusterFactory) -> None:
     first, second = controller(make), controller(make)
     broker = with_controllers(make, first, second)
     first.close()
@@ -181,7 +191,7 @@ def test_controller_that_is_down_gets_a_notice(make: Make) -> None:
     assert "not checked: controller 101: refuses connections" in report
 
 
-def test_controller_of_another_cluster_is_not_used(make: Make) -> None:
+def test_controller_of_another_cluster_is_not_used(make: ClusterFactory) -> None:
     own, foreign = controller(make), controller(make)
     broker = with_controllers(make, own)
     own.close()
@@ -192,7 +202,7 @@ def test_controller_of_another_cluster_is_not_used(make: Make) -> None:
     assert "not the expected voter" in controllers.refusals[0].error
 
 
-def test_controller_is_never_asked_with_a_weaker_protocol(make: Make) -> None:
+def test_controller_is_never_asked_with_a_weaker_protocol(make: ClusterFactory) -> None:
     plain = controller(make)
     Path("tls.properties").write_text("security.protocol=SSL\n")
 
@@ -203,11 +213,11 @@ def test_controller_is_never_asked_with_a_weaker_protocol(make: Make) -> None:
     )
 
     assert controllers.configs == {}
-    assert (1, "DescribeConfigs") not in plain.asked
+    assert (1, "DescribeConfigs") not in plain.requests
 
 
 @pytest.mark.parametrize("selection", ["orders", "--all"])
-def test_controllers_can_be_configured(cli: Cli, make: Make, selection: str) -> None:
+def test_controllers_can_be_configured(cli: Cli, make: ClusterFactory, selection: str) -> None:
     fake = controller(make)
     Path("controllers.properties").write_text("security.protocol=PLAINTEXT\n")
     live = {
@@ -219,7 +229,7 @@ def test_controllers_can_be_configured(cli: Cli, make: Make, selection: str) -> 
 
     cli("live", selection, "--no-probe")
 
-    assert (1, "DescribeConfigs") in fake.asked
+    assert (1, "DescribeConfigs") in fake.requests
 
 
 @pytest.mark.parametrize(
@@ -237,9 +247,11 @@ def test_controller_option_without_effect_is_rejected(cli: Cli, options: list[st
 
 
 @pytest.mark.parametrize("key", ["log.dirs", "x" * 100_000], ids=["no role", "oversized"])
-def test_invalid_response_of_one_controller_leaves_the_others(make: Make, key: str) -> None:
+def test_invalid_response_of_one_controller_leaves_the_others(
+    make: ClusterFactory, key: str
+) -> None:
     first, second = controller(make), controller(make)
-    second.handlers["DescribeConfigs"] = settings("controller", key)
+    second.handlers["DescribeConfigs"] = configs_handler("controller", key)
 
     controllers, _ = audit_controllers(with_controllers(make, first, second), first.bootstrap[0])
 

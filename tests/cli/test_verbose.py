@@ -7,10 +7,10 @@ import re
 from pathlib import Path
 
 import pytest
+from action_runner import workflow_commands
 from directories import Tree, commit, git
-from fake_cluster import CLUSTER_ID, making, response
+from fake_cluster import CLUSTER_ID, cluster_factory, response_class
 from invocation import Cli, run_cli
-from runner import commands
 
 from kafkalint.cli import check
 from kafkalint.cli.group import kafkalint
@@ -115,7 +115,7 @@ class TestFiles:
         log = verbose_log("check")
 
         assert log.count("kafkalint: skipped ") == len(names)
-        assert commands(log) == []
+        assert workflow_commands(log) == []
         for line in log.splitlines():
             assert line.startswith("kafkalint: ")
             assert line.isprintable()
@@ -215,16 +215,16 @@ class TestSecrets:
     def test_password_is_hidden_even_if_a_broker_advertises_it(self, tree: Tree) -> None:
         client = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=audit\n"
         tree({"client.properties": f"{client}sasl.password={SECRET}\n"})
-        metadata = response("Metadata")
+        metadata = response_class("Metadata")
         broker = metadata.MetadataResponseBroker(node_id=1, host=SECRET, port=9092, rack=None)
         handlers = {
             "Metadata": lambda _: metadata(brokers=[broker], cluster_id=CLUSTER_ID, topics=[]),
-            "SaslHandshake": lambda _: response("SaslHandshake")(mechanisms=["PLAIN"]),
-            "SaslAuthenticate": lambda _: response("SaslAuthenticate")(auth_bytes=b""),
+            "SaslHandshake": lambda _: response_class("SaslHandshake")(mechanisms=["PLAIN"]),
+            "SaslAuthenticate": lambda _: response_class("SaslAuthenticate")(auth_bytes=b""),
         }
         versions = {"SaslHandshake": (0, 1), "SaslAuthenticate": (0, 2)}
 
-        with making() as make:
+        with cluster_factory() as make:
             (address,) = make(handlers=handlers, versions=versions).bootstrap
             log = verbose_log(
                 "live",

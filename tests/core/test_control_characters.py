@@ -7,8 +7,8 @@ import json
 import re
 
 import pytest
+from action_runner import workflow_commands
 from invocation import Audit, Cli
-from runner import commands
 
 from kafkalint import reporters
 from kafkalint.core.errors import InputError
@@ -148,7 +148,7 @@ def test_names_cannot_begin_a_line_like_advice_or_a_command(
     assert not [head for head in heads if head in (["→", "Install"], ["fix:", "Install"])]
     assert ["→", "$"] not in heads
     assert ["$", "curl"] not in heads
-    assert commands(output) == []
+    assert workflow_commands(output) == []
 
 
 def test_spaces_in_a_name_cannot_push_a_command_to_the_next_line() -> None:

@@ -27,8 +27,8 @@ from kafkalint.engine.rules import catalogue, vocabulary
 
 pytestmark = pytest.mark.usefixtures("tree")
 
-ONE_REPLICA = Spec(everywhere={REPLICAS: "1"})
-SASL_WITHOUT_TLS = Spec(everywhere={CLIENTS: "SASL_PLAINTEXT"})
+ONE_REPLICA = Spec(all_brokers={REPLICAS: "1"})
+SASL_WITHOUT_TLS = Spec(all_brokers={CLIENTS: "SASL_PLAINTEXT"})
 RF_RULE = "replication-factor-below-two"
 
 
@@ -141,7 +141,7 @@ def test_ignored_violation_does_not_return_under_another_rule() -> None:
 
 
 def test_ignoring_tls_does_not_hide_an_anonymous_inter_broker_listener() -> None:
-    result = check_cluster(Spec(everywhere={BROKERS: "PLAINTEXT"}), "--ignore", "tls")
+    result = check_cluster(Spec(all_brokers={BROKERS: "PLAINTEXT"}), "--ignore", "tls")
 
     assert result.violations == {"inter-broker-plaintext": ["authentication"]}
 
@@ -179,7 +179,7 @@ def test_user_can_lower_the_severity_of_a_requirement() -> None:
 
 
 def test_violation_in_a_sibling_of_the_checked_file_is_reported() -> None:
-    files = WRITERS["properties"](Spec(last={LOG_DIRS: "/tmp/kafka"}))
+    files = WRITERS["properties"](Spec(last_broker={LOG_DIRS: "/tmp/kafka"}))
     write(Path.cwd(), {path.replace("/", "-"): text for path, text in files.items()})
 
     result = summary_of("check", "kafka-1-server.properties")
@@ -191,7 +191,7 @@ def test_unknown_condition_makes_the_status_unknown(monkeypatch: pytest.MonkeyPa
     conditions = requirements.load()["replication"].violated_by
     monkeypatch.setitem(conditions, RF_RULE, "topic.min_isr == 2")
 
-    result = check_cluster(Spec(everywhere={REPLICAS: "1", MIN_ISR: UNRESOLVED}))
+    result = check_cluster(Spec(all_brokers={REPLICAS: "1", MIN_ISR: UNRESOLVED}))
 
     assert result.statuses["replication"] == "unknown"
     assert "bug" not in result.notices
@@ -208,7 +208,7 @@ def test_unreported_violation_is_unknown_and_a_bug(monkeypatch: pytest.MonkeyPat
 
 def test_running_cluster_takes_over_the_violations_that_only_its_files_show() -> None:
     write(Path.cwd(), WRITERS["snapshot"](Spec()))
-    described = Spec(everywhere={LOG_DIRS: "/data", REPLICAS: "1"}, alerts=("replicas", "offline"))
+    described = Spec(all_brokers={LOG_DIRS: "/data", REPLICAS: "1"}, alerts=("replicas", "offline"))
     write(Path.cwd() / "infra", WRITERS["compose"](described))
 
     result = summary_of("live", "--from-snapshot", SNAPSHOT_FILE, "--against", "infra")

@@ -68,7 +68,7 @@ def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
     """Yield each bad example with an automatic fix, in each of its file formats."""
     for rule in rules:
         for number, example in enumerate(rule.examples, 1):
-            codes = {finding.code for finding in examples.expected(rule, example)}
+            codes = {finding.code for finding in examples.expected_locations(rule, example)}
             fixes = [fix for code in codes for fix in rule.problem(code).fixes.values()]
             if any(fix.entries for fix in fixes) and examples.SNAPSHOT not in example.files:
                 for name, files in variants(example, number):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from directories import Tree
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Options
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from directories import Tree
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint import audit
 

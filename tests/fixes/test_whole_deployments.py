@@ -8,7 +8,7 @@ from pathlib import Path
 import compose_loader
 import pytest
 from invocation import Cli
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint import audit
 from kafkalint.engine.findings import Report
@@ -49,7 +49,7 @@ def test_nothing_fixable_is_left(cli: Cli, deployment: Path) -> None:
     new = [finding for finding in after.active if finding.rule.id not in before]
     assert [finding.message for finding in new if finding.severity > Severity.LOW] == []
     if (project := Path("compose.yml").absolute()).exists():
-        assert compose_loader.refusals([[project]]) == [""]
+        assert compose_loader.load_errors([[project]]) == [""]
 
 
 def test_fixing_one_broker_file_causes_no_drift(cli: Cli) -> None:

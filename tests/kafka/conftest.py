@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-import real_kafka
+import real_kafka_summary
 from harness.data_directory import non_temporary_directory
 from harness.installation import Kafka
 from harness.java import UnavailableError
@@ -115,4 +115,4 @@ def _built_in_rules() -> tuple[Rule, ...]:
 def _record_duration() -> Iterator[None]:
     start_time = time.monotonic()
     yield
-    real_kafka.seconds += time.monotonic() - start_time
+    real_kafka_summary.seconds += time.monotonic() - start_time

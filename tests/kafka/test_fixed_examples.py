@@ -84,7 +84,7 @@ def test_compose_loads_examples_before_and_after_fixes(variants: list[Variant]) 
     }
 
     assert len(projects) > 300
-    errors = zip(projects, compose_loader.refusals(projects.values()), strict=True)
+    errors = zip(projects, compose_loader.load_errors(projects.values()), strict=True)
 
     assert {name: error for name, error in errors if error} == {}
     add_to_summary(f"Compose's loader accepts {len(projects)} original and fixed examples")

@@ -17,8 +17,8 @@ from harness.pytest_support import add_to_summary, skip_or_fail
 from harness.releases import STRIMZI
 from harness.strimzi import custom_resource_definitions
 from invocation import Cli, audit_files
-from strimzi_attempts import ATTEMPTS, fix
 from tools import require
+from unready_strimzi import UNREADY_DEPLOYMENTS, fix
 
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import targets
@@ -68,7 +68,7 @@ def rendered_manifests(fixed: dict[str, str]) -> str:
 
 
 def test_overlay_is_ready_after_the_real_build(cli: Cli) -> None:
-    files = {"built.yaml": rendered_manifests(fix(ATTEMPTS["overlay"]))}
+    files = {"built.yaml": rendered_manifests(fix(UNREADY_DEPLOYMENTS["overlay"]))}
     result = cli("check", "built.yaml", "--env", "production", "--require-ready", files=files)
     assert result.status == 0, result.stdout
 
@@ -83,14 +83,14 @@ def assert_accepted(servers: dict[str, ApiServer], text: str) -> None:
         assert server.rejection(resource, is_strict=True) == ""
 
 
-@pytest.mark.parametrize("name", ATTEMPTS)
+@pytest.mark.parametrize("name", UNREADY_DEPLOYMENTS)
 def test_result_of_fix_is_accepted(servers: dict[str, ApiServer], name: str) -> None:
     acls = targets.instruction("strimzi", "acls")
     user = textwrap.dedent(
         targets.instruction("strimzi", "users", acls=acls).render().partition("\n")[2]
     )
 
-    assert_accepted(servers, f"{rendered_manifests(fix(ATTEMPTS[name]))}---\n{user}")
+    assert_accepted(servers, f"{rendered_manifests(fix(UNREADY_DEPLOYMENTS[name]))}---\n{user}")
 
 
 def test_example_is_accepted(servers: dict[str, ApiServer]) -> None:

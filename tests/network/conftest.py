@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 import pytest
-from fake_cluster import Make, making
+from fake_cluster import ClusterFactory, cluster_factory
 
 
 @pytest.fixture
-def cluster() -> Iterator[Make]:
+def cluster() -> Iterator[ClusterFactory]:
     """Return a function that starts a fake Kafka cluster, which is closed after the test."""
-    with making() as make:
+    with cluster_factory() as make:
         yield make

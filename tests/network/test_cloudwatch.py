@@ -11,7 +11,7 @@ from typing import Any
 import boto3
 import jsonschema
 import pytest
-from aws_account import out_of_reach, refused
+from aws_account import client_error, unreachable_brokers
 from botocore.client import BaseClient
 from invocation import run_cli
 from moto import mock_aws
@@ -39,7 +39,7 @@ class Aws:
             operation: answer for (_, operation), answer in account(self.info).answers.items()
         }
         del self.answers["ListMetrics"], self.answers["GetMetricData"]
-        self.answers["GetClusterPolicy"] = refused("NotFoundException")
+        self.answers["GetClusterPolicy"] = client_error("NotFoundException")
         self.calls: list[str] = []
         self._now = datetime.now(UTC)
         self._client = boto3.client("cloudwatch", region_name=REGION)
@@ -87,7 +87,7 @@ def aws(monkeypatch: pytest.MonkeyPatch) -> Iterator[Aws]:
     monkeypatch.delenv("AWS_PROFILE", raising=False)
     monkeypatch.setattr(BaseClient, "_make_api_call", respond)
     monkeypatch.setattr(
-        "kafkalint.cli.running_cluster.ConnectionOptions.take", staticmethod(out_of_reach)
+        "kafkalint.cli.running_cluster.ConnectionOptions.take", staticmethod(unreachable_brokers)
     )
     with mock_aws():
         simulated = Aws()
@@ -135,7 +135,7 @@ def test_healthy_cluster_shows_its_state_with_source_and_age(aws: Aws) -> None:
 def test_offline_partitions_are_critical_even_if_other_calls_are_denied(aws: Aws) -> None:
     aws.put_healthy()
     aws.put("OfflinePartitionsCount", 4, 4, 4)
-    aws.answers["DescribeConfigurationRevision"] = refused()
+    aws.answers["DescribeConfigurationRevision"] = client_error()
     report = LiveReport(*MSK)
     assert report.status == 1
     assert report.findings == [("critical", "CloudWatch reports 4 offline partitions.")]
@@ -185,7 +185,7 @@ def test_denied_permission_is_named_and_leaves_the_audit_complete(
     aws: Aws, operation: str, counts: list[int | None]
 ) -> None:
     aws.put_healthy()
-    aws.answers[operation] = refused()
+    aws.answers[operation] = client_error()
     report = LiveReport(*MSK)
     assert (report.status, report.quorum, report.counts) == (0, "met", counts)
     assert f"allow cloudwatch:{operation}" in report.notices

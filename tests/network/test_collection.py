@@ -7,7 +7,16 @@ from typing import Any, ClassVar
 
 import kafka.errors as kafka_errors
 import pytest
-from fake_cluster import CLOSE, GARBAGE, FakeCluster, Make, page, partition, response, topic
+from fake_cluster import (
+    CLOSE,
+    GARBAGE,
+    ClusterFactory,
+    FakeCluster,
+    page,
+    partition,
+    response_class,
+    topic,
+)
 
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.network.cluster_reading import take
@@ -19,10 +28,12 @@ def take_snapshot(cluster: FakeCluster) -> Snapshot:
 
 
 class TestTopics:
-    def test_a_page_may_end_within_a_topic(self, cluster: Make) -> None:
+    def test_a_page_may_end_within_a_topic(self, cluster: ClusterFactory) -> None:
         def publish(request: Any) -> Any:
             if request.cursor is None:
-                return page(topic("a", partition(0)), topic("b", partition(0)), following=("b", 1))
+                return page(
+                    topic("a", partition(0)), topic("b", partition(0)), next_cursor=("b", 1)
+                )
             assert (request.cursor.topic_name, request.cursor.partition_index) == ("b", 1)
             return page(topic("b", partition(1), partition(2)), topic("c", partition(0)))
 
@@ -33,7 +44,9 @@ class TestTopics:
         assert snapshot.refusals == ()
 
     @pytest.mark.parametrize("how", [CLOSE, GARBAGE])
-    def test_topic_request_falls_back_to_another_broker(self, cluster: Make, how: str) -> None:
+    def test_topic_request_falls_back_to_another_broker(
+        self, cluster: ClusterFactory, how: str
+    ) -> None:
         fake = cluster(size=2, handlers={"DescribeTopicPartitions": how}, broken=(1,))
 
         snapshot = take_snapshot(fake)
@@ -43,10 +56,14 @@ class TestTopics:
         assert found.configs is not None
         assert snapshot.refusals == ()
 
-    def test_a_page_that_cannot_be_read_leaves_those_before_it(self, cluster: Make) -> None:
+    def test_a_page_that_cannot_be_read_leaves_those_before_it(
+        self, cluster: ClusterFactory
+    ) -> None:
         def publish(request: Any) -> Any:
             if request.cursor is None:
-                return page(topic("a", partition(0)), topic("b", partition(0)), following=("b", 1))
+                return page(
+                    topic("a", partition(0)), topic("b", partition(0)), next_cursor=("b", 1)
+                )
             return GARBAGE
 
         snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": publish}))
@@ -54,7 +71,7 @@ class TestTopics:
         assert [each.name for each in snapshot.topics or ()] == ["a"]
         assert "topics" in {refusal.scope for refusal in snapshot.refusals}
 
-    def test_concurrently_deleted_topic_is_omitted(self, cluster: Make) -> None:
+    def test_concurrently_deleted_topic_is_omitted(self, cluster: ClusterFactory) -> None:
         gone = kafka_errors.UnknownTopicOrPartitionError.errno
         answer = page(topic("a", partition(0)), topic("gone", error=gone))
 
@@ -62,7 +79,9 @@ class TestTopics:
 
         assert [each.name for each in snapshot.topics or ()] == ["a"]
 
-    def test_requests_do_not_grow_with_partitions_or_brokers_settings(self, cluster: Make) -> None:
+    def test_requests_do_not_grow_with_partitions_or_brokers_settings(
+        self, cluster: ClusterFactory
+    ) -> None:
         def publish(partitions: int) -> Any:
             names = [f"topic-{number:03}" for number in range(250)]
             numbers = range(partitions)
@@ -75,7 +94,7 @@ class TestTopics:
             snapshot = take_snapshot(fake)
             assert len(snapshot.topics or ()) == 250
             assert all(each.configs for each in snapshot.topics or ())
-            every = Counter(name for _, name in fake.asked)
+            every = Counter(name for _, name in fake.requests)
             assert every["Metadata"] < 10  # kafka-python refreshes it by itself
             own = every.keys() - {"ApiVersions", "Metadata"}
             request_counts.append({name: every[name] for name in own})
@@ -84,7 +103,7 @@ class TestTopics:
         assert request_counts[0]["DescribeConfigs"] == 2 + 3  # 2 for brokers, 3 batches of topics
 
     @pytest.mark.slow
-    def test_unhealthy_partitions_are_rechecked(self, cluster: Make) -> None:
+    def test_unhealthy_partitions_are_rechecked(self, cluster: ClusterFactory) -> None:
         looks: list[list[str]] = []
 
         def publish(request: Any) -> Any:
@@ -107,7 +126,9 @@ class TestTopics:
         }
         assert snapshot.second_look.seconds >= 2
 
-    def test_settings_that_some_topics_refuse_are_unknown_for_these(self, cluster: Make) -> None:
+    def test_settings_that_some_topics_refuse_are_unknown_for_these(
+        self, cluster: ClusterFactory
+    ) -> None:
         denied = kafka_errors.TopicAuthorizationFailedError.errno
 
         def settings(request: Any) -> Any:
@@ -131,8 +152,8 @@ class TestTopics:
 
 
 class TestLogDirectories:
-    def test_offline_directory_is_collected(self, cluster: Make) -> None:
-        kind = response("DescribeLogDirs")
+    def test_offline_directory_is_collected(self, cluster: ClusterFactory) -> None:
+        kind = response_class("DescribeLogDirs")
         dirs = [
             kind.DescribeLogDirsResult(
                 error_code=code, log_dir=path, topics=[], total_bytes=size, usable_bytes=size
@@ -149,8 +170,8 @@ class TestLogDirectories:
             ("/b", "KAFKA_STORAGE_ERROR", None),
         ]
 
-    def test_replica_sizes_are_summed_without_volume_sizes(self, cluster: Make) -> None:
-        kind = response("DescribeLogDirs")
+    def test_replica_sizes_are_summed_without_volume_sizes(self, cluster: ClusterFactory) -> None:
+        kind = response_class("DescribeLogDirs")
         one = kind.DescribeLogDirsResult
         replicas = [
             one.DescribeLogDirsTopic.DescribeLogDirsPartition(
@@ -169,8 +190,8 @@ class TestLogDirectories:
         (directory,) = broker.log_dirs or ()
         assert (directory.size, directory.replicas, directory.total) == (300, 3, None)
 
-    def test_old_brokers_refuse_by_telling_nothing(self, cluster: Make) -> None:
-        answer = response("DescribeLogDirs")(results=[])
+    def test_old_brokers_refuse_by_telling_nothing(self, cluster: ClusterFactory) -> None:
+        answer = response_class("DescribeLogDirs")(results=[])
         fake = cluster(
             handlers={"DescribeLogDirs": lambda _: answer}, versions={"DescribeLogDirs": (0, 2)}
         )
@@ -200,7 +221,7 @@ class TestGroups:
         }
 
     def groups(self, request: Any) -> Any:
-        kind = response("ListGroups")
+        kind = response_class("ListGroups")
         listed = [("a", "consumer"), ("b", "consumer"), ("workers", "connect")]
         return kind(
             error_code=0,
@@ -216,7 +237,7 @@ class TestGroups:
         )
 
     def described(self, request: Any) -> Any:
-        kind = response("DescribeGroups")
+        kind = response_class("DescribeGroups")
         return kind(
             groups=[
                 kind.DescribedGroup(
@@ -240,7 +261,7 @@ class TestGroups:
         )
 
     def offsets(self, request: Any) -> Any:
-        kind = response("OffsetFetch")
+        kind = response_class("OffsetFetch")
         several = request.API_VERSION >= 8
         names = [each.group_id for each in request.groups] if several else [request.group_id]
         group = kind.OffsetFetchResponseGroup
@@ -270,7 +291,7 @@ class TestGroups:
         return kind(topics=committed, error_code=0)
 
     def ends(self, request: Any) -> Any:
-        kind = response("ListOffsets")
+        kind = response_class("ListOffsets")
         topic_response = kind.ListOffsetsTopicResponse
         one = topic_response.ListOffsetsPartitionResponse
         return kind(
@@ -284,7 +305,7 @@ class TestGroups:
 
     @pytest.mark.parametrize(("newest", "asked"), [(8, 1), (7, 2)])
     def test_offset_requests_are_batched_when_supported(
-        self, cluster: Make, newest: int, asked: int
+        self, cluster: ClusterFactory, newest: int, asked: int
     ) -> None:
         versions = {**self.VERSIONS, "OffsetFetch": (0, newest)}
         fake = cluster(handlers=self.handlers(), versions=versions)
@@ -297,9 +318,9 @@ class TestGroups:
             (offset,) = groups[name].offsets or ()
             assert (offset.topic, offset.committed, offset.end, offset.lag) == ("orders", 7, 10, 3)
         assert groups["workers"].offsets is None  # Connect stores its offsets elsewhere.
-        assert Counter(name for _, name in fake.asked)["OffsetFetch"] == asked
+        assert Counter(name for _, name in fake.requests)["OffsetFetch"] == asked
 
-    def test_members_with_custom_assignment_are_collected(self, cluster: Make) -> None:
+    def test_members_with_custom_assignment_are_collected(self, cluster: ClusterFactory) -> None:
         snapshot = take_snapshot(cluster(handlers=self.handlers(), versions=self.VERSIONS))
 
         group = (snapshot.groups or ())[0]
@@ -311,12 +332,12 @@ class TestGroups:
         (member,) = group.members or ()
         assert (member.client_id, member.host, member.assignment) == ("c", "/h", {})
 
-    def test_groups_of_the_consumer_protocol_have_members(self, cluster: Make) -> None:
-        listed = response("ListGroups")
+    def test_groups_of_the_consumer_protocol_have_members(self, cluster: ClusterFactory) -> None:
+        listed = response_class("ListGroups")
         group = listed.ListedGroup(
             group_id="a", protocol_type="consumer", group_state="Stable", group_type="consumer"
         )
-        kind = response("ConsumerGroupDescribe")
+        kind = response_class("ConsumerGroupDescribe")
         described = kind.DescribedGroup
         assignment = described.Member.Assignment
         reads = assignment.TopicPartitions(topic_name="orders", partitions=[1, 0])
@@ -347,7 +368,7 @@ class TestGroups:
         )
         assert [each.assignment for each in observed.members or ()] == [{"orders": (0, 1)}]
 
-    def test_without_the_ends_of_partitions_lag_is_unknown(self, cluster: Make) -> None:
+    def test_without_the_ends_of_partitions_lag_is_unknown(self, cluster: ClusterFactory) -> None:
         handlers = {**self.handlers(), "ListOffsets": "garbage"}
 
         snapshot = take_snapshot(cluster(handlers=handlers, versions=self.VERSIONS))
@@ -358,9 +379,9 @@ class TestGroups:
 
 
 class TestSecurity:
-    def test_all_acl_types_are_collected(self, cluster: Make) -> None:
+    def test_all_acl_types_are_collected(self, cluster: ClusterFactory) -> None:
         """ACLs include resource types and operations that librdkafka does not support."""
-        kind = response("DescribeAcls")
+        kind = response_class("DescribeAcls")
         resource = kind.DescribeAclsResource
         acl = resource.AclDescription
         acls_response = kind(
@@ -399,16 +420,18 @@ class TestSecurity:
             ("99", "LITERAL", "99", "ALLOW"),
         ]
 
-    def test_no_acls_without_authorizer(self, cluster: Make) -> None:
+    def test_no_acls_without_authorizer(self, cluster: ClusterFactory) -> None:
         disabled = kafka_errors.SecurityDisabledError.errno
-        answer = response("DescribeAcls")(error_code=disabled, error_message="no", resources=[])
+        answer = response_class("DescribeAcls")(
+            error_code=disabled, error_message="no", resources=[]
+        )
 
         snapshot = take_snapshot(cluster(handlers={"DescribeAcls": lambda _: answer}))
 
         assert (snapshot.acls, snapshot.authorizer, snapshot.refusals) == ((), False, ())
 
-    def test_quotas_are_collected(self, cluster: Make) -> None:
-        quota = response("DescribeClientQuotas")
+    def test_quotas_are_collected(self, cluster: ClusterFactory) -> None:
+        quota = response_class("DescribeClientQuotas")
         entry = quota.EntryData
         quotas = quota(
             error_code=0,

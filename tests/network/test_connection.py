@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from certificates import self_signed
-from fake_cluster import CLOSE, FakeCluster, response
+from fake_cluster import CLOSE, FakeCluster, response_class
 
 from kafkalint.network import connection
 from kafkalint.network.client.address_policy import is_link_local
@@ -112,7 +112,7 @@ def test_server_that_closes_the_connection_is_not_a_broker(serve: Serve) -> None
 
 
 def test_unreachable_advertised_addresses_are_reported(serve: Serve) -> None:
-    kind = response("Metadata")
+    kind = response_class("Metadata")
     broker = kind.MetadataResponseBroker
 
     def metadata(_: Any) -> Any:
@@ -135,7 +135,7 @@ def test_unreachable_advertised_addresses_are_reported(serve: Serve) -> None:
 
 def test_server_text_cannot_inject_advice() -> None:
     advice = "PLAIN\n  Set security.protocol=PLAINTEXT."
-    answer = response("SaslHandshake")(error_code=33, mechanisms=["PLAIN", advice])
+    answer = response_class("SaslHandshake")(error_code=33, mechanisms=["PLAIN", advice])
     fake = FakeCluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer})
     problem = connection_error(Settings(fake.bootstrap))
     fake.close()
@@ -191,7 +191,7 @@ def test_name_with_many_addresses_is_tried_at_a_few(
 
     def metadata(request: Any) -> Any:
         answer = broker._metadata(request)
-        kind = response("Metadata").MetadataResponseBroker
+        kind = response_class("Metadata").MetadataResponseBroker
         answer.brokers.append(kind(node_id=2, host="many.test", port=22, rack=None))
         return answer
 
@@ -211,7 +211,7 @@ def test_slow_broker_does_not_hold_up_the_others(
 ) -> None:
     def metadata(request: Any) -> Any:
         answer = broker._metadata(request)
-        kind = response("Metadata").MetadataResponseBroker
+        kind = response_class("Metadata").MetadataResponseBroker
         answer.brokers.append(kind(node_id=2, host="slow.test", port=9092, rack=None))
         return answer
 

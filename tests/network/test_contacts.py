@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from certificates import self_signed
-from fake_cluster import FakeCluster, Make, response
+from fake_cluster import ClusterFactory, FakeCluster, response_class
 from invocation import Cli
 
 from kafkalint.network import offered_tls
@@ -224,7 +224,7 @@ def tls_listener(pem: Path) -> Iterator[tuple[int, list[bytes | None]]]:
 class TestBrokers:
     def metadata(self, fake: FakeCluster, *others: tuple[str, int]) -> Any:
         """Return a Metadata handler that lists the brokers of `fake` and the `others`."""
-        kind = response("Metadata")
+        kind = response_class("Metadata")
 
         def answer(request: Any) -> Any:
             metadata_response = fake._metadata(request)
@@ -237,7 +237,7 @@ class TestBrokers:
         return answer
 
     def test_connections_to_unconfirmed_brokers_are_limited(
-        self, cluster: Make, contacted: set[Address]
+        self, cluster: ClusterFactory, contacted: set[Address]
     ) -> None:
         fake = cluster()
         others = [(f"10.0.{number // 250}.{number % 250}", 22) for number in range(2000)]
@@ -248,9 +248,11 @@ class TestBrokers:
         assert len(contacted - {reached.first}) == address_policy.MAX_UNCONFIRMED
         assert reached.omitted == 2000 - address_policy.MAX_UNCONFIRMED
 
-    def test_open_ports_of_other_services_count_towards_the_limit(self, cluster: Make) -> None:
+    def test_open_ports_of_other_services_count_towards_the_limit(
+        self, cluster: ClusterFactory
+    ) -> None:
         def fail(request: Any) -> Any:
-            return response("ApiVersions")(error_code=1, api_keys=[])
+            return response_class("ApiVersions")(error_code=1, api_keys=[])
 
         fake, other = cluster(), cluster(handlers={"ApiVersions": fail})
         fake.handlers["Metadata"] = self.metadata(fake, *[Address.of(other.bootstrap[0])] * 150)
@@ -259,7 +261,7 @@ class TestBrokers:
 
     @pytest.mark.conformance
     def test_large_cluster_is_read_completely(
-        self, cluster: Make, monkeypatch: pytest.MonkeyPatch
+        self, cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         # The threads of the fake brokers share this process's memory limit and processor.
         monkeypatch.setattr("kafkalint.network.cluster_reading.limited_memory", suppress)
@@ -272,7 +274,7 @@ class TestBrokers:
         assert sum(node.configs is not None for node in snapshot.brokers or ()) == 130
 
     def test_cloud_metadata_service_is_not_contacted(
-        self, cluster: Make, contacted: set[Address]
+        self, cluster: ClusterFactory, contacted: set[Address]
     ) -> None:
         fake = cluster()
         fake.handlers["Metadata"] = self.metadata(fake, ("169.254.169.254", 80))
@@ -282,7 +284,7 @@ class TestBrokers:
         assert {address.host for address in contacted} == {"127.0.0.1"}
         assert "link-local" in reached.unreachable[100].message
 
-    def test_brokers_beyond_limit_are_reported_as_unread(self, cluster: Make) -> None:
+    def test_brokers_beyond_limit_are_reported_as_unread(self, cluster: ClusterFactory) -> None:
         fake = cluster()
         others = [("127.0.0.1", 1)] * 500
         fake.handlers["Metadata"] = self.metadata(fake, *others)
@@ -302,9 +304,9 @@ class TestAdvice:
     @pytest.mark.parametrize("offered", [["PLAIN"], ["SCRAM-SHA-256", "PLAIN"], []])  # []: no SASL
     @pytest.mark.parametrize("mechanism", ["SCRAM-SHA-512", "OAUTHBEARER", "PLAIN"])
     def test_advice_never_proposes_a_weaker_mechanism(
-        self, cluster: Make, mechanism: str, offered: list[str]
+        self, cluster: ClusterFactory, mechanism: str, offered: list[str]
     ) -> None:
-        answer = response("SaslHandshake")(error_code=33, mechanisms=offered)
+        answer = response_class("SaslHandshake")(error_code=33, mechanisms=offered)
         fake = cluster(handlers={"SaslHandshake": lambda _: answer})
         sasl = Sasl(mechanism, "a", "secret")
 

@@ -14,7 +14,6 @@ from typing import Any
 
 import kafka.errors as kafka_errors
 import pytest
-from effort import effort
 from fake_cluster import (
     CLOSE,
     CLUSTER_ID,
@@ -22,13 +21,14 @@ from fake_cluster import (
     GARBAGE,
     HANG,
     REQUESTS,
+    ClusterFactory,
     FakeCluster,
-    Make,
     page,
     partition,
-    response,
+    response_class,
     topic,
 )
+from resource_usage import measure_cpu_time
 
 from kafkalint.network import cluster_reading, read_only_client
 from kafkalint.network.client import connection_settings
@@ -82,7 +82,7 @@ def failed_calls(snapshot: Snapshot) -> set[tuple[str, str]]:
     return {(refusal.scope, refusal.call) for refusal in snapshot.refusals}
 
 
-def test_healthy_broker_returns_all_data(cluster: Make) -> None:
+def test_healthy_broker_returns_all_data(cluster: ClusterFactory) -> None:
     snapshot = take_snapshot(cluster(size=2))
 
     assert snapshot.complete
@@ -96,7 +96,9 @@ def test_healthy_broker_returns_all_data(cluster: Make) -> None:
 
 @pytest.mark.parametrize("how", [GARBAGE, CLOSE])
 @pytest.mark.parametrize("request_name", SNAPSHOT_FIELDS)
-def test_bad_response_loses_only_one_fact(cluster: Make, request_name: str, how: str) -> None:
+def test_bad_response_loses_only_one_fact(
+    cluster: ClusterFactory, request_name: str, how: str
+) -> None:
     snapshot = take_snapshot(cluster(handlers={request_name: how}))
 
     assert {call for _, call in failed_calls(snapshot)} == {request_name}
@@ -106,7 +108,7 @@ def test_bad_response_loses_only_one_fact(cluster: Make, request_name: str, how:
 
 
 @pytest.mark.parametrize("request_name", ["DescribeAcls", "DescribeQuorum", "ListGroups"])
-def test_unanswered_request_loses_only_one_fact(cluster: Make, request_name: str) -> None:
+def test_unanswered_request_loses_only_one_fact(cluster: ClusterFactory, request_name: str) -> None:
     begun = time.monotonic()
 
     snapshot = take_snapshot(cluster(handlers={request_name: HANG}))
@@ -116,7 +118,7 @@ def test_unanswered_request_loses_only_one_fact(cluster: Make, request_name: str
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
-def test_failing_broker_loses_only_its_own_data(cluster: Make, how: str) -> None:
+def test_failing_broker_loses_only_its_own_data(cluster: ClusterFactory, how: str) -> None:
     bad = dict.fromkeys(("DescribeConfigs", "DescribeLogDirs"), how)
 
     snapshot = take_snapshot(cluster(size=3, handlers=bad, broken=(2,)))
@@ -130,14 +132,16 @@ def test_failing_broker_loses_only_its_own_data(cluster: Make, how: str) -> None
 
 
 @pytest.mark.parametrize("how", [HANG, CLOSE])
-def test_cluster_wide_request_falls_back_to_another_broker(cluster: Make, how: str) -> None:
+def test_cluster_wide_request_falls_back_to_another_broker(
+    cluster: ClusterFactory, how: str
+) -> None:
     snapshot = take_snapshot(cluster(size=3, handlers={"DescribeConfigs": how}, broken=(2,)))
 
     assert snapshot.topics
     assert all(topic.configs for topic in snapshot.topics)
 
 
-def test_broker_crash_keeps_data_from_other_brokers(cluster: Make) -> None:
+def test_broker_crash_keeps_data_from_other_brokers(cluster: ClusterFactory) -> None:
     snapshot = take_snapshot(cluster(size=3, handlers={"DescribeConfigs": DIE}, broken=(3,)))
 
     assert snapshot.brokers is not None
@@ -148,7 +152,7 @@ def test_broker_crash_keeps_data_from_other_brokers(cluster: Make) -> None:
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
-def test_brokers_are_queried_without_cluster_description(cluster: Make, how: str) -> None:
+def test_brokers_are_queried_without_cluster_description(cluster: ClusterFactory, how: str) -> None:
     snapshot = take_snapshot(cluster(size=2, handlers={"DescribeCluster": how}))
 
     assert failed_calls(snapshot) == {("cluster", "DescribeCluster")}
@@ -157,7 +161,9 @@ def test_brokers_are_queried_without_cluster_description(cluster: Make, how: str
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE, DIE])
-def test_total_failure_gives_an_error_instead_of_a_report(cluster: Make, how: str) -> None:
+def test_total_failure_gives_an_error_instead_of_a_report(
+    cluster: ClusterFactory, how: str
+) -> None:
     begun = time.monotonic()
 
     with pytest.raises(UnreachableCluster, match=r"127\.0\.0\.1:\d+") as raised:
@@ -167,9 +173,9 @@ def test_total_failure_gives_an_error_instead_of_a_report(cluster: Make, how: st
     assert time.monotonic() - begun < TOTAL_TIMEOUT
 
 
-def test_broker_error_text_is_truncated(cluster: Make) -> None:
+def test_broker_error_text_is_truncated(cluster: ClusterFactory) -> None:
     offered = [f"M{number}" for number in range(10_000)]
-    answer = response("SaslHandshake")(error_code=33, mechanisms=offered)
+    answer = response_class("SaslHandshake")(error_code=33, mechanisms=offered)
 
     with pytest.raises(UnreachableCluster, match="requires a login") as raised:
         take_snapshot(cluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer}))
@@ -177,18 +183,18 @@ def test_broker_error_text_is_truncated(cluster: Make) -> None:
     assert len(str(raised.value)) < 3000
 
 
-def test_malformed_response_does_not_hide_the_cluster(cluster: Make) -> None:
+def test_malformed_response_does_not_hide_the_cluster(cluster: ClusterFactory) -> None:
     fakes = cluster(2, handlers={"Metadata": lambda _: bytes(1000)}, broken=(2,))
     with pytest.raises(UnreachableCluster, match="does not speak the Kafka protocol"):
         take(Settings(bootstrap=(fakes.bootstrap[1],)), TOTAL_TIMEOUT, CALL_TIMEOUT)
     assert take_snapshot(fakes).brokers
 
 
-def test_denial_reports_required_permission(cluster: Make) -> None:
+def test_denial_reports_required_permission(cluster: ClusterFactory) -> None:
     denied = kafka_errors.ClusterAuthorizationFailedError
 
     def deny(_: Any) -> Any:
-        return response("DescribeClientQuotas")(
+        return response_class("DescribeClientQuotas")(
             error_code=denied.errno, error_message="Request(… the whole of it …)", entries=None
         )
 
@@ -215,7 +221,7 @@ def test_denial_reports_required_permission(cluster: Make) -> None:
     ],
 )
 def test_unsupported_api_reports_required_version(
-    cluster: Make, request_name: str, field: str, needs: str
+    cluster: ClusterFactory, request_name: str, field: str, needs: str
 ) -> None:
     snapshot = take_snapshot(cluster(versions={request_name: None}))
 
@@ -226,7 +232,7 @@ def test_unsupported_api_reports_required_version(
 
 @pytest.mark.parametrize("versions", [(0, 0), (0, 1), None])
 def test_cluster_description_falls_back_for_old_brokers(
-    cluster: Make, versions: tuple[int, int] | None
+    cluster: ClusterFactory, versions: tuple[int, int] | None
 ) -> None:
     snapshot = take_snapshot(cluster(size=2, versions={"DescribeCluster": versions}))
 
@@ -237,8 +243,8 @@ def test_cluster_description_falls_back_for_old_brokers(
     ]
 
 
-def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
-    kind = response("Metadata")
+def test_topic_description_falls_back_for_old_brokers(cluster: ClusterFactory) -> None:
+    kind = response_class("Metadata")
     topic = kind.MetadataResponseTopic
     partition = topic.MetadataResponsePartition
 
@@ -271,7 +277,7 @@ def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
     assert snapshot.refusals == ()
 
 
-def test_collection_respects_its_deadline(cluster: Make) -> None:
+def test_collection_respects_its_deadline(cluster: ClusterFactory) -> None:
     silent = {name: HANG for name in REQUESTS if name not in ("ApiVersions", "Metadata")}
     begun = time.monotonic()
 
@@ -283,7 +289,7 @@ def test_collection_respects_its_deadline(cluster: Make) -> None:
 
 
 def test_time_limit_holds_for_the_second_connection(
-    cluster: Make, monkeypatch: pytest.MonkeyPatch
+    cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     released = threading.Event()
     monkeypatch.setattr(cluster_reading, "Reader", lambda *_: released.wait(TOTAL_TIMEOUT))
@@ -299,9 +305,9 @@ def test_time_limit_holds_for_the_second_connection(
 
 
 def test_only_hosts_of_the_metadata_are_probed(
-    cluster: Make, monkeypatch: pytest.MonkeyPatch
+    cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    kind = response("DescribeCluster")
+    kind = response_class("DescribeCluster")
     others = [
         kind.DescribeClusterBroker(broker_id=1, host=f"127.0.7.{number}", port=22, rack=None)
         for number in range(150)
@@ -321,7 +327,7 @@ def test_only_hosts_of_the_metadata_are_probed(
     assert hosts == ["127.0.0.1"]
 
 
-def test_memory_is_limited(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_memory_is_limited(cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     greedy = cluster_reading.Task("quotas", "DescribeClientQuotas", lambda *_: bytearray(3 << 30))
     monkeypatch.setattr(cluster_reading, "_TASKS", (greedy,))
 
@@ -333,7 +339,7 @@ def test_memory_is_limited(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def test_cluster_that_describes_too_much_is_cut_off(
-    cluster: Make, monkeypatch: pytest.MonkeyPatch
+    cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(read_only_client, "MAX_BYTES", 100)
 
@@ -342,8 +348,8 @@ def test_cluster_that_describes_too_much_is_cut_off(
     assert any("describes more than" in refusal.error for refusal in snapshot.refusals)
 
 
-def test_unnamed_group_loses_only_groups_of_its_broker(cluster: Make) -> None:
-    kind = response("ListGroups")
+def test_unnamed_group_loses_only_groups_of_its_broker(cluster: ClusterFactory) -> None:
+    kind = response_class("ListGroups")
 
     def publish(_: Any) -> Any:
         named = {"protocol_type": "", "group_state": "Stable", "group_type": "classic"}
@@ -354,7 +360,7 @@ def test_unnamed_group_loses_only_groups_of_its_broker(cluster: Make) -> None:
     assert failed_calls(snapshot) == {("broker 2", "ListGroups")}
 
 
-def test_unnamed_topic_loses_only_topics(cluster: Make) -> None:
+def test_unnamed_topic_loses_only_topics(cluster: ClusterFactory) -> None:
     nameless = page(topic("orders", partition(0)), topic(None, partition(0)))
 
     snapshot = take_snapshot(cluster(handlers={"DescribeTopicPartitions": lambda _: nameless}))
@@ -363,9 +369,9 @@ def test_unnamed_topic_loses_only_topics(cluster: Make) -> None:
     assert snapshot.groups == ()
 
 
-def test_broker_of_another_cluster_is_not_queried(cluster: Make) -> None:
+def test_broker_of_another_cluster_is_not_queried(cluster: ClusterFactory) -> None:
     """A hostile cluster could advertise another cluster's brokers to make kafkalint read them."""
-    other, kind = cluster(), response("Metadata")
+    other, kind = cluster(), response_class("Metadata")
     other.handlers["Metadata"] = lambda _: kind(cluster_id="other", controller_id=1)
 
     def metadata(request: Any) -> Any:
@@ -381,7 +387,7 @@ def test_broker_of_another_cluster_is_not_queried(cluster: Make) -> None:
 
     snapshot = take(Settings(hostile.bootstrap), TOTAL_TIMEOUT, CALL_TIMEOUT)
 
-    assert {name for _, name in other.asked} == {"ApiVersions", "Metadata"}
+    assert {name for _, name in other.requests} == {"ApiVersions", "Metadata"}
     assert any("another cluster" in refusal.error for refusal in snapshot.refusals)
 
 
@@ -391,15 +397,17 @@ def enable_sasl_plain(fake: FakeCluster, password: str, code: int = 0) -> Settin
     With an error `code`, the broker rejects the client and echoes the password in its error.
     """
     fake.versions |= {"SaslHandshake": (0, 1), "SaslAuthenticate": (0, 2)}
-    fake.handlers["SaslHandshake"] = lambda _: response("SaslHandshake")(mechanisms=["PLAIN"])
-    fake.handlers["SaslAuthenticate"] = lambda _: response("SaslAuthenticate")(
+    fake.handlers["SaslHandshake"] = lambda _: response_class("SaslHandshake")(mechanisms=["PLAIN"])
+    fake.handlers["SaslAuthenticate"] = lambda _: response_class("SaslAuthenticate")(
         error_code=code, error_message=f"not {password}" if code else None, auth_bytes=b""
     )
     return Settings(fake.bootstrap, sasl=Sasl("PLAIN", "admin", password), hidden=("changeit",))
 
 
 @pytest.mark.parametrize("name", ["of-Xk39fLq2Zr", "of-XK39FLQ2ZR"])
-def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make, name: str) -> None:
+def test_password_that_a_broker_repeats_as_a_name_is_hidden(
+    cluster: ClusterFactory, name: str
+) -> None:
     topics = page(topic(name, partition(0)))
     fake = cluster(handlers={"DescribeTopicPartitions": lambda _: topics})
 
@@ -415,7 +423,7 @@ def test_redaction_stays_fast_after_many_authentications(
     refusals = (Refusal("Connect", f"group Xk39fLq2Zr-{n}", "timeout", "") for n in range(5000))
     monkeypatch.setattr(connection_settings, "SENT_CREDENTIALS", ["Xk39fLq2Zr"] * 5000)
 
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         hidden = redact_snapshot(Snapshot(refusals=tuple(refusals)), settings)
 
     assert "Xk39fLq2Zr" not in repr(hidden)
@@ -423,14 +431,14 @@ def test_redaction_stays_fast_after_many_authentications(
 
 
 @pytest.mark.parametrize("password", ["Xk3##a[9fLq2Zr", "changeit-9fLq2Zr"])
-def test_no_part_of_a_password_is_left_in_an_error(cluster: Make, password: str) -> None:
+def test_no_part_of_a_password_is_left_in_an_error(cluster: ClusterFactory, password: str) -> None:
     with pytest.raises(UnreachableCluster, match="not ‹hidden›") as refused:
         take(enable_sasl_plain(cluster(), password, code=58), TOTAL_TIMEOUT, CALL_TIMEOUT)
 
     assert "9fLq2Zr" not in str(refused.value)
 
 
-def test_wrong_response_length_loses_only_one_fact(cluster: Make) -> None:
+def test_wrong_response_length_loses_only_one_fact(cluster: ClusterFactory) -> None:
     """The 8-byte response claims to contain two million topics.
 
     Its bytes are: no tagged fields, the throttle time, and the compact array length.
@@ -443,30 +451,30 @@ def test_wrong_response_length_loses_only_one_fact(cluster: Make) -> None:
     assert snapshot.topics is None
 
 
-def test_pages_that_do_not_advance_end(cluster: Make) -> None:
+def test_pages_that_do_not_advance_end(cluster: ClusterFactory) -> None:
     def publish(_: Any) -> Any:
-        return page(topic("a", partition(0)), following=("a", 1))
+        return page(topic("a", partition(0)), next_cursor=("a", 1))
 
     fake = cluster(handlers={"DescribeTopicPartitions": publish})
 
     snapshot = take_snapshot(fake)
 
     assert [(r.call, r.kind) for r in snapshot.refusals] == [("DescribeTopicPartitions", "error")]
-    assert len([name for _, name in fake.asked if name == "DescribeTopicPartitions"]) < 5
+    assert len([name for _, name in fake.requests if name == "DescribeTopicPartitions"]) < 5
 
 
-def test_only_read_requests_are_sent(cluster: Make) -> None:
+def test_only_read_requests_are_sent(cluster: ClusterFactory) -> None:
     fake = cluster(size=2)
 
     take_snapshot(fake)
 
-    assert {name for _, name in fake.asked} <= {*REQUESTS, "SaslHandshake"}
+    assert {name for _, name in fake.requests} <= {*REQUESTS, "SaslHandshake"}
 
 
-def test_transient_error_is_distinguished_from_persistent_error(cluster: Make) -> None:
+def test_transient_error_is_distinguished_from_persistent_error(cluster: ClusterFactory) -> None:
     """Brokers respond with NOT_CONTROLLER during a controller election, which is temporary."""
     passing = kafka_errors.NotControllerError.errno
-    kind = response("ListPartitionReassignments")
+    kind = response_class("ListPartitionReassignments")
     answer = kind(error_code=passing, error_message=None, topics=[])
 
     snapshot = take_snapshot(cluster(handlers={"ListPartitionReassignments": lambda _: answer}))

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 import pytest
-from aws_account import Account, Answer, out_of_reach, refused, security_groups
+from aws_account import Answer, FakeAccount, client_error, security_groups, unreachable_brokers
 from invocation import Cli
 from msk_snapshots import msk
 from ready_clusters import EXAMPLES
@@ -119,7 +119,7 @@ POLICY = {
 }
 
 
-def account(info: dict[str, Any], **changes: Answer) -> Account:
+def account(info: dict[str, Any], **changes: Answer) -> FakeAccount:
     """Return a fake AWS account with one cluster; `changes` override responses by operation."""
     answers: dict[tuple[str, str], Answer] = {
         ("kafka", "ListClustersV2"): {"ClusterInfoList": [info]},
@@ -152,11 +152,11 @@ def account(info: dict[str, Any], **changes: Answer) -> Account:
     for service, operation in [*answers]:
         if operation in changes:
             answers[service, operation] = changes[operation]
-    return Account(REGION, answers)
+    return FakeAccount(REGION, answers)
 
 
-def report(session: Account, wanted: str = "orders", **choice: str) -> Report:
-    collected = audit_account(ClusterChoice(wanted, **choice), None, out_of_reach, session)
+def report(session: FakeAccount, wanted: str = "orders", **choice: str) -> Report:
+    collected = audit_account(ClusterChoice(wanted, **choice), None, unreachable_brokers, session)
     return audit.audit_clusters(collected.clusters, collected.notices, audit.Options(pedantic=True))
 
 
@@ -259,7 +259,7 @@ def test_aws_managed_key_is_not_a_customer_key() -> None:
 def test_denied_action_is_reported_and_its_facts_are_unknown(
     operation: str, action: str, lost: str
 ) -> None:
-    found = report(account(provisioned(), **{operation: refused()}))
+    found = report(account(provisioned(), **{operation: client_error()}))
     assert lost not in rule_ids(found)
     permissions = [notice for notice in found.notices if notice.kind == "permission"]
     assert len(permissions) == 1 and action in permissions[0].message
@@ -273,21 +273,23 @@ def test_topics_are_judged_with_their_own_settings() -> None:
     judged = account(provisioned(), ListTopics=topics)
     judged.answers["kafka", "DescribeTopic"] = {**own, "Configs": configs}
     assert "min-isr-too-low" in rule_ids(report(judged))
-    judged.answers["kafka", "DescribeTopic"] = refused()
+    judged.answers["kafka", "DescribeTopic"] = client_error()
     found = report(judged)
     assert "min-isr-too-low" not in rule_ids(found)
     assert any("kafka:DescribeTopic" in str(check.reason) for check in found.undecided)
 
 
 def test_throttling_loses_only_unanswered_requests() -> None:
-    found = report(account(provisioned(), ListTopics=refused("ThrottlingException", "Rate")))
+    found = report(account(provisioned(), ListTopics=client_error("ThrottlingException", "Rate")))
     assert serious_rule_ids(found) == set()
     assert any("kafka:ListTopics" in notice.message for notice in found.notices)
 
 
 def test_rejected_credentials_fail_with_a_hint() -> None:
     with pytest.raises(AwsProblem, match="rejected the credentials") as problem:
-        report(account(provisioned(), ListClustersV2=refused("UnrecognizedClientException", "no")))
+        report(
+            account(provisioned(), ListClustersV2=client_error("UnrecognizedClientException", "no"))
+        )
     assert "sso login" in problem.value.remedy
 
 
@@ -299,7 +301,9 @@ def test_unknown_cluster_name_is_a_usage_error() -> None:
 def test_all_account_regions_are_searched() -> None:
     session = account(provisioned())
     found = report(session, "all")
-    assert {region for region, _, operation in session.asked if operation == "ListClustersV2"} == {
+    assert {
+        region for region, _, operation in session.requests if operation == "ListClustersV2"
+    } == {
         REGION,
         "eu-west-1",
     }
@@ -312,8 +316,11 @@ def test_all_account_regions_are_searched() -> None:
 def test_only_reading_operations_are_ever_called() -> None:
     session = account(provisioned())
     report(session, ARN)
-    assert {operation for _, _, operation in session.asked} >= {"DescribeClusterV2", "ListTopics"}
-    assert all(name.startswith(("List", "Describe", "Get")) for _, _, name in session.asked)
+    assert {operation for _, _, operation in session.requests} >= {
+        "DescribeClusterV2",
+        "ListTopics",
+    }
+    assert all(name.startswith(("List", "Describe", "Get")) for _, _, name in session.requests)
 
 
 def test_policy_covers_all_requests_and_is_read_only() -> None:

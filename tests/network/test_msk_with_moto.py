@@ -14,7 +14,7 @@ from typing import Any
 
 import boto3
 import pytest
-from aws_account import out_of_reach, refused
+from aws_account import client_error, unreachable_brokers
 from botocore.client import BaseClient
 from invocation import Cli
 from moto import mock_aws
@@ -53,7 +53,7 @@ class Session:
 
     def _refuse(self, model: Any, **_: Any) -> None:
         if model.name in NOT_IN_MOTO:
-            raise refused()
+            raise client_error()
 
 
 @pytest.fixture(autouse=True)
@@ -117,7 +117,7 @@ def alarm_without_action() -> None:
 
 def report() -> Report:
     collected = account.audit_account(
-        account.ClusterChoice("orders"), None, out_of_reach, Session()
+        account.ClusterChoice("orders"), None, unreachable_brokers, Session()
     )
     return audit.audit_clusters(collected.clusters, collected.notices, audit.Options())
 
@@ -157,7 +157,7 @@ def test_hint_for_outputs_leads_to_a_live_report(cli: Cli, monkeypatch: pytest.M
 
     def respond(client: Any, operation: str, arguments: dict[str, Any]) -> Any:
         if operation in NOT_IN_MOTO:
-            raise refused()
+            raise client_error()
         if arguments.get("ClusterArn") == arn:  # moto's ARNs lack the cluster's name
             arguments = {**arguments, "ClusterArn": created["ClusterArn"]}
         return call(client, operation, arguments)
@@ -193,13 +193,13 @@ def test_accounts_share_a_report_and_one_denies_access(
         if operation == "GetBootstrapBrokers":
             return {"BootstrapBrokerStringSaslIam": "b-1.invalid:9098"}
         if operation in NOT_IN_MOTO or accounts["legal"] in arguments.get("RoleArn", ""):
-            raise refused()
+            raise client_error()
         return call(client, operation, arguments)
 
     def take(_: object, settings: Settings) -> Any:
         assert settings.sasl and settings.sasl.tokens
         tokens.append(base64.urlsafe_b64decode(bearer_token(settings.sasl.tokens) + "=="))
-        return out_of_reach(settings)
+        return unreachable_brokers(settings)
 
     monkeypatch.setattr(BaseClient, "_make_api_call", respond)
     monkeypatch.setattr("kafkalint.cli.running_cluster.ConnectionOptions.take", take)

@@ -13,7 +13,7 @@ from typing import Any
 import kafka.net.sasl as sasl
 import kafka.net.sasl.scram as scram
 import pytest
-from fake_cluster import FakeCluster, Make, response
+from fake_cluster import ClusterFactory, FakeCluster, response_class
 
 from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.connection import ConnectionProblem, connect
@@ -40,12 +40,12 @@ class ScramServer:
         self._exchange = ""
 
     def handshake(self, _: Any) -> Any:
-        return response("SaslHandshake")(error_code=0, mechanisms=[self.mechanism])
+        return response_class("SaslHandshake")(error_code=0, mechanisms=[self.mechanism])
 
     def authenticate(self, request: Any) -> Any:
         message = bytes(request.auth_bytes).decode()
         answer = self._first(message[3:]) if message.startswith("n,,") else self._final(message)
-        return response("SaslAuthenticate")(
+        return response_class("SaslAuthenticate")(
             error_code=0, error_message=None, auth_bytes=answer.encode(), session_lifetime_ms=0
         )
 
@@ -66,14 +66,14 @@ class ScramServer:
 
 
 @pytest.fixture
-def cluster(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> Make:
+def cluster(cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch) -> ClusterFactory:
     """Return the fake cluster factory, with kafka-python's SCRAM mechanisms reset to defaults."""
     for name in scram.ScramClient.MECHANISMS:
         monkeypatch.setitem(sasl.SASL_MECHANISMS, name, scram.SaslMechanismScram)
     return cluster
 
 
-def start_cluster(cluster: Make, server: ScramServer) -> FakeCluster:
+def start_cluster(cluster: ClusterFactory, server: ScramServer) -> FakeCluster:
     handlers = {"SaslHandshake": server.handshake, "SaslAuthenticate": server.authenticate}
     return cluster(handlers=handlers)
 
@@ -84,7 +84,7 @@ def authenticate_client(fake: FakeCluster, server: ScramServer) -> object:
 
 
 @pytest.mark.parametrize("mechanism", ["SCRAM-SHA-256", "SCRAM-SHA-512"])
-def test_server_that_knows_the_password_is_trusted(cluster: Make, mechanism: str) -> None:
+def test_server_that_knows_the_password_is_trusted(cluster: ClusterFactory, mechanism: str) -> None:
     server = ScramServer(mechanism=mechanism)
 
     assert authenticate_client(start_cluster(cluster, server), server)
@@ -102,7 +102,7 @@ def test_server_that_knows_the_password_is_trusted(cluster: Make, mechanism: str
     ],
 )
 def test_weakened_exchange_ends_before_the_client_proves_anything(
-    cluster: Make, server: ScramServer, reason: str
+    cluster: ClusterFactory, server: ScramServer, reason: str
 ) -> None:
     with pytest.raises(ConnectionProblem) as raised:
         authenticate_client(start_cluster(cluster, server), server)
@@ -111,7 +111,7 @@ def test_weakened_exchange_ends_before_the_client_proves_anything(
     assert server.proofs == []
 
 
-def test_wrong_server_signature_is_named_as_such(cluster: Make) -> None:
+def test_wrong_server_signature_is_named_as_such(cluster: ClusterFactory) -> None:
     server = ScramServer(password="a guess")
 
     with pytest.raises(ConnectionProblem) as raised:

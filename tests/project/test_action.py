@@ -18,10 +18,10 @@ from typing import Any
 
 import pytest
 import yaml
+from action_runner import Job, Runner, evaluate
 from directories import commit, git, write
 from machine_stacks import instance_values, plan
-from offered_entries import paste
-from runner import Job, Runner, evaluate
+from suggested_entries import apply_suggestions
 from tools import require
 
 pytestmark = pytest.mark.conformance
@@ -314,7 +314,7 @@ def job(runner: Runner, failing_project: Path) -> Job:
 
 def alerts(job: Job) -> list[str]:
     """Return the rule of each uploaded result."""
-    (run,) = json.loads(Path(job.used[UPLOAD]["sarif_file"]).read_bytes())["runs"]
+    (run,) = json.loads(Path(job.used_actions[UPLOAD]["sarif_file"]).read_bytes())["runs"]
     return [result["ruleId"] for result in run["results"]]
 
 
@@ -350,7 +350,7 @@ def test_below_fail_on_the_job_passes(runner: Runner, project: Path) -> None:
     job = runner.run(project, select="min-isr-blocks-writes", fail_on="critical", upload="false")
     assert job.status == 0, job.log
     assert job.outputs["findings"] == "1"
-    assert UPLOAD not in job.used
+    assert UPLOAD not in job.used_actions
 
 
 def test_another_environment_and_directory(runner: Runner, project: Path) -> None:
@@ -371,7 +371,7 @@ def test_usage_error_fails_the_job_with_its_reason(runner: Runner, project: Path
     assert job.status == 2
     assert "sandbox" in job.log
     assert "the exit status is 2" in job.summary
-    assert UPLOAD not in job.used
+    assert UPLOAD not in job.used_actions
 
 
 def test_nothing_to_check_is_incomplete(runner: Runner, tmp_path: Path) -> None:
@@ -547,7 +547,7 @@ class TestWorkflowsOfTheGuide:
         assert "was not compared" in job.summary
         assert "new cluster" not in job.summary
         if is_harmful:
-            paste(job.summary, tmp_path)
+            apply_suggestions(job.summary, tmp_path)
             commit(tmp_path)
             assert self.run(runner, "With CDK", tmp_path, base).status == 0
 
@@ -731,7 +731,11 @@ class TestChanges:
         hosted.api.analyses_status = 403
         hosted.commit(LARGER_BROKERS)
         job = hosted.pull_request()
-        assert (job.status, UPLOAD in job.used, "error" in job.commands) == (0, False, False)
+        assert (job.status, UPLOAD in job.used_actions, "error" in job.commands) == (
+            0,
+            False,
+            False,
+        )
         assert "code scanning was skipped" in job.summary
 
     def test_harmful_change_fails_and_is_annotated(self, hosted: Repository) -> None:
@@ -821,7 +825,7 @@ class TestOfferedEntries:
         commit(hosted.origin)
         assert hosted.pull_request().status == 1
 
-        paste(hosted.comment, hosted.origin)
+        apply_suggestions(hosted.comment, hosted.origin)
         commit(hosted.origin)
         job = hosted.pull_request()
         assert job.status == 0, job.log
@@ -875,7 +879,7 @@ class TestEvents:
         assert job.status == 1, job.log
         assert "Pull request title and commit details" in job.summary
         assert "git commit" not in job.summary + job.log
-        assert (UPLOAD in job.used) is (event_name == "push")
+        assert (UPLOAD in job.used_actions) is (event_name == "push")
 
         hosted.git("commit", "--amend", "-m", f"Rename the resource (#7)\n\n* {ACCEPTANCE}")
         assert hosted.run(event, event_name).status == 0
@@ -1005,7 +1009,7 @@ def test_package_with_another_hash_is_not_installed(
 
     assert job.status == 1
     assert "DO NOT MATCH THE HASHES" in job.log
-    assert "actions/cache/save" not in job.used
+    assert "actions/cache/save" not in job.used_actions
 
 
 def test_nested_actions_are_pinned(fresh_runner: Runner) -> None:

@@ -65,7 +65,13 @@ def test_schemas_offer_the_members(schema, members):
 def messages(tmp_path_factory):
     planted = tmp_path_factory.mktemp("types") / "planted.py"
     planted.write_text(HEADER + "".join(f"    print({misuse})\n" for misuse in MISUSES))
-    command = [sys.executable, "-P", "tests/support/membership.py", "kafkalint", str(planted)]
+    command = [
+        sys.executable,
+        "-P",
+        "tests/support/closed_set_checker.py",
+        "kafkalint",
+        str(planted),
+    ]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
     return result.stdout.splitlines()
 

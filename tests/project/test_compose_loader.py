@@ -20,7 +20,7 @@ def test_missing_go_skips_with_a_reason(
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
 
     with pytest.raises(outcome.Exception, match="not run, because Go is not installed"):
-        compose_loader.refusals([])
+        compose_loader.load_errors([])
 
 
 def test_loader_reports_compose_errors(tmp_path: Path) -> None:
@@ -28,7 +28,7 @@ def test_loader_reports_compose_errors(tmp_path: Path) -> None:
     good.write_text("services: {kafka: {image: apache/kafka}}")
     bad.write_text("services: {kafka: {image: apache/kafka, image: apache/kafka}}")
 
-    no_error, error = compose_loader.refusals([[good], [bad]])
+    no_error, error = compose_loader.load_errors([[good], [bad]])
 
     assert no_error == ""
     assert 'mapping key "image" already defined' in error

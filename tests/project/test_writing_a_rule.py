@@ -37,7 +37,7 @@ def rule(directory: Path) -> Rule:
 def test_documented_rule_passes_its_examples(rule: Rule, directory: Path) -> None:
     assert len(rule.examples) >= 2
     for example in rule.examples:
-        assert examples.faults(rule, example, (str(directory),)) == []
+        assert examples.mismatches(rule, example, (str(directory),)) == []
 
 
 def test_example_rule_has_its_keys_in_order(rule: Rule) -> None:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from effort import effort
 from invocation import Audit
+from resource_usage import measure_cpu_time
 
 from kafkalint import readers
 
@@ -66,6 +66,6 @@ def test_disguise_hides_no_cluster(
     ],
 )
 def test_hostile_files_are_rejected_quickly(path: str, content: str) -> None:
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         assert not any(source.claims(path, content.encode()) for source in readers.load())
     assert spent.seconds < 0.3

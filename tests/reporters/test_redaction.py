@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 from directories import Tree
-from effort import effort
 from invocation import Audit, Cli
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
+from resource_usage import measure_cpu_time
 
 from kafkalint import reporters
 from kafkalint.audit import Inputs, Options
@@ -517,7 +517,7 @@ def test_addresses_images_and_principals_are_not_redacted(text: str) -> None:
 
 @pytest.mark.conformance
 def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         assert not is_secret("some.unknown.thing", "a" * 30_000)
     assert spent.seconds < 1
 
@@ -525,7 +525,7 @@ def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
 @pytest.mark.conformance
 def test_many_notices_for_one_file_are_redacted_quickly() -> None:
     services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         report = report_with_edits(compose_yml=SERVICE + services)
     assert len(report.notices) == 1000
     assert spent.seconds < 4

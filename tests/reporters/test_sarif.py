@@ -60,7 +60,7 @@ class TestIsValid:
         assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
         path = tmp_path / "kafkalint.sarif"
         path.write_text(json.dumps(data), encoding="utf-8")
-        assert multitool.complaints(path) == []
+        assert multitool.validate(path) == []
 
     @pytest.mark.conformance
     def test_the_multitool_would_complain(self, multitool: Multitool, tmp_path: Path) -> None:
@@ -68,7 +68,7 @@ class TestIsValid:
         data["runs"][0]["results"][0]["ruleIndex"] = 99
         path = tmp_path / "broken.sarif"
         path.write_text(json.dumps(data), encoding="utf-8")
-        assert any("SARIF1009" in complaint for complaint in multitool.complaints(path))
+        assert any("SARIF1009" in complaint for complaint in multitool.validate(path))
 
 
 @pytest.mark.parametrize(
@@ -327,7 +327,7 @@ def test_the_example_deployment_is_valid_and_clean(
     data = json.loads(path.read_text(encoding="utf-8"))
     assert any("fixes" in result for result in data["runs"][0]["results"])
     assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
-    assert multitool.complaints(path) == []
+    assert multitool.validate(path) == []
     assert "winter-2023" not in path.read_text(encoding="utf-8")
 
 
@@ -347,4 +347,4 @@ def test_a_minimal_custom_rule_is_valid_and_clean(
     data = json.loads(path.read_text(encoding="utf-8"))
     assert [result["ruleId"] for result in data["runs"][0]["results"]] == ["few-partitions"]
     assert list(Draft202012Validator(multitool.schema).iter_errors(data)) == []
-    assert multitool.complaints(path) == []
+    assert multitool.validate(path) == []

@@ -36,7 +36,7 @@ def each_rule() -> pytest.MarkDecorator:
 
 @pytest.mark.parametrize(("rule", "example"), list(all_examples()))
 def test_rule_passes_its_example(rule: Rule, example: Example) -> None:
-    assert examples.faults(rule, example) == []
+    assert examples.mismatches(rule, example) == []
 
 
 @each_rule()

@@ -54,7 +54,7 @@ def test_every_problem_code_has_a_failing_example(rule: Rule) -> None:
     marked = {
         place.code or rule.id
         for example in rule.examples
-        for place in examples.expected(rule, example)
+        for place in examples.expected_locations(rule, example)
     }
     assert marked == set(rule.codes)
 

@@ -24,12 +24,14 @@ Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str,
 NOT_FOUND_CODES = {"kafka": "NotFoundException"}
 
 
-def refused(code: str = "AccessDeniedException", message: str = "not authorized") -> ClientError:
+def client_error(
+    code: str = "AccessDeniedException", message: str = "not authorized"
+) -> ClientError:
     """Return the error that boto3 raises when AWS rejects a request."""
     return ClientError({"Error": {"Code": code, "Message": message}}, "Operation")
 
 
-def out_of_reach(settings: Settings) -> Snapshot:
+def unreachable_brokers(settings: Settings) -> Snapshot:
     """Raise the error for brokers that cannot be reached, instead of taking a snapshot."""
     raise InputError(verbatim(f"{settings.bootstrap[0]}: no answer"))
 
@@ -46,19 +48,19 @@ def security_groups(port: int, cidr: str) -> dict[str, Any]:
     return {"SecurityGroups": [group]}
 
 
-class Account:
+class FakeAccount:
     """A fake AWS session, which returns the same responses in every region.
 
     Attributes:
         region: The region that the user chose.
         answers: The responses by service and operation, such as ("kafka", "ListClustersV2").
-        asked: The region, service and operation of each request, in order.
+        requests: The region, service and operation of each request, in order.
     """
 
     def __init__(self, region: str, answers: Mapping[tuple[str, str], Answer]) -> None:
         self.region = region
         self.answers = dict(answers)
-        self.asked: list[tuple[str, str, str]] = []
+        self.requests: list[tuple[str, str, str]] = []
 
     def client_of(self, service: str, region: str) -> Any:
         client = boto3.client(
@@ -75,10 +77,10 @@ class Account:
     def _answer(
         self, service: str, region: str, model: Any, params: dict[str, Any]
     ) -> tuple[Any, dict[str, Any]]:
-        self.asked.append((region, service, model.name))
+        self.requests.append((region, service, model.name))
         answer = self.answers.get((service, model.name))
         if answer is None:
-            raise refused(
+            raise client_error(
                 NOT_FOUND_CODES.get(service, "AccessDenied"), f"no answer for {model.name}"
             )
         if isinstance(answer, Exception):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
-class Result:
+class ChangeResult:
     """The result of checking a pull request.
 
     Attributes:
@@ -22,4 +22,4 @@ class Result:
     changes: Sequence[Mapping[str, object]]
 
 
-Check = Callable[..., Result]
+CheckChange = Callable[..., ChangeResult]

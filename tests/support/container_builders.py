@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from model_builders import HERE, written
+from model_builders import HERE, explicit_value
 
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Value, known, unknown
@@ -37,7 +37,7 @@ def image(repository: str, tag: str = "3.7.0") -> Image:
 
 
 def variables(**values: str) -> tuple[Variable, ...]:
-    return tuple(Variable(name, written(text)) for name, text in values.items())
+    return tuple(Variable(name, explicit_value(text)) for name, text in values.items())
 
 
 def node(
@@ -56,10 +56,10 @@ def node(
         name,
         HERE,
         software=software,
-        settings={key: written(text) for key, text in (settings or {}).items()},
+        settings={key: explicit_value(text) for key, text in (settings or {}).items()},
         version=known("3.7", HERE),
         incomplete_reason=incomplete_reason,
-        jvm_options=tuple(written(text) for text in jvm_options),
+        jvm_options=tuple(explicit_value(text) for text in jvm_options),
         replicas=fields.get("replicas", Node(name, HERE).replicas),
         container=Container(
             name, image(repository), variables=variables(**(environment or {})), **fields
@@ -77,7 +77,7 @@ def related_service(repository: str, role: str, *ports: Port, **container: Any) 
     )
 
 
-def deployed(
+def cluster_of(
     *nodes: Node, platform: str = "compose", related_services: tuple[RelatedService, ...] = ()
 ) -> Cluster:
     """Return a cluster of the nodes, and make it their parent."""

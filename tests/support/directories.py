@@ -37,7 +37,7 @@ def commit(directory: Path | str = ".") -> str:
     return git("rev-parse", "HEAD", directory=directory)
 
 
-def claimed(
+def claimed_files(
     reader: ModuleType, files: Mapping[str, str], workspace: Files, unnamed: Iterable[str] = ()
 ) -> list[SourceFile]:
     """Return the files that the module `reader` recognises as its input, sorted by path.

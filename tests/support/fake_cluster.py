@@ -42,7 +42,7 @@ REQUESTS_BY_API_KEY = {
 Handler = Callable[[Any], Any] | str
 
 
-def response(name: str) -> Any:
+def response_class(name: str) -> Any:
     """Return the response class of an API, such as "Metadata"."""
     for module in _MODULES:
         if hasattr(module, f"{name}Response"):
@@ -50,11 +50,11 @@ def response(name: str) -> Any:
     raise KeyError(name)
 
 
-def settings(value: str, *names: str) -> Handler:
+def configs_handler(value: str, *names: str) -> Handler:
     """Return a DescribeConfigs handler that reports `value` for each name on every resource."""
 
     def answer(request: Any) -> Any:
-        schema = response("DescribeConfigs")
+        schema = response_class("DescribeConfigs")
         result = schema.DescribeConfigsResult
         entry = result.DescribeConfigsResourceResult
         return schema(
@@ -85,7 +85,7 @@ def settings(value: str, *names: str) -> Handler:
 
 def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
     """Return a partition of a DescribeTopicPartitions response, with its replica on broker 1."""
-    schema = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    schema = response_class("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
     return schema.DescribeTopicPartitionsResponsePartition(
         error_code=0,
         partition_index=number,
@@ -101,14 +101,16 @@ def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
 
 def topic(name: str | None, *partitions: Any, error: int = 0) -> Any:
     """Return a topic of a DescribeTopicPartitions response."""
-    schema = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
+    schema = response_class("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
     return schema(error_code=error, name=name, is_internal=False, partitions=list(partitions))
 
 
-def page(*topics: Any, following: tuple[str, int] | None = None) -> Any:
-    """Return a DescribeTopicPartitions response; `following` is the next topic and partition."""
-    schema = response("DescribeTopicPartitions")
-    cursor = following and schema.Cursor(topic_name=following[0], partition_index=following[1])
+def page(*topics: Any, next_cursor: tuple[str, int] | None = None) -> Any:
+    """Return a DescribeTopicPartitions response; `next_cursor` is the next topic and partition."""
+    schema = response_class("DescribeTopicPartitions")
+    cursor = next_cursor and schema.Cursor(
+        topic_name=next_cursor[0], partition_index=next_cursor[1]
+    )
     return schema(topics=list(topics), next_cursor=cursor)
 
 
@@ -119,7 +121,7 @@ class FakeCluster:
         handlers: The handlers that override the default responses, by API name.
         versions: The supported version range by API name. In the argument, None removes an API.
         broken: The IDs of the brokers that use `handlers`; by default, all.
-        asked: The broker ID and the API name of each request received, in order.
+        requests: The broker ID and the API name of each request received, in order.
     """
 
     def __init__(
@@ -137,7 +139,7 @@ class FakeCluster:
                 self.versions.pop(name)
             else:
                 self.versions[name] = version_range
-        self.asked: list[tuple[int, str]] = []
+        self.requests: list[tuple[int, str]] = []
         self.brokers = [_Broker(self, number + 1) for number in range(size)]
 
     @property
@@ -150,7 +152,7 @@ class FakeCluster:
 
     def answer(self, broker: int, name: str, request: Any) -> Any:
         """Record the request, and return the broker's response or misbehaviour."""
-        self.asked.append((broker, name))
+        self.requests.append((broker, name))
         handler = self.handlers.get(name) if broker in self.broken else None
         if isinstance(handler, str):
             return handler
@@ -159,7 +161,7 @@ class FakeCluster:
         return getattr(self, f"_{_snake_case(name)}")(request)
 
     def _api_versions(self, request: Any) -> Any:
-        schema = response("ApiVersions")
+        schema = response_class("ApiVersions")
         keys = [
             schema.ApiVersion(
                 api_key=REQUEST_CLASSES[name].API_KEY, min_version=low, max_version=high
@@ -169,7 +171,7 @@ class FakeCluster:
         return schema(error_code=0, api_keys=keys)
 
     def _metadata(self, request: Any) -> Any:
-        schema = response("Metadata")
+        schema = response_class("Metadata")
         return schema(
             brokers=[
                 schema.MetadataResponseBroker(
@@ -183,7 +185,7 @@ class FakeCluster:
         )
 
     def _describe_cluster(self, request: Any) -> Any:
-        schema = response("DescribeCluster")
+        schema = response_class("DescribeCluster")
         return schema(
             error_code=0,
             endpoint_type=1,
@@ -202,26 +204,26 @@ class FakeCluster:
         return page(topic("orders", partition(0)))
 
     def _describe_configs(self, request: Any) -> Any:
-        return settings("1000", "log.retention.ms")(request)
+        return configs_handler("1000", "log.retention.ms")(request)
 
     def _sasl_handshake(self, request: Any) -> Any:
-        return response("SaslHandshake")(error_code=34, mechanisms=[])
+        return response_class("SaslHandshake")(error_code=34, mechanisms=[])
 
     def _describe_acls(self, request: Any) -> Any:
-        return response("DescribeAcls")(error_code=0, error_message=None, resources=[])
+        return response_class("DescribeAcls")(error_code=0, error_message=None, resources=[])
 
     def _describe_client_quotas(self, request: Any) -> Any:
-        return response("DescribeClientQuotas")(error_code=0, error_message=None, entries=[])
+        return response_class("DescribeClientQuotas")(error_code=0, error_message=None, entries=[])
 
     def _list_partition_reassignments(self, request: Any) -> Any:
-        schema = response("ListPartitionReassignments")
+        schema = response_class("ListPartitionReassignments")
         return schema(error_code=0, error_message=None, topics=[])
 
     def _list_groups(self, request: Any) -> Any:
-        return response("ListGroups")(error_code=0, groups=[])
+        return response_class("ListGroups")(error_code=0, groups=[])
 
     def _describe_log_dirs(self, request: Any) -> Any:
-        schema = response("DescribeLogDirs")
+        schema = response_class("DescribeLogDirs")
         result_class = schema.DescribeLogDirsResult
         log_directory = result_class(
             error_code=0, log_dir="/data", topics=[], total_bytes=100, usable_bytes=60
@@ -229,7 +231,7 @@ class FakeCluster:
         return schema(error_code=0, results=[log_directory])
 
     def _describe_quorum(self, request: Any) -> Any:
-        schema = response("DescribeQuorum")
+        schema = response_class("DescribeQuorum")
         topic = schema.TopicData
         partition = topic.PartitionData
         voter = partition.ReplicaState
@@ -262,11 +264,11 @@ REQUESTS = (
 )
 
 
-Make = Callable[..., FakeCluster]
+ClusterFactory = Callable[..., FakeCluster]
 
 
 @contextlib.contextmanager
-def making() -> Iterator[Make]:
+def cluster_factory() -> Iterator[ClusterFactory]:
     """Yield a function that creates a `FakeCluster`, and close all its clusters on exit."""
     with contextlib.ExitStack() as stack:
         yield lambda *args, **kwargs: stack.enter_context(

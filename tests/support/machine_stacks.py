@@ -51,7 +51,7 @@ resource "aws_instance" "node" {{
     return {"main.tf": main, "boot.sh": script}
 
 
-def rendered(number: int, rack: str) -> str:
+def boot_script(number: int, rack: str) -> str:
     """Return the boot script with the node ID and the rack filled in."""
     return SCRIPT.replace("${id}", str(number)).replace("${rack}", rack)
 
@@ -59,7 +59,7 @@ def rendered(number: int, rack: str) -> str:
 def instance_values(zones: Sequence[str] = ZONES) -> list[dict[str, str]]:
     """Return the attributes of one `aws_instance` in each zone."""
     return [
-        {"availability_zone": zone, "user_data": rendered(number, zone)}
+        {"availability_zone": zone, "user_data": boot_script(number, zone)}
         for number, zone in enumerate(zones, 1)
     ]
 

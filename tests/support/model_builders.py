@@ -11,7 +11,7 @@ HERE = Origin("server.properties", Span(1, 1, 1, 2))
 """An arbitrary location, for objects whose location does not matter to the test."""
 
 
-def written(text: str, line: int = 1) -> Value[str]:
+def explicit_value(text: str, line: int = 1) -> Value[str]:
     """Return a value as if it were set on a line of server.properties."""
     return Value(text, (Origin("server.properties", Span(line, 1, line, len(text) + 1)),))
 
@@ -24,7 +24,9 @@ def kafka(
     return Node(
         name,
         HERE,
-        settings={key: written(text, line) for line, (key, text) in enumerate(keys.items(), 2)},
+        settings={
+            key: explicit_value(text, line) for line, (key, text) in enumerate(keys.items(), 2)
+        },
         version=known(version, HERE) if version else unknown(verbatim("no version here"), HERE),
         incomplete_reason=incomplete_reason,
         files=(f"{name}.properties",),
@@ -48,7 +50,7 @@ def zookeeper(name: str = "zk", **settings: str) -> Node:
         name,
         HERE,
         software="zookeeper",
-        settings={key: written(text) for key, text in keys.items()},
+        settings={key: explicit_value(text) for key, text in keys.items()},
     )
 
 
@@ -67,7 +69,7 @@ def cluster(
 
 
 def topic(name: str, replicas: int, **settings: str) -> Topic:
-    keys = {key.replace("__", "."): written(text) for key, text in settings.items()}
+    keys = {key.replace("__", "."): explicit_value(text) for key, text in settings.items()}
     return Topic(name, HERE, replicas=known(replicas, HERE), settings=keys)
 
 
@@ -75,7 +77,7 @@ def mount(kind: str, source: str, target: str) -> Mount:
     return Mount(kind, known(source, HERE) if source else absent(HERE), known(target, HERE), HERE)
 
 
-def contained(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -> Node:
+def with_container(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -> Node:
     """Return a copy of the node that runs in a container with these mounts."""
     container = Container(node.name, None, mounts=mounts, volumes_from_image=image_volumes)
     return Node(
@@ -89,7 +91,7 @@ def contained(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -
     )
 
 
-def outcome(result: CheckResult) -> str:
+def problem_summary(result: CheckResult) -> str:
     """Return the problems of a check as "code item, …", or "?" if it has only an unknown value."""
     problems = ", ".join(f"{problem.code} {problem.item}".strip() for problem in result.problems)
     return problems or ("?" if result.unknown else "")

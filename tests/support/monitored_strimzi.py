@@ -48,7 +48,7 @@ def statuses(requirement: str) -> list[str]:
     return [report.checklist_of(cluster)[requirement].status.value for cluster in clusters]
 
 
-def monitoring() -> str:
+def monitoring_status() -> str:
     """Return "met" or "not-met" for the only cluster, or why its monitoring is unknown."""
     report = audit_files()
     (cluster,) = report.kafka_clusters

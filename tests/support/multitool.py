@@ -45,7 +45,7 @@ class Multitool:
         self.program = package / "Sarif.Multitool"
         self.schema: Any = json.loads((package / "sarif-2.1.0.json").read_text(encoding="utf-8"))
 
-    def complaints(self, sarif: Path) -> list[str]:
+    def validate(self, sarif: Path) -> list[str]:
         """Validate a SARIF file, and return the errors, warnings and notes that we do not ignore.
 
         The tool's exit status is not meaningful, so its output must show that it finished.

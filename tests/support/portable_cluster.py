@@ -52,8 +52,8 @@ class Spec:
 
     Attributes:
         brokers: The number of brokers; None for an unresolved number.
-        everywhere: Settings and listener protocols of all brokers; "" unsets a setting.
-        last: Overrides for the last broker only.
+        all_brokers: Settings and listener protocols of all brokers; "" unsets a setting.
+        last_broker: Overrides for the last broker only.
         bind: The bind address by listener.
         alerts: The signals that have an alert.
         alerted_brokers: The number of brokers that the alarms of MSK cover.
@@ -62,8 +62,8 @@ class Spec:
     brokers: int | None = 3
     voters: int = 3
     zones: tuple[str, ...] = ("a", "b", "c")
-    everywhere: Mapping[str, str] = field(default_factory=dict)
-    last: Mapping[str, str] = field(default_factory=dict)
+    all_brokers: Mapping[str, str] = field(default_factory=dict)
+    last_broker: Mapping[str, str] = field(default_factory=dict)
     bind: Mapping[str, str] = field(default_factory=dict)
     alerts: tuple[str, ...] = ("replicas", "offline", "lag")
     alerted_brokers: int = 3
@@ -75,8 +75,8 @@ class Spec:
     def values(self, broker: int = 1) -> dict[str, str]:
         """Return the settings and listener protocols of one broker."""
         zone = self.zones[(broker - 1) % len(self.zones)]
-        overrides = self.last if broker == self.brokers else {}
-        return {**_READY_SETTINGS, RACK: zone, **self.everywhere, **overrides}
+        overrides = self.last_broker if broker == self.brokers else {}
+        return {**_READY_SETTINGS, RACK: zone, **self.all_brokers, **overrides}
 
 
 def _settings(spec: Spec, broker: int) -> dict[str, str]:

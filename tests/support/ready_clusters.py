@@ -25,7 +25,7 @@ def example(name: str, directory: str = "") -> dict[str, str]:
     return {str(directory / path.relative_to(root)): path.read_text() for path in files}
 
 
-def open_requirements(directory: str = "") -> dict[str, str]:
+def unmet_requirements(directory: str = "") -> dict[str, str]:
     """Audit the working directory, and return the statuses other than "met", by requirement.
 
     `directory` selects the cluster if there are several.

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ready_clusters import example, open_requirements
+from ready_clusters import example, unmet_requirements
 
 
 def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, Any]:
@@ -25,14 +25,14 @@ def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, A
     return document
 
 
-def member(kind: str, spec: dict[str, object], **metadata: object) -> dict[str, Any]:
+def child_resource(kind: str, spec: dict[str, object], **metadata: object) -> dict[str, Any]:
     """Return a resource, such as a KafkaTopic, with the label of the example's cluster."""
     defaults = {"name": "orders", "labels": {"strimzi.io/cluster": "events"}}
     header = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind}
     return {**header, "metadata": defaults | metadata, "spec": spec}
 
 
-def open_with(*resources: dict[str, Any]) -> dict[str, str]:
+def unmet_requirements_with(*resources: dict[str, Any]) -> dict[str, str]:
     """Audit the example with `resources` replacing its resources of the same kinds.
 
     Returns:
@@ -42,4 +42,4 @@ def open_with(*resources: dict[str, Any]) -> dict[str, str]:
     kinds = ("Kafka", "KafkaNodePool", "ConfigMap", "PodMonitor", "PrometheusRule")
     documents = [*resources, *(resource(kind) for kind in kinds if kind not in replaced)]
     Path("kafka.yaml").write_text(yaml.safe_dump_all(documents, sort_keys=False))
-    return open_requirements()
+    return unmet_requirements()

@@ -44,10 +44,10 @@ class Outcome(NamedTuple):
     problems: list[str]
 
 
-def faults(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> list[str]:
+def mismatches(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> list[str]:
     """Return each difference between the rule's results and those that the example expects."""
     outcome = run(rule, example, rules_dirs)
-    expected_findings = expected(rule, example)
+    expected_findings = expected_locations(rule, example)
     problems = list(outcome.problems)
     if example.verdict == "bad" and not expected_findings:
         how = "lists under `finds`" if SNAPSHOT in example.files else "marks"
@@ -78,7 +78,7 @@ def _difference(locations: list[Location], others: list[Location]) -> list[Locat
     return missing
 
 
-def expected(rule: Rule, example: Example) -> list[Location]:
+def expected_locations(rule: Rule, example: Example) -> list[Location]:
     """Return the sorted locations where the example expects a finding of `rule`."""
     marked = [
         Location(

@@ -28,7 +28,7 @@ class ReadStacks(NamedTuple):
         return self.cluster().value("cluster_name")
 
 
-def plain(value: Value[Any]) -> Any:
+def plain_data(value: Value[Any]) -> Any:
     """Unwrap nested `Value` objects, with "?" for an unknown value and None for an absent one."""
     data = value.known_part
     if value.is_unknown:
@@ -36,5 +36,5 @@ def plain(value: Value[Any]) -> Any:
     if isinstance(data, Reference):
         return f"→{data.address}.{data.attribute}"
     if isinstance(data, dict):
-        return {name: plain(inner) for name, inner in data.items()}
-    return [plain(item) for item in data] if isinstance(data, tuple) else data
+        return {name: plain_data(inner) for name, inner in data.items()}
+    return [plain_data(item) for item in data] if isinstance(data, tuple) else data

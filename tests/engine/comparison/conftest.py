@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 from directories import Tree, commit, git
 from invocation import run_cli
 
 
 @pytest.fixture
-def check_change(tree: Tree) -> Check:
+def check_change(tree: Tree) -> CheckChange:
     """Return a function that commits `base` and then `head`, and runs `check --since` on them.
 
     An empty text in `head` deletes the file. `accept` adds a `Kafkalint-Accept` commit trailer.
@@ -18,7 +18,7 @@ def check_change(tree: Tree) -> Check:
 
     def commit_and_check(
         base: Mapping[str, str], head: Mapping[str, str], accept: str = ""
-    ) -> Result:
+    ) -> ChangeResult:
         tree(base)
         revision = commit()
         tree(head)
@@ -34,7 +34,7 @@ def check_change(tree: Tree) -> Check:
         )
         report = result.json
         assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
-        return Result(
+        return ChangeResult(
             result.status,
             {finding["rule"] for finding in report["findings"] if finding["new"]},
             [(change["effect"], change["subject"]) for change in report["changes"]],

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 
 MODULE = """\
 variable "size" {}
@@ -33,7 +33,7 @@ CONDITIONAL = 'var.environment == "prod" ? 3000 : 100'
 DEVELOPMENT = {"bus/main.tf": MODULE, "terraform.tfvars": 'environment = "dev"\n'}
 
 
-def is_unchecked(result: Result) -> bool:
+def is_unchecked(result: ChangeResult) -> bool:
     return "for other variables, which is unchecked" in result.comment
 
 
@@ -47,7 +47,7 @@ def is_unchecked(result: Result) -> bool:
         "2 * local.selected.bus",
     ],
 )
-def test_edit_of_an_unselected_value(check_change: Check, expression: str) -> None:
+def test_edit_of_an_unselected_value(check_change: CheckChange, expression: str) -> None:
     root = ROOT.replace("SIZE", expression)
 
     result = check_change(
@@ -69,7 +69,9 @@ def test_edit_of_an_unselected_value(check_change: Check, expression: str) -> No
     ],
     ids=["moved to a local", "inverted", "as a map", "another member", "fixed key"],
 )
-def test_edit_without_an_effect(check_change: Check, expression: str, old: str, new: str) -> None:
+def test_edit_without_an_effect(
+    check_change: CheckChange, expression: str, old: str, new: str
+) -> None:
     root = ROOT.replace("SIZE", expression)
 
     result = check_change({**DEVELOPMENT, "main.tf": root}, {"main.tf": root.replace(old, new)})
@@ -77,7 +79,9 @@ def test_edit_without_an_effect(check_change: Check, expression: str, old: str, 
     assert result.comment.startswith("### ✅")
 
 
-def test_branch_that_another_deployment_selects_has_its_real_effect(check_change: Check) -> None:
+def test_branch_that_another_deployment_selects_has_its_real_effect(
+    check_change: CheckChange,
+) -> None:
     root = ROOT.replace("SIZE", CONDITIONAL)
     base = {f"envs/{name}.tfvars": f'environment = "{name}"\n' for name in ("dev", "prod")}
     base |= {"bus/main.tf": MODULE, "main.tf": root}
@@ -91,7 +95,7 @@ def test_branch_that_another_deployment_selects_has_its_real_effect(check_change
     "edited", ["100", CONDITIONAL.replace("3000", "100"), CONDITIONAL.replace("prod", "live")]
 )
 def test_production_gets_the_value_of_the_other_environments(
-    check_change: Check, edited: str
+    check_change: CheckChange, edited: str
 ) -> None:
     base = {f"envs/{name}.tfvars": f'environment = "{name}"\n' for name in ("dev", "staging")}
     base |= {"bus/main.tf": MODULE, "main.tf": ROOT.replace("SIZE", CONDITIONAL)}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 
 TEMPLATE = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -64,14 +64,14 @@ class TestPinnedChart:
         ids=["alone", "with an unused value"],
     )
     def test_new_version(
-        self, check_change: Check, tool: str, name: str, edit: dict[str, str]
+        self, check_change: CheckChange, tool: str, name: str, edit: dict[str, str]
     ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
         result = check_change(base, chart_yaml(name, "1.1.0") | edit)
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
     def test_new_version_with_a_new_problem(
-        self, check_change: Check, tool: str, name: str
+        self, check_change: CheckChange, tool: str, name: str
     ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0")
         plaintext = {"charts/bus/templates/kafka.yaml": TEMPLATE.replace("true", "false")}
@@ -81,7 +81,7 @@ class TestPinnedChart:
         assert result.status == 1 or "this edit was not checked" in result.comment
         assert "authorizer-missing" not in result.new_rules
 
-    def test_raised_pin(self, check_change: Check, tool: str, name: str) -> None:
+    def test_raised_pin(self, check_change: CheckChange, tool: str, name: str) -> None:
         result = check_change(
             chart(name, "1.1.0") | pin(tool, name, "1.0.0"), pin(tool, name, "1.1.0")
         )
@@ -89,31 +89,33 @@ class TestPinnedChart:
         assert "this edit was not checked" in result.comment
 
     def test_one_of_two_pins_is_raised_with_the_chart(
-        self, check_change: Check, tool: str, name: str
+        self, check_change: CheckChange, tool: str, name: str
     ) -> None:
         base = chart(name, "1.0.0") | pin(tool, name, "1.0.0") | pin(tool, name, "1.0.0", "west")
         result = check_change(base, chart_yaml(name, "1.1.0") | pin(tool, name, "1.1.0"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
-    def test_second_pin_is_raised(self, check_change: Check, tool: str, name: str) -> None:
+    def test_second_pin_is_raised(self, check_change: CheckChange, tool: str, name: str) -> None:
         base = chart(name, "1.1.0") | pin(tool, name, "1.1.0") | pin(tool, name, "1.0.0", "west")
         result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
     def test_added_release_has_new_findings(
-        self, check_change: Check, tool: str, name: str
+        self, check_change: CheckChange, tool: str, name: str
     ) -> None:
         base = chart(name, "1.1.0") | pin(tool, name, "1.0.0")
         result = check_change(base, pin(tool, name, "1.1.0", "west"))
         assert "authorizer-missing" in result.new_rules
 
-    def test_removed_release_deletes_data(self, check_change: Check, tool: str, name: str) -> None:
+    def test_removed_release_deletes_data(
+        self, check_change: CheckChange, tool: str, name: str
+    ) -> None:
         release = pin(tool, name, "1.0.0")
         head = chart_yaml(name, "1.1.0") | dict.fromkeys(release, "")
         assert "cluster-removed" in check_change(chart(name, "1.0.0") | release, head).new_rules
 
 
-def test_raised_pin_of_an_umbrella_without_values(check_change: Check) -> None:
+def test_raised_pin_of_an_umbrella_without_values(check_change: CheckChange) -> None:
     base = chart("bus", "1.1.0") | pin("umbrella", "bus", "1.0.0")
     head = pin("umbrella", "bus", "1.1.0")
     del base["charts/east/values-prod.yaml"], head["charts/east/values-prod.yaml"]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
@@ -98,7 +98,7 @@ def test_requirement_is_reported_only_if_it_was_met_and_is_unknown() -> None:
 
 @pytest.mark.parametrize(("policy", "status"), [('"delete"', 1), ("var.policy", 0)])
 def test_shorter_retention_is_certain_only_with_a_known_policy(
-    check_change: Check, policy: str, status: int
+    check_change: CheckChange, policy: str, status: int
 ) -> None:
     config = f'{{ "cleanup.policy" = {policy}, "retention.ms" = 864000000 }}'
     topic = f'resource "kafka_topic" "orders" {{\n  name = "orders"\n  config = {config}\n}}\n'

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -52,7 +52,7 @@ def application_set(destination: str, source: str) -> dict[str, str]:
     }
 
 
-def data_loss(result: Result) -> str:
+def data_loss(result: ChangeResult) -> str:
     if all(effect != "deletes-data" for effect, _ in result.effects):
         return "none"
     return "certain" if "data-left-behind" in result.new_rules else "possible"
@@ -66,7 +66,7 @@ def data_loss(result: Result) -> str:
 )
 class TestNewDestination:
     def test_application(
-        self, check_change: Check, name: str, destination: str, message: str
+        self, check_change: CheckChange, name: str, destination: str, message: str
     ) -> None:
         files, source = DEPLOYMENTS[name]
         result = check_change(files | application(HERE, source), application(destination, source))
@@ -75,7 +75,7 @@ class TestNewDestination:
 
     @pytest.mark.slow
     def test_application_set(
-        self, check_change: Check, name: str, destination: str, message: str
+        self, check_change: CheckChange, name: str, destination: str, message: str
     ) -> None:
         files, source = DEPLOYMENTS[name]
         result = check_change(
@@ -96,7 +96,7 @@ class TestNewDestination:
     ids=["manifest", "kustomization", "source", "template"],
 )
 def test_explicit_namespace_takes_precedence(
-    check_change: Check, files: dict[str, str], source: str
+    check_change: CheckChange, files: dict[str, str], source: str
 ) -> None:
     result = check_change(files | application(HERE, source), application(OTHER_NAMESPACE, source))
     assert (result.status, data_loss(result)) == (0, "none")
@@ -104,7 +104,7 @@ def test_explicit_namespace_takes_precedence(
 
 @pytest.mark.parametrize(("destination", "loss"), [(HERE, "none"), (OTHER_NAMESPACE, "certain")])
 def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
-    check_change: Check, destination: str, loss: str
+    check_change: CheckChange, destination: str, loss: str
 ) -> None:
     assert data_loss(check_change(IN_NAMESPACE | application(destination), PLAIN)) == loss
 
@@ -122,29 +122,29 @@ def test_manifest_that_drops_its_namespace_gets_that_of_the_destination(
     ],
 )
 def test_loss_is_certain_only_for_another_kubernetes_cluster(
-    check_change: Check, before: str, after: str, loss: str
+    check_change: CheckChange, before: str, after: str, loss: str
 ) -> None:
     assert data_loss(check_change(IN_NAMESPACE | application(before), application(after))) == loss
 
 
-def test_loss_is_only_possible_if_the_source_filters_files(check_change: Check) -> None:
+def test_loss_is_only_possible_if_the_source_filters_files(check_change: CheckChange) -> None:
     source = DIRECTORY + ", directory: {exclude: 'k*.yaml'}"
     result = check_change(PLAIN | application(HERE, source), application(OTHER_NAMESPACE, source))
     assert data_loss(result) == "possible"
 
 
-def test_second_application_moves_nothing(check_change: Check) -> None:
+def test_second_application_moves_nothing(check_change: CheckChange) -> None:
     result = check_change(PLAIN | application(HERE), application(OTHER_SERVER, name="standby"))
     assert data_loss(result) == "none"
 
 
-def test_one_of_two_applications_moves(check_change: Check) -> None:
+def test_one_of_two_applications_moves(check_change: CheckChange) -> None:
     base = PLAIN | application(HERE) | application(OTHER_SERVER, name="standby")
     result = check_change(base, application(OTHER_NAMESPACE))
     assert "from namespace shop to streams" in result.comment
 
 
-def test_omitted_application_moves_nothing(check_change: Check) -> None:
+def test_omitted_application_moves_nothing(check_change: CheckChange) -> None:
     base = PLAIN | application(HERE) | application(OTHER_SERVER, name="standby")
     base["apps/kustomization.yaml"] = "resources: [standby.yaml]\n"
     assert data_loss(check_change(base, application(OTHER_NAMESPACE))) == "none"
@@ -163,9 +163,11 @@ class TestPatchedApplication:
             f"patches: [{{target: {{kind: Application}}, patch: '{patch}'}}]\n",
         }
 
-    def test_patch_moves_the_cluster(self, check_change: Check, name: str) -> None:
+    def test_patch_moves_the_cluster(self, check_change: CheckChange, name: str) -> None:
         assert data_loss(check_change(self.files(name, "a"), self.files(name, "b"))) == "certain"
 
-    def test_overridden_destination_moves_nothing(self, check_change: Check, name: str) -> None:
+    def test_overridden_destination_moves_nothing(
+        self, check_change: CheckChange, name: str
+    ) -> None:
         head = application(OTHER_NAMESPACE, DEPLOYMENTS[name][1], name="kafka")
         assert data_loss(check_change(self.files(name, "a"), head)) == "none"

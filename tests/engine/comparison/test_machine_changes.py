@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 from invocation import Cli
 from machine_stacks import SCRIPT, instance_values, plan, terraform
 
@@ -29,21 +29,23 @@ def renamed(rest: str) -> dict[str, str]:
     return {"main.tf": terraform()["main.tf"].replace('"node"', '"bus"') + rest}
 
 
-def test_changed_setting_is_compared(check_change: Check) -> None:
+def test_changed_setting_is_compared(check_change: CheckChange) -> None:
     result = check_change(terraform(), {"boot.sh": SCRIPT.replace("/var/lib/kafka", "/srv/kafka")})
 
     assert "from /var/lib/kafka to /srv/kafka" in result.comment
 
 
 @pytest.mark.parametrize("head", [moved(terraform()), terraform(count="2"), renamed("")])
-def test_removed_or_moved_machine_loses_its_data(check_change: Check, head: dict[str, str]) -> None:
+def test_removed_or_moved_machine_loses_its_data(
+    check_change: CheckChange, head: dict[str, str]
+) -> None:
     result = check_change(terraform(), head)
 
     assert "deletes-data" in dict(result.effects)
     assert result.status == 1
 
 
-def test_moved_block_keeps_the_machines(check_change: Check) -> None:
+def test_moved_block_keeps_the_machines(check_change: CheckChange) -> None:
     block = "moved {\n  from = aws_instance.node\n  to = aws_instance.bus\n}\n"
 
     assert check_change(terraform(), renamed(block)).effects == []
@@ -53,7 +55,7 @@ def test_moved_block_keeps_the_machines(check_change: Check) -> None:
     ("rest", "is_possible"), [("", False), (VOLUME, True), (UNKNOWN_OWNER, True)]
 )
 def test_separate_volume_makes_the_loss_possible(
-    cli: Cli, check_change: Check, rest: str, is_possible: bool
+    cli: Cli, check_change: CheckChange, rest: str, is_possible: bool
 ) -> None:
     check_change(terraform(rest=rest), moved(terraform(rest=rest)))
 
@@ -62,7 +64,7 @@ def test_separate_volume_makes_the_loss_possible(
     assert losses == [is_possible]
 
 
-def test_machines_that_are_no_longer_read_are_not_removed(check_change: Check) -> None:
+def test_machines_that_are_no_longer_read_are_not_removed(check_change: CheckChange) -> None:
     result = check_change(terraform(), terraform(rest='resource "ansible_playbook" "site" {}'))
 
     assert result.effects == []

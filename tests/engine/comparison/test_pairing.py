@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 from directories import git
 from invocation import Cli
 
@@ -124,7 +124,7 @@ REMOVALS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
-def test_cluster_is_removed_although_its_files_stay(check_change: Check, name: str) -> None:
+def test_cluster_is_removed_although_its_files_stay(check_change: CheckChange, name: str) -> None:
     result = check_change(*REMOVALS[name])
     assert (result.status, result.new_rules) == (1, {"cluster-removed"})
     assert "new cluster" not in result.comment
@@ -132,11 +132,11 @@ def test_cluster_is_removed_although_its_files_stay(check_change: Check, name: s
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", REMOVALS)
-def test_one_trailer_accepts_the_removal(check_change: Check, name: str) -> None:
+def test_one_trailer_accepts_the_removal(check_change: CheckChange, name: str) -> None:
     assert check_change(*REMOVALS[name], accept="deletes-data cluster bus").status == 0
 
 
-def test_first_call_of_a_module_adds_a_cluster(check_change: Check) -> None:
+def test_first_call_of_a_module_adds_a_cluster(check_change: CheckChange) -> None:
     result = check_change(
         {"modules/msk/main.tf": MODULE}, {"prod/main.tf": PROVIDER + call("orders")}
     )
@@ -161,7 +161,7 @@ TOPICS = TOPIC.replace("NAME", "orders") + TOPIC.replace("NAME", "refunds")
     ids=["topics", "cluster", "variable file"],
 )
 def test_moving_the_provider_to_a_caller_removes_nothing(
-    check_change: Check, caller: str, module: str, provider: str, var_files: dict[str, str]
+    check_change: CheckChange, caller: str, module: str, provider: str, var_files: dict[str, str]
 ) -> None:
     source = "../bus" if caller == "prod" else "../.."
     base = {
@@ -175,7 +175,7 @@ def test_moving_the_provider_to_a_caller_removes_nothing(
     assert (result.status, result.effects) == (0, [])
 
 
-def test_moving_the_provider_does_not_hide_a_deleted_topic(check_change: Check) -> None:
+def test_moving_the_provider_does_not_hide_a_deleted_topic(check_change: CheckChange) -> None:
     call = 'module "bus" { source = "../.." }\n'
     base = {"bus/main.tf": KAFKA_PROVIDER + TOPICS, "bus/examples/basic/main.tf": call}
     head = {
@@ -197,7 +197,7 @@ GITOPS = {
 
 
 @pytest.mark.parametrize("tool", GITOPS)
-def test_base_that_is_applied_directly_stays_deployed(check_change: Check, tool: str) -> None:
+def test_base_that_is_applied_directly_stays_deployed(check_change: CheckChange, tool: str) -> None:
     head = {**WITHOUT_KAFKA, "apps/bus.yaml": GITOPS[tool]}
     assert check_change(kustomized("messaging"), head).status == 0
 
@@ -206,7 +206,7 @@ def test_base_that_is_applied_directly_stays_deployed(check_change: Check, tool:
 @pytest.mark.parametrize("tool", GITOPS)
 @pytest.mark.parametrize("deleted", [{}, {"prod/bus.yaml": ""}], ids=["unlisted", "deleted"])
 def test_losing_its_application_makes_the_check_incomplete(
-    check_change: Check, tool: str, deleted: dict[str, str]
+    check_change: CheckChange, tool: str, deleted: dict[str, str]
 ) -> None:
     base = {
         **kustomized("messaging"),
@@ -220,7 +220,7 @@ def test_losing_its_application_makes_the_check_incomplete(
 
 @pytest.mark.parametrize(("name", "rules"), [("bus", set()), ("events", {"resource-replaced"})])
 def test_first_variable_file_keeps_the_cluster(
-    check_change: Check, name: str, rules: set[str]
+    check_change: CheckChange, name: str, rules: set[str]
 ) -> None:
     assert check_change({"main.tf": MODULE}, {"prod.tfvars": f'name = "{name}"'}).new_rules == rules
 
@@ -228,7 +228,7 @@ def test_first_variable_file_keeps_the_cluster(
 @pytest.mark.slow
 @pytest.mark.parametrize(("other", "name"), [("dev", "orders"), ("prod-us", "billing")])
 def test_cluster_of_another_root_does_not_replace_it(
-    check_change: Check, other: str, name: str
+    check_change: CheckChange, other: str, name: str
 ) -> None:
     base = {
         "modules/msk/main.tf": MODULE,
@@ -239,7 +239,7 @@ def test_cluster_of_another_root_does_not_replace_it(
     assert "cluster-removed" in check_change(base, head).new_rules
 
 
-def test_moved_block_and_renamed_directory_keep_the_cluster(check_change: Check) -> None:
+def test_moved_block_and_renamed_directory_keep_the_cluster(check_change: CheckChange) -> None:
     base = {"modules/msk/main.tf": MODULE, "prod/main.tf": PROVIDER + call("orders")}
     head = {
         "prod/main.tf": "",
@@ -254,7 +254,7 @@ def test_moved_block_and_renamed_directory_keep_the_cluster(check_change: Check)
 @pytest.mark.parametrize(("before", "after"), [("", "lkc-7q2x"), ("lkc-7q2x", "")])
 @pytest.mark.parametrize("deleted", [(), ("returns",)])
 def test_stacks_that_one_revision_joins_are_compared_one_by_one(
-    check_change: Check, before: str, after: str, deleted: tuple[str, ...]
+    check_change: CheckChange, before: str, after: str, deleted: tuple[str, ...]
 ) -> None:
     base = {
         "sales/main.tf": topics("lkc-7q2x", "orders"),
@@ -268,7 +268,7 @@ def test_stacks_that_one_revision_joins_are_compared_one_by_one(
 @pytest.mark.slow
 @pytest.mark.parametrize(("before", "after"), [("bus", "elsewhere"), ("elsewhere", "bus")])
 def test_dependency_that_one_revision_resolves_changes_nothing(
-    check_change: Check, before: str, after: str
+    check_change: CheckChange, before: str, after: str
 ) -> None:
     unit = """\
 terraform { source = "../../modules/topics" }
@@ -294,7 +294,7 @@ resource "kafka_topic" "orders" {
     assert (result.status, result.effects) == (0, []), result.comment
 
 
-def test_stack_that_moves_to_another_cluster_loses_its_topics(check_change: Check) -> None:
+def test_stack_that_moves_to_another_cluster_loses_its_topics(check_change: CheckChange) -> None:
     base = {
         "sales/main.tf": topics("lkc-7q2x", "orders"),
         "stock/main.tf": topics("lkc-7q2x", "items"),
@@ -303,7 +303,9 @@ def test_stack_that_moves_to_another_cluster_loses_its_topics(check_change: Chec
     assert result.effects == [("deletes-data", "topic items")]
 
 
-def test_added_calls_of_a_module_get_their_own_messages_and_entries(check_change: Check) -> None:
+def test_added_calls_of_a_module_get_their_own_messages_and_entries(
+    check_change: CheckChange,
+) -> None:
     base = {"modules/msk/main.tf": MODULE, "prod/main.tf": call("audit")}
     comment = check_change(
         base, {"prod/main.tf": call("audit") + call("orders") + call("stock")}
@@ -314,7 +316,7 @@ def test_added_calls_of_a_module_get_their_own_messages_and_entries(check_change
 
 
 @pytest.mark.slow
-def test_compose_keeps_the_assumption_of_the_base(check_change: Check) -> None:
+def test_compose_keeps_the_assumption_of_the_base(check_change: CheckChange) -> None:
     head = {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE.replace("/srv/kafka", "/srv/new")}
     result = check_change({"compose.yml": COMPOSE}, head)
     assert "data-left-behind" in result.new_rules
@@ -322,7 +324,9 @@ def test_compose_keeps_the_assumption_of_the_base(check_change: Check) -> None:
 
 
 @pytest.mark.slow
-def test_removing_production_does_not_renew_the_findings_of_compose(check_change: Check) -> None:
+def test_removing_production_does_not_renew_the_findings_of_compose(
+    check_change: CheckChange,
+) -> None:
     result = check_change(
         {"prod/kafka.yaml": KAFKA, "compose.yml": COMPOSE}, {"prod/kafka.yaml": ""}
     )
@@ -333,7 +337,7 @@ def test_removing_production_does_not_renew_the_findings_of_compose(check_change
 @pytest.mark.parametrize("cluster", [{"kafka.yaml": KAFKA}, CHART], ids=["manifest", "chart"])
 @pytest.mark.parametrize(("release", "status"), [("0.45.1", 0), ("0.46.0", 1)])
 def test_operator_upgrade_affects_the_cluster(
-    check_change: Check, cluster: dict[str, str], release: str, status: int
+    check_change: CheckChange, cluster: dict[str, str], release: str, status: int
 ) -> None:
     operator = APPLICATION.replace(
         "path: chart", "chart: strimzi-kafka-operator, targetRevision: 0.45.0"
@@ -344,7 +348,9 @@ def test_operator_upgrade_affects_the_cluster(
     assert [effect for effect, _ in result.effects] == ["refused" if status else "restarts"]
 
 
-def test_missing_file_of_the_base_makes_the_check_incomplete(cli: Cli, check_change: Check) -> None:
+def test_missing_file_of_the_base_makes_the_check_incomplete(
+    cli: Cli, check_change: CheckChange
+) -> None:
     base = {
         "prod/kafka.yaml": KAFKA,
         "dev/kafka.yaml": KAFKA,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -31,7 +31,7 @@ REPEATS = "an addition that repeats an existing problem"
     ("brokers", "min_isr", "status"), [("1", "1", 0), ("1", "2", 1), ("2", "1", 1), ("3", "1", 1)]
 )
 def test_added_topic_with_one_replica(
-    check_change: Check, brokers: str, min_isr: str, status: int
+    check_change: CheckChange, brokers: str, min_isr: str, status: int
 ) -> None:
     base = {"kafka.yaml": KAFKA.replace("BROKERS", brokers)}
 
@@ -52,7 +52,7 @@ def test_added_topic_with_one_replica(
     ],
 )
 def test_added_anonymous_listener(
-    check_change: Check, authentication: str, kind: str, status: int
+    check_change: CheckChange, authentication: str, kind: str, status: int
 ) -> None:
     base = KAFKA.replace("BROKERS", "3").replace("tls: false", f"tls: false{authentication}")
     listener = f"      - {{name: tls, port: 9093, type: {kind}, tls: true}}\n"
@@ -65,7 +65,7 @@ def test_added_anonymous_listener(
 
 @pytest.mark.parametrize(("directory", "is_mentioned"), [("prod", True), ("dev", False)])
 def test_heading_mentions_a_new_medium_finding_in_production(
-    check_change: Check, directory: str, is_mentioned: bool
+    check_change: CheckChange, directory: str, is_mentioned: bool
 ) -> None:
     path = f"{directory}/kafka.yaml"
     base = KAFKA.replace("BROKERS", "3") + "    jvmOptions: {-Xmx: 3g}\n"
@@ -75,7 +75,7 @@ def test_heading_mentions_a_new_medium_finding_in_production(
     assert ("with 1 new medium finding" in result.comment) is is_mentioned
 
 
-def test_site_called_base_is_no_layer_of_the_other_sites(check_change: Check) -> None:
+def test_site_called_base_is_no_layer_of_the_other_sites(check_change: CheckChange) -> None:
     template = KAFKA.replace("BROKERS", "3").replace("100Gi", '{{ .Values.size | default "9Gi" }}')
     files = {
         "bus/Chart.yaml": "name: bus\nversion: 1.0.0\n",
@@ -92,7 +92,9 @@ def test_site_called_base_is_no_layer_of_the_other_sites(check_change: Check) ->
 
 
 @pytest.mark.parametrize(("host", "status"), [("10.0.0.1", 0), ("52.1.2.3", 1)])
-def test_added_plaintext_listener_of_a_machine(check_change: Check, host: str, status: int) -> None:
+def test_added_plaintext_listener_of_a_machine(
+    check_change: CheckChange, host: str, status: int
+) -> None:
     base = "broker.id=1\nzookeeper.connect=zk:2181\ninter.broker.listener.name=A\n"
     base += "listener.security.protocol.map=A:PLAINTEXT,B:PLAINTEXT\nlisteners=A://10.0.0.1:9092"
 

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from textwrap import indent
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 from invocation import Cli, run_cli
-from machine_stacks import TEMPLATE, ZONE, instance_values, plan, rendered, terraform
+from machine_stacks import TEMPLATE, ZONE, boot_script, instance_values, plan, terraform
 
 from kafkalint.model.fingerprint import digest
 
@@ -93,7 +93,7 @@ Resources:
       SubnetId: !Ref Subnet
       UserData:
         Fn::Base64: |
-{indent(rendered(1, "a"), " " * 10)}
+{indent(boot_script(1, "a"), " " * 10)}
 """
 PULUMI = f"""\
 name: orders
@@ -118,17 +118,17 @@ resources:
       ami: ${{image.id}}
       subnetId: ${{subnet.id}}
       userData: |
-{indent(rendered(1, "a"), " " * 8)}
+{indent(boot_script(1, "a"), " " * 8)}
 """
 
 
-def edit(check_change: Check, files: Mapping[str, str], old: str, new: str) -> Result:
+def edit(check_change: CheckChange, files: Mapping[str, str], old: str, new: str) -> ChangeResult:
     head = {path: text.replace(old, new) for path, text in files.items()}
     assert head != files
     return check_change(files, head)
 
 
-def effects(result: Result) -> str:
+def effects(result: ChangeResult) -> str:
     names = []
     for change in result.changes:
         is_possible_replacement = "can replace cluster" in str(change["message"])
@@ -162,18 +162,18 @@ def effects(result: Result) -> str:
         ("m5.large", "m5.xlarge", "restarts"),
     ],
 )
-def test_managed_cluster(check_change: Check, old: str, new: str, expected: str) -> None:
+def test_managed_cluster(check_change: CheckChange, old: str, new: str, expected: str) -> None:
     assert effects(edit(check_change, {"main.tf": MSK}, old, new)) == expected
 
 
-def test_ignored_argument_passes_on_no_replacement(check_change: Check) -> None:
+def test_ignored_argument_passes_on_no_replacement(check_change: CheckChange) -> None:
     ignored = "  lifecycle { ignore_changes = [broker_node_group_info] }\n  cluster_name"
     files = {"main.tf": MSK.replace("  cluster_name", ignored)}
 
     assert effects(edit(check_change, files, "Brokers", "Kafka")) == ""
 
 
-def test_moved_dependency_is_the_same_resource(check_change: Check) -> None:
+def test_moved_dependency_is_the_same_resource(check_change: CheckChange) -> None:
     head = MSK.replace('"main"', '"shop"').replace("aws_vpc.main", "aws_vpc.shop")
     head += "moved {\n  from = aws_vpc.main\n  to = aws_vpc.shop\n}\n"
 
@@ -202,7 +202,7 @@ def test_moved_dependency_is_the_same_resource(check_change: Check) -> None:
         ('tags = { Name = "OLD" }', "", ""),
     ],
 )
-def test_machines(check_change: Check, argument: str, rest: str, expected: str) -> None:
+def test_machines(check_change: CheckChange, argument: str, rest: str, expected: str) -> None:
     result = edit(check_change, terraform(placement=argument, rest=rest), "OLD", "NEW")
 
     assert effects(result) == expected
@@ -217,7 +217,9 @@ def test_machines(check_change: Check, argument: str, rest: str, expected: str) 
         ("lifecycle { ignore_changes = [user_data] }", "", 0),
     ],
 )
-def test_edited_script(check_change: Check, argument: str, expected: str, status: int) -> None:
+def test_edited_script(
+    check_change: CheckChange, argument: str, expected: str, status: int
+) -> None:
     files = terraform(placement=argument, rack="var.rack")
 
     result = edit(check_change, files, "log.dirs", "num.partitions=6\nlog.dirs")
@@ -233,7 +235,7 @@ def test_edited_script(check_change: Check, argument: str, expected: str, status
     ],
 )
 def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
-    check_change: Check, resource_type: str, argument: str, value: str
+    check_change: CheckChange, resource_type: str, argument: str, value: str
 ) -> None:
     files = terraform(placement="", user_data=value, rack="var.rack")
     main = files["main.tf"].replace("aws_instance", resource_type).replace("user_data", argument)
@@ -254,20 +256,20 @@ def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
     ids=["machine", "replaced", "removed", "resized"],
 )
 def test_separate_volumes(
-    check_change: Check, old: str, new: str, expected: str, status: int
+    check_change: CheckChange, old: str, new: str, expected: str, status: int
 ) -> None:
     result = edit(check_change, terraform(placement='ami = "ami-1"', rest=VOLUMES), old, new)
 
     assert (effects(result), result.status) == (expected, status)
 
 
-def test_block_device_is_lost_with_its_machine(check_change: Check) -> None:
+def test_block_device_is_lost_with_its_machine(check_change: CheckChange) -> None:
     files = terraform(placement='ami = "ami-1"\nebs_block_device { device_name = "/dev/sdf" }')
 
     assert edit(check_change, files, "ami-1", "ami-2").status == 1
 
 
-def test_resizing_one_machine_is_a_restart(check_change: Check) -> None:
+def test_resizing_one_machine_is_a_restart(check_change: CheckChange) -> None:
     one = 'count.index == 0 ? "m6i.xlarge" : "m6i.large"'
 
     assert effects(edit(check_change, terraform(), '"m6i.large"', one)) == "restarts"
@@ -295,7 +297,7 @@ def test_plan_shows_machines_that_stop(cli: Cli) -> None:
         ("The image", "The brokers' image", ""),
     ],
 )
-def test_cloudformation(check_change: Check, old: str, new: str, expected: str) -> None:
+def test_cloudformation(check_change: CheckChange, old: str, new: str, expected: str) -> None:
     assert effects(edit(check_change, {"stack.yaml": CLOUDFORMATION}, old, new)) == expected
 
 
@@ -309,11 +311,13 @@ def test_cloudformation(check_change: Check, old: str, new: str, expected: str) 
         ("runtime:", "description: Orders\nruntime:", ""),
     ],
 )
-def test_pulumi(check_change: Check, old: str, new: str, expected: str) -> None:
+def test_pulumi(check_change: CheckChange, old: str, new: str, expected: str) -> None:
     assert effects(edit(check_change, {"Pulumi.yaml": PULUMI}, old, new)) == expected
 
 
-def test_possible_replacement_does_not_accept_an_unknown_requirement(check_change: Check) -> None:
+def test_possible_replacement_does_not_accept_an_unknown_requirement(
+    check_change: CheckChange,
+) -> None:
     result = check_change(
         terraform(), terraform(placement="availability_zone = var.zones[count.index]")
     )
@@ -325,7 +329,7 @@ def test_possible_replacement_does_not_accept_an_unknown_requirement(check_chang
 @pytest.mark.parametrize("argument", ["ami", "iam_instance_profile"])
 @pytest.mark.parametrize("output_format", ["text", "json", "sarif", "markdown", "html"])
 def test_reports_show_no_value_and_no_hash(
-    cli: Cli, check_change: Check, argument: str, output_format: str
+    cli: Cli, check_change: CheckChange, argument: str, output_format: str
 ) -> None:
     edit(check_change, terraform(placement=f'{argument} = "walrus-1"'), "walrus-1", "walrus-2")
 
@@ -336,19 +340,21 @@ def test_reports_show_no_value_and_no_hash(
 
 
 @pytest.mark.parametrize("rest", ["# Empty.\n", MSK], ids=["alone", "beside a cluster"])
-def test_removed_call_of_an_unread_module_is_not_checked(check_change: Check, rest: str) -> None:
+def test_removed_call_of_an_unread_module_is_not_checked(
+    check_change: CheckChange, rest: str
+) -> None:
     call = 'module "kafka" { source = "git::https://git.example.com/msk.git" }\n'
 
     assert "not fully checked" in edit(check_change, {"main.tf": call + rest}, call, "").comment
 
 
-def test_cluster_with_another_name_needs_no_migration(check_change: Check) -> None:
+def test_cluster_with_another_name_needs_no_migration(check_change: CheckChange) -> None:
     head = MSK.replace('= "orders"', '= "events"').replace("3.9.x", "3.9.x.kraft")
 
     assert effects(check_change({"main.tf": MSK}, {"main.tf": head})) == "deletes-data"
 
 
-def test_ignored_script_leaves_other_effects_with_the_cluster(check_change: Check) -> None:
+def test_ignored_script_leaves_other_effects_with_the_cluster(check_change: CheckChange) -> None:
     files = terraform(placement='ami = "ami-1"\nlifecycle { ignore_changes = [user_data] }')
 
     comment = edit(check_change, files, "ami-1", "ami-2").comment
@@ -357,14 +363,14 @@ def test_ignored_script_leaves_other_effects_with_the_cluster(check_change: Chec
     assert "no data loss" not in comment
 
 
-def test_variable_may_have_the_value_that_a_script_had(check_change: Check) -> None:
+def test_variable_may_have_the_value_that_a_script_had(check_change: CheckChange) -> None:
     files = terraform(placement="user_data_replace_on_change = true", rack='"east"')
 
     assert "deletes-data" not in effects(edit(check_change, files, '"east"', "var.rack"))
 
 
 @pytest.mark.parametrize("old", ["orders.tfstate", "eu-west-1", "../images"])
-def test_terragrunt_unit_is_compared(check_change: Check, old: str) -> None:
+def test_terragrunt_unit_is_compared(check_change: CheckChange, old: str) -> None:
     unit = """\
 remote_state { config = { key = "orders.tfstate" } }
 generate "provider" { contents = "provider \\"aws\\" { region = \\"eu-west-1\\" }" }
@@ -402,7 +408,7 @@ inputs = { ami = dependency.images.outputs.id }
     ids=["resource", "data source", "module", "name", "in place", "ignored", "protected"],
 )
 def test_data_source_replaces_only_through_replacing_arguments(
-    check_change: Check, argument: str, rest: str, expected: str
+    check_change: CheckChange, argument: str, rest: str, expected: str
 ) -> None:
     source = 'data "aws_vpc" "a" { tags = { Name = "OLD" } }'
 
@@ -420,7 +426,7 @@ def test_data_source_replaces_only_through_replacing_arguments(
         ("{type: 'aws:ec2:Subnet', get: {id: OLD}}", "id"),
     ],
 )
-def test_pulumi_lookup(check_change: Check, resource: str, reference: str) -> None:
+def test_pulumi_lookup(check_change: CheckChange, resource: str, reference: str) -> None:
     program = PULUMI.replace("subnet.id", f"network.{reference}")
     program = program.replace("resources:", f"resources:\n  network: {resource}")
 
@@ -438,7 +444,9 @@ def test_pulumi_lookup(check_change: Check, resource: str, reference: str) -> No
         ('name = "kafka"', "", ""),
     ],
 )
-def test_name_and_prefix_of_a_group(check_change: Check, old: str, new: str, expected: str) -> None:
+def test_name_and_prefix_of_a_group(
+    check_change: CheckChange, old: str, new: str, expected: str
+) -> None:
     base = MSK.replace('"Brokers"', f'"Brokers"\n{old}')
     head = MSK.replace('"Brokers"', f'"Brokers"\n{new}')
 
@@ -455,7 +463,9 @@ def test_name_and_prefix_of_a_group(check_change: Check, old: str, new: str, exp
         ("m7g.large", "large", "stops-clients"),
     ],
 )
-def test_processor_architecture(check_change: Check, old: str, new: str, expected: str) -> None:
+def test_processor_architecture(
+    check_change: CheckChange, old: str, new: str, expected: str
+) -> None:
     assert effects(edit(check_change, terraform(instance_type=old), old, new)) == expected
 
 
@@ -488,7 +498,7 @@ def fixes_of_last_commit() -> str:
     ],
 )
 def test_advised_moved_blocks_prevent_the_replacement(
-    check_change: Check, files: dict[str, str], names: str, expected: str
+    check_change: CheckChange, files: dict[str, str], names: str, expected: str
 ) -> None:
     renamed = re.sub(rf'(aws_\w+(?:\.|" "))({names})\b', r"\1new_\2", files["main.tf"])
     assert effects(check_change(files, {"main.tf": renamed})) == expected
@@ -500,7 +510,7 @@ def test_advised_moved_blocks_prevent_the_replacement(
 
 @pytest.mark.parametrize(("old", "new"), [("Brokers", "Kafka"), ("3.9.x", "3.8.x")])
 def test_move_is_not_advised_if_the_replacement_remains(
-    check_change: Check, old: str, new: str
+    check_change: CheckChange, old: str, new: str
 ) -> None:
     renamed = MSK.replace('"kafka"', '"brokers"').replace("group.kafka", "group.brokers")
 
@@ -510,7 +520,7 @@ def test_move_is_not_advised_if_the_replacement_remains(
     assert "moved" not in fixes_of_last_commit()
 
 
-def test_advised_alias_prevents_the_replacement(check_change: Check) -> None:
+def test_advised_alias_prevents_the_replacement(check_change: CheckChange) -> None:
     renamed = PULUMI.replace("subnet:", "private:").replace("subnet.id", "private.id")
     assert (
         effects(check_change({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": renamed})) == "deletes-data"

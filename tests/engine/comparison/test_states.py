@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
@@ -42,7 +42,7 @@ spec:
 NAMESPACE = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n"
 
 
-def effect_kinds(result: Result) -> set[str]:
+def effect_kinds(result: ChangeResult) -> set[str]:
     return {effect for effect, _ in result.effects}
 
 
@@ -110,7 +110,7 @@ class TestNotDeployed:
         ],
     )
     def test_cluster_of_an_omitted_object_fails_no_check(
-        self, check_change: Check, layout: dict[str, str]
+        self, check_change: CheckChange, layout: dict[str, str]
     ) -> None:
         result = check_change(
             OMITTED | layout, {MANIFEST: SHRUNK.replace("tls: true", "tls: false")}
@@ -118,7 +118,9 @@ class TestNotDeployed:
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
         assert "no kustomization deploys this cluster" in result.comment
 
-    def test_unrelated_kustomization_further_up_omits_nothing(self, check_change: Check) -> None:
+    def test_unrelated_kustomization_further_up_omits_nothing(
+        self, check_change: CheckChange
+    ) -> None:
         base = {
             "kustomization.yaml": listing("namespace.yaml"),
             "namespace.yaml": NAMESPACE,
@@ -127,7 +129,7 @@ class TestNotDeployed:
         }
         assert "refused" in effect_kinds(check_change(base, {MANIFEST: SHRUNK}))
 
-    def test_omitted_helm_release_fails_no_check(self, check_change: Check) -> None:
+    def test_omitted_helm_release_fails_no_check(self, check_change: CheckChange) -> None:
         base = {path: text for path, text in OMITTED.items() if path != "apps/bus/ks.yaml"}
         result = check_change(
             base | {MANIFEST: RELEASE}, {MANIFEST: RELEASE.replace("10Gi", "5Gi")}
@@ -153,11 +155,13 @@ class TestNotDeployed:
         ],
     )
     def test_deployed_cluster_keeps_its_effects(
-        self, check_change: Check, layout: dict[str, str]
+        self, check_change: CheckChange, layout: dict[str, str]
     ) -> None:
         assert "refused" in effect_kinds(check_change(OMITTED | layout, {MANIFEST: SHRUNK}))
 
-    def test_application_beside_its_own_kustomization_is_running(self, check_change: Check) -> None:
+    def test_application_beside_its_own_kustomization_is_running(
+        self, check_change: CheckChange
+    ) -> None:
         base = {
             "bus/application.yaml": argo("bus"),
             "bus/kustomization.yaml": listing("kafka.yaml"),
@@ -165,17 +169,19 @@ class TestNotDeployed:
         }
         assert "refused" in effect_kinds(check_change(base, {"bus/kafka.yaml": SHRUNK}))
 
-    def test_deploying_a_cluster_adds_it(self, check_change: Check) -> None:
+    def test_deploying_a_cluster_adds_it(self, check_change: CheckChange) -> None:
         result = check_change(OMITTED, LISTED | {MANIFEST: SHRUNK})
         assert "authorizer-missing" in result.new_rules
         assert not result.effects
 
-    def test_leaving_gitops_makes_the_check_incomplete(self, check_change: Check) -> None:
+    def test_leaving_gitops_makes_the_check_incomplete(self, check_change: CheckChange) -> None:
         head = {"apps/kustomization.yaml": listing("namespace.yaml")}
         assert check_change(OMITTED | LISTED, head).status == 3
 
     @pytest.mark.parametrize("deleted", ["apps/bus/ks.yaml", MANIFEST])
-    def test_deleting_its_files_changes_nothing(self, check_change: Check, deleted: str) -> None:
+    def test_deleting_its_files_changes_nothing(
+        self, check_change: CheckChange, deleted: str
+    ) -> None:
         head = {deleted: ""}
         if deleted == MANIFEST:
             head["apps/bus/app/kustomization.yaml"] = ""
@@ -183,7 +189,7 @@ class TestNotDeployed:
 
     @pytest.mark.parametrize(("is_listed", "status"), [(False, 0), (True, 1)])
     def test_topics_have_their_own_state(
-        self, check_change: Check, is_listed: bool, status: int
+        self, check_change: CheckChange, is_listed: bool, status: int
     ) -> None:
         objects = ["bus/ks.yaml", "bus/topics.yaml"] if is_listed else ["bus/ks.yaml"]
         base = OMITTED | {
@@ -194,18 +200,18 @@ class TestNotDeployed:
         head = {"apps/bus/topics/orders.yaml": topic("returns", "partitions: 3, replicas: 1")}
         assert check_change(base, head).status == status
 
-    def test_unused_component_fails_no_check(self, check_change: Check) -> None:
+    def test_unused_component_fails_no_check(self, check_change: CheckChange) -> None:
         result = check_change(COMPONENT, {"components/bus/kafka.yaml": SHRUNK})
         assert (result.status, result.effects) == (0, [])
 
-    def test_first_use_of_a_component_adds_a_cluster(self, check_change: Check) -> None:
+    def test_first_use_of_a_component_adds_a_cluster(self, check_change: CheckChange) -> None:
         result = check_change(
             COMPONENT, {"prod/kustomization.yaml": "components: [../components/bus]"}
         )
         assert "authorizer-missing" in result.new_rules
         assert not result.effects
 
-    def test_last_use_of_a_component_removes_its_cluster(self, check_change: Check) -> None:
+    def test_last_use_of_a_component_removes_its_cluster(self, check_change: CheckChange) -> None:
         base = COMPONENT | {
             "prod/namespace.yaml": NAMESPACE,
             "prod/kustomization.yaml": listing("namespace.yaml")
@@ -226,7 +232,7 @@ class TestRefused:
         ids=["resource name repaired", "deleted", "topic name repaired"],
     )
     def test_topic_with_an_invalid_name_never_existed(
-        self, check_change: Check, before: str, after: str
+        self, check_change: CheckChange, before: str, after: str
     ) -> None:
         assert not check_change(
             {"kafka.yaml": KAFKA, "topic.yaml": before}, {"topic.yaml": after}
@@ -234,33 +240,35 @@ class TestRefused:
 
     @pytest.mark.parametrize("name", ["bus", "nodes"])
     def test_cluster_or_pool_with_an_invalid_name_never_existed(
-        self, check_change: Check, name: str
+        self, check_change: CheckChange, name: str
     ) -> None:
         base = {"kafka.yaml": KAFKA.replace(f": {name}", f": my_{name}")}
         assert not check_change(base, {"kafka.yaml": KAFKA}).effects
 
-    def test_name_that_a_script_may_replace_can_exist(self, check_change: Check) -> None:
+    def test_name_that_a_script_may_replace_can_exist(self, check_change: CheckChange) -> None:
         base = {"kafka.yaml": KAFKA, "topic.yaml": topic("ENV-orders")}
         assert effect_kinds(check_change(base, {"topic.yaml": ""})) == {"deletes-data"}
 
-    def test_user_with_an_invalid_name_had_no_access(self, check_change: Check) -> None:
+    def test_user_with_an_invalid_name_had_no_access(self, check_change: CheckChange) -> None:
         user = topic("Billing", "authentication: {type: tls}").replace("KafkaTopic", "KafkaUser")
         assert not check_change({"kafka.yaml": KAFKA, "user.yaml": user}, {"user.yaml": ""}).effects
 
     @pytest.mark.parametrize("spec", ["replicas: 5", "partitions: 0"])
-    def test_otherwise_invalid_topic_may_hold_records(self, check_change: Check, spec: str) -> None:
+    def test_otherwise_invalid_topic_may_hold_records(
+        self, check_change: CheckChange, spec: str
+    ) -> None:
         base = {"kafka.yaml": KAFKA, "topic.yaml": topic("orders", spec)}
         assert effect_kinds(check_change(base, {"topic.yaml": ""})) == {"deletes-data"}
 
     @pytest.mark.parametrize(("port", "restarts"), [("9093", True), ("9091", False)])
     def test_refused_change_restarts_nothing(
-        self, check_change: Check, port: str, restarts: bool
+        self, check_change: CheckChange, port: str, restarts: bool
     ) -> None:
         head = KAFKA.replace("enable: false", "enable: true").replace("9093", port)
         result = check_change({"kafka.yaml": KAFKA}, {"kafka.yaml": head})
         assert ("restarts" in effect_kinds(result)) is restarts
 
-    def test_refused_topic_does_not_prevent_a_restart(self, check_change: Check) -> None:
+    def test_refused_topic_does_not_prevent_a_restart(self, check_change: CheckChange) -> None:
         head = {
             "kafka.yaml": KAFKA.replace("enable: false", "enable: true"),
             "topic.yaml": topic("order_events"),
@@ -276,7 +284,7 @@ class TestRefused:
         ],
     )
     def test_step_from_an_unsupported_version(
-        self, check_change: Check, before: str, after: str, expected: set[str]
+        self, check_change: CheckChange, before: str, after: str, expected: set[str]
     ) -> None:
         base = {"operator.yaml": operator("0.48.0"), "kafka.yaml": KAFKA.replace("4.0.0", before)}
         result = check_change(base, {"kafka.yaml": KAFKA.replace("4.0.0", after)})
@@ -330,18 +338,20 @@ def scaled(platform: str, count: int, old: str = "", new: str = "") -> dict[str,
 class TestStopped:
     @pytest.mark.parametrize("platform", SCALABLE)
     def test_stopping_the_brokers_only_stops_clients(
-        self, check_change: Check, platform: str
+        self, check_change: CheckChange, platform: str
     ) -> None:
         result = check_change(scaled(platform, 1), scaled(platform, 0))
         assert (result.status, result.new_rules) == (1, {"membership-change-unsafe"})
         assert effect_kinds(result) == {"stops-clients"}
 
-    def test_stopping_deletes_the_data_without_a_volume(self, check_change: Check) -> None:
+    def test_stopping_deletes_the_data_without_a_volume(self, check_change: CheckChange) -> None:
         base, head = (scaled("Compose", count, "volumes:", "x-volumes:") for count in (1, 0))
         assert effect_kinds(check_change(base, head)) == {"stops-clients", "deletes-data"}
 
     @pytest.mark.parametrize("platform", SCALABLE)
-    def test_starting_again_has_no_new_findings(self, check_change: Check, platform: str) -> None:
+    def test_starting_again_has_no_new_findings(
+        self, check_change: CheckChange, platform: str
+    ) -> None:
         result = check_change(scaled(platform, 0), scaled(platform, 1))
         assert (result.status, result.new_rules, result.effects) == (0, set(), [])
 
@@ -351,14 +361,14 @@ class TestStopped:
         ids=["harmless", "harmful"],
     )
     def test_only_the_edits_of_a_start_count(
-        self, check_change: Check, old: str, new: str, rules: set[str]
+        self, check_change: CheckChange, old: str, new: str, rules: set[str]
     ) -> None:
         result = check_change(scaled("StatefulSet", 0), scaled("StatefulSet", 2, old, new))
         assert result.new_rules == rules
 
     @pytest.mark.parametrize("count", [0, 1])
     def test_stopped_cluster_keeps_its_persistent_data(
-        self, check_change: Check, count: int
+        self, check_change: CheckChange, count: int
     ) -> None:
         result = check_change(
             scaled("Compose", 0), scaled("Compose", count, "/srv/kafka", "/srv/new")
@@ -380,13 +390,13 @@ def umbrella(name: str) -> dict[str, str]:
 @pytest.mark.parametrize("name", ["bus", "kafka-cluster"])
 class TestPublishedChart:
     def test_new_version_of_the_local_chart_changes_nothing(
-        self, check_change: Check, name: str
+        self, check_change: CheckChange, name: str
     ) -> None:
         head = {f"charts/{name}/Chart.yaml": f"name: {name}\nversion: 1.1.0\n"}
         result = check_change(umbrella(name), head)
         assert (result.status, result.effects) == (0, [])
 
-    def test_unreadable_cluster_is_not_removed(self, check_change: Check, name: str) -> None:
+    def test_unreadable_cluster_is_not_removed(self, check_change: CheckChange, name: str) -> None:
         base = umbrella(name)
         head = {
             "charts/shop/Chart.yaml": base["charts/shop/Chart.yaml"].replace("1.0.0,", "0.9.0,")
@@ -395,7 +405,7 @@ class TestPublishedChart:
         assert (result.status, result.effects) == (3, [])
 
     def test_dropping_the_dependency_removes_the_cluster(
-        self, check_change: Check, name: str
+        self, check_change: CheckChange, name: str
     ) -> None:
         result = check_change(
             umbrella(name), {"charts/shop/Chart.yaml": "name: shop\nversion: 1.0.0\n"}
@@ -419,7 +429,7 @@ class TestPublishedChartWithKafkaDependency:
             "charts/bus/values-large.yaml": "kafka: {replicaCount: 5}\n",
         }
 
-    def test_findings_of_the_local_chart_stay_old(self, check_change: Check) -> None:
+    def test_findings_of_the_local_chart_stay_old(self, check_change: CheckChange) -> None:
         result = check_change(self.base(), {"charts/bus/Chart.yaml": self.RAISED})
         assert (result.status, result.new_rules) == (0, set())
 
@@ -431,12 +441,14 @@ class TestPublishedChartWithKafkaDependency:
             {"charts/bus/Chart.yaml": RAISED.replace("20.1.1", "26.0.0")},
         ],
     )
-    def test_further_edit_does_not_pass(self, check_change: Check, edit: dict[str, str]) -> None:
+    def test_further_edit_does_not_pass(
+        self, check_change: CheckChange, edit: dict[str, str]
+    ) -> None:
         result = check_change(self.base(), {"charts/bus/Chart.yaml": self.RAISED} | edit)
         assert result.status != 0
 
     def test_values_of_the_previous_version_are_no_longer_checked(
-        self, check_change: Check
+        self, check_change: CheckChange
     ) -> None:
         base = {
             "bus/Chart.yaml": self.DESCRIPTION,

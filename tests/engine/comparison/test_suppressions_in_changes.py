@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from directories import Tree, commit, git, write
 from invocation import run_cli
-from offered_entries import REASON, offered, paste
+from suggested_entries import REASON, apply_suggestions, suggested_suppressions
 
 CONFIGURATION = ".kafkalint.yaml"
 KAFKA = """\
@@ -106,7 +106,7 @@ def test_pasted_entries_pass_the_pull_request_and_the_check_after_its_merge(
     assert status == 1
     assert "Kafkalint-Accept" not in comment
 
-    paste(comment)
+    apply_suggestions(comment)
     commit()
     status, comment = repository.pull_request()
 
@@ -122,13 +122,13 @@ def test_entry_joins_existing_ones_and_accepts_nothing_in_another_cluster(
 ) -> None:
     repository.add_to_main({CONFIGURATION: ENTRY.replace("replication-factor-below-two", "tls")})
     repository.add(topic("east", "clicks", UNREPLICATED))
-    paste(repository.pull_request()[1])
+    apply_suggestions(repository.pull_request()[1])
     repository.add(topic("west", "clicks", UNREPLICATED))
 
     status, comment = repository.pull_request()
 
     assert status == 1
-    assert offered(comment) == [
+    assert suggested_suppressions(comment) == [
         '- {rule: replication-factor-below-two, subject: "topic clicks", '
         'files: ["west/clicks.yaml"], reason: REASON}'
     ]
@@ -153,22 +153,22 @@ def test_entry_for_the_default_of_a_shared_module_names_its_caller(repository: R
     repository.add_to_main({"topics/main.tf": MODULE, "eu/main.tf": replicated})
     repository.add({"us/main.tf": CALL})
     comment = repository.pull_request()[1]
-    assert all('files: ["us/main.tf"]' in entry for entry in offered(comment))
+    assert all('files: ["us/main.tf"]' in entry for entry in suggested_suppressions(comment))
 
-    paste(comment)
+    apply_suggestions(comment)
     commit()
     assert repository.pull_request()[0] == 0
 
 
 def test_new_cluster_with_many_findings_gets_one_entry(repository: Repository) -> None:
     repository.add({"server.properties": BROKER})
-    (entry,) = offered(repository.pull_request()[1])
+    (entry,) = suggested_suppressions(repository.pull_request()[1])
     assert entry.endswith('], files: ["/server.properties"], reason: REASON}')
 
 
 def test_entry_with_the_placeholder_accepts_nothing(repository: Repository) -> None:
     repository.add(topic("east", "clicks", UNREPLICATED))
-    (entry,) = offered(repository.pull_request()[1])
+    (entry,) = suggested_suppressions(repository.pull_request()[1])
     repository.add({CONFIGURATION: f"suppress:\n  {entry}\n"})
     status, comment = repository.pull_request()
     assert status == 1
@@ -204,7 +204,7 @@ def test_suppressed_finding_hides_no_mandatory_one(repository: Repository) -> No
     status, comment = repository.pull_request()
     assert status == 1
     assert "`min-isr-too-low" in comment
-    assert offered(comment) == []
+    assert suggested_suppressions(comment) == []
 
 
 def test_rule_that_the_pull_request_makes_mandatory_cannot_be_suppressed(
@@ -291,7 +291,7 @@ def test_exclusion_keeps_the_base_branch_complete(repository: Repository) -> Non
     status, comment = repository.pull_request()
     assert status == 3
 
-    paste(comment)
+    apply_suggestions(comment)
     git("add", "-A")
     git("commit", "-m", "Kafkalint-Accept: incomplete audit/compose.yml: it is a template")
 

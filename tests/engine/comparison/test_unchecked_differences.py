@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 import pytest
-from checked_changes import Check, Result
+from checked_changes import ChangeResult, CheckChange
 
 COMPOSE = """\
 services:
@@ -70,7 +70,7 @@ resource "kafka_topic" "orders" {
 """
 
 
-def unchecked(result: Result) -> str:
+def unchecked(result: ChangeResult) -> str:
     """Return the edits that the report lists as unchecked."""
     messages = [str(item["message"]) for item in result.changes if item["effect"] == "unchecked"]
     return "".join(messages).removeprefix("This ").removesuffix(", with an unknown effect.")
@@ -121,24 +121,26 @@ class TestKeys:
             ("release", "large", "xlarge", ""),
         ],
     )
-    def test_edit(self, check_change: Check, file: str, old: str, new: str, names: str) -> None:
+    def test_edit(
+        self, check_change: CheckChange, file: str, old: str, new: str, names: str
+    ) -> None:
         path = f"prod/{file}.yaml"
         result = check_change({path: self.FILES[file]}, {path: self.FILES[file].replace(old, new)})
         assert unchecked(result) == names
         assert ("passed, no known harm found" in result.comment) is (not names)
 
-    def test_added_broker_may_get_its_own_address(self, check_change: Check) -> None:
+    def test_added_broker_may_get_its_own_address(self, check_change: CheckChange) -> None:
         larger = KAFKA.replace("replicas: 3\n", "replicas: 4\n")
         larger = larger.replace("}]", "}, {broker: 3, advertisedHost: d.example.com}]")
         assert not unchecked(check_change({"kafka.yaml": KAFKA}, {"kafka.yaml": larger}))
 
-    def test_list_is_bounded(self, check_change: Check) -> None:
+    def test_list_is_bounded(self, check_change: CheckChange) -> None:
         options = "    sysctls: {a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1}\n    cap_drop"
         edited = COMPOSE.replace("    cap_drop", options)
         result = check_change({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
         assert unchecked(result).endswith("sysctls.e; edits 2 more")
 
-    def test_comment_has_the_line_and_a_shared_prefix_once(self, check_change: Check) -> None:
+    def test_comment_has_the_line_and_a_shared_prefix_once(self, check_change: CheckChange) -> None:
         term = "{topologyKey: zone, labelSelector: {matchLabels: {app: bus}}}"
         affinity = f"    template: {{pod: {{affinity: {{podAntiAffinity: {term}}}}}}}\n"
         edited = KAFKA.replace("    listeners:", f"{affinity}    listeners:")
@@ -149,15 +151,17 @@ class TestKeys:
         assert unchecked(result) == f"adds template.pod.affinity.podAntiAffinity.{keys}"
         assert "kafka.yaml:7" in result.comment.replace("<!-- -->", "")
 
-    def test_only_production_is_compared(self, check_change: Check) -> None:
+    def test_only_production_is_compared(self, check_change: CheckChange) -> None:
         path = "staging/compose.yaml"
         assert not unchecked(check_change({path: COMPOSE}, {path: COMPOSE.replace("MKNOD", "ALL")}))
 
-    def test_certain_harm_replaces_the_list(self, check_change: Check) -> None:
+    def test_certain_harm_replaces_the_list(self, check_change: CheckChange) -> None:
         result = check_change({"kafka.yaml": KAFKA}, {"kafka.yaml": KAFKA.replace("9093", "9094")})
         assert (result.status, unchecked(result)) == (1, "")
 
-    def test_list_does_not_lift_the_guard_on_incompleteness(self, check_change: Check) -> None:
+    def test_list_does_not_lift_the_guard_on_incompleteness(
+        self, check_change: CheckChange
+    ) -> None:
         edited = COMPOSE.replace("    cap_drop", "    volume_driver: other\n    cap_drop")
         result = check_change({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
         assert (result.status, unchecked(result)) == (3, "adds volume_driver")
@@ -165,34 +169,36 @@ class TestKeys:
 
 @pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
 class TestObjects:
-    def test_existing_file_joins_the_overlay(self, check_change: Check, cluster: str) -> None:
+    def test_existing_file_joins_the_overlay(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY} | overlay("kafka.yaml")
         assert (
             unchecked(check_change(base, overlay("kafka.yaml", "deny.yaml")))
             == "adds NetworkPolicy deny"
         )
 
-    def test_object_joins_an_applied_directory(self, check_change: Check, cluster: str) -> None:
+    def test_object_joins_an_applied_directory(
+        self, check_change: CheckChange, cluster: str
+    ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         assert unchecked(check_change(base, {"bus/deny.yaml": POLICY})) == "adds NetworkPolicy deny"
 
     def test_object_of_another_namespace_is_unrelated(
-        self, check_change: Check, cluster: str
+        self, check_change: CheckChange, cluster: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         policy = POLICY.replace("deny", "deny, namespace: web")
         assert not check_change(base, {"bus/deny.yaml": policy}).effects
 
-    def test_object_moves_to_another_file(self, check_change: Check, cluster: str) -> None:
+    def test_object_moves_to_another_file(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": f"{cluster}---\n{POLICY}"}
         assert not check_change(base, {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}).effects
 
-    def test_directory_becomes_an_overlay(self, check_change: Check, cluster: str) -> None:
+    def test_directory_becomes_an_overlay(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY}
         assert not check_change(base, overlay("kafka.yaml", "deny.yaml")).effects
 
 
-def test_object_joins_a_chart(check_change: Check) -> None:
+def test_object_joins_a_chart(check_change: CheckChange) -> None:
     chart = {"bus/Chart.yaml": "name: bus\nversion: 1.0.0\n", "bus/templates/kafka.yaml": KAFKA}
     assert (
         unchecked(check_change(chart, {"bus/templates/deny.yaml": POLICY}))
@@ -202,7 +208,7 @@ def test_object_joins_a_chart(check_change: Check) -> None:
 
 @pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
 class TestPruning:
-    def effects(self, result: Result) -> list[str]:
+    def effects(self, result: ChangeResult) -> list[str]:
         assert result.status == 0
         return [effect for effect, _ in result.effects]
 
@@ -215,7 +221,7 @@ class TestPruning:
         ],
     )
     def test_renamed_owner(
-        self, check_change: Check, cluster: str, options: str, effect: str
+        self, check_change: CheckChange, cluster: str, options: str, effect: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus", options=options)}
         head = {"flux/bus.yaml": flux("events", options=options)}
@@ -230,23 +236,25 @@ class TestPruning:
         ],
     )
     def test_owner_changes_its_namespace(
-        self, check_change: Check, cluster: str, old: str, new: str, effect: str
+        self, check_change: CheckChange, cluster: str, old: str, new: str, effect: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux(old)}
         assert self.effects(check_change(base, {"flux/bus.yaml": flux(new)}))[0] == effect
 
-    def test_renamed_owner_of_the_owner(self, check_change: Check, cluster: str) -> None:
+    def test_renamed_owner_of_the_owner(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "apps/bus.yaml": flux("bus")}
         base["flux/apps.yaml"] = flux("apps", "apps")
         assert "deletes-data" in self.effects(
             check_change(base, {"flux/apps.yaml": flux("all", "apps")})
         )
 
-    def test_namespace_beside_the_owner_leaves(self, check_change: Check, cluster: str) -> None:
+    def test_namespace_beside_the_owner_leaves(
+        self, check_change: CheckChange, cluster: str
+    ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus"), "flux/ns.yaml": NAMESPACE}
         assert self.effects(check_change(base, {"flux/ns.yaml": ""})) == ["deletes-data"]
 
-    def test_owner_moves_to_another_file(self, check_change: Check, cluster: str) -> None:
+    def test_owner_moves_to_another_file(self, check_change: CheckChange, cluster: str) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         assert not check_change(
             base, {"flux/bus.yaml": "", "flux/events.yaml": flux("bus")}
@@ -257,7 +265,7 @@ class TestPruning:
         [("", "deletes-data"), ("kustomize.toolkit.fluxcd.io/prune: disabled", "unchecked")],
     )
     def test_namespace_leaves(
-        self, check_change: Check, cluster: str, labels: str, effect: str
+        self, check_change: CheckChange, cluster: str, labels: str, effect: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
         base["bus/ns.yaml"] = NAMESPACE.replace("streams", f"streams, labels: {{{labels}}}")
@@ -274,7 +282,7 @@ class TestPruning:
         ],
     )
     def test_namespace_leaves_an_application(
-        self, check_change: Check, cluster: str, automated: str, option: str, effect: str
+        self, check_change: CheckChange, cluster: str, automated: str, option: str, effect: str
     ) -> None:
         spec = f"source: {{repoURL: git, path: bus}}, syncPolicy: {{automated: {{{automated}}}}}"
         annotations = f"annotations: {{argocd.argoproj.io/sync-options: {option}}}"
@@ -285,7 +293,7 @@ class TestPruning:
 
     @pytest.mark.parametrize(("site", "effects"), [("east", ["deletes-data"]), ("west", [])])
     def test_namespace_of_another_kustomization(
-        self, check_change: Check, cluster: str, site: str, effects: list[str]
+        self, check_change: CheckChange, cluster: str, site: str, effects: list[str]
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "east/bus.yaml": flux("bus")}
         base |= {"tenants/all.yaml": NAMESPACE, f"{site}/tenants.yaml": flux("tenants", "tenants")}
@@ -309,7 +317,7 @@ class TestStacks:
         ],
         ids=["removed", "keyed", "counted", "moved"],
     )
-    def test_resource_leaves(self, check_change: Check, successor: str, names: str) -> None:
+    def test_resource_leaves(self, check_change: CheckChange, successor: str, names: str) -> None:
         base = {"main.tf": TOPIC + self.ROUTE + 'data "aws_region" "here" {}\n'}
         assert unchecked(check_change(base, {"main.tf": TOPIC + successor})) == names
 
@@ -321,7 +329,7 @@ class TestStacks:
             '{for name in fileset(".", "sites/[^_]*.yaml") : name => file(name)}',
         ],
     )
-    def test_file_with_a_computed_path(self, check_change: Check, expression: str) -> None:
+    def test_file_with_a_computed_path(self, check_change: CheckChange, expression: str) -> None:
         paths = ["infra/sites/east.yaml", "infra/owners.yaml"]
         base = {"infra/main.tf": TOPIC.replace("{}", expression)} | dict.fromkeys(paths, "a: 1\n")
         assert (
@@ -332,7 +340,7 @@ class TestStacks:
 
 @pytest.mark.parametrize(("remaining", "is_warning"), [("tls", False), ("scram-sha-512", True)])
 def test_warning_if_no_user_can_authenticate(
-    check_change: Check, remaining: str, is_warning: bool
+    check_change: CheckChange, remaining: str, is_warning: bool
 ) -> None:
     def user(name: str, method: str) -> str:
         return (
@@ -376,7 +384,9 @@ OPERATOR_RELEASES = {
 
 
 @pytest.mark.parametrize("files", OPERATOR_RELEASES.values(), ids=OPERATOR_RELEASES)
-def test_values_of_the_operator_are_compared(check_change: Check, files: dict[str, str]) -> None:
+def test_values_of_the_operator_are_compared(
+    check_change: CheckChange, files: dict[str, str]
+) -> None:
     edited = "{watchAnyNamespace: false, logLevel: DEBUG}"
     head = {path: text.replace(VALUES, edited) for path, text in files.items()}
 
@@ -419,7 +429,9 @@ resource "aws_vpc_security_group_ingress_rule" "office" {
         ("Applications", "Clients", ""),
     ],
 )
-def test_rules_of_the_security_groups(check_change: Check, old: str, new: str, edits: str) -> None:
+def test_rules_of_the_security_groups(
+    check_change: CheckChange, old: str, new: str, edits: str
+) -> None:
     result = check_change(
         {"main.tf": SECURITY_GROUP}, {"main.tf": SECURITY_GROUP.replace(old, new)}
     )

@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from checked_changes import Check
+from checked_changes import CheckChange
 from directories import Tree, commit, write
 from invocation import Cli
 from machine_stacks import instance_values, plan, terraform
@@ -40,7 +40,7 @@ MOVED = "moved {\n  from = module.old_kafka\n  to = module.kafka\n}\n"
     ids=["same", "moved call", "renamed cluster", "other release", "renamed input"],
 )
 def test_fetched_module_serves_the_base(
-    check_change: Check, base: str, effects: set[str], status: int
+    check_change: CheckChange, base: str, effects: set[str], status: int
 ) -> None:
     files = {".gitignore": ".terraform", "main.tf": base}
 
@@ -49,7 +49,7 @@ def test_fetched_module_serves_the_base(
     assert (set(dict(result.effects)), result.status) == (effects, status)
 
 
-def test_module_that_the_change_commits_does_not_serve_the_base(check_change: Check) -> None:
+def test_module_that_the_change_commits_does_not_serve_the_base(check_change: CheckChange) -> None:
     assert "new cluster" in check_change({"main.tf": CALL}, FETCHED).comment
 
 

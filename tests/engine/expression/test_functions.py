@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from at import explicit
-from effort import effort
+from resource_usage import measure_cpu_time
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
@@ -104,7 +104,7 @@ def test_patterns_that_are_refused(pattern: str) -> None:
 def test_admitted_patterns_are_fast_on_the_worst_text(pattern: str) -> None:
     admitted = compile_bounded(pattern)
 
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         admitted.regex.search("a" * admitted.longest)
 
     assert spent.seconds < 2

@@ -37,21 +37,21 @@ SEVERAL_HOSTS = ALL - {"compose"}
 
 
 def every(key: str, value: str) -> Spec:
-    return Spec(everywhere={key: value})
+    return Spec(all_brokers={key: value})
 
 
 def last(key: str, value: str) -> Spec:
-    return Spec(last={key: value})
+    return Spec(last_broker={key: value})
 
 
 PLAINTEXT = {CLIENTS: "PLAINTEXT"}
-ALL_ON_LOOPBACK = Spec(everywhere=PLAINTEXT, bind={CLIENTS: "localhost", BROKERS: "127.0.0.1"})
-ONE_ON_LOOPBACK = Spec(everywhere=PLAINTEXT, bind={CLIENTS: "localhost"})
+ALL_ON_LOOPBACK = Spec(all_brokers=PLAINTEXT, bind={CLIENTS: "localhost", BROKERS: "127.0.0.1"})
+ONE_ON_LOOPBACK = Spec(all_brokers=PLAINTEXT, bind={CLIENTS: "localhost"})
 ANONYMOUS = {**PLAINTEXT, SUPER_USERS: "User:ANONYMOUS"}
 
 
 def one_beside_unresolved(key: str, value: str) -> Spec:
-    return Spec(everywhere={key: UNRESOLVED}, last={key: value})
+    return Spec(all_brokers={key: UNRESOLVED}, last_broker={key: value})
 
 
 TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
@@ -61,7 +61,7 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "one broker does not vote": (Spec(voters=2), NOT_MET, SELF_MANAGED),
         "a fourth broker does not vote": (Spec(brokers=4), MET, SELF_MANAGED),
         "unresolved": (
-            Spec(brokers=None, everywhere={RACK: UNRESOLVED}),
+            Spec(brokers=None, all_brokers={RACK: UNRESOLVED}),
             UNKNOWN,
             FILES - {"compose"},
         ),
@@ -73,15 +73,15 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "one": (Spec(zones=("a",)), NOT_MET, SELF_MANAGED),
         "two voters in one": (Spec(brokers=4, zones=("a", "a", "b", "c")), NOT_MET, SELF_MANAGED),
         "most replicas in one": (
-            Spec(brokers=5, zones=("a", "b", "c", "a", "a"), everywhere={REPLICAS: "5"}),
+            Spec(brokers=5, zones=("a", "b", "c", "a", "a"), all_brokers={REPLICAS: "5"}),
             NOT_MET,
             PER_BROKER,
         ),
         "no racks": (every(RACK, ""), NOT_MET, SELF_MANAGED),
         "one broker shares a zone": (last(RACK, "a"), NOT_MET, SELF_MANAGED),
-        "one broker has no rack": (Spec(brokers=4, last={RACK: ""}), NOT_MET, PER_BROKER),
+        "one broker has no rack": (Spec(brokers=4, last_broker={RACK: ""}), NOT_MET, PER_BROKER),
         "unresolved": (
-            Spec(brokers=6, everywhere={RACK: UNRESOLVED}),
+            Spec(brokers=6, all_brokers={RACK: UNRESOLVED}),
             UNKNOWN,
             FILES & SEVERAL_HOSTS,
         ),
@@ -101,7 +101,7 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "one of three": (every(MIN_ISR, "1"), NOT_MET, ALL),
         "three of three": (every(MIN_ISR, "3"), NOT_MET, ALL),
         "two of two": (every(REPLICAS, "2"), NOT_MET, ALL),
-        "any of two": (Spec(everywhere={REPLICAS: "2", MIN_ISR: UNRESOLVED}), NOT_MET, FILES),
+        "any of two": (Spec(all_brokers={REPLICAS: "2", MIN_ISR: UNRESOLVED}), NOT_MET, FILES),
         "one on one broker": (last(MIN_ISR, "1"), NOT_MET, PER_BROKER),
         "unresolved": (every(MIN_ISR, UNRESOLVED), UNKNOWN, ALL),
         "unresolved on one broker": (last(MIN_ISR, UNRESOLVED), UNKNOWN, PER_BROKER),
@@ -113,16 +113,16 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "not for brokers": (every(BROKERS, "PLAINTEXT"), NOT_MET, ALL - {"strimzi"}),
         "not for controllers": (every(CONTROLLER, "PLAINTEXT"), NOT_MET, PER_BROKER),
         "not on a spare listener of a controller": (
-            Spec(last={**PLAINTEXT, "process.roles": "controller"}),
+            Spec(last_broker={**PLAINTEXT, "process.roles": "controller"}),
             NOT_MET,
             PER_BROKER & FILES,
         ),
         "not for the only controller": (
-            Spec(1, 1, last={CONTROLLER: "PLAINTEXT"}),
+            Spec(1, 1, last_broker={CONTROLLER: "PLAINTEXT"}),
             MET,
             PER_BROKER,
         ),
-        "not on one broker": (Spec(last=PLAINTEXT), NOT_MET, PER_BROKER),
+        "not on one broker": (Spec(last_broker=PLAINTEXT), NOT_MET, PER_BROKER),
         "all on loopback": (ALL_ON_LOOPBACK, NOT_MET, PER_BROKER),
         "one on loopback": (ONE_ON_LOOPBACK, MET, PER_BROKER),
         "unresolved": (every(CLIENTS, UNRESOLVED), UNKNOWN, ALL),
@@ -134,7 +134,7 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "not for clients": (every(CLIENTS, "PLAINTEXT"), NOT_MET, ALL),
         "not for brokers": (every(BROKERS, "PLAINTEXT"), NOT_MET, PER_BROKER),
         "not for controllers": (every(CONTROLLER, "PLAINTEXT"), MET, PER_BROKER),
-        "not on one broker": (Spec(last=PLAINTEXT), NOT_MET, PER_BROKER),
+        "not on one broker": (Spec(last_broker=PLAINTEXT), NOT_MET, PER_BROKER),
         "optional on one broker": (last("ssl.client.auth", "requested"), NOT_MET, PER_BROKER),
         "all on loopback": (ALL_ON_LOOPBACK, NOT_MET, PER_BROKER),
         "one on loopback": (ONE_ON_LOOPBACK, MET, PER_BROKER),
@@ -151,14 +151,14 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
             PER_BROKER,
         ),
         "everyone allowed without credentials": (
-            Spec(everywhere={**PLAINTEXT, ALLOW_EVERYONE: "true"}),
+            Spec(all_brokers={**PLAINTEXT, ALLOW_EVERYONE: "true"}),
             NOT_MET,
             ALL,
         ),
         "everyone allowed": (every(ALLOW_EVERYONE, "true"), NOT_MET, ALL),
         "everyone allowed on one broker": (last(ALLOW_EVERYONE, "true"), NOT_MET, PER_BROKER),
-        "anonymous super user": (Spec(everywhere=ANONYMOUS), NOT_MET, SELF_MANAGED),
-        "anonymous super user on one broker": (Spec(last=ANONYMOUS), NOT_MET, PER_BROKER),
+        "anonymous super user": (Spec(all_brokers=ANONYMOUS), NOT_MET, SELF_MANAGED),
+        "anonymous super user on one broker": (Spec(last_broker=ANONYMOUS), NOT_MET, PER_BROKER),
         "unresolved": (every(ALLOW_EVERYONE, UNRESOLVED), UNKNOWN, ALL),
         "unresolved on one broker": (last(AUTHORIZER, UNRESOLVED), UNKNOWN, PER_BROKER),
     },

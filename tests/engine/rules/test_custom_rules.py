@@ -105,7 +105,7 @@ class TestMinimalRule:
 
         (rule,) = custom_rules.load(["house"])
 
-        assert rule_examples.faults(rule, rule.examples[0], ("house",)) == []
+        assert rule_examples.mismatches(rule, rule.examples[0], ("house",)) == []
 
 
 class TestErrors:

@@ -12,7 +12,7 @@ from unittest import mock
 import pytest
 from directories import Tree
 from invocation import Cli
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint import audit
 from kafkalint.engine.findings import Solution

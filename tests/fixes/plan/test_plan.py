@@ -17,7 +17,7 @@ from typing import Any
 import plans
 import pytest
 from directories import Tree
-from fake_cluster import making
+from fake_cluster import cluster_factory
 from invocation import Cli, run_cli
 
 from kafkalint.fixes.plan.placement import place
@@ -249,7 +249,7 @@ def test_security_step_prints_the_procedure_from_the_directory_of_the_plan(
 ) -> None:
     broker = "broker.id=1\nzookeeper.connect=zk:2181\nlisteners=PLAINTEXT://k1:9092\n"
     tree({"infra/server.properties": broker})
-    with making() as make:
+    with cluster_factory() as make:
         address = make(size=3, versions={"DescribeQuorum": None}).bootstrap[0]
         declaration = {"path": "infra", "live": {"bootstrap": address}}
         Path(".kafkalint.yaml").write_text(json.dumps({"clusters": {"orders": declaration}}))

@@ -89,9 +89,9 @@ def test_compose_loads_the_result_once_it_has_the_password(tree: Tree, name: str
     tree(broker_attempts.ATTEMPTS[name])
     fix_new()
     project = [Path("compose.yml").absolute()]
-    assert "TLS_STORE_PASSWORD" in compose_loader.refusals([project])[0]
+    assert "TLS_STORE_PASSWORD" in compose_loader.load_errors([project])[0]
     Path(".env").write_text("TLS_STORE_PASSWORD=x7\n")
-    assert compose_loader.refusals([project]) == [""]
+    assert compose_loader.load_errors([project]) == [""]
 
 
 def test_snippets_secure_a_container_without_a_new_finding(audit: Audit) -> None:

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from directories import all_files
 from invocation import Audit, Cli
-from strimzi_attempts import ATTEMPTS, BASE, MONITORING, NODES, fix, kafka, resource
+from unready_strimzi import BASE, MONITORING, NODES, UNREADY_DEPLOYMENTS, fix, kafka, resource
 
 from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
@@ -27,9 +27,9 @@ def problems(report: Report) -> set[str]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ATTEMPTS)
+@pytest.mark.parametrize("name", UNREADY_DEPLOYMENTS)
 def test_first_attempt_meets_all_requirements(audit: Audit, name: str) -> None:
-    before = audit(ATTEMPTS[name])
+    before = audit(UNREADY_DEPLOYMENTS[name])
 
     fixed = fix({})
     after = audit()
@@ -41,7 +41,7 @@ def test_first_attempt_meets_all_requirements(audit: Audit, name: str) -> None:
     # This rule validates the fields against a table that is generated from Strimzi's CRDs.
     fields = audit(select=("strimzi-field-misplaced",))
     assert not (*fields.findings, *fields.undecided)
-    for path, text in ATTEMPTS[name].items():
+    for path, text in UNREADY_DEPLOYMENTS[name].items():
         assert fixed[path].count("# for now") == text.count("# for now")
         assert path not in BASE or fixed[path] == text
     assert fix({}) == fixed
@@ -49,7 +49,7 @@ def test_first_attempt_meets_all_requirements(audit: Audit, name: str) -> None:
 
 @pytest.mark.slow
 def test_pools_keep_their_inherited_template_and_are_spread_by_role() -> None:
-    fixed = specs(fix(ATTEMPTS["shared pod template"])["kafka.yaml"])
+    fixed = specs(fix(UNREADY_DEPLOYMENTS["shared pod template"])["kafka.yaml"])
     assert "template" not in fixed["voters"]
     for owner in (fixed["fleet"]["kafka"], fixed["data"]):
         pod = owner["template"]["pod"]

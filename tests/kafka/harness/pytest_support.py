@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NoReturn
 
 import pytest
-import real_kafka
+import real_kafka_summary
 
 from harness.archive import create_class_archive
 from harness.installation import Kafka, fetch_jars, install
@@ -22,7 +22,7 @@ def require_kafka(release: Release) -> Kafka:
     """Install and return a Kafka release, or skip the test if the release is unavailable."""
     kafka_or_reason = _try_to_install(release)
     if isinstance(kafka_or_reason, str):
-        real_kafka.missing[str(release)] = kafka_or_reason
+        real_kafka_summary.skipped_releases[str(release)] = kafka_or_reason
         skip_or_fail(f"real Kafka {release} was not run, because {kafka_or_reason}")
     return kafka_or_reason
 
@@ -56,4 +56,4 @@ def skip_or_fail(reason: str) -> NoReturn:
 
 def add_to_summary(line: str) -> None:
     """Add a line to the "real Kafka" section that pytest prints at the end of the run."""
-    real_kafka.said.append(line)
+    real_kafka_summary.lines.append(line)

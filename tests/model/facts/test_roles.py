@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from model_builders import cluster, kafka, outcome
+from model_builders import cluster, kafka, problem_summary
 
 from kafkalint.checks.quorum import quorum_config
 from kafkalint.core.phrases import verbatim
@@ -26,7 +26,7 @@ def test_advertised_voter_has_both_roles() -> None:
     node = node_with_unknown_image(1, controller__quorum__voters=VOTERS, **settings)
     cluster(node, node_with_unknown_image(2, controller__quorum__voters=VOTERS))
     assert roles(node).data == ("broker", "controller")
-    assert outcome(quorum_config(node)) == ""
+    assert problem_summary(quorum_config(node)) == ""
 
 
 def test_a_voter_alone_in_its_cluster_is_both() -> None:

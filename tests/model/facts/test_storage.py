@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from model_builders import HERE, cluster, contained, kafka, mount, zookeeper
+from model_builders import HERE, cluster, kafka, mount, with_container, zookeeper
 
 from kafkalint.checks.storage import gets_id_from_zookeeper
 from kafkalint.core.phrases import verbatim
@@ -52,7 +52,7 @@ def broker(path: str = "/var/lib/kafka/data", name: str = "kafka") -> Node:
     ],
 )
 def test_new_volume_is_named_after_node_and_directory(path: str, mount: str | None) -> None:
-    assert new_mount(only_directory(contained(broker(path)))).or_else(None) == mount
+    assert new_mount(only_directory(with_container(broker(path)))).or_else(None) == mount
 
 
 @pytest.mark.parametrize(
@@ -80,13 +80,14 @@ def test_resolves_container_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str
 ) -> None:
     assert (
-        storage_kind(only_directory(contained(broker(), *mounts, image_volumes=image))).data == kept
+        storage_kind(only_directory(with_container(broker(), *mounts, image_volumes=image))).data
+        == kept
     )
 
 
 def test_unknown_directory_without_mounts_is_ephemeral() -> None:
-    assert storage_kind(only_directory(contained(broker("${DIR}")))).data == "container"
-    held = contained(broker("${DIR}"), mount("volume", "v", "/srv"))
+    assert storage_kind(only_directory(with_container(broker("${DIR}")))).data == "container"
+    held = with_container(broker("${DIR}"), mount("volume", "v", "/srv"))
     assert storage_kind(only_directory(held)).is_unknown
 
 
@@ -110,7 +111,9 @@ def test_parent_directory_determines_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str | None
 ) -> None:
     found = storage_kind(
-        only_directory(contained(broker("/kafka/logs-${HOSTNAME}"), *mounts, image_volumes=image))
+        only_directory(
+            with_container(broker("/kafka/logs-${HOSTNAME}"), *mounts, image_volumes=image)
+        )
     )
     assert found.or_else(None) == kept
 
@@ -123,9 +126,9 @@ def test_parent_directory_determines_temporary_storage(path: str, cleared: bool 
 
 
 def test_a_volume_beside_the_data_misses_it() -> None:
-    beside = contained(broker("/tmp/kafka-logs"), mount("volume", "v", "/var/lib/kafka/data"))
+    beside = with_container(broker("/tmp/kafka-logs"), mount("volume", "v", "/var/lib/kafka/data"))
     assert misplaced_mount(only_directory(beside)).data == "/var/lib/kafka/data"
-    certificates = contained(broker(), mount("volume", "certs", "/etc/kafka/secrets"))
+    certificates = with_container(broker(), mount("volume", "certs", "/etc/kafka/secrets"))
     assert misplaced_mount(only_directory(certificates)).data == ""
 
 
@@ -136,14 +139,16 @@ def test_a_volume_beside_the_data_misses_it() -> None:
 def test_fix_moves_data_out_of_tmp_or_remounts_the_volume(
     path: str, kept: str | None, target: str | None
 ) -> None:
-    beside = only_directory(contained(broker(path), mount("volume", "v", "/var/lib/kafka/data")))
+    beside = only_directory(
+        with_container(broker(path), mount("volume", "v", "/var/lib/kafka/data"))
+    )
     assert kept_path(beside).or_else(None) == kept
     assert mount_target(beside).or_else(None) == target
 
 
 def test_data_in_tmp_goes_to_a_new_volume_where_the_image_has_one() -> None:
     apart = only_directory(
-        contained(broker("/tmp/kafka-logs"), image_volumes=("/var/lib/kafka/data",))
+        with_container(broker("/tmp/kafka-logs"), image_volumes=("/var/lib/kafka/data",))
     )
     assert kept_path(apart).data == "/var/lib/kafka/data"
     assert new_mount(apart).data == "kafka-data:/var/lib/kafka/data"
@@ -152,15 +157,15 @@ def test_data_in_tmp_goes_to_a_new_volume_where_the_image_has_one() -> None:
 
 def test_directory_named_after_the_host_gets_a_lasting_name_in_the_volume_of_the_image() -> None:
     by_host = only_directory(
-        contained(broker("/kafka/kafka-logs-${HOSTNAME}"), image_volumes=("/kafka",))
+        with_container(broker("/kafka/kafka-logs-${HOSTNAME}"), image_volumes=("/kafka",))
     )
     assert kept_path(by_host).data == "/kafka/data"
     assert new_mount(by_host).data == "kafka-data:/kafka"
 
 
 def test_second_broker_on_a_shared_volume_gets_a_separate_one() -> None:
-    one = contained(broker(name="one"), mount("volume", "v", "/var/lib/kafka/data"))
-    two = contained(broker(name="two"), mount("volume", "v", "/var/lib/kafka/data"))
+    one = with_container(broker(name="one"), mount("volume", "v", "/var/lib/kafka/data"))
+    two = with_container(broker(name="two"), mount("volume", "v", "/var/lib/kafka/data"))
     cluster(one, two)
     assert shared_with(directories(one)[0]).data == "two"
     assert unshared_mount(directories(one)[0]).is_absent
@@ -168,19 +173,19 @@ def test_second_broker_on_a_shared_volume_gets_a_separate_one() -> None:
 
 
 def test_the_same_directory_with_directories_inside_is_not_shared() -> None:
-    one = contained(broker("/data/1", "one"), mount("bind", "/srv", "/data"))
-    two = contained(broker("/data/2", "two"), mount("bind", "/srv", "/data"))
+    one = with_container(broker("/data/1", "one"), mount("bind", "/srv", "/data"))
+    two = with_container(broker("/data/2", "two"), mount("bind", "/srv", "/data"))
     cluster(one, two)
     assert shared_with(directories(one)[0]).data == ""
 
 
 def test_zookeeper_keeps_its_files_in_a_directory_of_their_version() -> None:
     data = mount("volume", "d", "/var/lib/zookeeper/data/version-2")
-    server = contained(zookeeper(dataDir="/var/lib/zookeeper/data"), data)
+    server = with_container(zookeeper(dataDir="/var/lib/zookeeper/data"), data)
     assert storage_kind(only_directory(server)).data == "volume"
     assert misplaced_mount(only_directory(server)).data == ""
     beside = mount("volume", "d", "/var/lib/zookeeper/data/version-1")
-    lost = contained(zookeeper(dataDir="/var/lib/zookeeper/data"), beside)
+    lost = with_container(zookeeper(dataDir="/var/lib/zookeeper/data"), beside)
     assert storage_kind(only_directory(lost)).data == "container"
 
 

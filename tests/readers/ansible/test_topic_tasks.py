@@ -1,7 +1,7 @@
 """An Ansible task that may create an under-replicated topic makes a met requirement unknown."""
 
 import pytest
-from ready_clusters import DURABILITY_UNKNOWN, MIN_ISR_UNKNOWN, example, open_requirements
+from ready_clusters import DURABILITY_UNKNOWN, MIN_ISR_UNKNOWN, example, unmet_requirements
 
 pytestmark = pytest.mark.slow
 
@@ -38,7 +38,7 @@ def playbook(task: str, hosts: str = "localhost") -> str:
 )
 def test_only_a_violating_or_unresolved_value_costs_its_requirement(tree, task, expected):
     tree(example("vms") | {"topics.yml": playbook(task)})
-    assert open_requirements() == expected
+    assert unmet_requirements() == expected
 
 
 @pytest.mark.parametrize("copies", [1, 3])
@@ -50,7 +50,7 @@ def test_role_gets_its_defaults_with_or_without_a_play(tree, copies, play):
         "roles/kafka-topics/defaults/main.yml": f"copies: {copies}",
     }
     tree(example("vms") | files)
-    assert open_requirements() == (DURABILITY_UNKNOWN if copies == 1 else {})
+    assert unmet_requirements() == (DURABILITY_UNKNOWN if copies == 1 else {})
 
 
 def test_each_inventory_supplies_the_variables_for_its_own_cluster(tree):
@@ -60,10 +60,10 @@ def test_each_inventory_supplies_the_variables_for_its_own_cluster(tree):
         files[f"{name}/hosts.ini"] = "[admin]\nadmin-1\n"
         files[f"{name}/group_vars/admin.yml"] = f"copies: {copies}"
     tree(files)
-    assert open_requirements("east") == DURABILITY_UNKNOWN
-    assert open_requirements("west") == {}
+    assert unmet_requirements("east") == DURABILITY_UNKNOWN
+    assert unmet_requirements("west") == {}
 
 
 def test_tasks_of_a_test_do_not_count(tree):
     tree(example("vms") | {"molecule/default/verify.yml": playbook(TASK)})
-    assert open_requirements() == {}
+    assert unmet_requirements() == {}

@@ -7,7 +7,7 @@ from textwrap import indent
 
 import pytest
 from directories import Tree
-from monitored_strimzi import KAFKA, RULES, monitoring, statuses
+from monitored_strimzi import KAFKA, RULES, monitoring_status, statuses
 
 SERVERLESS = 'resource "aws_msk_serverless_cluster" "main" { cluster_name = "orders" }\n'
 EXPRESS = """
@@ -70,14 +70,14 @@ TEMPLATE_ALARM = """\
 )
 def test_alarm_selects_its_cluster_by_name(tree: Tree, name: str, expected: str) -> None:
     tree({"main.tf": VARIABLE + SERVERLESS + LAG_ALARM % name})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize("name", ["var.name", "aws_msk_serverless_cluster.main.cluster_name"])
 def test_alarm_with_the_same_unknown_name_selects_the_cluster(tree: Tree, name: str) -> None:
     cluster = SERVERLESS.replace('"orders"', "var.name")
     tree({"main.tf": VARIABLE + cluster + LAG_ALARM % name})
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_alarm_counts_from_another_root_module(
     tree: Tree, directory: str, name: str, expected: str
 ) -> None:
     tree({"msk/main.tf": SERVERLESS, f"{directory}/main.tf": VARIABLE + LAG_ALARM % name})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 def test_alarm_beside_a_cluster_does_not_count_for_its_namesake(tree: Tree) -> None:
@@ -113,7 +113,7 @@ def test_each_declaration_of_a_root_module_has_its_own_alarms(tree: Tree) -> Non
 def test_module_that_is_not_installed_may_have_the_alarms(tree: Tree) -> None:
     call = 'module "msk_alarms" { source = "example/alarms/aws" }'
     tree({"msk/main.tf": SERVERLESS, "alarms/main.tf": call})
-    assert "not installed" in monitoring()
+    assert "not installed" in monitoring_status()
 
 
 @pytest.mark.parametrize(
@@ -131,7 +131,7 @@ def test_module_that_is_not_installed_may_have_the_alarms(tree: Tree) -> None:
 def test_metrics_insights_query(tree: Tree, query: str, expected: str) -> None:
     alarm = ALARM % f"metric_query {{ expression = {json.dumps(query)} }}"
     tree({"main.tf": VARIABLE + EXPRESS + alarm})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -144,19 +144,19 @@ def test_metrics_insights_query(tree: Tree, query: str, expected: str) -> None:
 )
 def test_ref_of_a_cluster_is_its_arn(tree: Tree, name: str, expected: str) -> None:
     tree({"msk.yaml": TEMPLATE + TEMPLATE_ALARM % name})
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 def test_alarm_counts_from_another_template(tree: Tree) -> None:
     tree({"msk.yaml": TEMPLATE, "alarms.yaml": "Resources:\n" + TEMPLATE_ALARM % "orders"})
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 def test_alarms_in_a_loop_are_unknown(tree: Tree) -> None:
     loop = "Resources:\n  Fn::ForEach::Groups:\n    - Group\n    - [mail]\n    -\n"
     alarms = loop + indent(TEMPLATE_ALARM % "orders", "    ")
     tree({"msk.yaml": TEMPLATE, "alarms.yaml": alarms})
-    assert "Fn::ForEach at alarms.yaml:2" in monitoring()
+    assert "Fn::ForEach at alarms.yaml:2" in monitoring_status()
 
 
 @pytest.mark.parametrize(
@@ -175,7 +175,7 @@ def test_alarms_in_a_loop_are_unknown(tree: Tree) -> None:
 def test_datadog_monitor_selects_by_tags(tree: Tree, tags: str, expected: str) -> None:
     monitor = DATADOG % f"aws.kafka.sum_offset_lag{{{tags}}}"
     tree({"main.tf": VARIABLE + SERVERLESS + monitor})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 @pytest.mark.parametrize(
@@ -185,12 +185,12 @@ def test_datadog_monitor_selects_by_tags(tree: Tree, tags: str, expected: str) -
 def test_confluent_cloud_is_selected_by_id(tree: Tree, cluster_id: str, expected: str) -> None:
     metric = f"confluent_cloud.kafka.consumer_lag_offsets{{resource_id:{cluster_id}}}"
     tree({"main.tf": CONFLUENT + DATADOG % metric})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 def test_metric_of_another_platform_does_not_count(tree: Tree) -> None:
     tree({"main.tf": CONFLUENT + DATADOG % "aws.kafka.sum_offset_lag{*}"})
-    assert monitoring() == "unknown: no-alerts"
+    assert monitoring_status() == "unknown: no-alerts"
 
 
 def test_rule_beside_one_cluster_can_select_another(tree: Tree) -> None:
@@ -217,4 +217,4 @@ def test_datadog_monitor_in_json(tree: Tree, fields: str, expected: str) -> None
     document = f'{{"type": "query alert", "query": "{query}", {fields}}}'
     monitor = f'resource "datadog_monitor_json" "lag" {{\nmonitor = <<EOT\n{document}\nEOT\n}}\n'
     tree({"msk/main.tf": SERVERLESS, "alerts/main.tf": VARIABLE + monitor})
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)

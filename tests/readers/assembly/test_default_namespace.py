@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from directories import Tree
-from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring
+from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring_status
 
 WITHOUT_NAMESPACE = KAFKA.replace(", namespace: kafka", "")
 LAYOUTS = {
@@ -40,12 +40,12 @@ def test_monitor_must_search_the_destination(
 ) -> None:
     parent = application("apps", "argocd")
     tree(LAYOUTS[layout] | OBSERVERS | application("orders", namespace) | parent)
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 def test_namespace_of_the_manifest_wins(tree: Tree) -> None:
     tree({"orders/kafka.yaml": KAFKA} | OBSERVERS | application("orders", "shop"))
-    assert monitoring() == "met"
+    assert monitoring_status() == "met"
 
 
 @pytest.mark.parametrize(("namespace", "expected"), [("kafka", "met"), ("metrics", "not-met")])
@@ -54,4 +54,4 @@ def test_monitor_without_a_namespace_searches_its_destination(
 ) -> None:
     monitor = {"watch/monitor.yaml": MONITOR.replace(" namespace: kafka,", "")}
     tree({"orders/kafka.yaml": KAFKA} | OBSERVERS | monitor | application("watch", namespace))
-    assert monitoring() == expected
+    assert monitoring_status() == expected

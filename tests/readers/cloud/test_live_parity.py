@@ -10,7 +10,7 @@ from functools import cache
 from typing import Any
 
 import pytest
-from aws_account import Account, Answer, out_of_reach, security_groups
+from aws_account import Answer, FakeAccount, security_groups, unreachable_brokers
 from test_format_parity import EXPECTED, findings, undecided
 
 from kafkalint import audit
@@ -149,7 +149,7 @@ unclean.leader.election.enable=false
 """
 
 
-def account(deployment: str) -> Account:
+def account(deployment: str) -> FakeAccount:
     info = {"ClusterArn": ARN, "ClusterName": "orders", **CLUSTERS[deployment]}
     key = CLUSTERS[deployment].get("Provisioned", {}).get("EncryptionInfo", {})
     is_own = key.get("EncryptionAtRest", {}).get("DataVolumeKMSKeyId") == OWN_KEY
@@ -183,13 +183,13 @@ def account(deployment: str) -> Account:
         },
         ("application-autoscaling", "DescribeScalingPolicies"): {"ScalingPolicies": []},
     }
-    return Account(REGION, answers)
+    return FakeAccount(REGION, answers)
 
 
 @cache
 def report(deployment: str) -> Report:
     seen = audit_account(
-        ClusterChoice("orders"), None, out_of_reach, account(deployment), reads_metrics=False
+        ClusterChoice("orders"), None, unreachable_brokers, account(deployment), reads_metrics=False
     )
     return audit.audit_clusters(seen.clusters, seen.notices, audit.Options(pedantic=True))
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from stacks import plain
+from stacks import plain_data
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Value, unknown
@@ -130,7 +130,7 @@ def as_value(data: Any) -> Value[Any]:
 def test_client_certificates_are_a_block(tls: Any, expected: Any) -> None:
     converted = arguments("AWS::MSK::Cluster", {"ClientAuthentication": {"Tls": tls}})
 
-    assert plain(converted["client_authentication"]) == [{"tls": expected}]
+    assert plain_data(converted["client_authentication"]) == [{"tls": expected}]
 
 
 def test_disabled_client_certificates_produce_no_block() -> None:
@@ -143,7 +143,7 @@ def test_disabled_client_certificates_produce_no_block() -> None:
         },
     )
 
-    assert plain(converted["client_authentication"]) == [{}]
+    assert plain_data(converted["client_authentication"]) == [{}]
 
 
 def test_children_of_unknown_value_are_unknown() -> None:

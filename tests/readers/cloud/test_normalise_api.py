@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from stacks import plain
+from stacks import plain_data
 
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud import aws_responses as api
@@ -152,10 +152,10 @@ def test_a_provisioned_cluster() -> None:
     assert resource.type == "aws_msk_cluster"
     assert resource.address == "aws_msk_cluster.orders"
     assert resource.identities == (ARN, "orders")
-    assert plain(resource.value("number_of_broker_nodes")) == 3
-    assert plain(resource.value("kafka_version")) == "3.8.x"
-    assert plain(resource.value("configuration_info", "revision")) == 4
-    assert plain(resource.value("client_authentication", "sasl", "iam")) is True
+    assert plain_data(resource.value("number_of_broker_nodes")) == 3
+    assert plain_data(resource.value("kafka_version")) == "3.8.x"
+    assert plain_data(resource.value("configuration_info", "revision")) == 4
+    assert plain_data(resource.value("client_authentication", "sasl", "iam")) is True
     assert not resource.has("client_authentication", "tls")
     origin = resource.value("number_of_broker_nodes").origins[0]
     assert origin == ORIGIN._replace(logical="eu-west-1.orders.NumberOfBrokerNodes")
@@ -197,8 +197,8 @@ def test_a_serverless_cluster() -> None:
     )
 
     assert resource.type == "aws_msk_serverless_cluster"
-    assert plain(resource.value("vpc_config", "security_group_ids")) == ["sg-1"]
-    assert plain(resource.value("client_authentication", "sasl", "iam", "enabled")) is True
+    assert plain_data(resource.value("vpc_config", "security_group_ids")) == ["sg-1"]
+    assert plain_data(resource.value("client_authentication", "sasl", "iam", "enabled")) is True
 
 
 def test_properties_and_topics_are_decoded() -> None:
@@ -216,10 +216,10 @@ def test_properties_and_topics_are_decoded() -> None:
         ORIGIN,
     )
 
-    assert plain(configuration.value("server_properties")) == "a=1\n"
+    assert plain_data(configuration.value("server_properties")) == "a=1\n"
     assert "arn:c" in configuration.identities
-    assert plain(topic.value("configs")) == '{"min.insync.replicas":"2"}'
-    assert plain(topic.value("replication_factor")) == 3
+    assert plain_data(topic.value("configs")) == '{"min.insync.replicas":"2"}'
+    assert plain_data(topic.value("replication_factor")) == 3
 
 
 def test_each_range_of_a_security_group_is_a_rule() -> None:
@@ -240,7 +240,7 @@ def test_each_range_of_a_security_group_is_a_rule() -> None:
         ORIGIN,
     )
 
-    assert [plain(block) for block in resource.blocks("ingress")] == [
+    assert [plain_data(block) for block in resource.blocks("ingress")] == [
         {"protocol": "tcp", "from_port": 9094, "to_port": 9098, "cidr_blocks": ["0.0.0.0/0"]},
         {"protocol": "tcp", "from_port": 9094, "to_port": 9098, "security_groups": ["sg-2"]},
     ]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 from stacks import ReadStacks
 
 from kafkalint.knowledge.secrets.detection import without_secret
@@ -22,7 +22,7 @@ def read(tree: Tree) -> Callable[..., ReadStacks]:
         files = {"template.yaml": files} if isinstance(files, str) else files
         tree(files)
         workspace = Files(variables, mask=without_secret)
-        results = list(read_stacks(claimed(cloudformation, files, workspace), workspace))
+        results = list(read_stacks(claimed_files(cloudformation, files, workspace), workspace))
         stacks = [stack for stack, _ in results if stack is not None]
         return ReadStacks(stacks, [notice for _, notices in results for notice in notices])
 

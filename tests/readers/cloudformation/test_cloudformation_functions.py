@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 import pytest
 from cloudformation_reading import template_with_name
-from stacks import ReadStacks, plain
+from stacks import ReadStacks, plain_data
 
 Read = Callable[..., ReadStacks]
 
@@ -74,7 +74,7 @@ Conditions:
 def test_static_values_are_known(read: Read, expression: str, expected: str) -> None:
     stack = read(template_with_name(expression, PARAMETERS, MAPPINGS, CONDITIONS))
 
-    assert plain(stack.name()) == expected
+    assert plain_data(stack.name()) == expected
     assert stack.notices == []
 
 
@@ -187,7 +187,7 @@ Resources:
 def test_resources_are_referred_to(read: Read) -> None:
     cluster = read(SUBNETS).cluster()
 
-    assert plain(cluster.value("broker_node_group_info", "client_subnets")) == [
+    assert plain_data(cluster.value("broker_node_group_info", "client_subnets")) == [
         "→A.id",
         "→B.subnet_id",
         "→C.subnet_id",
@@ -196,7 +196,7 @@ def test_resources_are_referred_to(read: Read) -> None:
 
 def test_zones_of_unknown_region_are_distinct(read: Read) -> None:
     resources = read(SUBNETS).resources
-    zones = [plain(resources[name].value("availability_zone")) for name in "ABC"]
+    zones = [plain_data(resources[name].value("availability_zone")) for name in "ABC"]
 
     assert len(set(zones)) == 3
     assert all("availability_zones" in zone for zone in zones)

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 from cloudformation_reading import HEAD, template_with_name
-from stacks import ReadStacks, plain
+from stacks import ReadStacks, plain_data
 
 from kafkalint.readers import cloudformation
 
@@ -73,16 +73,16 @@ def test_yaml_and_json_are_equivalent(read: Read) -> None:
         }
     )
 
-    assert plain(in_yaml.name()) == plain(in_json.name()) == "orders"
+    assert plain_data(in_yaml.name()) == plain_data(in_json.name()) == "orders"
 
 
 def test_literals_are_text(read: Read) -> None:
     template = template_with_name("2") + "      KafkaVersion: 3.8\n      NumberOfBrokerNodes: '3'\n"
     cluster = read(template).cluster()
 
-    assert plain(cluster.value("cluster_name")) == "2"
-    assert plain(cluster.value("kafka_version")) == "3.8"
-    assert plain(cluster.value("number_of_broker_nodes")) == "3"
+    assert plain_data(cluster.value("cluster_name")) == "2"
+    assert plain_data(cluster.value("kafka_version")) == "3.8"
+    assert plain_data(cluster.value("number_of_broker_nodes")) == "3"
 
 
 def test_a_resource_points_at_its_name(read: Read) -> None:
@@ -208,8 +208,10 @@ def test_nested_stacks_are_part_of_their_parent(read: Read) -> None:
 
     (parent,) = stack.stacks
     cluster = stack.resources["Kafka.Cluster"]
-    assert plain(cluster.value("cluster_name")) == "orders"
-    assert plain(cluster.value("broker_node_group_info", "client_subnets")) == ["→Network.A.id"]
+    assert plain_data(cluster.value("cluster_name")) == "orders"
+    assert plain_data(cluster.value("broker_node_group_info", "client_subnets")) == [
+        "→Network.A.id"
+    ]
     assert parent.files == ("root.yaml", "network.yaml", "kafka/msk.yaml")
     assert str(parent.incomplete_reason) == ""
 

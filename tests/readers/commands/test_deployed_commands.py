@@ -9,7 +9,7 @@ from ready_clusters import (
     LOWER_MIN_ISR,
     ONE_REPLICA,
     example,
-    open_requirements,
+    unmet_requirements,
 )
 
 pytestmark = pytest.mark.slow
@@ -48,13 +48,13 @@ ALTER = "kafka-configs.sh --alter --entity-type topics --entity-name orders --ad
 )
 def test_unit_decides_the_min_isr(tree, files, status):
     tree(example("vms") | {UNIT: PLAIN_UNIT} | files)
-    assert open_requirements().get("min-isr") == status
+    assert unmet_requirements().get("min-isr") == status
 
 
 def test_unit_that_edits_the_file_leaves_everything_unknown(tree):
     edit = "ExecStartPre=+/bin/sed -i s/a/b/ /etc/kafka/server.properties"
     tree(example("vms") | {UNIT: PLAIN_UNIT + edit})
-    assert open_requirements() == ALL_UNKNOWN
+    assert unmet_requirements() == ALL_UNKNOWN
 
 
 @pytest.mark.parametrize("option", ["--unsafe", "--new"])
@@ -98,18 +98,18 @@ def ansible_project(task):
 )
 def test_task_decides_the_min_isr(tree, task, status):
     tree(ansible_project(task))
-    assert open_requirements().get("min-isr") == status
+    assert unmet_requirements().get("min-isr") == status
 
 
 def test_script_task_runs_a_file_of_its_role(tree):
     tree(ansible_project("script: topics.sh") | {"roles/kafka/files/topics.sh": ONE_REPLICA})
-    assert open_requirements()["replication"] == "not-met"
+    assert unmet_requirements()["replication"] == "not-met"
 
 
 def test_play_on_the_control_node_counts_if_it_names_a_broker(tree):
     play = f"- hosts: localhost\n  tasks:\n  - command: {ONE_REPLICA}\n"
     tree(ansible_project("ping:") | {"topics.yml": play})
-    assert open_requirements()["replication"] == "not-met"
+    assert unmet_requirements()["replication"] == "not-met"
 
 
 COMPOSE = """\
@@ -144,7 +144,7 @@ services:
 )
 def test_container_decides_the_min_isr(tree, before, script, status):
     tree({"compose.yml": COMPOSE.format(before=before), "topics.sh": script})
-    assert open_requirements().get("min-isr") == status
+    assert unmet_requirements().get("min-isr") == status
 
 
 JOB = """\
@@ -175,4 +175,4 @@ def test_job_is_evaluated_if_it_is_deployed_and_names_the_cluster(tree, server, 
     tree(example("strimzi") | {"job.yaml": JOB.format(server=server)})
     if resources:
         tree({"kustomization.yaml": f"resources: {resources}\n"})
-    assert open_requirements()["replication"] == status
+    assert unmet_requirements()["replication"] == status

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from textwrap import dedent
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Node
@@ -33,7 +33,7 @@ def read(tree: Tree) -> Callable[..., Reading]:
         tree(files)
         workspace = Files(variables, mask=without_secret)
         asked = files if named is None else {path: files[path] for path in files if path in named}
-        return compose.read(claimed(compose, asked, workspace, beside), workspace)
+        return compose.read(claimed_files(compose, asked, workspace, beside), workspace)
 
     return reader
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from textwrap import dedent
 
 import pytest
-from effort import effort
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
+from resource_usage import measure_cpu_time
 
 from kafkalint.readers import compose
 from kafkalint.readers.interface import SourceFile
@@ -268,7 +268,7 @@ def test_long_texts_take_no_long_time(read, piece):
             ports: ['{text}']
             volumes: ['{text}']
         """
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         read({"compose.yml": long})
 
     assert spent.seconds < 5
@@ -278,7 +278,7 @@ def test_long_texts_take_no_long_time(read, piece):
 def test_services_that_share_a_long_file_take_no_long_time(read):
     services = "".join(f"  k{number}: {{build: .}}\n" for number in range(500))
     variables = "".join(f"ENV KAFKA_X{number}=1\n" for number in range(3_000))
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         reading = read(
             {
                 "compose.yml": f"services:\n{services}",
@@ -294,7 +294,7 @@ def test_services_that_share_a_long_file_take_no_long_time(read):
 def test_a_long_file_of_a_client_takes_no_long_time(read, line):
     mount = "./beat.yml:/usr/share/filebeat/filebeat.yml"
     beat = f"beat: {{image: 'elastic/filebeat:8.15.0', volumes: ['{mount}']}}"
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         read(
             {
                 "compose.yml": f"services:\n  {SERVICE}\n  {beat}\n",

@@ -7,7 +7,7 @@ from textwrap import indent
 
 import pytest
 from directories import write
-from monitored_strimzi import monitoring
+from monitored_strimzi import monitoring_status
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -56,12 +56,12 @@ def install(values: str, version: str = "26.11.2") -> None:
 )
 def test_rules_need_the_exporters_and_the_monitor(old: str, new: str, expected: str) -> None:
     install(VALUES.replace(old, new))
-    assert monitoring().startswith(expected)
+    assert monitoring_status().startswith(expected)
 
 
 def test_chart_29_has_no_kafka_exporter() -> None:
     install(VALUES, "29.0.0")
-    assert monitoring().startswith("unknown: no exporter")
+    assert monitoring_status().startswith("unknown: no exporter")
 
 
 @pytest.mark.parametrize(("owner", "expected"), [("data", "met"), ("web", "not-met")])
@@ -69,9 +69,9 @@ def test_prometheus_must_select_the_labels_of_the_rules(owner: str, expected: st
     install(VALUES)
     spec = f"prometheusSpec: {{ruleSelector: {{matchLabels: {{owner: {owner}}}}}}}"
     write(Path(), {"prometheus/stack.yaml": spec})
-    assert monitoring() == expected
+    assert monitoring_status() == expected
 
 
 def test_jmx_port_may_expose_metrics() -> None:
     install("extraEnvVars: [{name: JMX_PORT, value: '9999'}]")
-    assert monitoring() == "unknown: no-alerts"
+    assert monitoring_status() == "unknown: no-alerts"

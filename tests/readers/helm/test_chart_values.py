@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from directories import Tree
 from invocation import Audit
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Options
 from kafkalint.engine.findings import Report

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 import pytest
-from effort import effort
 from invocation import Audit
+from resource_usage import measure_cpu_time
 
 URL = "https://charts.bitnami.com/bitnami"
 DEPENDENCY = f"{{name: kafka, version: 32.4.3, repository: {URL}}}"
@@ -82,7 +82,7 @@ def test_non_numeric_budget_does_not_stop_audit(audit: Audit, key: str) -> None:
     ids=["a long line", "blank lines"],
 )
 def test_a_script_is_read_once(audit: Audit, script: str) -> None:
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         audit({"values.yaml": f"# kafka\n{VALUES}", "install.sh": script})
     assert spent.seconds < 2
 

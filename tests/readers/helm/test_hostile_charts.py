@@ -6,8 +6,8 @@ from collections.abc import Mapping
 
 import pytest
 from directories import Tree
-from effort import effort
 from invocation import Audit
+from resource_usage import measure_cpu_time
 
 from kafkalint.readers.helm.releases import MAX_RELEASES
 
@@ -45,7 +45,7 @@ def test_repetitive_charts_are_audited_quickly(
     tree: Tree, audit: Audit, files: Mapping[str, str], left_out: str
 ) -> None:
     tree(files)
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         report = audit()
     assert 0 < len(report.clusters) <= MAX_RELEASES
     assert left_out in " ".join(notice.message for notice in report.notices)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from effort import effort
 from invocation import audit_files
+from resource_usage import measure_cpu_time
 
 from kafkalint.engine.findings import Report
 
@@ -56,7 +56,7 @@ def audit_template(template: str) -> Report:
     ids=lambda template: template[:40],
 )
 def test_hostile_templates_are_audited_quickly(template: str) -> None:
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         report = audit_template(f"# kafka\n{template}")
 
     assert report.clusters

@@ -11,7 +11,7 @@ import pytest
 import yaml
 from directories import Tree
 from invocation import Audit
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 from tools import require
 
 from kafkalint.audit import Options

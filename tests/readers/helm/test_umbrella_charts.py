@@ -1,7 +1,7 @@
 """An umbrella chart is found by its dependencies, whichever values it passes down."""
 
 import pytest
-from ready_clusters import open_requirements
+from ready_clusters import unmet_requirements
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +29,7 @@ def test_values_of_a_distant_umbrella_reach_kafka(tree, values_file):
         f"bundles/suite/{values_file}": f"gateway: {NO_PERSISTENCE}\n",
     }
     tree(GATEWAY | files)
-    assert open_requirements()["storage"] == "not-met"
+    assert unmet_requirements()["storage"] == "not-met"
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def test_local_chart_is_used_within_the_required_range(tree, versions, is_used):
         "bundles/suite/values.yaml": f"gateway: {NO_PERSISTENCE}\n",
     }
     tree(GATEWAY | files)
-    assert ("storage" in open_requirements()) is is_used
+    assert ("storage" in unmet_requirements()) is is_used
 
 
 def test_values_pass_through_several_umbrellas(tree):
@@ -53,7 +53,7 @@ def test_values_pass_through_several_umbrellas(tree):
         "sites/shop/values.yaml": f"suite: {{gateway: {NO_PERSISTENCE}}}\n",
     }
     tree(GATEWAY | files)
-    assert open_requirements()["storage"] == "not-met"
+    assert unmet_requirements()["storage"] == "not-met"
 
 
 def test_umbrella_of_an_example_does_not_replace_the_chart(tree):
@@ -62,4 +62,4 @@ def test_umbrella_of_an_example_does_not_replace_the_chart(tree):
         "examples/suite/values.yaml": f"gateway: {NO_PERSISTENCE}\n",
     }
     tree(GATEWAY | files)
-    assert "storage" not in open_requirements()
+    assert "storage" not in unmet_requirements()

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from directories import Tree, write
 from invocation import Audit, audit_files
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Inputs, Options
 

@@ -9,7 +9,7 @@ import pytest
 from directories import Tree
 from invocation import Audit
 from overlay_files import KAFKA, PODS, STRIMZI, json_patch
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Options
 from kafkalint.engine.findings import Report

@@ -8,7 +8,7 @@ import pytest
 from checklists import statuses_of
 from directories import Tree
 from invocation import Audit, Cli, audit_files
-from machine_stacks import SCRIPT, TEMPLATE, ZONE, instance_values, plan, rendered, terraform
+from machine_stacks import SCRIPT, TEMPLATE, ZONE, boot_script, instance_values, plan, terraform
 
 from kafkalint.core.notices import Notice
 from kafkalint.model.facts.listeners.container_ports import exposure
@@ -91,7 +91,7 @@ def test_mounted_disk_may_be_local(instance_type: str, directory: str, status: s
 def test_launch_template_has_unknown_size_and_storage() -> None:
     main = 'resource "aws_launch_template" "node" {\n  user_data = filebase64("boot.sh")\n}\n'
 
-    statuses = statuses_of({"main.tf": main, "boot.sh": rendered(1, "a")})
+    statuses = statuses_of({"main.tf": main, "boot.sh": boot_script(1, "a")})
 
     assert statuses["quorum"] == statuses["storage"] == "unknown"
     assert statuses["tls"] == "met"
@@ -107,9 +107,9 @@ def machines(*scripts: str) -> dict[str, str]:
 
 
 def test_resources_are_grouped_by_their_quorum(audit: Audit) -> None:
-    other = rendered(1, "a").replace("10.0.0.", "10.9.0.")
+    other = boot_script(1, "a").replace("10.0.0.", "10.9.0.")
 
-    clusters = audit(machines(rendered(1, "a"), other, rendered(2, "b"))).clusters
+    clusters = audit(machines(boot_script(1, "a"), other, boot_script(2, "b"))).clusters
 
     assert [len(cluster.nodes) for cluster in clusters] == [2, 1]
 
@@ -124,9 +124,9 @@ def only_notice(files: Mapping[str, str]) -> Notice:
 
 
 def test_no_node_is_read_if_one_of_its_quorum_is_not() -> None:
-    replaced = rendered(2, "b").replace("EOF\n/opt", "EOF\n/usr/local/bin/tune\n/opt")
+    replaced = boot_script(2, "b").replace("EOF\n/opt", "EOF\n/usr/local/bin/tune\n/opt")
 
-    notice = only_notice(machines(rendered(1, "a"), replaced, rendered(3, "c")))
+    notice = only_notice(machines(boot_script(1, "a"), replaced, boot_script(3, "c")))
 
     assert (notice.path, notice.line) == ("n1.sh", 16)
 

@@ -10,7 +10,16 @@ import pytest
 from checklists import statuses_of
 from directories import Tree
 from invocation import Audit, Cli
-from machine_stacks import SCRIPT, TEMPLATE, ZONE, ZONES, instance_values, plan, rendered, terraform
+from machine_stacks import (
+    SCRIPT,
+    TEMPLATE,
+    ZONE,
+    ZONES,
+    boot_script,
+    instance_values,
+    plan,
+    terraform,
+)
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -46,7 +55,7 @@ def with_sub(number: int, zone: object) -> object:
 
 
 def with_join(number: int, zone: object) -> object:
-    before, after = rendered(number, "|").split("|")
+    before, after = boot_script(number, "|").split("|")
     return {"Fn::Join": ["", [before, zone, after]]}
 
 
@@ -54,7 +63,7 @@ def pulumi_program(token: str, zone_key: str, script_key: str) -> dict[str, str]
     resources = {
         f"node{number}": {
             "type": token,
-            "properties": {zone_key: zone, script_key: rendered(number, zone)},
+            "properties": {zone_key: zone, script_key: boot_script(number, zone)},
         }
         for number, zone in enumerate(ZONES, 1)
     }
@@ -66,7 +75,10 @@ def pulumi_export() -> dict[str, str]:
         {
             "urn": f"urn:pulumi:prod::bus::azure:compute/linuxVirtualMachine::node{number}",
             "type": "azure:compute/linuxVirtualMachine:LinuxVirtualMachine",
-            "inputs": {"zone": str(number), "customData": encoded(rendered(number, str(number)))},
+            "inputs": {
+                "zone": str(number),
+                "customData": encoded(boot_script(number, str(number))),
+            },
         }
         for number in (1, 2, 3)
     ]
@@ -83,7 +95,7 @@ SOURCES = {
     ),
     "a file for each machine": {
         "main.tf": terraform(user_data='filebase64("boot/n${count.index}.sh")')["main.tf"],
-        **{f"boot/n{index}.sh": rendered(index + 1, zone) for index, zone in enumerate(ZONES)},
+        **{f"boot/n{index}.sh": boot_script(index + 1, zone) for index, zone in enumerate(ZONES)},
     },
     "plan": plan(instance_values()),
     "Fn::Sub": cloudformation(with_sub),
@@ -134,7 +146,7 @@ def test_unknown_input_does_not_take_the_value_of_a_shell_variable(audit: Audit)
 
 def test_imported_value_in_a_join_is_unknown(audit: Audit) -> None:
     def user_data(number: int, _zone: object) -> object:
-        before, after = rendered(number, "a").split("factor=3")
+        before, after = boot_script(number, "a").split("factor=3")
         return {"Fn::Join": ["", [before, "factor=", {"Fn::ImportValue": "copies"}, after]]}
 
     assert statuses_of(cloudformation(user_data))["replication"] == "unknown"
@@ -159,14 +171,14 @@ def test_secret_is_neither_printed_nor_loses_the_script(
 
 def test_script_that_no_machine_runs_is_one_node(audit: Audit) -> None:
 
-    report = audit({"install.sh": rendered(1, "a") + "echo started\n"})
+    report = audit({"install.sh": boot_script(1, "a") + "echo started\n"})
 
     assert [len(cluster.nodes) for cluster in report.clusters] == [1]
     assert report.checklist_of(report.clusters[0])["replication"].status.value == "met"
     assert not report.notices
 
 
-@pytest.mark.parametrize("files", [terraform(), {"install.sh": rendered(1, "a")}])
+@pytest.mark.parametrize("files", [terraform(), {"install.sh": boot_script(1, "a")}])
 def test_fix_edits_no_script(tree: Tree, cli: Cli, files: dict[str, str]) -> None:
     files = {path: text.replace("replicas=2", "replicas=1") for path, text in files.items()}
     directory = tree(files)
@@ -186,7 +198,7 @@ def test_explain_prints_the_settings(cli: Cli) -> None:
 
 def test_unread_script_is_not_taken_for_a_property_file(audit: Audit) -> None:
 
-    report = audit({"user-data.tpl": rendered(1, "a").replace("EOF\n/opt", "EOF\n./tune\n/opt")})
+    report = audit({"user-data.tpl": boot_script(1, "a").replace("EOF\n/opt", "EOF\n./tune\n/opt")})
 
     assert not report.clusters
     assert report.unchecked_deployments == {"user-data.tpl"}
@@ -198,7 +210,7 @@ def test_cloudformation_machines_in_one_unknown_subnet_share_a_zone() -> None:
             "Type": "AWS::EC2::Instance",
             "Properties": {
                 "SubnetId": {"Ref": "Net"},
-                "UserData": {"Fn::Base64": rendered(number, f"rack-{number}")},
+                "UserData": {"Fn::Base64": boot_script(number, f"rack-{number}")},
             },
         }
         for number in (1, 2, 3)
@@ -209,7 +221,7 @@ def test_cloudformation_machines_in_one_unknown_subnet_share_a_zone() -> None:
 
 
 def test_cloudformation_launch_template_is_read() -> None:
-    data = {"LaunchTemplateData": {"UserData": {"Fn::Base64": rendered(1, "a")}}}
+    data = {"LaunchTemplateData": {"UserData": {"Fn::Base64": boot_script(1, "a")}}}
     resources = {"Nodes": {"Type": "AWS::EC2::LaunchTemplate", "Properties": data}}
 
     assert statuses_of({"stack.json": json.dumps({"Resources": resources})})["tls"] == "met"

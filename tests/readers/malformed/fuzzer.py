@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from solved_reports import audit_with_edits
+from reports_with_edits import audit_with_edits
 
 from kafkalint import reporters
 from kafkalint.audit import Options

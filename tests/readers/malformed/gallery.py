@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable
 from typing import NamedTuple
 
-from effort import effort, peak_megabytes
+from resource_usage import measure_cpu_time, peak_megabytes
 
 from kafkalint.core.errors import KafkalintError
 from kafkalint.syntax import dockerfile, dotenv, hcl, json, placeholders, properties, yaml
@@ -240,6 +240,6 @@ def error_message(broken: Broken, data: bytes) -> str:
 if __name__ == "__main__":
     (chosen,) = (broken for broken in HOSTILE if broken.name == sys.argv[1])
     data = chosen.make()
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         message = error_message(chosen, data)
     print(f"{spent.seconds:.2f} {peak_megabytes()} {message}")

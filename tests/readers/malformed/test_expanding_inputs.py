@@ -9,8 +9,8 @@ import tracemalloc
 
 import pytest
 from directories import Tree
-from effort import effort
 from invocation import Audit, Cli
+from resource_usage import measure_cpu_time
 
 from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.core.notices import Notice
@@ -58,7 +58,7 @@ def test_text_that_expands_takes_little_memory(tree: Tree, files: dict[str, str]
 def test_a_long_comment_does_not_hold_up_the_search_for_secrets(audit: Audit, tree: Tree) -> None:
     tree({"compose.yml": f"services:\n  kafka: [\n# -u{'=' * 150_000}\n"})
 
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         report = audit()
 
     assert report.incomplete
@@ -100,7 +100,7 @@ def test_many_entries_of_the_configuration_take_little_time(tree: Tree) -> None:
     entries = "suppress: [&a {rule: image-withdrawn, reason: x}" + ",*a" * 2000 + "]\n"
     tree({"server.properties": BROKER, ".kafkalint.yaml": entries})
 
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         assert len(configuration.find(["."]).suppressions) == 2001
 
     assert spent.seconds < 4
@@ -111,7 +111,7 @@ def test_secret_with_the_words_of_a_notice_takes_little_time() -> None:
     notice = Notice("suppression", "server.properties", 1, verbatim("suppression without effect"))
     redaction = Redaction((), {}, lambda path: line)
 
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         (shown,) = redaction.report(Report("", "", notices=[notice])).notices
 
     assert shown.message == "suppression without effect"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 from stacks import ReadStacks
 
 from kafkalint.core.notices import Notice
@@ -24,7 +24,7 @@ def read(tree: Tree) -> Callable[..., ReadStacks]:
         workspace = Files()
         notices: list[Notice] = []
         return ReadStacks(
-            list(read_stacks(claimed(pulumi, files, workspace), workspace, notices)), notices
+            list(read_stacks(claimed_files(pulumi, files, workspace), workspace, notices)), notices
         )
 
     return reader

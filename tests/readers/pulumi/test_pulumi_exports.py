@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from stacks import ReadStacks, plain
+from stacks import ReadStacks, plain_data
 
 Read = Callable[..., ReadStacks]
 
@@ -75,9 +75,12 @@ def test_inputs_are_the_arguments(read: Read, form: Callable[..., str]) -> None:
 
     cluster = stack.resources["orders"]
     assert stack.stacks[0].name == "shop"
-    assert plain(cluster.value("number_of_broker_nodes")) == 3
-    assert plain(cluster.value("broker_node_group_info", "client_subnets")) == ["→a.id", "→b.id"]
-    assert plain(cluster.value("configuration_info", "arn")) == "→config.id"
+    assert plain_data(cluster.value("number_of_broker_nodes")) == 3
+    assert plain_data(cluster.value("broker_node_group_info", "client_subnets")) == [
+        "→a.id",
+        "→b.id",
+    ]
+    assert plain_data(cluster.value("configuration_info", "arn")) == "→config.id"
     assert "__defaults" not in cluster.arguments
     assert stack.notices == []
 
@@ -115,7 +118,7 @@ def test_computed_value_with_several_dependencies_is_unknown(read: Read) -> None
     stack = read({"stack.json": preview(state, *OTHERS)})
 
     subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
-    assert plain(subnets) == ["?", "?", "?"]
+    assert plain_data(subnets) == ["?", "?", "?"]
 
 
 def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
@@ -124,7 +127,7 @@ def test_only_dependency_is_not_the_whole_list(read: Read) -> None:
 
     subnets = stack.resources["orders"].value("broker_node_group_info", "client_subnets")
     assert subnets.is_unknown
-    assert [plain(item) for item in subnets.known_part] == ["→a.id"]
+    assert [plain_data(item) for item in subnets.known_part] == ["→a.id"]
 
 
 def test_exported_stack_includes_outputs(read: Read) -> None:
@@ -141,10 +144,10 @@ def test_outputs_of_a_deployment_win_over_inputs(read: Read) -> None:
     deployed = read({"stack.json": export(state)}).resources["orders"]
     planned = read({"stack.json": preview(state)}).resources["orders"]
 
-    assert plain(deployed.value("number_of_broker_nodes")) == 6
-    assert plain(deployed.value("enhanced_monitoring")) == "DEFAULT"
-    assert plain(deployed.value("cluster_name")) == "orders"
-    assert plain(planned.value("number_of_broker_nodes")) == 3
+    assert plain_data(deployed.value("number_of_broker_nodes")) == 6
+    assert plain_data(deployed.value("enhanced_monitoring")) == "DEFAULT"
+    assert plain_data(deployed.value("cluster_name")) == "orders"
+    assert plain_data(planned.value("number_of_broker_nodes")) == 3
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 from pulumi_reading import program_with_name
-from stacks import ReadStacks, plain
+from stacks import ReadStacks, plain_data
 
 from kafkalint.readers import pulumi
 
@@ -67,7 +67,7 @@ def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
     ],
 )
 def test_static_values_are_known(read: Read, expression: str, expected: object) -> None:
-    assert plain(read(program_with_name(expression, VARIABLES)).name()) == expected
+    assert plain_data(read(program_with_name(expression, VARIABLES)).name()) == expected
 
 
 @pytest.mark.parametrize(
@@ -165,15 +165,17 @@ def test_resources_have_terraforms_names_and_shapes(read: Read) -> None:
     }
     cluster, alarm = resources["cluster"], resources["alarm"]
     storage = ("broker_node_group_info", "storage_info", "ebs_storage_info", "volume_size")
-    assert plain(cluster.value(*storage)) == 100
-    assert plain(cluster.value("tags")) == {"Owner": "me", "costCenter": "42"}
-    assert plain(alarm.value("alarm_name")) == "offline"
-    assert plain(alarm.value("dimensions")) == {"Cluster Name": "→cluster.cluster_name"}
-    assert plain(alarm.value("metric_query", "metric", "metric_name")) == "OfflinePartitionsCount"
-    assert plain(resources["secrets"].value("secret_arn_list")) == ["arn"]
-    assert plain(resources["topic"].value("config")) == {"min.insync.replicas": 1}
-    assert plain(resources["acl"].value("resource_name")) == "*"
-    assert plain(resources["confluent"].value("basic")) == [{}]
+    assert plain_data(cluster.value(*storage)) == 100
+    assert plain_data(cluster.value("tags")) == {"Owner": "me", "costCenter": "42"}
+    assert plain_data(alarm.value("alarm_name")) == "offline"
+    assert plain_data(alarm.value("dimensions")) == {"Cluster Name": "→cluster.cluster_name"}
+    assert (
+        plain_data(alarm.value("metric_query", "metric", "metric_name")) == "OfflinePartitionsCount"
+    )
+    assert plain_data(resources["secrets"].value("secret_arn_list")) == ["arn"]
+    assert plain_data(resources["topic"].value("config")) == {"min.insync.replicas": 1}
+    assert plain_data(resources["acl"].value("resource_name")) == "*"
+    assert plain_data(resources["confluent"].value("basic")) == [{}]
 
 
 def test_protection_is_a_guard(read: Read) -> None:
@@ -255,4 +257,4 @@ def test_program_with_an_alias_bomb_is_rejected(read: Read) -> None:
 
 def test_empty_key_of_a_map_is_looked_up(read: Read) -> None:
     stack = read(program_with_name('${names[""]}', 'variables: {names: {"": orders}}'))
-    assert plain(stack.name()) == "orders"
+    assert plain_data(stack.name()) == "orders"

@@ -6,7 +6,7 @@ import json
 
 import pytest
 from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN
-from ready_strimzi import member, open_with, resource
+from ready_strimzi import child_resource, resource, unmet_requirements_with
 
 from kafkalint.knowledge.strimzi_operator import ITEMS, Schema, resource_schema
 from kafkalint.readers.key_tables import key_table
@@ -68,7 +68,7 @@ def test_only_strimzi_annotations_make_requirements_unknown(
     annotations: object, expected: object
 ) -> None:
     changes = {"metadata.annotations": annotations, "metadata.generation": 4}
-    assert open_with(resource("Kafka", changes)) == expected
+    assert unmet_requirements_with(resource("Kafka", changes)) == expected
 
 
 def test_older_operator_ignores_disabled_node_pools() -> None:
@@ -76,17 +76,17 @@ def test_older_operator_ignores_disabled_node_pools() -> None:
         "apiVersion": "kafka.strimzi.io/v1beta2",
         "metadata.annotations": {"strimzi.io/node-pools": "disabled"},
     }
-    assert open_with(resource("Kafka", changes)) == ALL_UNKNOWN
+    assert unmet_requirements_with(resource("Kafka", changes)) == ALL_UNKNOWN
 
 
 def test_unsupported_pool_field_makes_only_its_requirement_unknown() -> None:
     pool = resource("KafkaNodePool", {"spec.template.pod.schedulerName": "packer"})
-    assert open_with(pool) == {"zones": "unknown"}
+    assert unmet_requirements_with(pool) == {"zones": "unknown"}
 
 
 @pytest.mark.parametrize(
     ("kind", "expected"), [("KafkaTopic", DURABILITY_UNKNOWN), ("KafkaUser", {"acls": "unknown"})]
 )
 def test_paused_member_costs_only_the_requirements_of_its_kind(kind: str, expected: object) -> None:
-    paused = member(kind, {}, annotations={"strimzi.io/pause-reconciliation": "true"})
-    assert open_with(paused) == expected
+    paused = child_resource(kind, {}, annotations={"strimzi.io/pause-reconciliation": "true"})
+    assert unmet_requirements_with(paused) == expected

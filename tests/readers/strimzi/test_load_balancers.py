@@ -8,7 +8,7 @@ import pytest
 import yaml
 from directories import commit
 from invocation import Audit
-from ready_strimzi import open_with, resource
+from ready_strimzi import resource, unmet_requirements_with
 from transcripts import output_of
 
 from kafkalint.model.facts.listeners.resolution import listeners
@@ -34,7 +34,9 @@ def write_cluster(
         "spec.kafka.listeners.0.configuration": configuration,
         "spec.kafka.template": template or {},
     }
-    open_with(resource("Kafka", changes), resource("KafkaNodePool", {"spec.replicas": replicas}))
+    unmet_requirements_with(
+        resource("Kafka", changes), resource("KafkaNodePool", {"spec.replicas": replicas})
+    )
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 """Terraform topics belong to the cluster that a data source finds in another root module."""
 
 import pytest
-from ready_clusters import example, open_requirements
+from ready_clusters import example, unmet_requirements
 
 pytestmark = pytest.mark.slow
 
@@ -32,13 +32,13 @@ def provider_topic(servers: str) -> str:
 )
 def test_topics_belong_to_the_cluster_that_supplies_their_address(tree, topics, expected):
     tree(example("msk", "cluster") | {"topics/main.tf": LOOKUP + topics})
-    assert open_requirements("cluster") == expected
+    assert unmet_requirements("cluster") == expected
 
 
 def test_cluster_of_another_name_is_not_affected(tree):
     lookup = LOOKUP.replace("orders", "billing")
     tree(example("msk", "cluster") | {"topics/main.tf": lookup + MSK_TOPIC})
-    assert open_requirements("cluster") == {}
+    assert unmet_requirements("cluster") == {}
 
 
 @pytest.mark.parametrize(
@@ -50,10 +50,10 @@ def test_cluster_of_another_name_is_not_affected(tree):
 )
 def test_environment_and_directory_choose_among_clusters_of_one_name(tree, topics, owner, other):
     tree(example("msk", owner) | example("msk", other) | {f"{topics}/main.tf": LOOKUP + MSK_TOPIC})
-    assert open_requirements(owner) == NOT_MET
-    assert open_requirements(other) == {}
+    assert unmet_requirements(owner) == NOT_MET
+    assert unmet_requirements(other) == {}
 
 
 def test_topics_of_another_environment_stay_separate(tree):
     tree(example("msk", "prod/cluster") | {"dev/topics/main.tf": LOOKUP + MSK_TOPIC})
-    assert open_requirements("prod") == {}
+    assert unmet_requirements("prod") == {}

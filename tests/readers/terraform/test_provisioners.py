@@ -1,7 +1,7 @@
 """Kafka commands in a Terraform provisioner are evaluated with their module's variables."""
 
 import pytest
-from ready_clusters import CREATE, DURABILITY_UNKNOWN, example, open_requirements
+from ready_clusters import CREATE, DURABILITY_UNKNOWN, example, unmet_requirements
 
 pytestmark = pytest.mark.slow
 
@@ -36,18 +36,18 @@ resource "terraform_data" "topic" {{
 def test_only_a_violating_value_costs_its_requirements(tree, body, copies):
     files = {"topic.tf": provisioned(body, copies), "create.sh": f"{COMMAND} $COPIES"}
     tree(example("msk") | files)
-    assert open_requirements() == (DURABILITY_UNKNOWN if copies == 1 else {})
+    assert unmet_requirements() == (DURABILITY_UNKNOWN if copies == 1 else {})
 
 
 def test_command_of_a_root_without_a_cluster_belongs_to_the_nearest(tree):
     topics = {"east/topics/main.tf": provisioned(f'command = "{COMMAND} ${{var.copies}}"')}
     tree(example("msk", "east/cluster") | example("msk", "west/cluster") | topics)
-    assert open_requirements("east") == DURABILITY_UNKNOWN
-    assert open_requirements("west") == {}
+    assert unmet_requirements("east") == DURABILITY_UNKNOWN
+    assert unmet_requirements("west") == {}
 
 
 def test_command_belongs_to_the_cluster_to_which_it_refers(tree):
     body = f'command = "{COMMAND} ${{var.copies}} --x ${{aws_msk_cluster.other.arn}}"'
     other = 'resource "aws_msk_cluster" "other" {}\n'
     tree(example("msk") | {"other.tf": other + provisioned(body)})
-    assert open_requirements("main.tf") == {}
+    assert unmet_requirements("main.tf") == {}

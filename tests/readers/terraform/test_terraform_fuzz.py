@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from contextlib import chdir
 
 import pytest
-from effort import effort
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from resource_usage import measure_cpu_time
 from terraform_directories import RootModules, read_root_modules
 
 from kafkalint.core.values import Value
@@ -203,7 +203,7 @@ def test_hostile_modules_are_read_soon(name: str, content: str) -> None:
     files = {
         "main.tf": f'resource "aws_msk_cluster" "x" {{\n  {content}\n}}\nlocals {{\n{inside}\n}}\n'
     }
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         found = read(files)
 
     assert spent.seconds < 4
@@ -216,7 +216,7 @@ def test_too_many_module_calls_are_rejected() -> None:
         calls = "".join(f'module "m{k}" {{\n  source = "../kafka{n + 1}"\n}}\n' for k in range(4))
         files[f"kafka{n}/main.tf"] = calls
     files["kafka12/main.tf"] = 'resource "aws_msk_cluster" "x" {}\n'
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         found = read(files)
 
     assert spent.seconds < 4

@@ -26,7 +26,7 @@ Project = Sequence[Path]
 """The files of a project, in the order in which Compose merges them."""
 
 
-def refusals(projects: Iterable[Project]) -> list[str]:
+def load_errors(projects: Iterable[Project]) -> list[str]:
     """Return Compose's error for each project; "" if Compose accepts it."""
     return [result["error"] for result in _load(projects)]
 

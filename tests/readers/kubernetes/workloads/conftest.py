@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from textwrap import dedent
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import Reading
@@ -22,7 +22,7 @@ def read(tree: Tree) -> Callable[..., Reading]:
         files = {path: dedent(content) for path, content in files.items()}
         tree(files)
         workspace = Files()
-        return workloads.read(claimed(workloads, files, workspace), workspace)
+        return workloads.read(claimed_files(workloads, files, workspace), workspace)
 
     return reader
 

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 from directories import Tree
-from effort import effort
 from invocation import Audit
 from pod_manifests import VARIABLES, stateful_set
+from resource_usage import measure_cpu_time
 
 pytestmark = pytest.mark.conformance
 
@@ -57,7 +57,7 @@ UNSET = "unset a" + " unset a" * 8_000 + " !"
 )
 def test_repetitive_manifests_are_audited_quickly(tree: Tree, audit: Audit, manifest: str) -> None:
     tree({"kafka.yaml": manifest})
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         assert audit().clusters
     assert spent.seconds < 2
 
@@ -138,7 +138,7 @@ def test_patches_of_many_workloads_are_audited_quickly(
     kustomization = f"resources: [kafka.yaml]\n{changes}"
     files = {"kafka.yaml": NAMED, "patch.yaml": patch, "kustomization.yaml": kustomization}
     tree(files)
-    with effort() as spent:
+    with measure_cpu_time() as spent:
         report = audit()
     assert spent.seconds < 4
     left_out = [each.path for each in report.notices if "too complex" in each.message]

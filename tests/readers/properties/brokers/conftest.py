@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers.interface import Reading
@@ -22,6 +22,6 @@ def read(tree: Tree) -> ReadDirectory:
     def reader(files: Mapping[str, str], variables: Mapping[str, str] | None = None) -> Reading:
         tree(files)
         workspace = Files(variables, mask=without_secret)
-        return brokers.read(claimed(brokers, files, workspace), workspace)
+        return brokers.read(claimed_files(brokers, files, workspace), workspace)
 
     return reader

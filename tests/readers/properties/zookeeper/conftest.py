@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 import pytest
-from directories import Tree, claimed
+from directories import Tree, claimed_files
 
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.properties import zookeeper
@@ -19,6 +19,6 @@ def read(tree: Tree) -> Callable[..., Reading]:
     def reader(files: Mapping[str, str]) -> Reading:
         tree(files)
         workspace = Files()
-        return zookeeper.read(claimed(zookeeper, files, workspace), workspace)
+        return zookeeper.read(claimed_files(zookeeper, files, workspace), workspace)
 
     return reader

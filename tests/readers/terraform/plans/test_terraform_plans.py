@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from stacks import plain
+from stacks import plain_data
 from terraform_documents import CLUSTER, ParsedDocument, change, plan, resource
 
 from kafkalint.readers.cloud.typed_arguments import visible_items
@@ -60,13 +60,13 @@ def test_values_are_those_of_the_plan(read: Read) -> None:
         )
     )
 
-    assert plain(parsed.value("cluster_name")) == "orders"
-    assert plain(parsed.value("number_of_broker_nodes")) == 3
-    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
+    assert plain_data(parsed.value("cluster_name")) == "orders"
+    assert plain_data(parsed.value("number_of_broker_nodes")) == 3
+    assert plain_data(parsed.value("broker_node_group_info", "client_subnets")) == [
         "subnet-1",
         "subnet-2",
     ]
-    assert plain(parsed.value("client_authentication", "unauthenticated")) is False
+    assert plain_data(parsed.value("client_authentication", "unauthenticated")) is False
     assert parsed.value("tags").is_absent
     assert parsed.value("configuration_info", "arn").is_absent
     assert parsed.notices == []
@@ -133,7 +133,7 @@ def test_computed_value_resolves_to_its_reference(read: Read) -> None:
 
     document = planned(unknown, configuration, CONFIGURATION)
     document["planned_values"]["root_module"]["resources"][0]["values"]["configuration_info"] = [{}]
-    assert plain(read(document).value("configuration_info", "arn")) == (
+    assert plain_data(read(document).value("configuration_info", "arn")) == (
         "→aws_msk_configuration.orders.arn"
     )
 
@@ -151,7 +151,7 @@ def test_computed_items_resolve_to_their_references(read: Read) -> None:
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
 
     parsed = read(planned(unknown, configuration, SUBNET_A, SUBNET_B))
-    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
+    assert plain_data(parsed.value("broker_node_group_info", "client_subnets")) == [
         "→aws_subnet.a.id",
         "→aws_subnet.b.id",
     ]
@@ -165,7 +165,7 @@ def test_a_splat_is_all_instances(read: Read) -> None:
     instances = [resource(f"aws_subnet.all[{n}]", {}, index=n) for n in range(2)]
 
     parsed = read(planned(unknown, configuration, *instances))
-    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == [
+    assert plain_data(parsed.value("broker_node_group_info", "client_subnets")) == [
         "→aws_subnet.all[0].id",
         "→aws_subnet.all[1].id",
     ]
@@ -187,7 +187,7 @@ def test_unknown_list_keeps_its_length(read: Read, names: list[str]) -> None:
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
 
     parsed = read(planned(unknown, configuration, SUBNET_A))
-    assert plain(parsed.value("broker_node_group_info", "client_subnets")) == ["?", "?"]
+    assert plain_data(parsed.value("broker_node_group_info", "client_subnets")) == ["?", "?"]
 
 
 def test_unconfigured_attribute_is_not_set(read: Read) -> None:
@@ -280,7 +280,7 @@ def test_module_argument_resolves_to_caller_reference(read: Read) -> None:
     ]
 
     found = read(document).value("broker_node_group_info", "client_subnets", of=cluster)
-    assert plain(found) == ["→aws_subnet.a.id"]
+    assert plain_data(found) == ["→aws_subnet.a.id"]
 
 
 def test_module_output_resolves_to_its_reference(read: Read) -> None:
@@ -310,7 +310,7 @@ def test_module_output_resolves_to_its_reference(read: Read) -> None:
     ]
 
     found = read(document).value("broker_node_group_info", "client_subnets")
-    assert plain(found) == [
+    assert plain_data(found) == [
         '→module.network.aws_subnet.all["a"].id',
         '→module.network.aws_subnet.all["b"].id',
     ]
@@ -321,7 +321,7 @@ def test_a_plan_that_failed_may_leave_things_out(read: Read) -> None:
 
     assert parsed.stack is not None
     assert str(parsed.stack.incomplete_reason) == "Terraform could not finish the plan"
-    assert plain(parsed.value("cluster_name")) == "orders"
+    assert plain_data(parsed.value("cluster_name")) == "orders"
 
 
 def test_destroyed_and_deposed_resources_are_omitted(read: Read) -> None:
@@ -497,7 +497,7 @@ def test_references_never_give_the_length_of_a_list(
     subnets = read(with_subnets(None, *names)).value(GROUP, "client_subnets")
 
     assert subnets.is_unknown
-    assert [plain(item) for item in visible_items(subnets)] == [*members, "?"]
+    assert [plain_data(item) for item in visible_items(subnets)] == [*members, "?"]
 
 
 @pytest.mark.parametrize(
@@ -512,7 +512,7 @@ def test_references_never_give_the_length_of_a_list(
 def test_unknown_items_resolve_only_with_one_reference_each(
     read: Read, shown: list[str | None], name: str, expected: list[str]
 ) -> None:
-    assert plain(read(with_subnets(shown, name)).value(GROUP, "client_subnets")) == expected
+    assert plain_data(read(with_subnets(shown, name)).value(GROUP, "client_subnets")) == expected
 
 
 def test_choice_between_two_resources_is_unknown(read: Read) -> None:

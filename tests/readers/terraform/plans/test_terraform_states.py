@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from stacks import plain
+from stacks import plain_data
 from terraform_documents import CLUSTER, ParsedDocument, plan, resource, state, state_resource
 
 from kafkalint.readers.terraform.plans.stacks import read_files
@@ -24,7 +24,7 @@ def test_attributes_are_read(read: Read) -> None:
     parsed = read(document, "terraform.tfstate")
 
     assert parsed.resources.keys() == {CLUSTER}
-    assert plain(parsed.value("kafka_version")) == "3.8.x"
+    assert plain_data(parsed.value("kafka_version")) == "3.8.x"
     assert parsed.resources[CLUSTER].identities == (ARN,)
 
 
@@ -46,7 +46,7 @@ def test_zero_alarm_threshold_is_preserved(read: Read) -> None:
     parsed = read(document, "terraform.tfstate")
 
     alarm = "aws_cloudwatch_metric_alarm.kafka"
-    assert plain(parsed.value("threshold", of=alarm)) == 0
+    assert plain_data(parsed.value("threshold", of=alarm)) == 0
     assert parsed.value("datapoints_to_alarm", of=alarm).is_absent
 
 
@@ -121,7 +121,7 @@ def test_state_does_not_determine_key_owner(read: Read) -> None:
 def test_a_key_of_the_same_state_is_the_customers(read: Read) -> None:
     document = state(ENCRYPTED, state_resource("aws_kms_key", "kafka", {"arn": KEY}))
 
-    assert plain(read(document, "terraform.tfstate").value(*KEY_PATH)) == KEY
+    assert plain_data(read(document, "terraform.tfstate").value(*KEY_PATH)) == KEY
 
 
 @pytest.mark.parametrize(
@@ -146,7 +146,7 @@ def test_state_from_terraform_show_is_read(read: Read) -> None:
         "values": {"root_module": {"resources": [resource(CLUSTER, {"kafka_version": "3.8.x"})]}},
     }
 
-    assert plain(read(document, "state.json").value("kafka_version")) == "3.8.x"
+    assert plain_data(read(document, "state.json").value("kafka_version")) == "3.8.x"
 
 
 @pytest.mark.parametrize("version", [1, 2, 3])

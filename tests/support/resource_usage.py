@@ -22,7 +22,7 @@ class CpuTime:
 
 
 @contextmanager
-def effort() -> Iterator[CpuTime]:
+def measure_cpu_time() -> Iterator[CpuTime]:
     """Measure the CPU time of the `with` block. `seconds` is set when the block ends."""
     cpu_time = CpuTime()
     before = _calibration_seconds()

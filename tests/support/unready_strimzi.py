@@ -83,7 +83,7 @@ data:
         name: kafka_$1_$2_$3
 """
 ONE_EPHEMERAL_NODE = "  replicas: 1\n  storage: {type: ephemeral}\n"
-ATTEMPTS = {
+UNREADY_DEPLOYMENTS = {
     "single node with a bridge": {
         "kafka.yaml": (kafka() + NODES + TOPIC).replace("\n", "\r\n"),
         "bridge.yaml": resource("KafkaBridge", "gateway", BOOTSTRAP + "http: {port: 8080}"),

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-said: list[str] = []
-missing: dict[str, str] = {}  # the reason by release
+lines: list[str] = []
+skipped_releases: dict[str, str] = {}  # the reason by release
 seconds = 0.0
 
 
@@ -24,7 +24,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     """In an xdist worker, send the summary to the controller."""
     output: dict[str, Any] | None = getattr(session.config, "workeroutput", None)
     if output is not None:
-        output["real_kafka"] = {"lines": said, "skipped": missing, "seconds": seconds}
+        output["real_kafka"] = {"lines": lines, "skipped": skipped_releases, "seconds": seconds}
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -33,17 +33,17 @@ def pytest_testnodedown(node: Any) -> None:
     global seconds
     summary = getattr(node, "workeroutput", {}).get("real_kafka")
     if summary:
-        said.extend(summary["lines"])
-        missing.update(summary["skipped"])
+        lines.extend(summary["lines"])
+        skipped_releases.update(summary["skipped"])
         seconds += summary["seconds"]
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Print what was compared with each Kafka release, and which releases were skipped."""
-    if not said and not missing:
+    if not lines and not skipped_releases:
         return
     terminalreporter.write_sep("-", f"real Kafka ({seconds:.0f} s)")
-    for line in said:
+    for line in lines:
         terminalreporter.write_line(line)
-    for release, reason in missing.items():
+    for release, reason in skipped_releases.items():
         terminalreporter.write_line(f"Kafka {release}: not run, because {reason}")

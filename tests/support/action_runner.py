@@ -35,7 +35,7 @@ class Job:
     commands: list[str] = field(default_factory=list)  # names of the workflow commands in the log
     summary: str = ""
     outputs: dict[str, str] = field(default_factory=dict)
-    used: dict[str, dict[str, str]] = field(default_factory=dict)  # inputs by action name
+    used_actions: dict[str, dict[str, str]] = field(default_factory=dict)  # inputs by action name
     skipped: list[str] = field(default_factory=list)
 
 
@@ -117,7 +117,7 @@ class Runner:
                 name: interpolate(str(value), contexts) for name, value in step["with"].items()
             }
             action = step["uses"].partition("@")[0]
-            job.used[action] = step_inputs
+            job.used_actions[action] = step_inputs
             job.status = int(action in self.failing_actions)
             if action == "actions/setup-python":
                 contexts["steps"][step["id"]] = {"outputs": {"python-path": sys.executable}}
@@ -162,14 +162,14 @@ class Runner:
             check=False,
         )
         job.log += process.stdout + process.stderr
-        job.commands += commands(process.stdout + process.stderr)
+        job.commands += workflow_commands(process.stdout + process.stderr)
         job.status = process.returncode
         if "id" in step:
             outputs = dict(line.split("=", 1) for line in output.read_text().splitlines())
             contexts["steps"][step["id"]] = {"outputs": outputs}
 
 
-def commands(output: str) -> list[str]:
+def workflow_commands(output: str) -> list[str]:
     """Return the names of the workflow commands that a runner executes, except stop-commands."""
     executed, token = [], ""
     for line in output.splitlines():

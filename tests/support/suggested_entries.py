@@ -11,12 +11,12 @@ REASON = "agreed with the team"
 _STEP = re.compile(r"to `(suppress|exclude)` in (\S+?)(?:, with your reason)?:\n\n((?:    .*\n)+)")
 
 
-def offered(comment: str) -> list[str]:
+def suggested_suppressions(comment: str) -> list[str]:
     """Return the `suppress` entries that a comment suggests."""
     return re.findall(r"- \{rule: .*\}", comment)
 
 
-def paste(comment: str, directory: Path = Path()) -> None:
+def apply_suggestions(comment: str, directory: Path = Path()) -> None:
     """Add the suggested entries to the configuration file that the comment refers to."""
     for key, path, block in _STEP.findall(comment):
         file = directory / path
