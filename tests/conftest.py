@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from directories import Tree, write
+from directories import CHECKOUT, Tree, write
 from invocation import Audit, Cli, audit_files, run_cli
 from multitool import Multitool, install
 from real_kafka_summary import (  # noqa: F401
@@ -18,7 +18,6 @@ from real_kafka_summary import (  # noqa: F401
     pytest_testnodedown,
 )
 
-CHECKOUT = Path(__file__).parent.parent
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 # Virtual environments that tests create get the pinned versions too.
 os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))

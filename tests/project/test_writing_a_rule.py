@@ -1,4 +1,4 @@
-"""The example rule in docs/writing-a-rule.md is valid and behaves as the page describes."""
+"""The example rule in docs/reference/rule-files.md is valid and behaves as described there."""
 
 from __future__ import annotations
 

@@ -11,11 +11,13 @@ from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax.escapes import unescaped
 from kafkalint.workspace.workspace import Files
 
+CHECKOUT = Path(__file__).resolve().parents[2]
 Tree = Callable[[Mapping[str, str]], Path]
 
 
 def write(directory: Path, files: Mapping[str, str]) -> None:
     """Write `files`, a mapping of relative paths to contents, below `directory`."""
+    _reject_checkout(directory)
     for path, content in files.items():
         target = directory / path
         target.parent.mkdir(parents=True, exist_ok=True)
@@ -31,10 +33,15 @@ def git(*arguments: str, directory: Path | str = ".") -> str:
 
 def commit(directory: Path | str = ".") -> str:
     """Commit all files in `directory`, creating the repository if needed, and return the hash."""
+    _reject_checkout(directory)
     git("init", "-qb", "main", directory=directory)
     git("add", "-A", directory=directory)
     git("commit", "-q", "--allow-empty", "-m", "Add a broker", directory=directory)
     return git("rev-parse", "HEAD", directory=directory)
+
+
+def _reject_checkout(directory: Path | str) -> None:
+    assert Path(directory).resolve() != CHECKOUT, "request the fixture `tree` first"
 
 
 def claimed_files(

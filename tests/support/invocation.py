@@ -49,7 +49,8 @@ def audit_files(
         paths: The files and directories to audit.
         **options: The fields of `Options`. A `.kafkalint.yaml` is loaded as the command loads it.
     """
-    _write_to_temporary_directory(files)
+    if files:
+        write(Path(), files)
     if "configuration" not in options:
         options["configuration"] = find_configuration(paths)
     report = audit_paths(paths, Options(**options))
@@ -59,7 +60,8 @@ def audit_files(
 
 def run_cli(*arguments: str, files: Mapping[str, str] | None = None) -> CommandResult:
     """Write the files, and run `kafkalint` with the arguments in this process."""
-    _write_to_temporary_directory(files)
+    if files:
+        write(Path(), files)
     stdout = _captured_stream()
     stderr = _captured_stream()
     with redirect_stdout(stdout), redirect_stderr(stderr):
@@ -67,12 +69,6 @@ def run_cli(*arguments: str, files: Mapping[str, str] | None = None) -> CommandR
     return CommandResult(
         status, stdout.buffer.getvalue().decode(), stderr.buffer.getvalue().decode()
     )
-
-
-def _write_to_temporary_directory(files: Mapping[str, str] | None) -> None:
-    if files:
-        assert not Path("kafkalint/__init__.py").exists(), "use the fixture `tree`"
-        write(Path(), files)
 
 
 def _captured_stream() -> io.TextIOWrapper[io.BytesIO]:
