@@ -32,11 +32,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import pytest
+from directories import CHECKOUT
 from invocation import run_cli
 
 from kafkalint import __version__
 
-CHECKOUT = Path(__file__).parents[2]
 _HEADER = re.compile(r"^=== (\w+)(?: (.*))?$")
 
 

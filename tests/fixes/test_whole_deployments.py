@@ -7,6 +7,7 @@ from pathlib import Path
 
 import compose_loader
 import pytest
+from directories import CHECKOUT
 from invocation import Cli
 from reports_with_edits import audit_with_edits
 
@@ -20,7 +21,6 @@ from .deployments import EVERYTHING
 
 pytestmark = [pytest.mark.conformance, pytest.mark.usefixtures("tree")]
 
-CHECKOUT = Path(__file__).parents[2]
 DEPLOYMENTS = [
     *sorted((CHECKOUT / "tests" / "deployments").iterdir()),
     CHECKOUT / "examples" / "webshop",

@@ -9,13 +9,12 @@ import re
 import tomllib
 from collections.abc import Iterable
 from itertools import product
-from pathlib import Path
 
 import pytest
+from directories import CHECKOUT
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-CHECKOUT = Path(__file__).parents[2]
 SYSTEMS = [
     ("linux", "x86_64"),
     ("linux", "aarch64"),

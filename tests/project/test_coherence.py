@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from directories import Tree
+from directories import CHECKOUT, Tree
 
 from kafkalint.audit.examples import SNAPSHOT, without_markers
 from kafkalint.cli import run
@@ -18,7 +18,6 @@ from kafkalint.engine.rules.rule import Example
 from kafkalint.readers.live import snapshot
 from maintenance import coherence
 
-CHECKOUT = Path(__file__).parents[2]
 DIRECTORIES = [
     path.relative_to(CHECKOUT).as_posix()
     for pattern in ("examples", "examples/*", "tests/deployments/*")

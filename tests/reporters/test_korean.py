@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from directories import Tree
+from directories import CHECKOUT, Tree
 from invocation import Cli
 
 from kafkalint import reporters
@@ -23,7 +23,6 @@ from kafkalint.reporters.redaction import Redaction
 from kafkalint.reporters.text.paint import columns
 from kafkalint.syntax.placeholders import no_value
 
-CHECKOUT = Path(__file__).parents[2]
 TABLE = yaml.safe_load((CHECKOUT / "schemas/data/ko.yaml").read_text(encoding="utf-8"))
 BROKER = "broker.id=1\nlog.dirs=/tmp/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
 

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
+from directories import CHECKOUT
 from invocation import Audit
 
 from kafkalint.audit import Options, audit_paths
@@ -16,7 +17,6 @@ from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import _language, _readiness
 
-CHECKOUT = Path(__file__).parents[2]
 DEPLOYMENTS = sorted([*CHECKOUT.glob("tests/deployments/*/"), *CHECKOUT.glob("examples/*/")])
 READINESS_RULES = [rule for rule in catalogue.built_in() if requirements.of_rule(rule.id)]
 

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from directories import CHECKOUT
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.syntax import hcl
@@ -16,7 +17,6 @@ pytestmark = pytest.mark.conformance
 
 pygohcl = pytest.importorskip("pygohcl")
 
-CHECKOUT = Path(__file__).parents[2]
 DIRECTORIES = [
     CHECKOUT / "tests" / "readers",
     CHECKOUT / "schemas" / "data" / "modules",
