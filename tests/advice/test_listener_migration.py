@@ -1,4 +1,4 @@
-"""The runbook that secures a listener has valid steps, omits finished ones, and ends secure."""
+"""The suggested steps for securing a listener are valid, skip finished work, and secure it."""
 
 from __future__ import annotations
 
