@@ -1,4 +1,4 @@
-"""`--since` in sparse checkouts and partial clones of a monorepo, using real Git."""
+"""`check --since` works in sparse checkouts and partial clones, or reports the missing files."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ class ChangeSummary:
     status: int
     effects: list[str]
     missing: str
-    """The text of the notices about files that the base revision lacks."""
+    """The text of the notices about files that the sparse checkout or partial clone lacks."""
 
 
 @pytest.fixture

@@ -1,4 +1,7 @@
-"""An admin command that may never run makes a requirement of the nearest cluster unknown."""
+"""A script's unsafe admin command makes a requirement unknown, because the script may never run.
+
+The command affects only the cluster that is nearest to the script in the directory tree.
+"""
 
 from pathlib import Path
 

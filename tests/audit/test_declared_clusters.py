@@ -1,4 +1,7 @@
-"""Each cluster declared in `.kafkalint.yaml`, and piped input, is read with its own inputs."""
+"""Each cluster declared in `.kafkalint.yaml` is audited with only the inputs of its entry.
+
+Input from a pipe is audited without the files of the working directory.
+"""
 
 from __future__ import annotations
 

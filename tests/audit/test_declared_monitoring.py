@@ -1,4 +1,4 @@
-"""Declared monitoring covers alerts that the files lack, but not broken or removed ones."""
+"""`declared.monitoring` in .kafkalint.yaml covers absent alerts, but not broken or removed ones."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Each architecture of the guide, checked by default and with only the guide's requirements."""
+"""kafkalint reports the expected requirement statuses for each architecture in the Korean guide.
+
+The guide is "Kafka 클러스터 구성 가이드", the source of the requirements (see README.md).
+"""
 
 from __future__ import annotations
 
@@ -95,7 +98,7 @@ def secured_vms_with_two_replicas() -> Files:
 
 
 def marks_and_status(*options: str) -> tuple[str, int]:
-    """Run a check, and return one mark for each requirement and the exit status.
+    """Run a check, and return a mark (✓, ✗ or ?) for each requirement, and the exit status.
 
     The marks are in three groups: quorum, zones, replication and min-isr; the three security
     requirements; storage and monitoring.
@@ -121,7 +124,10 @@ ARCHITECTURES = {
         ("✓✓✓✓ ✓✓✓ ✓?", 0),
     ),
 }
-"""By section of the guide: the files, the default result, and the result for `--select=guide`."""
+"""Each architecture's files, its result by default, and its result with `--select=guide`.
+
+A key starts with a section number of the Korean guide. A result is (✓✗? marks, exit status).
+"""
 
 
 @pytest.mark.parametrize("name", ARCHITECTURES)

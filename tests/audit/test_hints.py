@@ -22,7 +22,7 @@ LOOKS_FOR = "kafkalint looks for"
 
 
 def commands(path: str = ".", stdin: bytes | None = None) -> list[str]:
-    """Return the commands that the notices and hints of an incomplete audit suggest."""
+    """Assert that the audit is incomplete, and return the rendering commands that it suggests."""
     report = audit_files(paths=[path], stdin=stdin)
     assert report.incomplete
     pipelines = (split_pipeline(notice.message)[1] for notice in report.notices_and_hints)

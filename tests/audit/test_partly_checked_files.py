@@ -1,4 +1,4 @@
-"""A notice about a file that also has findings says that only a part of it was skipped."""
+"""If a file has findings, the warning about its skipped part does not call the file skipped."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The report for the properties files of three nodes that are brokers and controllers."""
+"""For three nodes' properties files, the report has the right quorum hint and outage summary."""
 
 from __future__ import annotations
 

@@ -68,7 +68,7 @@ OVERLAYS = {
 
 
 def check_change(base: Mapping[str, str], head: Mapping[str, str]) -> dict[str, Any]:
-    """Commit both revisions, and check the change as the GitHub Action does.
+    """Commit the files `base`, then the edits `head`, and check them as the GitHub Action does.
 
     An empty text in `head` deletes the file. Return the JSON report with two added keys: "status"
     is the exit status, and "new" has the rule ids of the new findings.

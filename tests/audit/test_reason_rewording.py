@@ -123,7 +123,10 @@ def test_decisions_that_need_a_reason_have_the_same_results(audit: Audit, name: 
 @pytest.mark.conformance
 @pytest.mark.parametrize("rule", catalogue.built_in(), ids=lambda rule: rule.id)
 def test_undecided_examples_have_the_same_results(rule: Rule) -> None:
-    """The bad examples are covered by tests/rules/test_rewording.py."""
+    """Rewording messages changes no result for a rule's example files whose outcome is unknown.
+
+    tests/rules/test_rewording.py covers the example files that violate a rule.
+    """
     for example in rule.examples:
         if example.verdict == "undecided":
             assert_independent_of_wording(partial(audit_with_rule, example, rule))

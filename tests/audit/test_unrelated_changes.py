@@ -1,4 +1,4 @@
-"""`--since` audits the base only if a changed file can affect the audit."""
+"""`check --since` audits the base revision only if a changed file can affect the results."""
 
 from __future__ import annotations
 
