@@ -1,4 +1,4 @@
-"""Alarms that cannot fire when they should, or fire constantly."""
+"""kafkalint reports alarms that cannot fire when they should, or that fire constantly."""
 
 from __future__ import annotations
 

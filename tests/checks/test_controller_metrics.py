@@ -1,4 +1,4 @@
-"""An alert on offline partitions needs the metrics of a KRaft controller."""
+"""kafkalint counts an offline-partitions alert only if a KRaft controller's metrics reach it."""
 
 from __future__ import annotations
 

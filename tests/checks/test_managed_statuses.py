@@ -1,4 +1,7 @@
-"""MSK and Confluent Cloud settings that only appear to meet a requirement or to grant access."""
+"""kafkalint detects MSK and Confluent Cloud settings that do less than they appear to.
+
+For example, IAM authentication does not protect an MSK cluster's plaintext port.
+"""
 
 from __future__ import annotations
 

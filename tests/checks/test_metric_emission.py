@@ -1,4 +1,4 @@
-"""Monitoring is met only if an exporter reports each metric, and the rules are deployed."""
+"""The `monitoring` requirement is met only if alerts are deployed and their metrics exported."""
 
 from __future__ import annotations
 

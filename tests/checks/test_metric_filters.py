@@ -1,4 +1,4 @@
-"""Monitoring is unknown if an exporter, selector or scrape job may drop an alert's metric."""
+"""`monitoring` is unknown if an exporter, selector or scrape job may drop an alert's metric."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Defaults of Compose, Swarm and Kubernetes for stop timeouts, restarts and network exposure."""
+"""kafkalint applies the stop, restart and network defaults of Compose, Swarm and Kubernetes."""
 
 from __future__ import annotations
 

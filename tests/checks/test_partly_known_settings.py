@@ -17,7 +17,7 @@ SSL_BROKER = {
 
 
 def severities(settings: dict[str, str]) -> dict[str, object]:
-    """Audit a Terraform module call with these broker settings; return severities by code."""
+    """Audit a Terraform module call with these settings; map each problem code to its severity."""
     entries = "".join(f'    "{key}" = "{text}"\n' for key, text in settings.items())
     module_call = (
         'variable "part" {}\n'

@@ -50,7 +50,7 @@ def json_report(rule: str, *options: str) -> Report:
 
 
 def verdict(report: Report) -> str:
-    """Return the code of the only finding, or else "unknown" or "pass"."""
+    """Return the only finding's problem code; without a finding, return "unknown" or "pass"."""
     if report["findings"]:
         (finding,) = report["findings"]
         return str(finding["problem"])

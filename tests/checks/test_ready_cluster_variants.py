@@ -210,7 +210,10 @@ def test_variant_that_may_work_has_no_finding(settings: list[str]) -> None:
 def voters(
     probe: str, waiting: int = 2, release: str = "7.9.0", **dependency: object
 ) -> dict[str, str]:
-    """Return a Compose file with three voters; the last `waiting` wait for k1 to be healthy."""
+    """Return a Compose file with the KRaft voters k1, k2 and k3, whose health check is `probe`.
+
+    `waiting` is the number of voters that start only when k1 is healthy.
+    """
     services = {}
     for number in (1, 2, 3):
         service: dict[str, object] = {

@@ -1,4 +1,4 @@
-"""Whether a manifest is rejected depends on the tools that build and apply it."""
+"""kafkalint reports an invalid manifest only if its deployment tool, such as Flux, rejects it."""
 
 from __future__ import annotations
 
