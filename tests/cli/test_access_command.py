@@ -1,4 +1,4 @@
-"""`kafkalint access` on snapshots, including random ones against a brute-force authorizer."""
+"""`kafkalint access` shows who may do what, and agrees with a brute-force ACL authorizer."""
 
 from __future__ import annotations
 

@@ -266,7 +266,10 @@ def test_only_selected_tasks_run(fake: FakeCluster) -> None:
 
 
 def with_zookeeper(connect: str, *answers: bool | None) -> Snapshot:
-    """Return a cluster whose first ZooKeeper servers gave these answers to a probe."""
+    """Return a snapshot of a cluster whose `zookeeper.connect` is `connect`.
+
+    `answers` has, in order, whether each ZooKeeper server answered a probe; None means unknown.
+    """
     brokers = tuple(broker(number, {"zookeeper.connect": connect}) for number in RACKS)
     probed = zip(connect.split(","), answers, strict=False)
     ports = tuple(OpenPort(host, 2181, "zookeeper", answers=answer) for host, answer in probed)

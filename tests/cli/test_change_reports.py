@@ -1,4 +1,4 @@
-"""How reports show the effects of a pull request, and how a commit trailer accepts them."""
+"""Reports show a pull request's effects, such as data loss, and a commit trailer accepts them."""
 
 from __future__ import annotations
 
@@ -52,7 +52,10 @@ def commit_message(body: str) -> None:
 
 
 def run_offered_command(text: str, alternative: int = 0, reason: str = "as planned") -> None:
-    """Run the Git command that a report offers for accepting an effect, or its alternative."""
+    """Run the Git command that the report `text` suggests for adding a `Kafkalint-Accept` trailer.
+
+    With `alternative`, add the trailer with the empty commit that the report also suggests.
+    """
     command = re.findall(r"git (?:add|commit) (?:.*\\\n)*.*", text)[0].replace("REASON", reason)
     if alternative:
         empty_commit = re.findall(r"`(git commit .*?)`", text)[0]

@@ -1,4 +1,7 @@
-"""A Compose file counts as development if an unchecked deployment beside it fails the run."""
+"""kafkalint treats a Compose cluster as development beside a deployment that it cannot check.
+
+The Compose cluster stays production if that deployment does not make the check fail.
+"""
 
 from __future__ import annotations
 

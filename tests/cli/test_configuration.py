@@ -346,7 +346,7 @@ class TestRevision:
         assert severities(json_report(*options)) == {}
 
     def test_own_rules_may_be_a_submodule(self, base: Path, checkout: Path) -> None:
-        """In the files of the base revision, a submodule is an empty directory."""
+        """Rules in a submodule load, although the base revision has only an empty directory."""
         document = (checkout / "docs/reference/rule-files.md").read_text(encoding="utf-8")
         file = base / "kafka-rules/topics-appear-by-accident.yaml"
         file.parent.mkdir()

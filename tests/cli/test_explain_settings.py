@@ -55,7 +55,7 @@ def page(key: str, version: str = "", rules: tuple[str, ...] = ()) -> str:
 
 
 def section(text: str, title: str) -> str:
-    """Return the paragraph below a title, with its whitespace collapsed."""
+    """Return the paragraph of `text` below the line `title`, with its whitespace collapsed."""
     body = text.split(f"\n{title}\n")[1].split("\n\n")[0]
     return " ".join(body.split())
 

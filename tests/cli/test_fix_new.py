@@ -1,4 +1,4 @@
-"""`fix --new` makes only the required edits, and lists everything that is left."""
+"""`fix --new` makes only the edits that readiness requires, and lists the remaining steps."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pedantic rules and problem codes only run on request."""
+"""Pedantic checks run only with `--pedantic`, or if options or configuration ask for them."""
 
 from __future__ import annotations
 

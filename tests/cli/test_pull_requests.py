@@ -356,7 +356,7 @@ Resources:
 def test_values_in_files_beside_a_template_count(
     tree: Tree, template: str, path: str, values: str
 ) -> None:
-    """Each deployment tool has its own format for files of parameter values."""
+    """Setting PLAINTEXT in a template's separate file of variables fails the pull request."""
     name = "compose.yml" if template.startswith("services") else "main.tf"
     name = "template.yaml" if template is CLOUDFORMATION else name
     safe, open_to_all = ("SSL", "PLAINTEXT") if name == "compose.yml" else ("TLS", "PLAINTEXT")
@@ -495,7 +495,7 @@ def test_a_new_broker_may_be_like_all_others(
 
 
 def test_upgrade_from_an_unsupported_release_adds_no_finding(tree: Tree, cli: Cli) -> None:
-    """An unsupported release has no listed vulnerabilities, so an upgrade seems to add some."""
+    """Upgrading passes, although vulnerabilities are reported only for the supported release."""
     tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "3.7.0")})
     commit()
     tree({"compose.yml": encrypted(COMPOSE).replace("4.1.0", "4.3.1")})
@@ -558,7 +558,7 @@ services:
 def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
     tree: Tree, cli: Cli, way: str
 ) -> None:
-    """A CI step writes a secret to credentials.json, a symlink to a tracked script."""
+    """The report omits a secret that a CI step wrote to a tracked script through a symlink."""
     tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
     commit()
     if way == "long":
@@ -624,7 +624,7 @@ def test_new_link_does_not_silently_hide_what_a_step_rendered(tree: Tree, target
 def test_untracked_override_is_not_laid_over_a_file_of_the_pull_request(
     tree: Tree, cli: Cli
 ) -> None:
-    """The pull request's script would leak the override's command as topic names."""
+    """An untracked Compose override is not merged, or a script could leak it as topic names."""
     tree({"README.md": "Shop"})
     commit()
     service = "  cache:\n    image: apache/kafka:4.1.0\n    volumes: ['./a.sh:/a.sh']\n"
@@ -1227,7 +1227,7 @@ def test_service_named_like_a_key_is_merged_as_any_other(tree: Tree) -> None:
 
 @pytest.mark.parametrize("number", ["0", "-1"])
 def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -> None:
-    """With `ignore_changes` or `-var`, a cluster can run although its file has no brokers."""
+    """An MSK cluster with 0 or -1 brokers is checked: `ignore_changes` or `-var` can let it run."""
     tree({"main.tf": plaintext(MSK).replace("nodes = 3", f"nodes = {number}")})
     assert is_reported("main.tf")
 

@@ -262,7 +262,7 @@ class TestCommandsInNotices:
 
 
 def run_render_command(advice: Reason | str) -> str:
-    """Run the part of a notice's command that precedes the pipe."""
+    """Run COMMAND from the advice "`COMMAND | kafkalint check -`", and return its output."""
     command = str(advice).split("`")[1].removesuffix(" | kafkalint check -")
     return subprocess.check_output(["sh", "-c", command], text=True)
 
@@ -412,7 +412,10 @@ class TestRealTools:
     def test_output_block_of_the_terraform_guide(
         self, tree: Tree, checkout: Path, zones: str, replicas: int, not_met: set[str]
     ) -> None:
-        """The guide's block is applied unchanged, so a stub AWS provider supplies the instances."""
+        """kafkalint can check the `output` block of docs/guides/terraform.md once it is applied.
+
+        A stub AWS provider supplies the instances that the block refers to.
+        """
         require("tofu")
         require("go")
         guide = (checkout / "docs/guides/terraform.md").read_text(encoding="utf-8")

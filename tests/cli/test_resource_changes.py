@@ -1,4 +1,4 @@
-"""The effects that the change rules report for edits of cloud resources and for plans."""
+"""kafkalint reports the effects, such as replacement, of cloud resource edits and of plans."""
 
 from __future__ import annotations
 

@@ -99,7 +99,7 @@ def test_it_works_in_directories_with_a_configuration(
 def test_repository_stays_as_it_is_in_a_hook(
     project: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Git sets GIT_DIR for hooks, which must not redirect commands for the copy of the base."""
+    """`--since` leaves the index and working tree unchanged when GIT_DIR is set, as in a hook."""
     (project / "infra/compose.yml").write_text(compose(kafka1="/tmp/kafka") + "# staged\n")
     git("add", "-A")
     monkeypatch.setenv("GIT_DIR", str(project / ".git"))
@@ -148,7 +148,7 @@ def test_module_that_two_clusters_share_is_not_new(tree: Tree, cli: Cli) -> None
 
 
 def test_finding_superseded_in_the_base_is_not_new(tree: Tree, cli: Cli) -> None:
-    """The advertised address was already wrong while the image failed to start."""
+    """Fixing a startup error reveals a wrong advertised address, which is not reported as new."""
     compose = (
         "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.6.1\n    environment:\n"
         "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://0.0.0.0:9092\n"

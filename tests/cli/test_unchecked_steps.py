@@ -1,4 +1,4 @@
-"""Major upgrades of a module or chart about which kafkalint has no data."""
+"""Upgrading a module or chart to a major version unknown to kafkalint is reported as unchecked."""
 
 from __future__ import annotations
 

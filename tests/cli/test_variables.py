@@ -1,4 +1,4 @@
-"""Variables that the user gives on the command line or in the environment."""
+"""kafkalint reads variables from `--var-file` files and from TF_VAR_ environment variables."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which files count as a deployed Kafka cluster, and which get no verdict."""
+"""kafkalint rates readiness only for files that describe a deployed Kafka cluster."""
 
 from __future__ import annotations
 
