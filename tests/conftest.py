@@ -85,7 +85,7 @@ def multitool() -> Multitool:
 
 
 def pytest_collection_finish() -> None:
-    """Keep the garbage collector from rescanning the collected tests and each growing model."""
+    """Speed up tests: exempt existing objects from garbage collection, and collect less often."""
     gc.collect()
     gc.freeze()
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
