@@ -64,10 +64,10 @@ COMPUTED = {
     "unread.": ["unreachable", "misconfigured", "failed"],
     "verdict.": [*Verdict],
 }
-"""For phrase keys that the code builds at run time, the possible suffixes of each prefix."""
+"""The possible suffixes of each prefix from which the code builds a key of phrases.yaml."""
 
 Use = tuple[list[str], set[str]]
-"""The phrase keys that a call can look up, and the placeholder names that it supplies."""
+"""The keys of phrases.yaml that one message lookup can use, and the placeholders that it fills."""
 
 
 def placeholders(text: str) -> set[str]:
@@ -87,7 +87,7 @@ def keys_of(argument: object) -> list[str]:
 
 
 def literal_text(argument: ast.expr) -> str:
-    """Return the literal parts of a string or an f-string, without the commands in it."""
+    """Return a string's or f-string's literal text, with "…" in place of text in backticks."""
     parts = argument.values if isinstance(argument, ast.JoinedStr) else [argument]
     text = "…".join(str(part.value) for part in parts if isinstance(part, ast.Constant))
     return re.sub("`.*`", "…", text)
@@ -109,7 +109,7 @@ def dotted_literals(expression: ast.AST) -> Iterator[ast.Constant]:
 
 
 def lookups(module: ast.Module) -> Iterator[ast.Constant]:
-    """Yield the string literals that are passed to `find` or compared with a `.key` attribute."""
+    """Yield the message keys that the module passes to `.find()` or compares with `.key`."""
     constants = {}
     for statement in module.body:
         match statement:
@@ -130,7 +130,10 @@ def lookups(module: ast.Module) -> Iterator[ast.Constant]:
 
 
 def unchecked_keys(module: ast.Module) -> Iterator[ast.Constant]:
-    """Yield the string literals that equal a phrase key but are not used in a checked lookup."""
+    """Yield the string literals that are keys of phrases.yaml but appear outside a message lookup.
+
+    A lookup is a call of `say`, `phrase` or `.find`, or a comparison with `.key`.
+    """
     checked = set(lookups(module))
     for node in ast.walk(module):
         match node:

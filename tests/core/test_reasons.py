@@ -1,4 +1,4 @@
-"""A `Reason` keeps its phrase key and values, and becomes text only when it is rendered."""
+"""A `Reason` keeps its key in phrases.yaml and its values, and becomes text only when rendered."""
 
 from __future__ import annotations
 

@@ -38,12 +38,12 @@ REPEATED = (
 """Fragments that a hostile file could repeat to cause excessive backtracking."""
 LENGTHS = (500, 8000)
 QUADRATIC = re.compile("a+b")
-"""The cheapest kind of pattern that scans to the end of the text from every position."""
+"""A minimal pattern with quadratic search time, from which the tests derive their time limit."""
 BOUNDED = {
     ("kafkalint.syntax.semver", "_HYPHEN_RANGE"),  # at most 512 characters, as in Helm
     ("kafkalint.readers.scripts.sed", "_PATTERN_TOKEN"),  # at most `MAX_PATTERN` characters
 }
-"""The patterns whose callers reject a long text before they search it."""
+"""The regular expressions that may be slow, because their callers limit the input's length."""
 
 
 def test_search_is_fast_on_repetitive_input() -> None:
