@@ -27,7 +27,7 @@ BAD_SETTINGS = {
     "log-dirs-in-tmp": ("KAFKA_LOG_DIRS: /tmp/kafka", "/var/lib/kafka/data"),
     "offsets-retention-short": ("KAFKA_OFFSETS_RETENTION_MINUTES: 60", "10080"),
 }
-"""A broker setting that violates the rule, and a value that passes it, by rule id."""
+"""For each rule id: a Compose variable that violates the rule, and a value that satisfies it."""
 
 Brokers = dict[str, frozenset[str]]
 """The brokers of a Compose file, and the rules that each one breaks."""

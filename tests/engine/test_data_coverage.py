@@ -1,4 +1,4 @@
-"""kafkalint's data on an image or chart applies only to the versions that the data covers."""
+"""kafkalint applies its built-in data on images and charts only to versions the data covers."""
 
 from __future__ import annotations
 

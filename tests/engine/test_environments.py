@@ -34,7 +34,7 @@ BROKER = """\
 
 
 def environment_of(cluster: Cluster) -> environments.Environment:
-    """Return the environment that `--env auto` chooses if the cluster is the only one."""
+    """Return the environment that `--env auto` chooses for a cluster that is checked alone."""
     return environments.choose([cluster]).by_cluster[cluster]
 
 

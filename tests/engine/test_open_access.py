@@ -1,4 +1,4 @@
-"""Access for all users violates the `acls` requirement, and unsigned tokens `authentication`."""
+"""Full access for all users violates `acls`, and unsigned tokens violate `authentication`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The order of findings in a report."""
+"""A report lists severe findings first, and risks of data loss before risks of exposure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Requirement statuses and findings depend only on values that are certain to be deployed."""
+"""kafkalint bases requirement statuses and findings only on values certain to be deployed."""
 
 from __future__ import annotations
 
@@ -60,13 +60,13 @@ spec:
 
 
 def statuses_of(files: dict[str, str]) -> dict[str, str]:
-    """Return the status of each requirement of the only cluster."""
+    """Audit files that describe one cluster, and return the status of each requirement by id."""
     (checklist,) = checklists_of(files)
     return {name: row.status.value for name, row in checklist.items()}
 
 
 def rules_of(files: dict[str, str]) -> set[str]:
-    """Return the rule ids of the findings of the only cluster."""
+    """Audit files that describe one cluster, and return the rule ids of the findings."""
     report = audit_files(files)
     assert len(report.clusters) == 1
     return {finding.rule.id for finding in report.findings}
@@ -188,7 +188,7 @@ listener.security.protocol.map=SSL:SSL,RAFT:PLAINTEXT
 
 
 def broken_rules(files: dict[str, str]) -> set[str]:
-    """Return the rule ids of the findings whose impact is `broken`."""
+    """Audit the files, and return the ids of the rules that prove that something does not work."""
     findings = audit_files(files).findings
     return {finding.rule.id for finding in findings if finding.impact == "broken"}
 

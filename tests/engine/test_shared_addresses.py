@@ -1,4 +1,4 @@
-"""Brokers that bind to one address share a machine, whatever their racks."""
+"""kafkalint treats brokers that bind to one address as one machine, even if their racks differ."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ QUORUMS = {
 
 
 def brokers(hosts: Sequence[str], racks: str = "abc", quorum: str = "dynamic") -> dict[str, str]:
-    """Return a file for each bind address. All brokers advertise one load balancer."""
+    """Return a broker's properties file for each bind address; all advertise the same host."""
     files = {}
     for number, (host, rack) in enumerate(zip(hosts, racks, strict=True), start=1):
         files[f"server-{number}.properties"] = f"""\

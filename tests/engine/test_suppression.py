@@ -1,4 +1,4 @@
-"""Suppression of findings by comments and `.kafkalint.yaml`, and the cases that are ignored."""
+"""Comments and `.kafkalint.yaml` suppress findings, unless they lack a reason or have expired."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def reasons(report: Any) -> list[str | None]:
 
 
 def messages(report: Any) -> list[tuple[int | None, str]]:
-    """Return the line and message of each notice about a suppression or the base revision."""
+    """Return the line and text of each warning about a suppression or the base Git revision."""
     notices = [notice for notice in report["notices"] if notice["kind"] in ("suppression", "base")]
     return [(notice["line"], notice["message"]) for notice in notices]
 
@@ -74,7 +74,7 @@ def test_no_suppressions_reports_accepted_findings() -> None:
 
 
 class TestRevision:
-    """With `--suppressions-from`, comments that the revision lacks apply but get a notice."""
+    """With `--suppressions-from REV`, a suppression comment added since REV works but is listed."""
 
     @pytest.fixture
     def committed_suppression(self, tree: Tree) -> None:

@@ -1,4 +1,4 @@
-"""Findings decide a requirement's status, and the requirement's id selects or ignores them."""
+"""Findings decide a requirement's status; `--select` and `--ignore` accept a requirement's id."""
 
 from __future__ import annotations
 

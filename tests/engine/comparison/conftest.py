@@ -11,7 +11,7 @@ from invocation import run_cli
 
 @pytest.fixture
 def check_change(tree: Tree) -> CheckChange:
-    """Return a function that commits `base` and then `head`, and runs `check --since` on them.
+    """Return a function that commits the files `base`, then commits and checks the edits `head`.
 
     An empty text in `head` deletes the file. `accept` adds a `Kafkalint-Accept` commit trailer.
     """

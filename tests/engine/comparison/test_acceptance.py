@@ -1,4 +1,4 @@
-"""Suggested `Kafkalint-Accept` trailers are short, and accept exactly the listed effects."""
+"""A suggested `Kafkalint-Accept` commit trailer is short, and accepts only the reported changes."""
 
 from __future__ import annotations
 

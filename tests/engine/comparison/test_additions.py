@@ -43,7 +43,7 @@ def broker(*listeners: str) -> Files:
 
 
 def new_fixes(base: Files, head: Files, rule: str = RULE) -> list[str]:
-    """Commit `base` and then `head`, and return the fixes of the rule's new findings."""
+    """Commit the files `base`, then the edits `head`; return the fixes of `rule`'s new findings."""
     write(Path(), base)
     revision = commit()
     write(Path(), head)

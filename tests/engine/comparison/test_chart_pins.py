@@ -1,4 +1,4 @@
-"""Pull requests that bump a local Helm chart's version, or the version that a release pins."""
+"""Bumping a local Helm chart's version, or a release's pin of it, adds no new findings."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A pull request after which less of a production cluster is checked exits with 3 and a notice."""
+"""`check --since` exits with 3 if a change leaves less of a production cluster checked."""
 
 from __future__ import annotations
 
@@ -46,9 +46,10 @@ def moved(files: Files, directory: str) -> Files:
 
 
 def status_and_notices(base: Files, head: Files, *paths: str) -> tuple[int, list[str]]:
-    """Commit `base` and then `head`, and return the exit status and notices of `check --since`.
+    """Commit the files `base`, then the edits `head`, and run `check --since` on the edits.
 
-    An empty text deletes a file. Findings do not affect the status.
+    Return the exit status, which ignores findings, and the warnings about the check itself.
+    An empty text in `head` deletes the file.
     """
     write(Path(), base)
     commit()
@@ -135,7 +136,7 @@ LOSSES: dict[str, tuple[Files, Files, str]] = {
         "deployed; delete that file, or restore the entry in .kafkalint.yaml",
     ),
 }
-"""The base files, the changed files, and how the notice about the reduced coverage ends."""
+"""The files before a change, the edits, and the end of the warning that less is now checked."""
 
 
 @pytest.mark.parametrize("name", LOSSES)

@@ -1,4 +1,4 @@
-"""Changing an Argo CD application's destination leaves the Kafka cluster's data behind."""
+"""kafkalint reports that a new Argo CD destination leaves a Kafka cluster's data behind."""
 
 from __future__ import annotations
 

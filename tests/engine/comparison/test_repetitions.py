@@ -1,4 +1,4 @@
-"""An addition that only repeats an existing problem is mentioned, but passes the pull request."""
+"""A pull request passes with a note if a new topic or listener only repeats an existing problem."""
 
 from __future__ import annotations
 

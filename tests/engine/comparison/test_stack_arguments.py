@@ -1,4 +1,4 @@
-"""Effects of editing the Terraform, CloudFormation or Pulumi resources that a cluster uses."""
+"""kafkalint reports restarts and replacements from Terraform, CloudFormation or Pulumi edits."""
 
 from __future__ import annotations
 

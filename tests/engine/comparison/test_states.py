@@ -1,4 +1,4 @@
-"""A pull request's effects depend on whether a resource is deployed, rejected or stopped."""
+"""`check --since` considers whether an edited resource is deployed, rejected or stopped."""
 
 from __future__ import annotations
 

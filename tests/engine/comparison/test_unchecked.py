@@ -1,4 +1,4 @@
-"""Edits beside an unsupported deployment are reported as not checked, except documentation."""
+"""Edits beside a deployment that kafkalint cannot read are reported as unchecked, except docs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A pull request to production lists each edit with an unknown effect as unchecked."""
+"""kafkalint reports a pull request's production edits as unchecked if their effect is unknown."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ resource "kafka_topic" "orders" {
 
 
 def unchecked(result: ChangeResult) -> str:
-    """Return the edits that the report lists as unchecked."""
+    """Return the description of the edits with an unknown effect, such as "changes log.dirs"."""
     messages = [str(item["message"]) for item in result.changes if item["effect"] == "unchecked"]
     return "".join(messages).removeprefix("This ").removesuffix(", with an unknown effect.")
 

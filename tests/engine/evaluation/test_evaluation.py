@@ -1,4 +1,4 @@
-"""Evaluating rules: results, severities, locations, `yields-to` and suppression comments."""
+"""How kafkalint evaluates a rule, and chooses the severity and location of its finding."""
 
 from __future__ import annotations
 

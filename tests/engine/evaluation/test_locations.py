@@ -1,4 +1,4 @@
-"""A finding's first location is the input that supplies the value; its use comes after it."""
+"""If a variable supplies a bad value, the finding points first at the line that sets it."""
 
 from __future__ import annotations
 

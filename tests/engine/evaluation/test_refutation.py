@@ -1,4 +1,4 @@
-"""`live --against` keeps the findings of the files unless the running cluster disproves them."""
+"""`live --against` keeps findings from deployment files unless the cluster disproves them."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ SNAPSHOTS = {"vms": running_vms(), "strimzi": running_vms(), "msk": msk("CLIENT_
 
 
 def edited(name: str, old: str, new: str) -> dict[str, str]:
-    """Return the files of an example, with the first occurrence of a text replaced."""
+    """Return the files of `examples/<name>`, with the first `old` in one file changed to `new`."""
     files = example(name)
     path = min(path for path, text in files.items() if old in text and path != "README.md")
     return files | {path: files[path].replace(old, new, 1)}

@@ -1,4 +1,4 @@
-"""Builders of values with a line number, to test which values an expression cites as evidence."""
+"""Build values located at a given line, to test which lines an expression's result cites."""
 
 from __future__ import annotations
 

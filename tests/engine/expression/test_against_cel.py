@@ -143,9 +143,9 @@ def test_results_match_cel(text: str, variables: dict[str, Any]) -> None:
 
 
 def may_hide_an_error(text: str) -> bool:
-    """Return whether kafkalint may have a result where CEL has an error.
+    """Return whether kafkalint may evaluate the expression to a value although CEL fails.
 
-    `map` turns an error into an unknown element, and the size of the list is still known.
+    kafkalint's `map` turns an error into an unknown element, so the list's size is still known.
     """
     return ".map(" in text
 

@@ -102,7 +102,7 @@ def test_type_error_has_message_and_span(text: str, message: str, start: int, en
 
 
 def test_every_field_of_the_model_and_every_fact_has_a_type() -> None:
-    """Only fields annotated as `object` and records that only Python code reads may be untyped."""
+    """Rule expressions are type-checked, except on `object` fields and Python-only records."""
     untyped_fields = {
         f"{kind.__name__}.{name}"
         for kind in (Cluster, Node, Topic, Container)

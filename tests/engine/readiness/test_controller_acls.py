@@ -1,4 +1,7 @@
-"""The active controller authorizes forwarded requests, so its settings count for `acls`."""
+"""kafkalint checks a dedicated controller's settings for the `acls` requirement.
+
+They matter because the active controller authorizes the requests that brokers forward to it.
+"""
 
 import pytest
 from checklists import statuses_of

@@ -1,4 +1,4 @@
-"""Hints for requirements that are unknown because a variable or a file is missing."""
+"""If a missing variable or file leaves a requirement unknown, a hint says how to supply it."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ RELEASE = {
 
 
 def hints_of(files, path="."):
-    """Return the hint of each requirement of the only cluster."""
+    """Check files that describe one cluster, and return the report's hints by requirement id."""
     (cluster,) = run_cli("check", path, "--format=json", files=files).json["clusters"]
     return {row["id"]: row["hint"] for row in cluster["requirements"]}
 

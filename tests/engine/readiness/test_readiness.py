@@ -1,4 +1,4 @@
-"""The status of each requirement, and the verdict, for variations of the ready examples."""
+"""`check` reports requirement statuses and overall readiness for edited copies of `examples/`."""
 
 from __future__ import annotations
 

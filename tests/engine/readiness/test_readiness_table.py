@@ -178,11 +178,11 @@ TABLE: dict[str, dict[str, tuple[Spec, str, frozenset[str]]]] = {
         "no alerts in the input": (Spec(alerts=()), UNKNOWN, ALL),
     },
 }
-"""A cluster, its expected status and the platforms to test, by requirement and case name."""
+"""Test cases by requirement and name: (cluster, expected requirement status, platforms to test)."""
 
 
 def all_cases() -> Iterator[object]:
-    """Yield every test case. Only the first for each requirement and platform is a quick test."""
+    """Yield the cases of `TABLE`, marked slow except the first per requirement and platform."""
     for requirement, cases in TABLE.items():
         covered = set()
         for case, (_, _, platforms) in cases.items():
@@ -209,7 +209,7 @@ def test_status(cli: Cli, requirement: str, case: str, platform: str) -> None:
 
 
 def violations() -> Iterator[tuple[str, str, str]]:
-    """Yield each case that violates its requirement, on one platform."""
+    """Yield (requirement, case name, one platform) for each `TABLE` case that expects `NOT_MET`."""
     for requirement, cases in TABLE.items():
         for case, (_, status, platforms) in cases.items():
             if status == NOT_MET:

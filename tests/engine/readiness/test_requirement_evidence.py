@@ -29,7 +29,7 @@ resource "aws_msk_cluster" "bus" {
 
 
 def production_report(files, *command):
-    """Return the JSON report of the command, which is `check` by default."""
+    """Run a kafkalint command (default: `check`) with `--env=production`; return its JSON."""
     return run_cli(*(command or ["check"]), "--env=production", "--format=json", files=files).json
 
 
@@ -248,7 +248,7 @@ UNKNOWNS = {
         "verify that the alerts can fire",
     ),
 }
-"""The files, the requirements that they leave unknown, the evidence, and a part of the hint."""
+"""Test cases by name: (files, ids of unknown requirements, expected evidence, part of the hint)."""
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Hints for the requirements that a running cluster leaves unknown."""
+"""If a running cluster's snapshot leaves a requirement unknown, a hint says what to do."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Each problem code of a rule is reported, selected, suppressed and compared separately."""
+"""kafkalint reports, selects, suppresses and baselines each problem of a rule separately.
+
+A rule that detects several problems gives each a code, which users write as `rule-id/code`.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,7 @@ def project(tree: Tree) -> None:
 
 
 def findings_by_code(*options: str) -> dict[str, dict[str, Any]]:
-    """Return the new, unsuppressed findings of `RULE` by problem code."""
+    """Check zoo.cfg, and return the new, unsuppressed findings of `RULE` by their `problem` key."""
     report = run_cli("check", str(CONFIG), "--format", "json", *options).json
     return {
         finding["problem"]: finding
