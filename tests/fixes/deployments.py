@@ -1,4 +1,4 @@
-"""Deployments to fix: the bad examples of rules, and the same settings in other formats."""
+"""Build deployments for testing fixes from the violating examples that each rule includes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ IMAGES = {
 
 
 class Deployment(NamedTuple):
-    """A bad example of a rule with an automatic fix, in one file format."""
+    """The files of an example that violates an automatically fixable rule, in one file format."""
 
     rule: Rule
     example: Example
@@ -43,15 +43,15 @@ class Deployment(NamedTuple):
 
     @property
     def is_as_written(self) -> bool:
-        """Whether this is the rule's original example, and not a conversion of it."""
+        """Whether the files are the rule's example unchanged, not converted to Compose or CRLF."""
         return self.name.endswith(AS_WRITTEN)
 
     def check(self, contents: Mapping[str, bytes], *select: str) -> Report:
-        """Audit the example's files, with `contents` replacing some, and return the report."""
+        """Audit the deployment, with `contents` overriding files by path; return the report."""
         return self.audit(contents, *select).report
 
     def audit(self, contents: Mapping[str, bytes], *select: str) -> Audit:
-        """Audit the example's files, and return the report with the sources that fixes need."""
+        """Audit the deployment, and return the report and the source files that fixes edit."""
         options = Options(
             environment=self.example.environment,
             kafka_version=self.example.kafka_version or None,
@@ -65,7 +65,7 @@ class Deployment(NamedTuple):
 
 
 def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
-    """Yield each bad example with an automatic fix, in each of its file formats."""
+    """Yield the rules' violating examples that have an automatic fix, in each file format."""
     for rule in rules:
         for number, example in enumerate(rule.examples, 1):
             codes = {finding.code for finding in examples.expected_locations(rule, example)}
@@ -76,9 +76,10 @@ def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
 
 
 def variants(example: Example, turn: int) -> Iterator[tuple[str, Files]]:
-    """Yield the example unchanged and, for a server.properties, converted to Compose projects.
+    """Yield a rule example's files and, for a lone server.properties, CRLF and Compose versions.
 
-    Edits of a notation do not depend on the image, so `turn` rotates the notations over the images.
+    Each image gets only one syntax for its variables (map, list or env file), because edits to a
+    syntax do not depend on the image. `turn` rotates which image gets which syntax.
     """
     files = {path: examples.without_markers(text)[0] for path, text in example.files.items()}
     yield AS_WRITTEN, files

@@ -20,12 +20,12 @@ from kafkalint.readers.live import model, snapshot
 
 
 def solutions_of(rule: str, **cluster: Any) -> list[Solution]:
-    """Audit a cluster snapshot with these fields, and return the solution of each finding."""
+    """Audit a snapshot with the fields in `cluster`, and return each finding's suggested fix."""
     return [finding.solution for finding in audit_snapshot(rule, **cluster).findings]
 
 
 def audit_snapshot(rule: str, **cluster: Any) -> Report:
-    """Audit a snapshot with the fields `cluster`, using the space-separated rules in `rule`."""
+    """Audit a snapshot with the fields in `cluster`; `rule` holds space-separated rule ids."""
     fields = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
     parsed = snapshot.from_json(json.dumps(fields).encode(), "snapshot.json")
     options = audit.Options(select=tuple(rule.split()))
@@ -71,7 +71,7 @@ ALL_OPERATIONS = ["ALTER", "ALTER_CONFIGS", "CLUSTER_ACTION", "DESCRIBE", "DESCR
 
 
 def client_file(solution: Solution) -> str:
-    """Return the --command-config argument of the solution's first command, or ""."""
+    """Return the --command-config argument of the first suggested Kafka command, or ""."""
     words = shlex.split(solution.commands[0])
     return words[words.index("--command-config") + 1] if "--command-config" in words else ""
 
@@ -188,7 +188,7 @@ def acl(principal: str, resource: str, **changed: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("form", ["text", "html"])
 def test_partly_masked_shell_loop_is_hidden_entirely(form: str) -> None:
-    """Joined in a shell loop, these names look like a password; masking could drop a quote."""
+    """A report hides a command if masking a password-like part of it could remove a quote."""
     names = ["1.password", "2.billing", 'A";do reboot;done;#', "z"]
     acls = [acl("User:app", name, host="10.0.0.0/8", resource_type="GROUP") for name in names]
     report = audit_snapshot("acl-ineffective-host", authorizer=True, acls=acls)
@@ -276,7 +276,7 @@ def test_quoted_name_survives_every_shell(shell: str, name: str) -> None:
 
 
 def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
-    """The fish shell treats a backslash before a single quote as an escape, even in quotes."""
+    """A backslash before a quote is moved outside the quotes, as fish reads it as an escape."""
     assert shell_words.quote("a b\\'c") == "'a b'\\\\''\"'\"'c'"
 
 
@@ -464,7 +464,7 @@ def test_acls_that_share_a_finding_each_get_a_whole_command() -> None:
 
 
 def topic(name: str, replicas: list[int], isr: list[int], **settings: str) -> dict[str, Any]:
-    """Return a topic with one partition and these overrides."""
+    """Return a snapshot's topic with one partition; "__" in a setting's key stands for "."."""
     configs = {
         key.replace("__", "."): {"value": value, "source": "DYNAMIC_TOPIC_CONFIG"}
         for key, value in settings.items()

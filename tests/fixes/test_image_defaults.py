@@ -1,4 +1,4 @@
-"""Fixes for the apache/kafka image, which discards its defaults once any setting is given."""
+"""Fixes for the apache/kafka image restate its defaults, which setting any variable discards."""
 
 from __future__ import annotations
 

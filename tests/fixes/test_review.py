@@ -1,4 +1,4 @@
-"""Harmful edits are withheld, and reports show the effects of the edits that are offered."""
+"""kafkalint withholds harmful edits, and reports the side effects of the edits that it offers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each rule's fix resolves the finding in each of its bad examples, and causes no new one."""
+"""Each rule's automatic fix resolves the rule's violating examples, and causes no new finding."""
 
 from __future__ import annotations
 

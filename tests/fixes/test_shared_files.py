@@ -1,4 +1,4 @@
-"""A Terraform file that several environments share is edited only if all need the edit."""
+"""kafkalint edits a shared Terraform file only if every environment that uses it needs the edit."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The one-line fix uses the key and syntax of the user's file, and keeps its caveat."""
+"""A finding's one-line fix uses the key and syntax of the user's file, and keeps any warning."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A change that takes several rolling restarts is described as steps, and is never an edit."""
+"""kafkalint gives manual steps, not a file edit, for a fix that needs several rolling restarts."""
 
 from __future__ import annotations
 

@@ -503,7 +503,7 @@ services:
 
 
 def test_data_does_not_move_without_its_volume(fix: Fix) -> None:
-    """Brokers that share a `volumes` list through a YAML anchor cannot get separate volumes."""
+    """`log.dirs` is not edited if a shared YAML anchor prevents adding a volume per broker."""
     text = TWO_BROKERS.replace("image: confluentinc/cp-kafka:7.9.1", "<<: *service")
     shared = (
         "x-service: &service\n  image: confluentinc/cp-kafka:7.9.1\n  volumes: [./keys:/keys]\n"
@@ -635,7 +635,7 @@ def test_one_edit_that_fails_among_many_is_found_without_halving(
 
 @pytest.mark.slow
 def test_full_report_has_the_edits_of_all_brokers_as_one_set(tree: Tree, cli: Cli) -> None:
-    """Separate edits would each add a top-level `volumes` key, which is invalid in Compose."""
+    """The report shows one diff, because a diff per broker would repeat Compose's `volumes` key."""
     broker = """\
   kafka{0}:
     image: apache/kafka:4.1.0

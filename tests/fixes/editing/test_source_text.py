@@ -1,4 +1,4 @@
-"""Character replacements convert to equivalent line edits; conflicting ones are rejected."""
+"""kafkalint converts text replacements to line edits, and rejects overlaps and duplicate keys."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The diff of a tfvars or env file shows an unchanged value only if it is no secret."""
+"""`fix` masks values that may be secrets in its diff of a tfvars or env file."""
 
 from collections.abc import Mapping
 

@@ -1,4 +1,4 @@
-"""Plans for generated snapshots: placement, order of the steps, and the output directory."""
+"""`kafkalint plan` places replicas, orders its steps and writes its output directory safely."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The script create-certificates.sh, which `fix --new` writes for the user to run."""
+"""`fix --new` writes a create-certificates.sh that issues certificates, unless the file exists."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The manual steps that `fix --new` prints are complete, and in the order of a first start."""
+"""`fix --new` prints all manual steps for starting a new cluster, in the order to run them."""
 
 from __future__ import annotations
 

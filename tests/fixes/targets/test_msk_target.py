@@ -129,7 +129,7 @@ def test_suggested_versions_exist_in_the_same_mode(old: str) -> None:
 
 
 def with_autoscaling() -> tuple[str, str]:
-    """Return a cluster's Terraform before and after applying the storage autoscaling advice."""
+    """Return an MSK cluster's Terraform without and with kafkalint's suggested autoscaling code."""
     storage = "    storage_info {\n      ebs_storage_info { volume_size = 5000 }\n    }\n"
     before = cluster().replace("    instance_type", f"{storage}    instance_type")
     lines = advice(audit_terraform(before), "msk-storage-autoscaling-missing").splitlines(

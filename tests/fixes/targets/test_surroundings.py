@@ -1,4 +1,4 @@
-"""`fix --new` adapts its security steps to how a cluster is started, and lists its clients."""
+"""`fix --new` adapts security changes to how a cluster is started, and lists affected clients."""
 
 from __future__ import annotations
 

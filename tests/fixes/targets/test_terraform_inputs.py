@@ -1,4 +1,4 @@
-"""`fix --new` edits the inputs of a Terraform module, and keeps the uses of its variables."""
+"""`fix --new` edits the value passed to a Terraform variable, not the code that reads it."""
 
 from __future__ import annotations
 
