@@ -31,7 +31,7 @@ SLOWEST_FILES = (
 
 @pytest.hookimpl(tryfirst=True)  # The marks must exist before `-m` selects by them.
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark this directory's tests, and run them first: they mostly wait while others compute."""
+    """Mark the tests in tests/kafka, and run them first: they mostly wait and use little CPU."""
     for item in items:
         if item.path.is_relative_to(HERE):
             item.add_marker(pytest.mark.kafka)
@@ -89,7 +89,7 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def persistent_directory() -> Iterator[Path]:
-    """Yield a directory for a module's clusters that kafkalint does not report as temporary."""
+    """Yield a data directory outside /tmp, so that kafkalint does not report it as temporary."""
     try:
         with non_temporary_directory() as directory:
             yield directory

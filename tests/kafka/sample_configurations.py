@@ -1,4 +1,4 @@
-"""Broker configurations to start Kafka with: the handwritten files and random settings."""
+"""Broker configurations to start Kafka with: the files in properties/, and random settings."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class RenderedConfig(NamedTuple):
 
 
 def sample_names(mode: str) -> list[str]:
-    """Return the names of the handwritten files for the mode "kraft" or "zookeeper"."""
+    """Return the names of the sample files in properties/`mode` ("kraft" or "zookeeper")."""
     return sorted(path.stem for path in (PROPERTIES_DIRECTORY / mode).glob("*.properties"))
 
 

@@ -1,4 +1,4 @@
-"""Node configurations that may fail to start: valid bases with one or a few settings changed."""
+"""Node configurations that may fail to start: valid ones with one or a few settings changed."""
 
 from __future__ import annotations
 
@@ -178,9 +178,9 @@ class Case(NamedTuple):
 
 
 def startup_cases(release: Release) -> Iterator[Case]:
-    """Yield the base configurations, and variants with one change or several.
+    """Yield the valid base configurations, and variants with one or several changed settings.
 
-    Releases that are only validated, not started, get a third of the cases.
+    A Kafka release whose nodes the tests never start gets only a third of the cases.
     """
     rng = random.Random(str(release))
     for case in _single_changes():

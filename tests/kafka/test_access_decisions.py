@@ -1,4 +1,4 @@
-"""The answers of `kafkalint access`, compared with what real Kafka allows its clients."""
+"""`kafkalint access` predicts which operations real Kafka allows each client to perform."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Proposed alerts use metrics that brokers report, and fire when a broker is gone."""
+"""The alerts that kafkalint proposes use real broker metrics, and fire when a broker is killed."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ STYLES = {
     "flat": (FLAT_EXPORTER_CONFIG, ""),
     "labelled": ("{}", "kafka_server_ReplicaManager_Value{name}"),
 }
-"""For each naming style, the JMX exporter's configuration and an example of a metric name."""
+"""The JMX exporter's configuration and a sample metric name, for flat and for labelled names."""
 
 Series = Mapping[str, str]
 """Sample values by metric name and labels, both as the exporter prints them."""
@@ -38,7 +38,7 @@ Series = Mapping[str, str]
 
 @pytest.fixture(scope="module")
 def scraped(newest_kafka: Kafka, directory: Path) -> Iterator[dict[str, tuple[Series, Series]]]:
-    """Yield a broker's metrics before and after another broker is killed, by naming style."""
+    """Yield a broker's metrics before and after another broker is killed, for each of `STYLES`."""
     agent = require_jmx_exporter(newest_kafka)
     ports = {style: free_port() for style in STYLES}
     specs = []

@@ -1,7 +1,7 @@
-"""The predicted effects of changes, compared with what clients of real Kafka experience.
+"""kafkalint predicts how a configuration change affects the clients of real Kafka.
 
-Each change is predicted from the previous files (`check --since`) and from the running cluster
-(`live --against`), and then applied under a workload.
+The tests predict each change's effect from the previous files (`check --since`) and from the
+running cluster (`live --against`), and then apply the change while clients produce and consume.
 """
 
 from __future__ import annotations
@@ -130,9 +130,9 @@ def compare_files(cluster: Cluster, before: Texts, after: Texts) -> Report:
 
 
 def predict(cluster: Cluster, before: Texts, after: Texts) -> tuple[Effect | None, Effect | None]:
-    """Return the most serious effect with the files as the base, and with the running cluster.
+    """Return the worst effect that `check --since` predicts, and the worst from `live --against`.
 
-    The latter is None for a restart or an ignored setting, which `live` reports as drift.
+    The second is None for a restart or an ignored setting, which `live` reports as drift.
     """
     snapshot = auditing.snapshot_of(cluster.client_config)
     with TemporaryDirectory() as directory, chdir(directory):
@@ -317,7 +317,7 @@ def test_topic_override_protects_records_from_shorter_broker_retention(
 
 
 def test_static_min_isr_is_ignored_since_kafka_4_1(replicated: Cluster, topic: str) -> None:
-    """With eligible leader replicas, the controller stores the first value as a dynamic default."""
+    """With eligible leader replicas, the initial min ISR becomes an overriding dynamic default."""
     is_ignored = replicated.kafka.release.is_at_least("4.1")
     before, after = (property_files(replicated, {MIN_ISR: value}) for value in "12")
     with workload(replicated, topic, {} if is_ignored else {"retries": 0}) as clients:

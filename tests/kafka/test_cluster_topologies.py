@@ -1,4 +1,4 @@
-"""Clusters with dedicated controllers or with security, and the failures of the harness."""
+"""The harness runs secured clusters and dedicated controllers, and handles failing JVMs."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Which settings take effect if they are in the brokers' files but not in the controller's.
+"""kafkalint predicts whether Kafka takes a topic default from the broker's or controller's file.
 
-The cluster has two brokers and a dedicated controller. kafkalint's model of the three files must
-match how real topics behave.
+The cluster has two brokers and a dedicated controller, and some settings are only in the brokers'
+files. kafkalint's model of the three files must match how real topics behave.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ def cluster(kafka: Kafka, directory: Path) -> Iterator[Cluster]:
 
 @pytest.fixture(scope="module")
 def model(cluster: Cluster) -> Model:
-    """Return kafkalint's model of the three files, with a topic that overrides no setting."""
+    """Return kafkalint's model of the nodes' files, plus a topic that overrides no setting."""
     parsed = parse_cluster((node.file for node in cluster.nodes.values()), cluster.kafka)
     return replace(parsed, declared_topics=(Topic("paid", parsed.anchor, replicas=known(2)),))
 

@@ -85,7 +85,7 @@ def known_deviation(entry: ConfigEntry, predicted: Value[Any], release: Release)
 
 @dataclass
 class Comparison(JvmOwner):
-    """Starts configurations one by one in a single JVM, and counts how often kafkalint agrees."""
+    """Starts brokers one by one in one JVM, and compares their settings with kafkalint's values."""
 
     kafka: Kafka
     mode: str  # "kraft" or "zookeeper"
@@ -125,7 +125,7 @@ class Comparison(JvmOwner):
         return differences
 
     def _unexplained_difference(self, node: Node, entry: ConfigEntry) -> str:
-        """Describe how kafkalint differs for a key; return "" for a match or a known deviation."""
+        """Describe how kafkalint's value differs from `entry`; "" if equal or a known deviation."""
         predicted = effective(node, entry.name)
         description = difference(entry, predicted, self.kafka.release)
         name = known_deviation(entry, predicted, self.kafka.release) if description else ""
@@ -147,7 +147,7 @@ class Comparison(JvmOwner):
 
 
 def difference(entry: ConfigEntry, predicted: Value[Any], release: Release) -> str:
-    """Describe how kafkalint differs in sensitivity, value or being a default, or return ""."""
+    """Describe how `predicted` and `entry` differ in value, sensitivity or default flag, or ""."""
     if entry.is_sensitive:
         is_defined = settings.definition(entry.name, release.minor)
         is_hidden = is_sensitive(entry.name) or not is_defined

@@ -1,8 +1,8 @@
-"""The commands in the READMEs of the examples start their clusters on real Kafka.
+"""The README commands of the deployments in examples/ start working clusters on real Kafka.
 
-Bash runs the commands and the user data, with other hosts, ports and paths. Programs that need root
-or the internet are stubs, and the harness starts each server with the file and the agent that the
-start command names.
+Bash runs the commands and the EC2 user data with local hosts, ports and paths. Programs that need
+root or the internet are stubs. The harness starts each server with the properties file and the JMX
+exporter agent from its start command.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ aws() {
 
 @dataclass(frozen=True)
 class Site:
-    """A copy of an example, and the directories and ports that stand in for its machines."""
+    """A copy of a deployment from examples/, with local directories and ports for its machines."""
 
     directory: Path
     ports: Mapping[tuple[int, int], int]
@@ -104,7 +104,7 @@ class Site:
 
 
 def set_up_vms(site: Site) -> dict[int, str]:
-    """Prepare the machines, and return the text with the start command of each."""
+    """Format each VM's storage as its README says, and return the start commands by node id."""
     for node in NODES:
         file = site.directory / f"kafka-{node}/server.properties"
         file.write_text(site.relocated(file.read_text(), node))
@@ -113,7 +113,7 @@ def set_up_vms(site: Site) -> dict[int, str]:
 
 
 def set_up_ec2(site: Site) -> dict[int, str]:
-    """Prepare the machines, and return the text with the start command of each."""
+    """Run the EC2 example's README commands and user data; return the user data by node id."""
     site.execute(site.block("tofu apply"))
     scripts = dict(zip(NODES, user_data(site.directory), strict=True))
     for node, script in scripts.items():
@@ -123,7 +123,7 @@ def set_up_ec2(site: Site) -> dict[int, str]:
 
 
 def user_data(directory: Path) -> list[str]:
-    """Render each instance's script with OpenTofu, but without AWS's provider, which is huge."""
+    """Render each EC2 instance's user data with OpenTofu, without the huge AWS provider."""
     require("tofu")
     source = (directory / "main.tf").read_text()
     (local_values,) = re.findall(r"(?ms)^locals \{.*?^\}", source)

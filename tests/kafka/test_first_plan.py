@@ -1,8 +1,8 @@
-"""Grow Kafka's quickstart node into a cluster by following kafkalint's plans, then stop nodes.
+"""The steps of `kafkalint plan` grow Kafka's quickstart node into a cluster without losing writes.
 
 The node is the only voter of a dynamic quorum, advertises localhost, and has a temporary directory,
-no rack, and eligible leader replicas. The plans are followed up to the security step. The tests
-share the cluster, and run in order.
+no rack, and eligible leader replicas. The first test follows the plans up to the security step, and
+the later tests stop nodes. The tests share the cluster, and run in order.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ class LiveReport:
 
 
 def with_hosts(text: str) -> str:
-    """Give each node a loopback address of its own, on which localhost does not answer."""
+    """Replace each HOST<n> placeholder with 127.0.1.<n>, which localhost does not resolve to."""
     return re.sub(r"HOST(\d)", r"127.0.1.\1", text)
 
 
@@ -76,7 +76,7 @@ def settings_in(step: str) -> list[dict[str, str]]:
 
 
 def assert_available(cluster: Cluster) -> None:
-    """Assert that a new producer can write everywhere, and that every partition has a leader."""
+    """Assert that each partition of `probes` accepts a write, and that all topics have leaders."""
     settings = {"acks": "all", "enable.idempotence": True, "message.timeout.ms": TIMEOUT * 1000}
     producer = Producer({**cluster.client_config, **settings})
     errors: list[object] = []
@@ -102,7 +102,7 @@ class Operator:
         self.restarts = 0
 
     def plan(self) -> list[str]:
-        """Generate a plan, and return its steps up to the first that asks for a new one."""
+        """Run `kafkalint plan`; return its steps through the first that asks for a new plan."""
         connection = ["--bootstrap", self._cluster.bootstrap_servers, "--no-config"]
         assert run(["plan", *connection, f"--out={self._plan}"]) == 0
         steps = []

@@ -1,6 +1,7 @@
-"""Compose's loader and Kafka accept the rules' bad examples after kafkalint has fixed them.
+"""Compose's loader and Kafka accept the files that `kafkalint fix` has edited.
 
-Each example is fixed once by its own rule, and once by all rules together.
+The inputs are the rules' examples of bad configurations. Each is fixed once by the rule that it
+belongs to, and once by all rules together.
 """
 
 from __future__ import annotations
@@ -25,13 +26,13 @@ from kafkalint.model import Node
 
 COMPOSE_FILES = ("compose.yml", "compose.override.yml", "stack.yml")
 ZOOKEEPER_CONNECT = "zookeeper.connect=zk.example.com:2181\n"
-"""The setting that a broker without KRaft needs to start, which many examples omit."""
+"""The setting that a ZooKeeper-mode broker needs to start, which many rule examples omit."""
 MISSING_FILE_ERROR = "Could not read properties from file"
-"""Kafka's error when an example refers to a file that does not exist on this machine."""
+"""Kafka's error when a configuration refers to a file that does not exist on this machine."""
 
 
 class Variant(NamedTuple):
-    """A copy of an example on disk: "before" any fix, "fixed" by its rule, or "all fixed"."""
+    """A rule's bad example on disk: "before" fixes, "fixed" by that rule, or "all fixed"."""
 
     deployment: Deployment
     name: str
@@ -43,7 +44,7 @@ class Variant(NamedTuple):
 
 @pytest.fixture(scope="module")
 def variants(directory: Path) -> list[Variant]:
-    """Write every example before and after its fixes, and return the copies."""
+    """Write each rule's bad examples to disk before and after fixes, and return the copies."""
     return [
         variant
         for number, deployment in enumerate(deployments(catalogue.built_in()))

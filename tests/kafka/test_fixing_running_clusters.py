@@ -1,8 +1,9 @@
-"""Apply fixes to running clusters in rolling restarts, while clients produce and consume.
+"""Running clusters lose no acknowledged record when kafkalint's fixes are applied by restarts.
 
 The clusters come from tests/deployments. Each node runs with the settings that kafkalint parses
-before and after the fixes, but on loopback and with an unchanged data directory. Another cluster
-follows the security runbook from PLAINTEXT to SASL_SSL with ACLs, and two start from `fix --new`.
+before and after the fixes, but on loopback and with an unchanged data directory. One test follows
+kafkalint's security runbook from PLAINTEXT to SASL_SSL with ACLs. Two tests start new clusters from
+the files that `fix --new` writes.
 """
 
 from __future__ import annotations
@@ -197,9 +198,9 @@ def test_all_fixes_lose_no_acknowledged_record(
 
 
 class Operator:
-    """Follows the printed runbook: writes its settings into the files and runs its commands.
+    """Follows kafkalint's security runbook: writes its settings to files and runs its commands.
 
-    Only passwords, names in angle brackets, addresses and the directory of the stores are replaced.
+    It replaces only passwords, <placeholders>, addresses and the directory of the TLS stores.
     """
 
     def __init__(self, directory: Path, tools: Tools) -> None:
@@ -223,7 +224,7 @@ class Operator:
         return nodes
 
     def follow(self, step: str, cluster: Cluster) -> None:
-        """Apply the blocks of a step, restart the nodes if their settings change, and verify it."""
+        """Apply a runbook step, restart the nodes if settings changed, and run its checks."""
         step, _, verification = step.partition("\n  Verify ")
         before = _parse_node_settings(self.project)
         for block in _code_blocks(step):
@@ -367,7 +368,7 @@ class Installer:
         self._tools.run(f"set -e\n{commands}", self.project)
 
     def localize(self, text: str, node: str) -> str:
-        """Return `text` with the directory in which the files of a node were created."""
+        """Replace /etc/kafka/tls in `text` with the local directory of a node's TLS files."""
         return text.replace("/etc/kafka/tls", str(self.project / "tls" / node.partition("/")[0]))
 
     def nodes(self) -> list[Node]:
@@ -377,7 +378,7 @@ class Installer:
         ]
 
     def grant_application_access(self, cluster: Cluster, commands: str, file: str) -> None:
-        """Run commands against the cluster, with the client settings in tls/`file`."""
+        """Run the access `commands` with the client config tls/`file`, then test a first write."""
         path = self.project / "tls" / file
         timeout = "socket.connection.setup.timeout.ms=30000\n"  # for a busy machine
         path.write_text(self.localize(path.read_text(), file) + timeout)

@@ -48,7 +48,7 @@ class Wrapper:
     def setup(
         self, variables: Mapping[str, str], mounted: str = ""
     ) -> subprocess.CompletedProcess[str]:
-        """Write the final configuration, and format the storage."""
+        """Run the wrapper's `setup`, which writes server.properties and formats the storage."""
         if mounted:
             (self._directories["mounted"] / "server.properties").write_text(mounted)
         command = self._kafka.command("kafka.docker.KafkaDockerWrapper", "-Xlog:disable")
@@ -92,7 +92,7 @@ def predicted_settings(
 
 
 def real_names(kafka: Kafka) -> Iterator[str]:
-    """Yield the variable for each broker setting, and the image's special variables."""
+    """Yield the environment variable of each broker setting, then the image's other variables."""
     version = kafka.release.minor
     for key in settings.keys("broker"):
         if settings.definition(key, version):
@@ -116,7 +116,7 @@ def key_of(kafka: Kafka, name: str) -> str | None:
 
 
 def image_only_keys(kafka: Kafka) -> set[str | None]:
-    """Return the keys derived from the image's own variables, which kafkalint omits."""
+    """Return the keys that the image derives from non-setting variables such as KAFKA_JMX_PORT."""
     keys = {key_of(kafka, name) for name in IMAGE_FAMILY.own}
     assert not any(key and settings.exists_in_any_version(key) for key in keys)
     return keys
@@ -168,14 +168,14 @@ def test_a_mounted_file_alone(kafka: Kafka, wrapper: Wrapper) -> None:
 
 
 def test_one_variable_drops_the_shipped_file(kafka: Kafka, wrapper: Wrapper) -> None:
-    """This holds even for one of the image's own variables, which the wrapper turns into a key."""
+    """Even KAFKA_JMX_PORT, which is no broker setting, makes the image drop its default file."""
     variables = {"KAFKA_JMX_PORT": "9999"}
     assert wrapper.settings(variables) == {"jmx.port": "9999"}
     assert predicted_settings(kafka, variables) == {}
 
 
 def test_default_file_applies_without_setting_variables(kafka: Kafka, wrapper: Wrapper) -> None:
-    """The test's default file differs from the image's, so only its use is compared."""
+    """KAFKA_OPTS keeps the default file: a stand-in for the wrapper, the real one in kafkalint."""
     variables = {"KAFKA_OPTS": "-Dx=y"}
     assert wrapper.settings(variables) == parse_properties(DEFAULT_FILE)
     assert predicted_settings(kafka, variables)["process.roles"] == "broker,controller"

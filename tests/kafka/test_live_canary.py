@@ -1,4 +1,4 @@
-"""The canary against real brokers, one of which advertises a closed port on one listener."""
+"""kafkalint's canary writes and reads a record per partition on real Kafka, or reports why not."""
 
 from __future__ import annotations
 

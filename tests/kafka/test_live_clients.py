@@ -157,7 +157,7 @@ def oauth_cluster(newest_kafka: Kafka, directory: Path) -> Iterator[tuple[Cluste
 def test_bearer_tokens_by_both_libraries(
     oauth_cluster: tuple[Cluster, str], tmp_path: Path
 ) -> None:
-    """confluent-kafka describes groups of the consumer protocol; kafka-python reads the rest."""
+    """Both of kafkalint's clients authenticate: a consumer-protocol group needs confluent-kafka."""
     cluster, address = oauth_cluster
     cluster.create_topics(NewTopic("orders", 1, 1))
     produce(cluster, "orders", 1)

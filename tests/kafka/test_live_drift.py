@@ -1,4 +1,4 @@
-"""Drift between a running cluster and its files, both unchanged and edited."""
+"""kafkalint reports drift between a real cluster and its files only if one of them has changed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ BROKER = ConfigResource.Type.BROKER
 
 
 class Drift(NamedTuple):
-    """A drift finding: its rule id, its subject, and its line in the file."""
+    """A drift finding: its rule id, the text that identifies what differs, and its line number."""
 
     rule: str
     subject: str

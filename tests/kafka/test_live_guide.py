@@ -1,4 +1,4 @@
-"""The guide to live clusters shows the report of real Kafka."""
+"""The reports in docs/guides/live.md match what kafkalint prints for a real cluster."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ VARYING = {
     r"node \d is active": "node 1 is active",
     r". Fullest disk +\d+% used on broker \d": "· Fullest disk   41% used on broker 1",
 }
-"""The parts of the report that differ between runs, and what the guide shows for them."""
+"""Patterns of report text that varies between runs, each with its replacement in live.md."""
 
 
 @pytest.mark.usefixtures("tree")

@@ -1,4 +1,4 @@
-"""Kerberos authentication to real Kafka, with a KDC on loopback."""
+"""kafkalint authenticates to real Kafka with Kerberos, or reports why authentication failed."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ LoadSettings = Callable[[str], Settings]
 
 @pytest.fixture(scope="module")
 def load_settings(newest_kafka: Kafka, directory: Path) -> Iterator[LoadSettings]:
-    """Start a broker on which alice may do everything and bob nothing."""
+    """Start a KDC and a broker with super user alice; yield a parser of client.properties text."""
     if not find_spec("gssapi") or not all(map(shutil.which, kdc.PROGRAMS)):
         skip_or_fail(
             "Kerberos was not tested, because MIT Kerberos or the kerberos extra is missing"

@@ -1,8 +1,8 @@
-"""Inject groups of faults into a hardened cluster, audit it, and undo them.
+"""kafkalint reports each fault that is injected into a real, hardened cluster.
 
-Each fault must be reported by its intended rule, and no other finding may change. A group never has
-two faults of one rule, because one finding lists all its subjects, nor a fault whose rule is
-superseded by the rule of another.
+Faults are injected in groups, and no unrelated finding may change. A group has at most one fault
+per rule, because one finding lists all affected brokers or topics. It also has no two faults of
+which one's rule supersedes the other's.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ Injector = Callable[[HardenedCluster], Iterator[None]]
 class Fault(NamedTuple):
     """A misconfiguration or failure, how to inject it, and the findings that it must cause.
 
-    `expected` maps each rule id to the prefixes of the subjects that it must report.
+    `expected` maps each rule id to prefixes of the resources ("broker 3") that it must report.
     `manual_reason` explains why no command can fix the fault; without it, the report's commands
     must fix it.
     """
@@ -678,7 +678,7 @@ def injected(faults: list[Fault], hardened: HardenedCluster) -> Iterator[None]:
 
 
 def printed_commands(report: Report, findings: Container[FindingKey]) -> list[str]:
-    """Return the report's fix commands for the findings, except those that only describe."""
+    """Return the report's fix commands for the findings, except read-only `describe` commands."""
     commands = [
         command
         for finding in report.active
@@ -734,7 +734,7 @@ def fourth_broker(hardened: HardenedCluster) -> None:
 
 
 class TestAFourthBroker:
-    """Broker 4 stays registered after it is killed, so these tests use the cluster last."""
+    """These tests must use the shared cluster last: broker 4 stays registered after its kill."""
 
     def test_replicas_that_share_a_rack_are_found(
         self, hardened: HardenedCluster, baseline: frozenset[FindingKey], fourth_broker: None

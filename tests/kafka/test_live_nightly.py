@@ -1,4 +1,4 @@
-"""The nightly audit of three configured clusters, one of which is down."""
+"""`kafkalint live --all` exports metrics, even of an unreachable cluster, and reports changes."""
 
 from __future__ import annotations
 

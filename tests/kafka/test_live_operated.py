@@ -1,6 +1,7 @@
-"""A secured cluster with a dynamic quorum of dedicated controllers, after ordinary operations.
+"""kafkalint reports problems that routine operations leave in a cluster, and its fixes work.
 
-A read-only user audits it. Every printed command is run as it is, and must resolve its finding.
+The cluster is secured and has a dynamic quorum of dedicated controllers. A read-only user audits
+it. Every fix command is run as printed, and must resolve its finding.
 """
 
 from __future__ import annotations
@@ -53,7 +54,7 @@ class LiveReport:
 
 
 class Operator:
-    """Works in a directory with the client settings of the auditor and of an administrator."""
+    """Audits the cluster as a read-only user, and runs Kafka's tools as an administrator."""
 
     def __init__(self, hardened: HardenedCluster, tools: Tools) -> None:
         self.hardened = hardened
@@ -100,7 +101,7 @@ class Operator:
 
     @contextmanager
     def configured(self, node_id: int, settings: dict[str, str]) -> Iterator[None]:
-        """Run the body while a node runs with other settings in its file."""
+        """Restart a node with additional settings, and restore its settings on exit."""
         node = self.cluster.nodes[node_id]
         original = node.properties
         self.restart(node_id, original | settings)

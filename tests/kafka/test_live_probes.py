@@ -1,4 +1,4 @@
-"""Probes of real listeners: anonymous access, SASL mechanisms, TLS versions and certificates."""
+"""kafkalint's probes detect anonymous access, SASL mechanisms, TLS versions and certificates."""
 
 from __future__ import annotations
 

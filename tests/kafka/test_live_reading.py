@@ -288,7 +288,7 @@ class TestSecured:
 def test_two_permissions_let_a_user_see_everything(
     secured: SecuredCluster, directory: Path
 ) -> None:
-    """The documentation asks for Describe and DescribeConfigs, and nothing else."""
+    """Describe and DescribeConfigs, which kafkalint's docs ask for, suffice for a full snapshot."""
     bindings = [
         allow("User:CN=application", operation, *resource)
         for resource in ALL_RESOURCES

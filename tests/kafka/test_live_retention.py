@@ -1,4 +1,4 @@
-"""Live findings about records that a real broker deletes too early or never."""
+"""kafkalint reports records that a real broker deletes too early or never deletes."""
 
 from __future__ import annotations
 

@@ -53,7 +53,7 @@ SetUp = Callable[[Cluster], Iterator[None]]
 
 
 class State(NamedTuple):
-    """A cluster state, the generator that sets it up, and the expected phrases in order."""
+    """A cluster state, the generator that sets it up, and the texts its report shows, in order."""
 
     name: str
     set_up: SetUp

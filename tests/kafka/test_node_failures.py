@@ -121,7 +121,7 @@ def cluster(newest_kafka: Kafka, directory: Path) -> Iterator[Cluster]:
 
 @pytest.fixture(scope="module")
 def model(cluster: Cluster) -> Model:
-    """Return kafkalint's model of the node files as a complete cluster with the test topics."""
+    """Return kafkalint's model of the nodes' files, marked as complete, plus the test topics."""
     parsed = parse_cluster((node.file for node in cluster.nodes.values()), cluster.kafka)
     declared = tuple(
         Topic(
@@ -316,7 +316,10 @@ def readable_partitions(
 def poll_attempts(
     succeeded: Callable[[], set[Partition]], expected: set[Partition], total: int
 ) -> Iterator[None]:
-    """Yield until all partitions succeed or time runs out, which is soon once `expected` have."""
+    """Yield once per polling attempt until `total` partitions have succeeded or time runs out.
+
+    The timeout drops to `FAILURE_SECONDS` once all `expected` partitions have succeeded.
+    """
     start_time = time.monotonic()
     while len(succeeded()) < total:
         yield

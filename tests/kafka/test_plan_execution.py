@@ -1,4 +1,4 @@
-"""The commands of a plan, run as printed on four brokers in three racks under load."""
+"""The commands of `kafkalint plan` run as printed on a real cluster, and no write fails."""
 
 from __future__ import annotations
 

@@ -106,9 +106,9 @@ CASES = {
 
 
 def broker_properties(case: Case) -> dict[str, str]:
-    """Return the broker settings that the image derives, with the container's address.
+    """Return the broker settings of the case's Compose file, bound to the container's address.
 
-    Only other containers can resolve the service name.
+    The service name is replaced with that address only if the client is in another container.
     """
     environment = yaml.safe_load(case.text)["services"]["kafka"]["environment"]
     settings = {

@@ -1,7 +1,7 @@
-"""TLS and JAAS settings, compared with Kafka's SslFactory and JaasContext in one JVM.
+"""kafkalint reports the TLS and JAAS settings that Kafka's SslFactory and JaasContext reject.
 
-KafkaConfig accepts all of these. Kafka rejects the wrong ones only when it opens a listener.
-The same JVM compares principal mapping rules with SslPrincipalMapper.
+KafkaConfig accepts every tested value; Kafka rejects the wrong ones only when it opens a listener.
+kafkalint must also map certificate subjects to principals as Kafka's SslPrincipalMapper does.
 """
 
 from __future__ import annotations
@@ -145,7 +145,7 @@ SUBJECTS = [
 
 
 class Broker:
-    """Variants of one broker's file, with real stores."""
+    """Checks variants of a server.properties with real TLS stores in Kafka and in kafkalint."""
 
     def __init__(self, jvm: Jvm, directory: Path) -> None:
         self._jvm = jvm
@@ -155,7 +155,7 @@ class Broker:
         self._file.parent.mkdir(parents=True)
 
     def verdicts(self, changes: Settings) -> tuple[str, list[str]]:
-        """Return Kafka's error and kafkalint's findings for the changed file."""
+        """Return Kafka's error and kafkalint's finding codes for `BROKER` with `changes`."""
         settings = {**BROKER, **changes}
         lines = [f"{key}={value}\n" for key, value in settings.items() if value is not None]
         self._file.write_text(Template("".join(lines)).safe_substitute(self._variables))

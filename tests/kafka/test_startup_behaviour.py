@@ -64,7 +64,7 @@ KRAFT_ACLS = {AUTHORIZER: STANDARD_AUTHORIZER, "super.users": "User:ANONYMOUS"}
 
 
 class Case(NamedTuple):
-    """Settings to add to the base configuration, and the rule or problem that may report them."""
+    """Settings to add to the base configuration, and the rule or `rule/code` to check them with."""
 
     name: str
     settings: Mapping[str, str]
@@ -167,7 +167,7 @@ class NodeRunner(JvmOwner):
         self.jvm.execute("stop", TIMEOUT)
 
     def findings(self, case: Case) -> list[str]:
-        """Return the messages of the case's rule for the node that was last written."""
+        """Audit the last written server.properties with `case.rule`, and return the messages."""
         paths = [str(self.directory / "server.properties")]
         version = self.kafka.release.minor
         report = audit_files(paths=paths, kafka_version=version, select=(case.rule,))

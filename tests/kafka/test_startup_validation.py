@@ -49,7 +49,7 @@ REJECTED_BY_PEERS = {
     ("broker-user-rejected", ""),
     ("mechanism-not-enabled", "sasl.mechanism.controller.protocol"),
 }
-"""Codes and items of SASL problems with which a node starts, but its peers reject it."""
+"""The `(code, item)` of SASL findings for nodes that start but that their peers reject."""
 
 FAIL_AFTER_STARTUP = {
     "inter-broker-listener-invalid": {"protocol-mismatch"},
@@ -61,7 +61,7 @@ FAIL_AFTER_STARTUP = {
         "broker-user-rejected",
     },
 }
-"""Problem codes that Kafka's config classes accept: the node fails when it loads or connects."""
+"""By rule id, finding codes for errors that pass config validation and fail the node later."""
 
 KNOWN_LIMITATIONS = (
     # A file without the node's identity may get it at startup (--override).
@@ -120,7 +120,7 @@ class StartupComparison(JvmOwner):
                 yield case
 
     def _compare_case(self, case: Case, error: str) -> str:
-        """Record whether kafkalint predicts Kafka's verdict, and return Kafka's error or ""."""
+        """Record whether kafkalint and Kafka agree on a case, and return Kafka's error or ""."""
         predicted = predict_errors(self.directory, self.kafka.release, case)
         if predicted and not error and self.kafka.release.is_at_least("4.0"):
             error = self.format(localized(case, self.directory / "formatted"))

@@ -1,4 +1,4 @@
-"""`kafkalint can-stop` against real kills of three combined nodes."""
+"""`kafkalint can-stop` predicts the damage of killing nodes of a real three-node cluster."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def write_errors(cluster: Cluster, topics: set[str]) -> dict[str | None, str]:
 
 
 def test_kills_cause_the_predicted_damage(cluster: Cluster, tools: Tools, tmp_path: Path) -> None:
-    """Cover a last replica, an ISR at its minimum, and a quorum with a dead voter."""
+    """Killed nodes take a last replica, shrink an ISR below its minimum, and break the quorum."""
     first, second, last = can_stop(cluster, "--wait", TIMEOUT)[1]["restart_order"]
     replicas = {
         "single": [first],

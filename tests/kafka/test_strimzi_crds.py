@@ -1,4 +1,4 @@
-"""kafkalint agrees with a Kubernetes API server that has the CRDs of Strimzi's own generator."""
+"""kafkalint reports the Strimzi resources that a real API server with Strimzi's CRDs rejects."""
 
 from __future__ import annotations
 
@@ -36,16 +36,16 @@ OPERATOR_PROBLEMS = {
     "setting-null",
     "storage-field-missing",
 }
-"""The problems that may be reported for a resource that Kubernetes accepts."""
+"""Finding codes for resources that Kubernetes accepts but Strimzi's operator cannot apply."""
 UNDETECTED = {("v1", ".kafka.rack.topologyKey = ''")}
-"""The variations that only a CEL rule rejects. kafkalint does not evaluate these rules."""
+"""Resource edits that only a CRD's CEL validation rule rejects. kafkalint does not evaluate CEL."""
 
 pytestmark = pytest.mark.usefixtures("tree")
 
 
 @pytest.fixture(scope="module")
 def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, ApiServer]]:
-    """Yield a server for each API version, because both releases' CRDs have the same names."""
+    """Yield a Kubernetes API server per Strimzi API version, because their CRD names collide."""
     for program in PROGRAMS:
         require(program)
     try:
@@ -115,7 +115,7 @@ def variations(data: Any) -> Iterator[tuple[str, Any]]:
 
 
 def subscription(api: str) -> Manifest:
-    """Return a resource that pins the operator to the release whose CRDs are installed."""
+    """Return an OLM Subscription that pins the Strimzi release whose CRDs are used for `api`."""
     release = STRIMZI[api].version.removeprefix("strimzi-").rpartition(".")[0]
     return {
         "apiVersion": "operators.coreos.com/v1alpha1",
@@ -126,7 +126,7 @@ def subscription(api: str) -> Manifest:
 
 
 def disagreement(server: ApiServer, resource: Manifest, others: list[Manifest]) -> str:
-    """Return how kafkalint's findings differ from the server's answers, or ""."""
+    """Describe how kafkalint and the Kubernetes API server disagree on `resource`, or return ""."""
     files = {"kafka.yaml": yaml.dump_all([resource, *others], Dumper=yaml.CSafeDumper)}
     report = audit_files(files, paths=["kafka.yaml"], select=RULES)
     failures = {

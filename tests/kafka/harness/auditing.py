@@ -26,7 +26,7 @@ ATTEMPTS = 5
 
 
 class FindingKey(NamedTuple):
-    """The rule id and the subject that identify a finding."""
+    """A finding's rule id, and the resource that it is about, such as "topic orders"."""
 
     rule: str
     subject: str
@@ -86,7 +86,7 @@ def audit_running(client: dict[str, str]) -> Report:
 
 
 def findings_of(client: dict[str, str]) -> frozenset[FindingKey]:
-    """Audit a running cluster, and return the keys of its findings of every severity."""
+    """Audit a running cluster; return a `FindingKey` for each finding, whatever its severity."""
     return finding_keys(audit_running(client))
 
 

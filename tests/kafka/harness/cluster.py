@@ -253,7 +253,7 @@ class Cluster:
 
     @contextlib.contextmanager
     def stopped(self, node_id: int) -> Iterator[None]:
-        """Restart a node, and run the body while it is down."""
+        """Stop a node gracefully, run the `with` block, and start the node again."""
         node = self.nodes[node_id]
         jvm = self.jvm_of(node_id)
         jvm.execute("stop", STOP_SECONDS)
@@ -269,7 +269,7 @@ class Cluster:
             vars(self).pop("admin", None)  # It may have lost all addresses: see `Workload.run`.
 
     def _send_start_commands(self, node: Node, jvm: Jvm) -> list[str]:
-        """Send the commands that start a node, and return their names without awaiting replies."""
+        """Send the JVM the commands that start a node; return the command names without waiting."""
         node.write()
         if node.is_kraft:
             arguments = ["-t", CLUSTER_ID, "-c", node.file, "--ignore-formatted"]
@@ -329,7 +329,7 @@ def describe_config(
 
 
 def _wait_for_identical_metadata(ports: Sequence[int]) -> None:
-    """Wait until all brokers return the same metadata; ZooKeeper mode has no offset to compare."""
+    """Wait until the brokers return equal metadata, as ZooKeeper mode has no metadata offset."""
 
     def fetch_metadata(port: int) -> object:
         request = MetadataRequest(topics=None, allow_auto_topic_creation=False)

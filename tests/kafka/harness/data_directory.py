@@ -1,4 +1,4 @@
-"""Find a data directory that kafkalint does not report as temporary, unlike pytest's."""
+"""Create a data directory that kafkalint does not report as temporary, as it does `tmp_path`."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def _create_directory() -> Path:
 
 
 def _candidates() -> Iterator[Path]:
-    """Yield the possible parent directories, in order of preference."""
+    """Yield the directories in which to try creating a data directory, in order of preference."""
     yield cache_directory() / "data"
     # A container's user may have no passwd entry, and Windows has no `pwd`.
     with contextlib.suppress(KeyError, ImportError):

@@ -75,7 +75,7 @@ class Jvm:
             raise self._error_with_log("has exited") from None
 
     def read_reply(self, seconds: float = REPLY_SECONDS) -> str:
-        """Return the next reply: "" for plain success, "ok" and a value, or the error message."""
+        """Return the JVM's next reply: "" or "ok<TAB>VALUE" on success, else the error message."""
         try:
             reply = self._replies.get(timeout=seconds)
         except queue.Empty:
@@ -93,7 +93,7 @@ class Jvm:
         return int(float(reply.removeprefix("ok\t")))
 
     def request(self, *command: object, seconds: float = REPLY_SECONDS) -> str:
-        """Send a command, and return its reply as `read_reply` does."""
+        """Send a command; return "" or "ok<TAB>VALUE" on success, else the error message."""
         self.send(*command)
         return self.read_reply(seconds)
 
@@ -157,7 +157,7 @@ class Jvm:
 
 
 class JvmOwner:
-    """A base class that reuses one JVM of `kafka` for many checks, and logs to `directory`."""
+    """A base class for helpers that reuse one JVM of the release `kafka` and log to `directory`."""
 
     kafka: Kafka
     directory: Path
@@ -165,7 +165,7 @@ class JvmOwner:
 
     @property
     def jvm(self) -> Jvm:
-        """The JVM, restarted if it has died. Its heap fits the log cleaner's default buffer."""
+        """The JVM, (re)started on demand with enough heap for the log cleaner's default buffer."""
         if self._jvm is None or not self._jvm.is_running:
             self._jvm = Jvm(self.kafka, self.directory / "log", "-Xmx768m")
         return self._jvm

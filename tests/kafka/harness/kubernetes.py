@@ -62,7 +62,7 @@ class ApiServer:
         return str(json.loads(body)["message"])
 
     def wait_for(self, path: str) -> None:
-        """Wait until a path can be read."""
+        """Wait until a GET request for the API path returns 200. Raises TimeoutError."""
         deadline = time.monotonic() + _START_SECONDS
         while time.monotonic() < deadline:
             with suppress(OSError):  # The server does not listen yet.
@@ -84,7 +84,7 @@ class ApiServer:
 
 @contextmanager
 def api_server(directory: Path) -> Iterator[ApiServer]:
-    """Run a server that keeps its data and logs in `directory`."""
+    """Run kube-apiserver and etcd with their data and logs in `directory`; yield a client."""
     server = ApiServer(free_port(), secrets.token_hex(), directory / "apiserver.crt")
     tokens = directory / "tokens.csv"
     tokens.write_text(f"{server.token},tests,tests,system:masters\n")

@@ -42,7 +42,7 @@ NEWEST = _release("4.4.0")
 TOOLS = Release(
     "4.4.0-tools", (*NEWEST.coordinates, "org.apache.kafka:kafka-tools:4.4.0"), is_startable=False
 )
-"""The newest release with Kafka's command-line tools, which need many more jars."""
+"""The newest Kafka release plus its command-line tools, which need many more jars than a broker."""
 LAST_WITH_ZOOKEEPER = _release("3.9.2")
 VALIDATION_ONLY = (_release("4.1.2", is_startable=False), _release("3.3.2", is_startable=False))
 JMX_EXPORTER = Release(
@@ -58,4 +58,4 @@ STRIMZI = {
     )
     for api, version in (("v1beta2", "0.45.0"), ("v1", "1.2.0"))
 }
-"""The model and the generator from which Strimzi builds its CRDs, by API version."""
+"""The Maven artifacts from which Strimzi generates its CRDs, by Strimzi API version."""

@@ -42,7 +42,7 @@ def secured_cluster(
 ) -> Iterator[SecuredCluster]:
     """Run one combined node with SASL_SSL (SCRAM, PLAIN), mutual TLS and StandardAuthorizer.
 
-    `internal` is the advertised address and the real port of an additional TLS listener.
+    `internal` adds a TLS listener: the "host:port" that it advertises, and the port that it binds.
     """
     directory.mkdir(parents=True, exist_ok=True)
     authority = CertificateAuthority(directory)

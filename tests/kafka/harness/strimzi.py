@@ -27,7 +27,7 @@ _PACKAGES = {
 def custom_resource_definitions(api: str) -> list[dict[str, Any]]:
     """Generate the CRDs of an API version as Strimzi's api/pom.xml does.
 
-    Raises UnavailableError.
+    Raises UnavailableError if the generator's jars or Java 21+ are not available.
     """
     jars = fetch_jars(STRIMZI[api], find_java())
     java = find_java(oldest=21)

@@ -55,7 +55,7 @@ def kraft_nodes(
     settings: Settings = NO_SETTINGS,
     node_settings: Mapping[int, Settings] = MappingProxyType({}),
 ) -> list[Node]:
-    """Return the nodes that `kraft` starts."""
+    """Return a configured KRaft node with free ports for each spec, without starting it."""
     controllers = {spec.id: free_port() for spec in specs if "controller" in spec.roles}
     voters = ",".join(f"{node_id}@{LOOPBACK}:{port}" for node_id, port in controllers.items())
     replicas = str(min(3, sum("broker" in spec.roles for spec in specs)))

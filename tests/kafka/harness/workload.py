@@ -56,10 +56,10 @@ class Workload:
         )
 
     def run(self, stop: threading.Event) -> None:
-        """Produce and consume until `stop` is set.
+        """Produce and consume until `stop` is set, replacing clients that lose all addresses.
 
-        A single broker briefly reports that there are no brokers when it restarts. librdkafka can
-        then drop all addresses for good (confluentinc/librdkafka#5301), and must be replaced.
+        When a cluster's only broker restarts, it briefly reports that there are no brokers.
+        librdkafka can then drop all addresses permanently (confluentinc/librdkafka#5301).
         """
         while not stop.is_set():
             self._run_clients(stop)

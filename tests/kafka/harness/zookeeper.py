@@ -88,7 +88,7 @@ def zookeeper_cluster(
 def zookeeper_brokers(
     connect: str, kafka: Kafka, directory: Path, count: int, settings: Settings = NO_SETTINGS
 ) -> Iterator[Cluster]:
-    """Run brokers whose zookeeper.connect is `connect`."""
+    """Run `count` brokers that use the already running ZooKeeper at the address `connect`."""
     nodes = []
     for number in range(count):
         port = free_port()
