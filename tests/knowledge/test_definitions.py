@@ -1,4 +1,4 @@
-"""The stored definitions of Kafka's settings, such as types and defaults, in each version."""
+"""kafkalint's table of Kafka settings has the right types and defaults for each Kafka version."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ def generator() -> ModuleType:
 
 
 def definition(**changes: Any) -> dict[str, Any]:
-    """Return a setting's definition in the format that Definitions.java prints."""
+    """Return a setting's definition as maintenance/kafka_settings/Definitions.java prints it."""
     plain = {
         "type": "int",
         "default": "1",

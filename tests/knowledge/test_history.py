@@ -1,4 +1,4 @@
-"""The table of removed Kafka settings and their replacements."""
+"""kafkalint knows which settings Kafka removed or renamed, and what replaces them."""
 
 import json
 

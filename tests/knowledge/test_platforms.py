@@ -1,4 +1,4 @@
-"""The default settings of managed Kafka platforms, and the documented source of each."""
+"""kafkalint knows the default settings of managed Kafka platforms, and cites their sources."""
 
 from __future__ import annotations
 

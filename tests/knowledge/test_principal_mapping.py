@@ -1,6 +1,6 @@
-"""Principal mapping rules that kafkalint cannot evaluate.
+"""A principal mapping rule has an unknown result if its regex is slow or may differ in Java.
 
-The conformance tests compare the supported rules with Kafka.
+tests/kafka/test_security_validation.py compares the supported rules with real Kafka.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The processor architectures of EC2 instance types."""
+"""kafkalint derives the processor architecture of an EC2 instance type from its family."""
 
 from __future__ import annotations
 

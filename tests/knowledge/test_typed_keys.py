@@ -1,4 +1,4 @@
-"""The static types of settings agree with Kafka's definitions."""
+"""Each key in `BooleanKey`, `IntegerKey`, `ListKey` and `TextKey` has that type in Kafka."""
 
 from typing import get_args
 

@@ -1,4 +1,4 @@
-"""Detecting setting values that Kafka rejects. tests/kafka compares this with real Kafka."""
+"""kafkalint detects setting values that Kafka rejects. tests/kafka verifies it on real Kafka."""
 
 from __future__ import annotations
 

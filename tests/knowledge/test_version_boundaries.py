@@ -1,4 +1,4 @@
-"""The table of Kafka upgrade constraints, and docs/reference/upgrades.md, which it generates."""
+"""Version ranges match upgrade constraints, and docs/reference/upgrades.md is up to date."""
 
 from __future__ import annotations
 

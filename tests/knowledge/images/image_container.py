@@ -15,7 +15,7 @@ SERVICE = Origin("compose.yml", Span(1, 1, 1, 6))
 
 
 def line(number: int) -> Origin:
-    """Return the location of a variable on this line of compose.yml; line 1 is the service."""
+    """Return the source location of an environment variable on line `number` of compose.yml."""
     return Origin("compose.yml", Span(number, 7, number, 40))
 
 
@@ -24,8 +24,8 @@ def run_container(
 ) -> ImageConfiguration:
     """Simulate the image's start script, and return the configuration that it generates.
 
-    The variables get the locations of lines 2, 3 and so on, except that a `Value` is used
-    unchanged. `mounted` maps paths in the container to file contents.
+    `variables` is the container's environment. Each is located on its own line of compose.yml,
+    from line 2, unless it is already a `Value`. `mounted` maps container paths to file contents.
     """
     repository, _, tag = image.partition(":")
     family = images.recognise(repository)

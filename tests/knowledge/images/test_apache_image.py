@@ -1,4 +1,4 @@
-"""The apache/kafka images use a mounted file, else variables, else their bundled configuration."""
+"""kafkalint derives apache/kafka's settings from mounted files, variables and image defaults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The broker configuration that bitnami/kafka and bitnamilegacy/kafka generate."""
+"""kafkalint predicts the broker settings that bitnami/kafka and bitnamilegacy/kafka generate."""
 
 from __future__ import annotations
 
@@ -301,7 +301,7 @@ def test_since_4_1_it_looks_for_the_quorum_on_its_own_host() -> None:
 
 
 class TestOlderStartScripts:
-    """Images until mid-2023 edit Kafka's sample file and reject plaintext listeners by default."""
+    """Bitnami images until mid-2023 edit Kafka's sample file and reject plaintext by default."""
 
     def test_zookeeper_mode_with_everything_defaulted(self) -> None:
         applied = run_container("bitnami/kafka:2.8.1", ALLOW_PLAINTEXT_LISTENER="yes")

@@ -1,4 +1,4 @@
-"""The broker configuration that Confluent's images, such as cp-kafka and cp-server, generate."""
+"""kafkalint predicts the broker settings that Confluent's images, such as cp-kafka, generate."""
 
 from __future__ import annotations
 

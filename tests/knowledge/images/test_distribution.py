@@ -1,4 +1,4 @@
-"""The sample configuration files that each Apache Kafka release ships in `config/`."""
+"""kafkalint knows the sample files that each Apache Kafka release ships in `config/`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The effective settings of each Kafka image when only its required variables are set."""
+"""kafkalint predicts each Kafka image's settings when only its required variables are set."""
 
 from __future__ import annotations
 

@@ -106,10 +106,10 @@ KEYS_WITHOUT_VARIABLE = {
     "debezium-kafka": {"log.dirs", "host.name", "port", "advertised.host.name", "advertised.port"},
     "fast-data-dev": {"port"},
 }
-"""Keys that no variable can set, because the image uses that variable name for another purpose."""
+"""By image, the Kafka settings whose variable name the image reserves for another purpose."""
 
 KAFKA_PREFIXED_KEYS = {"kafka.metrics.reporters", "kafka.metrics.polling.interval.secs"}
-"""Keys whose variables start with KAFKA_KAFKA_. Before 4.0, apache/kafka removed both prefixes."""
+"""Settings that no variable of apache/kafka before 4.0 can set: it strips KAFKA_KAFKA_ whole."""
 
 CAMEL_CASE_KEY = "zookeeper.clientCnxnSocket"
 CAMEL_CASE_IMAGES = {"cp-kafka", "cp-server", "confluent-local", "bitnami-kafka"}
@@ -144,7 +144,10 @@ def variable(image: Family, key: str, version: str) -> str:
 
 
 REWRITTEN_SETTINGS = {("debezium-kafka", "controller.quorum.voters")}
-"""Settings that an image rewrites: from Kafka 4.2, Debezium turns voters into bootstrap servers."""
+"""The (image, setting) pairs for which the image writes a different setting than the one given.
+
+From Kafka 4.2, Debezium turns the quorum's voters into bootstrap servers.
+"""
 
 
 @pytest.mark.parametrize("name", BROKERS)
@@ -185,7 +188,10 @@ def listener_keys(draw: st.DrawFn) -> str:
 @pytest.mark.parametrize("name", BROKERS)
 @given(key=listener_keys())
 def test_prefixed_keys_round_trip(name: str, key: str) -> None:
-    """Only images with escape sequences can express an underscore or a dash in a key."""
+    """A `listener.name.*` key converts to a variable name and back, if the image can express it.
+
+    In general, only images with escape sequences can express an underscore or a dash in a key.
+    """
     image = family(name)
     version = image.newest or versions.NEWEST
     variable_name = variable(image, key, version)
@@ -204,7 +210,7 @@ def test_prefixed_keys_round_trip(name: str, key: str) -> None:
 @given(name=names)
 @pytest.mark.parametrize("image", BROKERS)
 def test_every_variable_is_a_key_or_is_left_out(image: str, name: str) -> None:
-    """Any variable name maps to no key, or to a key that survives a round trip."""
+    """If a variable name maps to a setting key, converting that key to a name and back keeps it."""
     for prefix in ("KAFKA_", "KAFKA_CFG_", ""):
         key = images.property_of(family(image), prefix + name, Value("3.9"))
         again = naming.variable_of(family(image), key, Value("3.9")) if key else ""

@@ -1,4 +1,7 @@
-"""The broker configuration of wurstmeister, Debezium, fast-data-dev, Strimzi and unknown images."""
+"""kafkalint predicts the broker settings that less common and unknown Kafka images generate.
+
+The known images here are wurstmeister, Debezium, fast-data-dev and Strimzi.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The zoo.cfg settings that each ZooKeeper image generates from its variables."""
+"""kafkalint predicts the zoo.cfg that each ZooKeeper image generates from its variables."""
 
 from __future__ import annotations
 
