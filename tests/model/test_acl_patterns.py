@@ -1,4 +1,4 @@
-"""The short fix for an ACL that matches no resource suggests the intended name and pattern."""
+"""For an ACL that matches no resource, kafkalint suggests the intended name and pattern type."""
 
 from __future__ import annotations
 

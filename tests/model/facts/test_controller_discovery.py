@@ -1,4 +1,4 @@
-"""A broker that is not a voter depends on the controllers that its own settings list."""
+"""kafkalint predicts which controllers can stop, given those that each broker's settings list."""
 
 from __future__ import annotations
 

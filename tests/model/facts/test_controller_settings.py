@@ -1,4 +1,4 @@
-"""Topic defaults for which the controllers' settings apply instead of the brokers'."""
+"""kafkalint takes a topic's default from the controllers' settings wherever Kafka does."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Resolving listeners as Kafka does: their names, protocols, addresses and users."""
+"""kafkalint resolves the names, protocols, addresses and purposes of listeners as Kafka does."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The defaults of topics when the brokers have different settings."""
+"""If brokers disagree on a topic default, kafkalint uses the lowest value or reports unknown."""
 
 from __future__ import annotations
 
