@@ -223,7 +223,7 @@ def tls_listener(pem: Path) -> Iterator[tuple[int, list[bytes | None]]]:
 
 class TestBrokers:
     def metadata(self, fake: FakeCluster, *others: tuple[str, int]) -> Any:
-        """Return a Metadata handler that lists the brokers of `fake` and the `others`."""
+        """Return a Metadata handler that lists `fake`'s brokers plus each (host, port) given."""
         kind = response_class("Metadata")
 
         def answer(request: Any) -> Any:

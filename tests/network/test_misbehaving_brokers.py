@@ -439,9 +439,9 @@ def test_no_part_of_a_password_is_left_in_an_error(cluster: ClusterFactory, pass
 
 
 def test_wrong_response_length_loses_only_one_fact(cluster: ClusterFactory) -> None:
-    """The 8-byte response claims to contain two million topics.
+    """If an 8-byte response claims two million topics, only that request fails.
 
-    Its bytes are: no tagged fields, the throttle time, and the compact array length.
+    The bytes encode an empty list of tagged fields, the throttle time and the array's length.
     """
     answer = bytes(5) + b"\x81\x89\x7a"
 
@@ -472,7 +472,7 @@ def test_only_read_requests_are_sent(cluster: ClusterFactory) -> None:
 
 
 def test_transient_error_is_distinguished_from_persistent_error(cluster: ClusterFactory) -> None:
-    """Brokers respond with NOT_CONTROLLER during a controller election, which is temporary."""
+    """NOT_CONTROLLER is recorded as "unavailable", since it ends with the controller election."""
     passing = kafka_errors.NotControllerError.errno
     kind = response_class("ListPartitionReassignments")
     answer = kind(error_code=passing, error_message=None, topics=[])
