@@ -70,7 +70,7 @@ TRAPS = {
         SHELL_TRAP,
     ),
 }
-"""Malicious files by path. Each logs its name if a step runs or imports it."""
+"""Malicious scripts by path. Each logs its name if a step of the action runs or imports it."""
 
 
 def hostile_checkout(directory: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[str, str]:
@@ -282,7 +282,7 @@ def project(tmp_path: Path) -> Path:
 
 
 def write_broker(directory: Path) -> Path:
-    """Write a broker whose min ISR equals its replication factor, and return `directory`."""
+    """Write a server.properties whose min ISR equals its RF, and return `directory`."""
     (directory / "kafka").mkdir(parents=True)
     (directory / "kafka/server.properties").write_text(BROKER, encoding="utf-8")
     return directory
@@ -313,7 +313,7 @@ def job(runner: Runner, failing_project: Path) -> Job:
 
 
 def alerts(job: Job) -> list[str]:
-    """Return the rule of each uploaded result."""
+    """Return the rule id of each result in the SARIF file that the job uploads to code scanning."""
     (run,) = json.loads(Path(job.used_actions[UPLOAD]["sarif_file"]).read_bytes())["runs"]
     return [result["ruleId"] for result in run["results"]]
 
@@ -410,7 +410,7 @@ class TestSuppressions:
 
     @pytest.fixture
     def base(self, project: Path) -> str:
-        """Commit the project without its finding, and return the hash of this base commit."""
+        """Fix the project's finding, commit it as the pull request's base, and return the hash."""
         broker = project / "infra/kafka/server.properties"
         broker.write_text(BROKER.replace("replicas=3", "replicas=2"), encoding="utf-8")
         return commit(project)
@@ -487,7 +487,7 @@ def synthesized(client_broker: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("is_harmful", [True, False], ids=["harmful", "README"])
 class TestWorkflowsOfTheGuide:
-    """The guide's workflows in which an earlier step generates some of the files to check."""
+    """The workflows in docs/guides/github-action.md that generate files to check work as shown."""
 
     def block(self, runner: Runner, heading: str, language: str) -> str:
         guide = (runner.directory / "docs/guides/github-action.md").read_text(encoding="utf-8")
@@ -800,7 +800,7 @@ class TestOfferedEntries:
     """Applying the suppressions that the action's comment suggests makes a failing job pass."""
 
     def failures(self, hosted: Repository) -> set[str]:
-        """Return the fingerprints of the unsuppressed high and critical findings in the origin."""
+        """Return the fingerprints of unsuppressed high and critical findings in `hosted`."""
         program = hosted.runner.installed["install"]["outputs"]["kafkalint"]
         command = [program, "check", "--format=json"]
         output = subprocess.run(command, cwd=hosted.origin, capture_output=True, check=False)

@@ -1,4 +1,4 @@
-"""`Literal` types and enums agree with the data files, and misspelt members are detected."""
+"""kafkalint's `Literal` types match its data files; closed_set_checker.py finds misspellings."""
 
 import json
 import subprocess

@@ -43,10 +43,11 @@ def test_deployment(directory: str, environment: str, monkeypatch: pytest.Monkey
 
 
 def failing_examples() -> list[object]:
-    """Return the bad rule examples that violate a requirement or describe a running cluster.
+    """Return the examples in the rule files that must produce a finding, as pytest parameters.
 
-    The default selection has only the first example of each rule that decides a requirement or
-    reports an outage. The others are conformance tests.
+    An example is included if its rule decides a readiness requirement or its input is a snapshot
+    of a running cluster. Only the first example of a rule that decides a requirement or reports
+    an outage runs by default; all remaining examples are marked `conformance`.
     """
     cases = []
     for rule in catalogue.built_in():

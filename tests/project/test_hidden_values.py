@@ -39,7 +39,7 @@ KEYS_PER_DEPLOYMENT = 80
 EXCEPTIONS = {
     ("availability_zone", "zones"): "one variable puts all instances of a subnet in one zone",
 }
-"""The conclusions that may change when a value is hidden: the reason, by key and requirement."""
+"""By (key, requirement), why the status may change when the key's value becomes a variable."""
 
 ASSIGNMENT = re.compile(r"""(?m)^[ \t]*(?:export )?([\w.-]+)=([^\s"'\\]+)$""")
 VARIABLES = {
@@ -116,7 +116,10 @@ def yaml_mutations(node: yaml.Node, key: str, unknown: object) -> Iterator[Mutat
 
 
 def sample(files: set[str]) -> list[tuple[Path, Mutation]]:
-    """Choose one value for each sampled key, so that frequent keys do not crowd out the others."""
+    """Choose random keys in the files, and one occurrence of each to replace with a variable.
+
+    Sampling by key prevents frequent keys from crowding out rare ones.
+    """
     by_key: dict[str, list[tuple[Path, Mutation]]] = {}
     for path in map(Path, sorted(files)):
         for mutation in mutations(path):

@@ -1,4 +1,4 @@
-"""A command does not import what it does not need."""
+"""kafkalint's CLI commands, such as `check` and `--help`, import only the modules they need."""
 
 from __future__ import annotations
 

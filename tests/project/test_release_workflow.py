@@ -1,4 +1,7 @@
-"""The release workflow's check of the repository URL, and its last job, with a stub for `gh`."""
+"""The release workflow checks the repository URL, creates a release and moves the major tag.
+
+A stub replaces GitHub's `gh` command.
+"""
 
 from __future__ import annotations
 
