@@ -1,4 +1,4 @@
-"""Large files that cannot describe a cluster are claimed by no reader."""
+"""kafkalint's readers skip files that contain only CRDs, and compiled programs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Keys of a Helm release or Compose service that kafkalint does not evaluate become caveats.
+"""Helm release or Compose keys that kafkalint does not evaluate can make a requirement unknown.
 
 A key table lists each key as evaluated, irrelevant, or "open": not evaluated, although it could
 change whether a requirement is met.

@@ -31,7 +31,7 @@ def _in_repository(tree: Tree) -> None:
 
 @pytest.fixture
 def parsed(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Return a list that collects the path, or else the text, of every input of a parser."""
+    """Return a list that records each parser input: its path, or its text if it has no path."""
     inputs: list[str] = []
 
     def recording(parse: Callable[..., Any]) -> Callable[..., Any]:

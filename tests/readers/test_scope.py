@@ -1,4 +1,4 @@
-"""Client applications are not audited, but their containers can disprove a broker finding."""
+"""kafkalint does not audit client applications, but other containers can disprove a finding."""
 
 from __future__ import annotations
 

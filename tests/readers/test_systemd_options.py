@@ -1,4 +1,4 @@
-"""Java options and the JAAS file in a broker's systemd unit."""
+"""kafkalint reads a broker's Java options and JAAS file from the systemd unit that starts it."""
 
 from __future__ import annotations
 

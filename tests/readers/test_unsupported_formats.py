@@ -1,4 +1,4 @@
-"""A file that deploys Kafka in an unsupported format gets a notice."""
+"""kafkalint reports a file that deploys Kafka in an unsupported format as not checked."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Alerts of Prometheus, Grafana and Datadog: their discovery, clusters and receivers."""
+"""kafkalint links Prometheus, Grafana and Datadog alerts to their clusters and receivers."""
 
 from __future__ import annotations
 
@@ -47,13 +47,13 @@ services:
 
 
 def audit_alerts(files: Mapping[str, str] | None = None, rule: str = "monitoring") -> Report:
-    """Write the files, and audit every file by name with one rule or group of rules."""
+    """Write `files`, then audit each file in the working directory with a rule or rule group."""
     write(Path(), files or {})
     return audit_files(paths=all_files(), select=(rule,), pedantic=True)
 
 
 def audit_edited(contents: Mapping[str, bytes], rule: str = "monitoring") -> Audit:
-    """Audit every file with unsaved `contents`, as `rounds.fix` does after each round."""
+    """Audit the working directory with in-memory `contents` in place of the files on disk."""
     return audit_with_sources(
         all_files(), Options(select=(rule,), pedantic=True, contents=contents)
     )

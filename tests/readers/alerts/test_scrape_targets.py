@@ -1,4 +1,4 @@
-"""Whether the targets of Prometheus scrape jobs reach a deployment's metrics exporters."""
+"""kafkalint checks that Prometheus scrape jobs target a deployment's metrics exporters."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ JOB = "scrape_configs:\n  - job_name: kafka\n    static_configs: [{{targets: [{}
 
 
 def codes_by_rule(files: dict[str, str]) -> dict[str, str]:
-    """Add the files to the directory, and return the code of each monitoring finding."""
+    """Write and audit the files, and return each monitoring finding's `code` by its rule id."""
     findings = audit_files(files, select=("monitoring",)).active
     return {finding.rule.id: finding.code for finding in findings}
 

@@ -61,7 +61,7 @@ kafka_broker:
 
 
 def read(files, path="."):
-    """Write the files to a Git repository, and return the clusters and notices of `path`."""
+    """Write a Git repository, and return the clusters and reader warnings for `path`."""
     write(Path(), files | {".git/HEAD": "ref: refs/heads/main\n"})
     return read_clusters([path], Options())[:2]
 

@@ -1,4 +1,4 @@
-"""Restarts, systemd units and Kafka archives come from the Ansible tasks of a broker's host."""
+"""kafkalint finds broker restarts, systemd units and Kafka downloads in Ansible tasks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An Ansible inventory gives the number of brokers, even if it lacks their quorum's hosts."""
+"""kafkalint counts an Ansible inventory's brokers even if their quorum runs on unlisted hosts."""
 
 import pytest
 from checklists import statuses_of

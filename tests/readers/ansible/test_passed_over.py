@@ -1,4 +1,4 @@
-"""Ansible variables, inventories and scripts that do not affect the brokers' settings."""
+"""kafkalint ignores Ansible input that sets no broker setting, and warns if it may matter."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""An Ansible task that may create an under-replicated topic makes a met requirement unknown."""
+"""If an Ansible task may create a topic with too low an RF or min ISR, durability is unknown."""
 
 import pytest
 from ready_clusters import DURABILITY_UNKNOWN, MIN_ISR_UNKNOWN, example, unmet_requirements

@@ -1,4 +1,4 @@
-"""An alert counts for the cluster that it selects, even from another stack or directory."""
+"""kafkalint links an alert to the cluster that it selects, even across stacks or directories."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A Prometheus monitor must search the namespace where Argo CD installs a Strimzi cluster."""
+"""Monitoring is met only if Prometheus searches the namespace where Argo CD installs Kafka."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""In a live audit, files supply the settings that the cluster hides, but override none."""
+"""A live audit takes settings from files only if the running cluster does not report them."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ def broker(number: int, *, hidden: str = "", is_read: bool = True) -> dict[str, 
 
 
 def audit_snapshot(**changes: Any) -> Report:
-    """Audit a snapshot of a running cluster, against the working directory's files if any."""
+    """Audit a running cluster's snapshot, together with any files in the working directory."""
     voters = [{"id": number, "log_end_offset": 9, "lag": 0} for number in CONTROLLERS]
     plain = {
         "version": snapshot.VERSION,

@@ -1,4 +1,4 @@
-"""Builders of stacks of cloud resources, in which each argument has a line of its own."""
+"""Build in-memory stacks of cloud resources, with a distinct source line for each argument."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ PATH = "main.tf"
 
 
 class File:
-    """An imaginary source file that gives each value the next line as its location."""
+    """A fake source file that assigns consecutive line numbers to values as their locations."""
 
     def __init__(self, path: str = PATH) -> None:
         self.path = path
@@ -82,7 +82,7 @@ log.message.timestamp.after.max.ms=3600000
 
 
 def compliant_msk(**changes: Any) -> tuple[str, str, dict[str, Any]]:
-    """Return a provisioned MSK cluster without findings; a change to None omits the argument."""
+    """Return a provisioned MSK cluster without findings; pass None to omit an argument."""
     arguments: dict[str, Any] = {
         "cluster_name": "orders",
         "kafka_version": "3.8.x",

@@ -37,7 +37,7 @@ def audit_outputs(files: Mapping[str, str] | None = None, *, path: str = ".") ->
 
 
 def audit_stdin(text: str) -> Report:
-    """Audit `text` as standard input, with the same options as `audit_outputs`."""
+    """Audit `text` as standard input with the pedantic rules, and detect each environment."""
     return audit_files(paths=["-"], stdin=text.encode(), environment="auto", pedantic=True)
 
 

@@ -1,4 +1,4 @@
-"""A CloudWatch alarm counts only if it has a unique name and is in its cluster's region."""
+"""A CloudWatch alarm counts as monitoring only with a unique name and in its cluster's region."""
 
 import json
 
@@ -52,7 +52,7 @@ def stack(cluster="", alarm="", suffix="${count.index}"):
 
 
 def monitoring(files):
-    """Return the status of the monitoring requirement, or the key of the reason if it has one."""
+    """Return the message key of the monitoring requirement's reason, or else its status."""
     (checklist,) = checklists_of(files)
     assessment = checklist["monitoring"]
     reason = assessment.values.get("reason")

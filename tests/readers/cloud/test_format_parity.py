@@ -1,9 +1,14 @@
 """The same MSK deployment gives the same findings in every input format.
 
-Each directory of `deployments/` is one deployment: in Terraform, as a module call, as Terraform's
-plans and states of both (see `maintenance/terraform_plans`), in Pulumi YAML, as its preview and
-its exported stack, and as a CloudFormation template in YAML and JSON. If a format lacks the data
-for a rule, the rule must be undecided there, and is listed in `UNDECIDABLE_RULES`.
+Each directory of `deployments/` describes one deployment in these formats:
+
+* Terraform resources and a module call, each with a plan and a state
+  (see `maintenance/terraform_plans`);
+* Pulumi YAML, its preview and its exported stack;
+* a CloudFormation template in YAML and in JSON.
+
+If a format lacks the data for a rule, the rule must be undecided there, and is listed in
+`UNDECIDABLE_RULES`.
 """
 
 from __future__ import annotations
@@ -82,9 +87,9 @@ EXPECTED: dict[str, set[tuple[str, str]]] = {
 """The rule ids and severities that each deployment must have; it may have more."""
 
 UNDECIDABLE_IN_STATE = {"data-at-rest-unencrypted"}
-"""A state cannot show whether a KMS key's ARN is that of an AWS managed or a customer's key."""
+"""Rules that a Terraform state cannot decide: a KMS key's ARN does not show if AWS manages it."""
 UNDECIDABLE_IN_PLAN = {"no-deletion-protection"}
-"""Neither a plan nor a state holds `prevent_destroy`."""
+"""Rules that need `prevent_destroy`, which Terraform writes to neither a plan nor a state."""
 UNDECIDABLE_RULES = {
     **dict.fromkeys(("plan", "plan-of-module"), UNDECIDABLE_IN_PLAN),
     **dict.fromkeys(("state", "state-of-module"), UNDECIDABLE_IN_STATE | UNDECIDABLE_IN_PLAN),

@@ -1,4 +1,7 @@
-"""Stack outputs with lists of brokers, topics or clusters, and abridged plans and exports."""
+"""kafkalint audits Terraform and Pulumi outputs that list brokers, topics or clusters.
+
+It also audits plans, states and stack exports from which the metadata was removed.
+"""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ min.insync.replicas=2
 
 
 def ignored(report: Report) -> set[str]:
-    """Return the names of the outputs that the notices report as not used."""
+    """Return the names of the stack outputs that the report warns were not used."""
     names = set()
     for notice in report.notices:
         assert notice.kind == "skipped"

@@ -16,7 +16,10 @@ from kafkalint.workspace.workspace import Files
 
 @pytest.fixture
 def read(tree: Tree) -> Callable[..., ReadStacks]:
-    """Return a function that parses a template, or files by path, into stacks and notices."""
+    """Return a function that parses CloudFormation templates into stacks and warnings.
+
+    The function takes either one template's text or a mapping from paths to texts.
+    """
 
     def reader(files: str | Mapping[str, str], **variables: str) -> ReadStacks:
         files = {"template.yaml": files} if isinstance(files, str) else files

@@ -238,7 +238,10 @@ def test_properties_know_the_line_of_each(read: Read) -> None:
 
 
 def test_encoded_properties_stay_encoded(read: Read) -> None:
-    """AWS clients encode ServerProperties again, so MSK gets the Base64 text as its settings."""
+    """kafkalint keeps Base64 ServerProperties encoded, because MSK receives them that way.
+
+    AWS clients encode the property again, so MSK gets the Base64 text as its settings.
+    """
     text = read(PROPERTIES).resources["Encoded"].value("server_properties")
 
     assert base64.b64decode(text.data).decode() == "min.insync.replicas=2\nnum.partitions=6\n"

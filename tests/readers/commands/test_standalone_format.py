@@ -1,4 +1,4 @@
-"""Controllers that are each formatted with `--standalone` are not one quorum."""
+"""The quorum requirement is unknown if every controller may be formatted with `--standalone`."""
 
 import json
 

@@ -19,8 +19,8 @@ from kafkalint.workspace.workspace import Files
 def read(tree: Tree) -> Callable[..., Reading]:
     """Return a function that writes files and returns what the Compose reader finds in them.
 
-    `named` limits the files passed to the reader. `beside` marks files as found nearby instead of
-    requested by the user.
+    If `named` is given, the reader gets only those paths. The paths in `beside` are marked as
+    discovered by kafkalint, rather than given on the command line.
     """
 
     def reader(

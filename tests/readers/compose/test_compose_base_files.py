@@ -1,4 +1,4 @@
-"""Compose base files that are valid only when merged with an overlay file."""
+"""kafkalint merges a Compose base file with the overlay file that it needs to be valid."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A broker's environment matches that from Docker Compose's loader, however files are merged."""
+"""kafkalint gives a broker the same environment variables as Docker Compose's own loader."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The image and the runtime options of a broker's Compose service."""
+"""kafkalint reads a broker's image, version and runtime options from its Compose service."""
 
 from __future__ import annotations
 

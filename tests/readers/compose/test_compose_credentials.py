@@ -1,4 +1,4 @@
-"""A container's JAAS file, and which credentials are written literally in the Compose file."""
+"""kafkalint finds a container's JAAS file, and distinguishes literal passwords from variables."""
 
 from __future__ import annotations
 

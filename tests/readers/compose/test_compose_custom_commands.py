@@ -1,4 +1,4 @@
-"""Compose brokers that start from a properties file or from a locally built image."""
+"""kafkalint reads a Compose broker's settings from its properties file or its Dockerfile."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A broker container's environment, as a mapping, as a list and from env files."""
+"""kafkalint reads a Compose broker's environment from a mapping, a list or env files."""
 
 from __future__ import annotations
 

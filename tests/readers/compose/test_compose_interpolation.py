@@ -1,4 +1,4 @@
-"""Compose's `${VAR}` interpolation, including variables that stay unresolved."""
+"""kafkalint interpolates `${VAR}` as Compose does, and keeps variables that it cannot resolve."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Separate Compose projects whose services connect to each other."""
+"""kafkalint joins Compose files into one cluster if their Kafka services connect."""
 
 from __future__ import annotations
 

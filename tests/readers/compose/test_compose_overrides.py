@@ -1,4 +1,4 @@
-"""How Compose files are merged: overrides, overlays, `include` and `extends`."""
+"""kafkalint merges Compose files through overrides, overlays, `include` and `extends`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Published ports and volume mounts of Compose services, in short and long syntax."""
+"""kafkalint parses the ports and volumes of Compose services, in short and long syntax."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Detection of Compose files and templates, and the notices for unreadable ones."""
+"""kafkalint detects Compose files and templates, and warns about those it cannot parse."""
 
 from __future__ import annotations
 

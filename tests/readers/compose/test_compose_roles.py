@@ -22,7 +22,7 @@ services:
 def role(read_one):
     """Return a function that adds a service next to a broker and returns its detected role.
 
-    The role is "kafka", "zookeeper", the role of a related service, or "" for none.
+    The role is "kafka", "zookeeper", another known program's role, or "" for an unknown program.
     """
 
     def of(service):

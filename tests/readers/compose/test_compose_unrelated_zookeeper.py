@@ -29,7 +29,7 @@ EXPORTER = (
 
 @pytest.fixture
 def read_services(read):
-    """Return a function that reads services and returns node names and skipped line numbers."""
+    """Return a function from services to each cluster's node names and skipped services' lines."""
 
     def of(*services):
         reading = read({"compose.yml": "services:\n" + "".join(services)})

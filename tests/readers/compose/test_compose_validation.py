@@ -1,4 +1,4 @@
-"""Settings that an image's startup script rejects, and cases where that is unknown."""
+"""kafkalint reports settings that an image's startup script rejects, unless startup is custom."""
 
 from __future__ import annotations
 

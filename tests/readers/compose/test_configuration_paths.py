@@ -1,4 +1,4 @@
-"""The paths at which images read a mounted configuration file."""
+"""kafkalint uses a mounted configuration file only if the image reads it from that path."""
 
 from __future__ import annotations
 

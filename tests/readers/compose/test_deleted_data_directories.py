@@ -1,4 +1,4 @@
-"""Data directories that a container's own command deletes."""
+"""kafkalint detects the directories that a broker container's command deletes at every start."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Start commands and init containers change only the files that they name."""
+"""kafkalint applies the edits that start commands and init containers make to broker settings."""
 
 from __future__ import annotations
 

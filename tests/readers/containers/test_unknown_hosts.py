@@ -1,4 +1,4 @@
-"""Host names that a start command computes, or that are placeholders such as `<host>`."""
+"""kafkalint treats a computed host name, or a placeholder such as `<host>`, as an unknown host."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The values of bitnami/kafka that decide the number, zones and volumes of its pods."""
+"""kafkalint derives the pods' number, zones, volumes and settings from bitnami/kafka's values."""
 
 from __future__ import annotations
 

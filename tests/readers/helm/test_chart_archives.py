@@ -1,4 +1,4 @@
-"""Subcharts that are vendored as archives."""
+"""kafkalint renders Helm subcharts that are vendored as archives, and never edits an archive."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Dependencies of local charts, and charts that render only in part."""
+"""kafkalint renders local charts with their dependencies, and audits partly rendered charts."""
 
 from __future__ import annotations
 

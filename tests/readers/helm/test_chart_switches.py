@@ -27,7 +27,7 @@ CHOICES: dict[str, list[object]] = {
 
 
 def releases() -> Iterator[tuple[str, str]]:
-    """Yield each chart with each version in which a value or a default changes."""
+    """Yield (chart, version) for each version in which the chart's keys or defaults change."""
     for name in REFERENCES:
         data = json_table("charts", f"{name}.json")
         versions = set().union(*data["defaults"].values(), *data["keys"].values()) - {""}

@@ -1,4 +1,4 @@
-"""Very repetitive charts are audited quickly, and a notice reports what was skipped."""
+"""Helm charts with very many releases are audited quickly, with a warning about skipped parts."""
 
 from __future__ import annotations
 

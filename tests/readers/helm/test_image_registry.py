@@ -1,4 +1,4 @@
-"""The registry from which bitnami/kafka pulls its image."""
+"""kafkalint reports bitnami/kafka's images as withdrawn only if they come from Docker Hub."""
 
 from __future__ import annotations
 

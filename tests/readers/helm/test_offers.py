@@ -1,4 +1,4 @@
-"""The command that a notice suggests for an unchecked Helm release makes it checkable."""
+"""If kafkalint cannot check a Helm release, it suggests a command that makes the check work."""
 
 from __future__ import annotations
 

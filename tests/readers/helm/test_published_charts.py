@@ -1,4 +1,4 @@
-"""Releases of a published chart whose source is in the same repository."""
+"""kafkalint renders a release of a published chart from the chart's source in the repository."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Templates that depend on the release (`.Release`), and the precedence of named templates."""
+"""kafkalint renders templates as Helm does; values that depend on `.Release` are unknown."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ RULE = "client-listener-plaintext"
 
 
 def rule_passes(tls: str, others: dict[str, str] | None = None) -> bool | None:
-    """Return whether the chart's listener passes `RULE`, or None if that is unknown."""
+    """Return whether a listener with this `tls` value counts as encrypted, or None if unknown."""
     files = {"Chart.yaml": "name: orders\nversion: 1.0.0\n", "templates/kafka.yaml": KAFKA % tls}
     report = audit_files({**files, **(others or {})})
     if RULE in {each.rule.id for each in report.findings}:

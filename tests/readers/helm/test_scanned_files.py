@@ -1,4 +1,4 @@
-"""A chart's files are searched for secrets, except those that were only scanned for keywords."""
+"""kafkalint looks for secrets to redact in files that a chart renders, not in vendored CRDs."""
 
 from __future__ import annotations
 

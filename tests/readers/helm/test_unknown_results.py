@@ -1,4 +1,4 @@
-"""Charts that call a function of Helm which kafkalint does not implement."""
+"""A Helm function that kafkalint does not implement makes only the dependent settings unknown."""
 
 from __future__ import annotations
 

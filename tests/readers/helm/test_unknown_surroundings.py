@@ -1,4 +1,4 @@
-"""Charts that depend on the APIs of their Kubernetes cluster or on absent dependencies."""
+"""Chart output is unknown if it depends on other Kubernetes APIs or on a missing subchart."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Jinja includes, filters and loops in the template of an Ansible role without an inventory."""
+"""kafkalint evaluates Jinja includes, filters and loops in an Ansible role with no inventory."""
 
 from __future__ import annotations
 
@@ -113,7 +113,7 @@ endpoints:
 
 
 def collecting(statement, loop="endpoints"):
-    """Return a template whose loop fills the list `names` with `statement`, for one setting."""
+    """Return a template that runs `statement` in a loop, then joins `names` into a setting."""
     return (
         f"{{% set names = [] %}}\n{{% for endpoint in {loop} %}}\n{statement}\n{{% endfor %}}\n"
         "early.start.listeners={{ names | join(',') }}\nnum.partitions=6\n"

@@ -1,4 +1,4 @@
-"""Clusters defined by Confluent for Kubernetes resources, and the values that stay unknown."""
+"""kafkalint reads Confluent for Kubernetes resources; operator-computed values are unknown."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Brokers defined by Koperator's `KafkaCluster` resource."""
+"""kafkalint audits the brokers that Koperator's `KafkaCluster` resource defines."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The built resources equal those of `kustomize build`, except for the hashes in names."""
+"""kafkalint builds overlays to the same resources as `kustomize build`, apart from name hashes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Patches and options with which Argo CD and Flux change the manifests that they apply."""
+"""kafkalint applies Argo CD's and Flux's patches and options, or treats the result as unknown."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A notice suggests `kustomize build` only if Kustomize can build the overlay."""
+"""If kafkalint cannot build an overlay, it suggests `kustomize build` only if that would work."""
 
 from __future__ import annotations
 

@@ -56,7 +56,7 @@ def broker(number: int, *changed: tuple[str, str, str], **more: Any) -> dict[str
 
 
 def compare(files: dict[str, str], *groups: str, **cluster: Any) -> Report:
-    """Write the files, and return the report of their drift from a cluster with these fields."""
+    """Write the files, and audit their drift from a snapshot that has the fields in `cluster`."""
     write(Path(), files)
     plain = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
     running = model.cluster(snapshot.from_json(json.dumps(plain).encode(), "snapshot.json"))

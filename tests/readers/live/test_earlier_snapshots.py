@@ -1,6 +1,6 @@
-"""Old snapshot files, which lack the newer fields on denied requests, produce the same notices.
+"""kafkalint suggests the missing ACLs for denied requests in snapshots of an older format.
 
-Those fields are `Refusal.permission` and `Refusal.inferred`.
+Older snapshots lack the fields `Refusal.permission` and `Refusal.inferred`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A live report states only what the brokers' responses prove."""
+"""The report on a running cluster draws only conclusions that the brokers' responses prove."""
 
 from __future__ import annotations
 

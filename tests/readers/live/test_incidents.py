@@ -1,4 +1,4 @@
-"""The report on a running cluster during an incident."""
+"""kafkalint reports a running cluster correctly while nodes are down or replicas are moving."""
 
 from __future__ import annotations
 

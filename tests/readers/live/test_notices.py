@@ -1,4 +1,4 @@
-"""Notices about data that a cluster withheld name the permission or Kafka version needed."""
+"""If a cluster withholds data, kafkalint reports the permission or Kafka version that it needs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Snapshots of clusters after ordinary operations: new disks, moved replicas, changed racks."""
+"""kafkalint audits running clusters correctly after disk swaps, replica moves and rack changes."""
 
 from __future__ import annotations
 

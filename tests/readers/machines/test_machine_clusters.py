@@ -1,4 +1,4 @@
-"""Kafka clusters on a stack's VMs: zones, size, storage, and unsupported provisioning."""
+"""kafkalint derives a cluster's zones, size and storage from Terraform or CloudFormation VMs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The same VMs give the same cluster in every stack format and encoding of the user data."""
+"""kafkalint finds the same cluster on VMs, whatever their IaC format and user data encoding."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Mutate deployments at random, audit them, and write the reports in every format.
 
 As a program, it takes a directory, a seed and a number of seconds. It audits mutations of the files
-in that directory, and prints their number, the crashes, and the longest time and peak memory.
+in that directory, and prints the mutation count, the crashes, the longest time and the peak memory.
 `--only NUMBER` repeats one mutation and keeps its files in the working directory.
 """
 

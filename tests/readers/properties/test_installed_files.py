@@ -1,4 +1,4 @@
-"""Looking for a truststore near a broker's properties file causes no notices."""
+"""kafkalint does not warn about paths that it only guessed while looking for a truststore."""
 
 import pytest
 from invocation import Audit

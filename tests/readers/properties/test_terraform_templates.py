@@ -1,4 +1,4 @@
-"""Broker settings in a template that Terraform's `templatefile` renders."""
+"""kafkalint reports a template variable as unset only if Terraform does not pass it."""
 
 from __future__ import annotations
 

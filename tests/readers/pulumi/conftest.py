@@ -16,7 +16,7 @@ from kafkalint.workspace.workspace import Files
 
 @pytest.fixture
 def read(tree: Tree) -> Callable[..., ReadStacks]:
-    """Return a function that parses a program, or files by path, into stacks and notices."""
+    """Return a function that parses Pulumi.yaml's text, or {path: text}, to stacks and warnings."""
 
     def reader(files: str | Mapping[str, str]) -> ReadStacks:
         files = {"Pulumi.yaml": files} if isinstance(files, str) else files

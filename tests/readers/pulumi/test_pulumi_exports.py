@@ -1,4 +1,4 @@
-"""Pulumi previews and exported stacks: inputs, outputs, secrets and unknown values."""
+"""kafkalint reads resources from Pulumi previews and exported stacks, and hides their secrets."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Pulumi YAML programs: variables, interpolation and resources."""
+"""kafkalint evaluates the variables, interpolations and resources of Pulumi YAML programs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each Strimzi field is read, listed as irrelevant, or makes a requirement unknown."""
+"""kafkalint evaluates each Strimzi field, lists it as irrelevant, or reports an unknown result."""
 
 from __future__ import annotations
 

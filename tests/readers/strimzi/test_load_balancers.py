@@ -1,4 +1,4 @@
-"""A listener is private only if the load balancer of every broker is."""
+"""kafkalint treats a Strimzi listener as private only if all its load balancers are internal."""
 
 from __future__ import annotations
 

@@ -72,7 +72,7 @@ LISTENER = """\
 
 
 def listener(text: str) -> tuple[str, str]:
-    """Return the (old, new) pair that replaces the listener with fields separated by "; "."""
+    """Return an (old, new) edit that replaces the listener; "; " separates fields in `text`."""
     lines = "".join(f"        {line}\n" for line in text.split("; "))
     return LISTENER, f"      - {lines.lstrip()}"
 

@@ -27,7 +27,7 @@ class RootModules:
 
     @property
     def stack(self) -> Stack:
-        """The stack of the only root module."""
+        """The evaluated resources of the root module; there must be exactly one."""
         (stack,) = self.stacks
         return stack
 
@@ -42,7 +42,7 @@ class RootModules:
 
     @property
     def notices(self) -> list[str]:
-        """The notices of all root modules, each as "KIND PATH:LINE MESSAGE"."""
+        """The warnings about all root modules' files, each as "KIND PATH:LINE MESSAGE"."""
         return [
             f"{notice.kind} {notice.path}:{notice.line} {notice.message}"
             for root in self.roots

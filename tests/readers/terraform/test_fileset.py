@@ -42,7 +42,7 @@ def _files(tree: Tree) -> None:
 
 
 def check_fileset(directory: str, pattern: str, expected: list[str]) -> CommandResult:
-    """Check a topic that has one replica, a violation, only if `fileset` returns `expected`."""
+    """Run `check` on a topic that has a finding only if `fileset` returns `expected`."""
     files = {"main.tf": TOPIC.format(directory, pattern, ",".join(expected))}
     return run_cli("check", "--select=replication-factor-below-two", "--format=json", files=files)
 

@@ -1,4 +1,4 @@
-"""Terraform expressions with unknown or sensitive operands, and the locations of values."""
+"""kafkalint tracks unknown values, secrets and source locations through Terraform expressions."""
 
 from __future__ import annotations
 

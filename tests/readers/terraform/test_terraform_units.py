@@ -1,4 +1,4 @@
-"""Deployment units of Terraform, Terragrunt, CloudFormation and Pulumi."""
+"""kafkalint audits each deployment of a module, such as a tfvars file, with its own inputs."""
 
 from __future__ import annotations
 

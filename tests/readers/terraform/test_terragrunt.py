@@ -1,6 +1,6 @@
-"""Terragrunt units: their modules, inputs, includes and dependencies.
+"""kafkalint evaluates each terragrunt.hcl with its module, inputs, includes and dependencies.
 
-The default of a module's variable counts only if all inputs of the unit are known.
+A module variable's default is used only if all inputs in the terragrunt.hcl are known.
 """
 
 from __future__ import annotations

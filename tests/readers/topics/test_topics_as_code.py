@@ -1,4 +1,4 @@
-"""Topics in the files of topicctl, Jikkou and NAIS."""
+"""kafkalint audits the topics that topicctl, Jikkou and NAIS files define."""
 
 from __future__ import annotations
 

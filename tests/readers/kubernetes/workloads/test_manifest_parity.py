@@ -17,7 +17,7 @@ SHARED = {
     "KAFKA_NUM_PARTITION": "6",
 }
 POD_RULES = {"disruption-budget-missing", "log-dir-is-volume-root"}
-"""The rules that report only the plain Kubernetes manifests, and no other format."""
+"""The rules whose findings for the plain manifests differ from those for every other format."""
 DIFFERING_RULES = {
     "compose": {
         *(*POD_RULES, "pods-not-spread", "broker-rack-missing"),
@@ -114,7 +114,7 @@ def chart_values() -> str:
 
 
 def settings(separator: str) -> str:
-    """Return the shared settings as lines of a Kafka key, the separator and the value."""
+    """Return the variables in `SHARED` as Kafka settings, one `key<separator>value` per line."""
     keys = {name.removeprefix("KAFKA_").replace("_", ".").lower(): SHARED[name] for name in SHARED}
     return "".join(f"{key}{separator}{text}\n" for key, text in keys.items())
 

@@ -1,4 +1,4 @@
-"""Kafka settings that pods get from variables, scripts and ConfigMaps."""
+"""kafkalint reads a pod's Kafka settings from its variables, scripts and ConfigMaps."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The volumes of Kafka pods, and the Services and ports that expose them."""
+"""kafkalint reads Kafka pods' volumes, Services and ports, and groups the pods into clusters."""
 
 from __future__ import annotations
 

@@ -48,7 +48,7 @@ def rules(report: Report) -> set[str]:
 
 
 def assert_same_findings(source: Report, rendered: Report) -> None:
-    """Assert that both reports have the same rules, except those undecided in the source."""
+    """Assert that the same rules have findings, except rules with unknown results in `source`."""
     undecided = {each.rule.id for each in source.undecided}
 
     assert len(rules(source)) > 5
@@ -57,7 +57,7 @@ def assert_same_findings(source: Report, rendered: Report) -> None:
 
 
 def render_and_delete(*command: str) -> Mapping[str, str]:
-    """Run the tool, delete its input files, and return its output as a file to audit."""
+    """Run Helm or Kustomize, empty the working directory, and return the output by file path."""
     require(command[0])
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     for path in Path().iterdir():

@@ -1,4 +1,4 @@
-"""Random text never crashes the properties readers, and they use only files that they claim."""
+"""Random text never crashes the properties readers, and they use only files they recognise."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""ZooKeeper configuration files such as zoo.cfg: servers, their ids, and their ensembles."""
+"""kafkalint reads ZooKeeper servers, their ids and their ensembles from files such as zoo.cfg."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ CLUSTER = "aws_msk_cluster.orders"
 
 
 class ParsedDocument(NamedTuple):
-    """A parsed plan or state: its stack, its notices, and the `.tf` files that it replaces."""
+    """A parsed plan or state: its resources, its warnings, and the `.tf` files it describes."""
 
     stack: Stack | None
     notices: list[Notice]

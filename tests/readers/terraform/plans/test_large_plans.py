@@ -1,4 +1,4 @@
-"""Size limits for Terraform plans and other files, and the notice for a binary plan."""
+"""kafkalint audits large Terraform plans, and warns about oversized files and binary plans."""
 
 from __future__ import annotations
 

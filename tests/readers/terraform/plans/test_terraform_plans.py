@@ -1,4 +1,4 @@
-"""Terraform plans in JSON: planned values, values known after apply, and source locations."""
+"""kafkalint reads values, references and source locations from Terraform plans in JSON."""
 
 from __future__ import annotations
 
@@ -464,7 +464,10 @@ THREE_SUBNETS = [resource(f"aws_subnet.all[{n}]", {}, index=n) for n in range(3)
 
 
 def with_subnets(shown: list[str | None] | None, *names: str) -> dict[str, object]:
-    """Return a plan in which `client_subnets` is `shown`; None is an unknown list or item."""
+    """Return a plan whose `client_subnets` has the value `shown` and references `names`.
+
+    None, as the list or as an item, stands for a value that is known only after apply.
+    """
     mask = True if shown is None else [item is None for item in shown]
     cluster = resource(
         CLUSTER,

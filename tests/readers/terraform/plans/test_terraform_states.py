@@ -1,4 +1,4 @@
-"""Terraform state files, and plans or states that are malformed or in an unsupported format."""
+"""kafkalint reads Terraform state files, and reports malformed or unsupported plans and states."""
 
 from __future__ import annotations
 
