@@ -1,4 +1,4 @@
-"""The pull request comment's heading and the text report's last line state the worst effect."""
+"""A pull request comment's heading and a text report's last line state a change's worst effect."""
 
 from __future__ import annotations
 

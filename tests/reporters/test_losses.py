@@ -1,4 +1,4 @@
-"""The text report's table of what a running cluster loses with a broker, machine or rack."""
+"""The text report shows the partitions that a broker, machine or rack failure takes offline."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reports hide the text that follows a quoted value, but keep names and their own wording."""
+"""Reports hide possible secrets after a setting's value, without garbling names or messages."""
 
 from __future__ import annotations
 

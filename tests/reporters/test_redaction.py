@@ -162,7 +162,6 @@ def report_with_edits(options: Options | None = None, **files: str) -> Report:
 
 
 def all_output_for(options: Options | None = None, **files: str) -> str:
-    """Write and audit the files as `report_with_edits` does, and render every format."""
     return render_all_formats(report_with_edits(options, **files))
 
 
@@ -902,7 +901,7 @@ def test_password_that_is_joined_to_its_key_is_in_no_report() -> None:
 
 
 def test_finding_in_minified_json_shows_nothing_else_of_its_line() -> None:
-    """`terraform show -json` writes one line, with the values of all variables."""
+    """`terraform show -json` prints one line, so quoting that line would leak every variable."""
     plan = json.loads(
         (
             Path(__file__).parents[1] / "readers/cloud/deployments/defaults/plan/plan.json"

@@ -1,4 +1,4 @@
-"""A running cluster's state in reports, and the results of checks whose data was not read."""
+"""Reports show a running cluster's state, and no check passes on data that was not read."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Helm values files that render the same topics and no brokers share one row of the summary."""
+"""The report's summary merges Helm values files that render the same topics and no brokers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The entries, checklist and verdict of the default text report."""
+"""The default text report shows each finding with its fix, a readiness checklist and a verdict."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ COMPOSE = "services: {kafka: {image: 'apache/kafka:4.1.0', ports: ['9092:9092']}
 
 
 def stdout_of(*arguments: str, files: dict[str, str] | None = None) -> str:
-    """Return the output of a command, which must exit with 0 or 1."""
+    """Run kafkalint, assert that it exits with 0 or 1, and return its standard output."""
     result = run_cli(*arguments, files=files)
     assert result.status in (0, 1)
     return result.stdout

@@ -1,4 +1,4 @@
-"""The text report with `--full`: entries, quoted settings, redaction and line width."""
+"""The `--full` text report quotes each finding's setting, hides secrets and fits the terminal."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def one_finding(text: str, span: Span, path: str = PATH, **values: Value[str]) -
 
 
 def with_finding(**changed: Any) -> Report:
-    """Return the sample report with only its first finding, and the given fields replaced."""
+    """Return the sample report with only its first finding, whose fields `changed` overrides."""
     whole = report()
     return replace(whole, findings=(whole.findings[0]._replace(**changed),))
 

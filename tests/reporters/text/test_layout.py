@@ -1,4 +1,4 @@
-"""The layout of the text report, and the readiness checklist in Markdown, JUnit and SARIF."""
+"""The text report fits the terminal, and Markdown, JUnit and SARIF have the readiness checklist."""
 
 from __future__ import annotations
 
