@@ -43,7 +43,7 @@ def assert_accepted(files: dict[str, str]) -> None:
 
 
 def strimzi(operator: str, kafka: str, config: dict[str, str] | None = None) -> dict[str, str]:
-    """Return the files of one broker: with ZooKeeper up to Strimzi 0.45, later in a node pool."""
+    """Return the files of a one-broker cluster: ZooKeeper up to Strimzi 0.45, otherwise KRaft."""
     api = f"kafka.strimzi.io/{strimzi_operator.releases()[operator].apis[-1]}"
     pods = {"replicas": 1, "storage": {"type": "ephemeral"}}
     listener = {"name": "plain", "port": 9092, "type": "internal", "tls": False}

@@ -29,7 +29,7 @@ STRICTER = {
     "$defs/example/properties/name": {"minLength": 3, "maxLength": 80},
     "$defs/example/properties/by-hand": {"minLength": 10},
 }
-"""The additional constraints, by their path in the schema."""
+"""The constraints that only built-in rules must satisfy, by their path in the rule schema."""
 
 
 @pytest.fixture(scope="module")

@@ -1,4 +1,4 @@
-"""Which problems of a Compose project are reported without --pedantic."""
+"""In development, kafkalint omits harmless Compose misconfigurations and exposure by default."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The messages of readiness findings have the right subject and values, and label defaults."""
+"""A finding's message shows the affected brokers or topics and the values, and labels defaults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rules of a platform give no verdict on the clusters of other platforms."""
+"""MSK rules are not listed as passed for a self-managed or Confluent Cloud cluster."""
 
 from __future__ import annotations
 

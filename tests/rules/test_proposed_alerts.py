@@ -1,4 +1,4 @@
-"""promtool confirms that alerts reported as ineffective miss an outage, and proposed ones fire."""
+"""In promtool, alerts that kafkalint calls ineffective miss an outage, and its own alerts fire."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def test_reported_alert_is_silent_where_the_proposed_one_fires(
 
 
 def test_alert_on_each_controller_fires_on_a_healthy_cluster(tmp_path: Path) -> None:
-    """`alert-ineffective` reports this false alarm, and proposes a sum over the controllers."""
+    """Standby controllers report 0, so `alert-ineffective` proposes a sum over all controllers."""
     series = {f'{CONTROLLER}{{instance="{node}"}}': f"{node == 1:d}x60" for node in (1, 2, 3)}
     existing = {"alert": "Written", "expr": f"{CONTROLLER} != 1", "for": "1m"}
     expression = signals.load()["the active controller"].expression("jmx")

@@ -1,4 +1,4 @@
-"""In every rule example, a requirement is not met exactly if a finding violates it."""
+"""The readiness checklist marks a requirement as not met if and only if a finding violates it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Findings, severities and edits do not depend on the wording of rules or reasons."""
+"""Rewording kafkalint's messages changes no finding's fingerprint, severity, location or edits."""
 
 from __future__ import annotations
 

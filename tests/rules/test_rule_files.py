@@ -18,7 +18,10 @@ RULES = catalogue.built_in()
 
 
 def all_examples() -> Iterator[object]:
-    """Yield all rules' examples. All but a rule's first of each verdict are marked as slow."""
+    """Yield the examples in all rule files as test parameters.
+
+    A rule's first example of each kind (such as `good` or `bad`) has no mark; the rest are `slow`.
+    """
     for rule in RULES:
         verdicts = set()
         for number, example in enumerate(rule.examples, 1):

@@ -110,6 +110,6 @@ def test_expressions_contain_no_wording(rule: Rule) -> None:
 
 
 def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
-    """Placeholders in inline code are not shell-quoted, so a name could inject a command."""
+    """Inline code is not shell-quoted, so a name from the user's files could inject a command."""
     for _, text in texts(rule.prose):
         assert not [code for code in re.findall(r"`[^`]*`", text) if placeholders(code)]

@@ -20,7 +20,10 @@ IMMINENT_FAILURES = {
 
 
 def failing_cases(rule: Rule) -> Iterator[tuple[str, str, str]]:
-    """Yield each code, impact and environment with which the rule can fail a run."""
+    """Yield the problem code, impact and environment of each high or critical case of a rule.
+
+    Problems that describe the effect of a change, such as data loss, are omitted.
+    """
     for problem in map(rule.problem, rule.codes):
         for variant in (problem, *problem.escalations):
             for environment, severity in variant.severity.items():

@@ -1,4 +1,4 @@
-"""The short fixes for storage resolve their findings, and cause no other."""
+"""Following the advice of a storage finding resolves the finding without causing a new one."""
 
 from __future__ import annotations
 
