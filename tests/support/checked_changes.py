@@ -10,7 +10,7 @@ class ChangeResult:
 
     Attributes:
         new_rules: The rule ids of the findings that the pull request introduces.
-        effects: The effect and the subject of each change.
+        effects: The effect (such as "deletes-data") of each change, and the object that it affects.
         comment: The Markdown report.
         changes: The `changes` of the JSON report.
     """

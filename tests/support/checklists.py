@@ -16,7 +16,7 @@ def checklists_of(files: Mapping[str, str]) -> list[Checklist]:
 
 
 def statuses_of(files: Mapping[str, str]) -> dict[str, str]:
-    """Return the only cluster's statuses by requirement, with any caveat: "unknown: plugin"."""
+    """Return the only cluster's status by requirement, with its cause if any: "unknown: plugin"."""
     (checklist,) = checklists_of(files)
     statuses = {}
     for requirement_id, assessment in checklist.items():

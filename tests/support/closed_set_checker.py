@@ -28,7 +28,7 @@ def analyse(*paths: str) -> build.BuildResult:
 
 
 def comparison_errors(result: build.BuildResult, *packages: str) -> Iterator[str]:
-    """Yield a message for each wrong or uncheckable comparison in the packages."""
+    """Yield a message for each comparison that could hide a misspelt `Literal` or enum member."""
     for name, module in result.files.items():
         if name.partition(".")[0] not in packages:
             continue

@@ -61,5 +61,5 @@ def claimed_files(
 
 
 def all_files() -> list[str]:
-    """Return the files below the working directory, for an audit that needs them by name."""
+    """Return the sorted relative paths of all files below the working directory."""
     return sorted(path.as_posix() for path in Path().rglob("*") if path.is_file())

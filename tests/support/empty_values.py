@@ -20,7 +20,7 @@ _GAP = re.compile(
 
 
 def texts_with_gaps(report: Report) -> list[str]:
-    """Return the messages, short fixes, notices, headings and rows that lack a value."""
+    """Return the report's texts in which a placeholder seems to be empty, such as "port ."."""
     return [text for text in _texts(report) if _GAP.search(text)]
 
 

@@ -119,7 +119,7 @@ class FakeCluster:
 
     Attributes:
         handlers: The handlers that override the default responses, by API name.
-        versions: The supported version range by API name. In the argument, None removes an API.
+        versions: The supported version range by API name. Pass None for an unsupported API.
         broken: The IDs of the brokers that use `handlers`; by default, all.
         requests: The broker ID and the API name of each request received, in order.
     """

@@ -42,7 +42,7 @@ def kraft(
     host: str = "",
     is_dynamic: bool = True,
 ) -> snapshot.Snapshot:
-    """Return a cluster without topics, with one rack per broker and the last voter as leader."""
+    """Return a snapshot with no topics and one rack per broker. The last voter leads the quorum."""
     nodes = []
     for number in brokers:
         roles = "broker,controller" if number in voters else "broker"

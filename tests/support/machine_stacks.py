@@ -52,7 +52,7 @@ resource "aws_instance" "node" {{
 
 
 def boot_script(number: int, rack: str) -> str:
-    """Return the boot script with the node ID and the rack filled in."""
+    """Return the EC2 user data that configures and starts Kafka with this node ID and rack."""
     return SCRIPT.replace("${id}", str(number)).replace("${rack}", rack)
 
 

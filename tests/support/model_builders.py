@@ -92,6 +92,9 @@ def with_container(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = 
 
 
 def problem_summary(result: CheckResult) -> str:
-    """Return the problems of a check as "code item, …", or "?" if it has only an unknown value."""
+    """Return the code and item of each problem that a rule's check found, joined by commas.
+
+    If the check found no problem, return "?" if a value was unknown, and otherwise "".
+    """
     problems = ", ".join(f"{problem.code} {problem.item}".strip() for problem in result.problems)
     return problems or ("?" if result.unknown else "")

@@ -59,7 +59,7 @@ def topic(name: str, replicas: tuple[int, ...] = (1, 2, 3)) -> snapshot.Topic:
 def msk(
     *clients: str, settings: Mapping[str, str] | None = None, omitted: Collection[str] = ()
 ) -> snapshot.Snapshot:
-    """Return a snapshot of three brokers with these client listeners, taken through the first."""
+    """Return a snapshot of three brokers with the listeners `clients`, read via `clients[0]`."""
     port, protocol = LISTENERS[clients[0]]
     brokers = []
     for number in (1, 2, 3):

@@ -30,11 +30,11 @@ IGNORED_NOTES = frozenset(
         "SARIF2011",  # a context region: it may contain secrets
     }
 )
-"""The recommendations of the tool that kafkalint deliberately does not follow."""
+"""The SARIF Multitool's recommendations that kafkalint deliberately does not follow."""
 NO_RULES = "does not provide a 'rules' property"
-"""The note on a report without results, which refers to no rule."""
+"""The SARIF Multitool's note on a report that has no findings, and therefore lists no rules."""
 NO_INFORMATION_URI = "does not provide 'informationUri'"
-"""The warning while pyproject.toml has no project URL. GitHub code scanning does not need one."""
+"""The SARIF Multitool's warning that kafkalint has no project URL, which GitHub does not need."""
 
 
 class Multitool:
@@ -48,7 +48,7 @@ class Multitool:
     def validate(self, sarif: Path) -> list[str]:
         """Validate a SARIF file, and return the errors, warnings and notes that we do not ignore.
 
-        The tool's exit status is not meaningful, so its output must show that it finished.
+        The Multitool's exit status is not meaningful, so its output must show that it finished.
         """
         command = [str(self.program), "validate", str(sarif)]
         command += ["--rule-kind", "Sarif;Ghas", "--level", "Error;Warning;Note"]
@@ -68,7 +68,7 @@ class Multitool:
 
 
 def install() -> Multitool:
-    """Install the tool with npm unless it is cached. Without npm, skip the test (fail in CI)."""
+    """Install the SARIF Multitool unless it is cached. Without npm, skip the test (fail in CI)."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     directory = cache / "kafkalint-tests" / f"sarif-multitool-{VERSION}"
     directory.mkdir(parents=True, exist_ok=True)

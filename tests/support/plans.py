@@ -10,7 +10,7 @@ Assignment = dict[tuple[str, int], list[int]]
 
 
 def assignment(directory: Path, kind: str = "reassign") -> Assignment:
-    """Return the replicas of each partition after applying the `*{kind}*.json` files in order."""
+    """Return each partition's replicas after a plan's `*{kind}*.json` reassignments, in order."""
     return {
         (entry["topic"], entry["partition"]): entry["replicas"]
         for path in sorted(directory.glob(f"*{kind}*.json"))
@@ -19,16 +19,16 @@ def assignment(directory: Path, kind: str = "reassign") -> Assignment:
 
 
 def scripts(directory: Path, *labels: str) -> list[str]:
-    """Return the README's shell blocks with these labels, in order."""
+    """Return the shell blocks of a plan's README that follow one of `labels`, such as "Run"."""
     readme = (directory / "README.md").read_text("utf-8")
     return [script for label, script in labelled_scripts(readme) if label in labels]
 
 
 def labelled_scripts(text: str) -> list[tuple[str, str]]:
-    """Return the label and the commands of each shell block."""
+    """Return the bold label, such as "Run", and the commands of each shell block in Markdown."""
     return re.findall(r"\*\*([\w ]+):\*\*[^\n]*\n\n```sh\n(.*?)\n```\n", text, re.DOTALL)
 
 
 def steps(directory: Path) -> list[str]:
-    """Return the numbered steps of the README, without their numbers."""
+    """Return the numbered sections of the README that `kafkalint plan` wrote, without numbers."""
     return re.split(r"(?m)^## \d+\. ", (directory / "README.md").read_text("utf-8"))[1:]

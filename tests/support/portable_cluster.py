@@ -55,7 +55,7 @@ class Spec:
         all_brokers: Settings and listener protocols of all brokers; "" unsets a setting.
         last_broker: Overrides for the last broker only.
         bind: The bind address by listener.
-        alerts: The signals that have an alert.
+        alerts: The conditions that have an alert, such as "lag" for consumer lag.
         alerted_brokers: The number of brokers that the alarms of MSK cover.
     """
 

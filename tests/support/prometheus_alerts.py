@@ -25,7 +25,7 @@ BUILD_TIMEOUT_SECONDS = 1200
 
 
 def alert(signal: str, expression: str) -> dict[str, str]:
-    """Return the alerting rule that kafkalint proposes for a signal."""
+    """Return the alerting rule that kafkalint proposes for, say, "the active controller"."""
     (rule,) = yaml.safe_load("\n".join(alerting_rule(signal, expression)))
     return rule
 

@@ -1,4 +1,4 @@
-"""Edits of the Strimzi example, which meets all nine requirements."""
+"""Build and audit variants of `examples/strimzi`, which meets all nine readiness requirements."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from ready_clusters import example, unmet_requirements
 
 
 def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, Any]:
-    """Return a resource of the example with values set by dotted path; None removes a key."""
+    """Return a resource of `examples/strimzi` with `changes` by dotted path; None removes a key."""
     documents = yaml.safe_load_all("---\n".join(example("strimzi").values()))
     document: dict[str, Any] = next(item for item in documents if item["kind"] == kind)
     for path, value in (changes or {}).items():
@@ -26,14 +26,14 @@ def resource(kind: str, changes: dict[str, object] | None = None) -> dict[str, A
 
 
 def child_resource(kind: str, spec: dict[str, object], **metadata: object) -> dict[str, Any]:
-    """Return a resource, such as a KafkaTopic, with the label of the example's cluster."""
+    """Return a resource, such as a KafkaTopic, that belongs to the cluster in examples/strimzi."""
     defaults = {"name": "orders", "labels": {"strimzi.io/cluster": "events"}}
     header = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind}
     return {**header, "metadata": defaults | metadata, "spec": spec}
 
 
 def unmet_requirements_with(*resources: dict[str, Any]) -> dict[str, str]:
-    """Audit the example with `resources` replacing its resources of the same kinds.
+    """Audit `examples/strimzi` with `resources` replacing its resources of the same kinds.
 
     Returns:
         The statuses other than "met", by requirement.

@@ -21,7 +21,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
-    """In an xdist worker, send the summary to the controller."""
+    """Send an xdist worker's summary of the tests against real Kafka to the main pytest process."""
     output: dict[str, Any] | None = getattr(session.config, "workeroutput", None)
     if output is not None:
         output["real_kafka"] = {"lines": lines, "skipped": skipped_releases, "seconds": seconds}
@@ -29,7 +29,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
-    """In the xdist controller, merge the summary of a finished worker."""
+    """Add a finished xdist worker's summary of the tests against real Kafka to the totals."""
     global seconds
     summary = getattr(node, "workeroutput", {}).get("real_kafka")
     if summary:

@@ -1,4 +1,4 @@
-"""Reports whose findings have verified edits, as with `--full` or `--edits`."""
+"""Audit files, and attach to each finding the file edits that fix it, as `--edits` does."""
 
 from collections.abc import Sequence
 

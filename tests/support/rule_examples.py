@@ -21,10 +21,10 @@ from kafkalint.engine.rules.rule import Example, Rule
 
 
 class Location(NamedTuple):
-    """The location and the problem code of a finding.
+    """The location of a finding, and its key under `problems` in the rule file.
 
     Lines start at 1, and are counted without the `finding:` marker comments. For a running cluster,
-    `path` is a logical location and `line` is 0.
+    `path` identifies an object, such as a broker or a topic, and `line` is 0.
     """
 
     path: str
@@ -37,7 +37,7 @@ class Location(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """A rule's findings on an example, the reasons for its undecided checks, and any errors."""
+    """A rule's results on an example in its file: findings, reasons for unknown results, errors."""
 
     findings: list[Location]
     undecided: list[str]
@@ -67,7 +67,7 @@ def mismatches(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -
 
 
 def _difference(locations: list[Location], others: list[Location]) -> list[Location]:
-    """Return the locations that `others` lacks, counting duplicates."""
+    """Return `locations` minus `others`, as a multiset difference."""
     unmatched = list(others)
     missing = []
     for location in locations:
@@ -121,7 +121,7 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
 
 
 def _validate_templates(rule: Rule, finding: Finding) -> None:
-    """Check all variants and translations against the values that the check has yielded."""
+    """Raise if any wording or translation of the finding's texts uses an undefined placeholder."""
     vocabulary.load()
     scope = dict.fromkeys(finding.subjects[0], checker.ANY)
     scope.update(checker.scope(rule.kind, rule.variable) or {})

@@ -10,7 +10,7 @@ from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 
 
 class ReadStacks(NamedTuple):
-    """The root stacks that a reader returned, and the notices of all stacks."""
+    """The root stacks that a reader returned, and its warnings, such as about skipped files."""
 
     stacks: list[Stack]
     notices: list[Notice]

@@ -12,7 +12,7 @@ _STEP = re.compile(r"to `(suppress|exclude)` in (\S+?)(?:, with your reason)?:\n
 
 
 def suggested_suppressions(comment: str) -> list[str]:
-    """Return the `suppress` entries that a comment suggests."""
+    """Return the `suppress` entries that kafkalint's pull request comment suggests."""
     return re.findall(r"- \{rule: .*\}", comment)
 
 

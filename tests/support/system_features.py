@@ -12,7 +12,10 @@ import pytest
 
 
 def _can_create_links() -> bool:
-    """Windows requires a privilege, and Wine reports success without creating the link."""
+    """Return whether this process can create symbolic links.
+
+    Windows requires a privilege, and Wine reports success without creating the link.
+    """
     with tempfile.TemporaryDirectory() as directory:
         link = Path(directory, "link")
         with suppress(OSError):

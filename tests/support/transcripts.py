@@ -46,7 +46,7 @@ def output_of(arguments: str) -> str:
 
 
 def replay(page: Path, execute: Callable[[str], str] = output_of) -> str:
-    """Follow the page from top to bottom, and return its text with the current output."""
+    """Run a documentation page's commands in order, and return the page with their new output."""
 
     def replay_block(block: re.Match[str]) -> str:
         if block["file"]:
@@ -67,7 +67,7 @@ def replay(page: Path, execute: Callable[[str], str] = output_of) -> str:
 
 
 def assert_current(page: Path, current: str, update: bool) -> None:
-    """Compare the page with its current text; with `update`, rewrite it first."""
+    """Assert that the file `page` has the text `current`; with `update`, write that text first."""
     if update:
         page.write_text(current, encoding="utf-8")
     assert page.read_text(encoding="utf-8") == current, "run this test with --update"

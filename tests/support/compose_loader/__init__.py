@@ -54,7 +54,7 @@ def _load(projects: Iterable[Project]) -> list[Any]:
 
 
 def _program() -> Path:
-    """Return the path of the loader. If it cannot be built, skip the test (fail in CI)."""
+    """Return the path of the binary built from `main.go`, or else skip the test (fail in CI)."""
     digest = hashlib.sha256(b"".join((HERE / name).read_bytes() for name in SOURCES)).hexdigest()
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kafkalint-tests"
     program = cache / f"compose-loader-{digest[:12]}"
