@@ -20,7 +20,7 @@ from kafkalint.syntax.go_templates.syntax import TemplateError, parse
 RECORDED: dict[str, str] = json.loads(
     Path(__file__).with_name("go_template_functions.json").read_text(encoding="utf-8")
 )
-"""The output of `helm template` for each expression."""
+"""The recorded output of `helm template`, by Go template expression."""
 
 
 def evaluate(expression: str) -> str:
