@@ -368,7 +368,7 @@ class TestWhatGitTracks:
         assert clusters(check_report()) == {"build/compose.yml"}
 
     def test_pull_request_reads_no_untracked_file_that_it_names(self, project: Path) -> None:
-        """An earlier CI step may leave cloud credentials in the checkout as an untracked file."""
+        """An untracked file could hold cloud credentials that an earlier CI step left behind."""
         secret = 'join("-", [for letter in split("", file("link.json")) : letter])'
         cluster = f'resource "aws_msk_cluster" "a" {{\n  cluster_name = {secret}\n}}\n'
         mounted = BROKER + "    volumes: [./token.json:/mnt/shared/config/server.properties]\n"
@@ -512,7 +512,7 @@ class TestWhatGitTracks:
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
 @pytest.mark.parametrize("by_link", [False, True])
 def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_link: bool) -> None:
-    """The link can be opened by its relative path, but its absolute path exceeds PATH_MAX."""
+    """A link out of the repository is not followed even if its absolute path exceeds PATH_MAX."""
     write(project.parent, {"outside/type.txt": "of-the-runner"})
     directory = "/".join(["a" * 250] * 16 + ["b" * 60])
     Path(directory).mkdir(parents=True)

@@ -1,4 +1,4 @@
-"""Finding the files to audit: the given paths, the files below them, and their siblings."""
+"""kafkalint finds the files to audit in the given paths, and reads sibling files as context."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ KAFKA = "services:\n  kafka1:\n    image: apache/kafka:4.1.0\n"
 
 
 def claims(path: str, content: bytes) -> tuple[str, ...]:
-    """Return which of two fake readers accept a file: one matches its "content", one its "name"."""
+    """Return the names of the fake readers that accept a file, by its content or by its name."""
     by_content = ("content",) if b"kafka" in content else ()
     return (*by_content, "name") if path.endswith("zoo.cfg") else by_content
 

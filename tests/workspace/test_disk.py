@@ -119,7 +119,7 @@ class TestWriting:
     def test_link_of_the_system_is_followed_from_its_root(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """A container may run in `/` and write to /dev/stdout, which is a symbolic link."""
+        """In a container, kafkalint may run in `/` and must write through the link /dev/stdout."""
         (tmp_path / "stdout").symlink_to("report.json")
         monkeypatch.chdir("/")
 

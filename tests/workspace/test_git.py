@@ -37,7 +37,7 @@ def test_programs_of_the_repository_are_not_started(repository: Path) -> None:
 
 
 def test_no_transport_is_started_whatever_the_repository_allows(repository: Path) -> None:
-    """Older versions of Git fetch missing objects in spite of GIT_NO_LAZY_FETCH."""
+    """kafkalint blocks all transports, because older Git versions ignore GIT_NO_LAZY_FETCH."""
     with (repository / ".git/config").open("a") as config:
         config.write('[protocol "ext"]\n\tallow = always\n')
 

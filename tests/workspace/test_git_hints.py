@@ -1,4 +1,4 @@
-"""The Git commands that kafkalint suggests for a missing base revision make it available."""
+"""If a clone lacks the pull request's base revision, kafkalint suggests a command to fetch it."""
 
 import re
 import subprocess
