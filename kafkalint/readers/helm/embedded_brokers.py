@@ -42,21 +42,26 @@ def may_have_switch(text: Text) -> bool:
 
 def notices(values: Mapping | None, advice: Reason) -> Iterator[Notice]:
     """Yield a notice at `kafka.enabled: true`, unless the values may be those of a client."""
-    if switch := next(filter(_sizes_brokers, kafka_switches(values)), None):
+    switches = kafka_switches(values, skips_manifests=True)
+    if switch := next(filter(_sizes_brokers, switches), None):
         origin = switch.entry.value.origin
         message = joined("; ", (phrase("chart.enabled-in-remote"), advice))
         yield Notice("unreadable", origin.path, origin.line, message)
 
 
-def kafka_switches(values: Mapping | None, depth: int = 0) -> Iterator[KafkaSwitch]:
+def kafka_switches(
+    values: Mapping | None, depth: int = 0, *, skips_manifests: bool = False
+) -> Iterator[KafkaSwitch]:
     """Yield each `kafka.enabled: true` in the values of a chart and of the charts within it."""
-    if values is None or depth == _MAX_NESTING or "apiVersion" in values:
+    if values is None or depth == _MAX_NESTING:
+        return
+    if skips_manifests and "apiVersion" in values:
         return
     kafka = values.mapping("kafka")
     if kafka is not None and kafka.word("enabled") == "true":
         yield KafkaSwitch(kafka, is_nested=depth > 0)
     for key in values.entries:
-        yield from kafka_switches(values.mapping(key), depth + 1)
+        yield from kafka_switches(values.mapping(key), depth + 1, skips_manifests=skips_manifests)
 
 
 def _sizes_brokers(switch: KafkaSwitch) -> bool:

@@ -124,6 +124,11 @@ class TestKafkaInRemoteDependency:
         files = {"shop/Chart.yaml": PLATFORM, "shop/values.yaml": f"platform:\n  kafka: {kafka}\n"}
         assert not audit(files).notices
 
+    def test_value_called_api_version_hides_no_deployment(self, audit: Audit) -> None:
+        values = "platform:\n  apiVersion: apps/v1\n  kafka:\n    enabled: true\n"
+        (notice,) = audit({"shop/Chart.yaml": PLATFORM, "shop/values.yaml": values}).notices
+        assert notice.kind == "unreadable"
+
     def test_values_of_a_release_count(self, audit: Audit) -> None:
         source = "{repoURL: a, path: shop, helm: {valueFiles: [../eu.yaml]}}"
         application = (
