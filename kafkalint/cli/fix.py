@@ -8,6 +8,7 @@ from pathlib import Path
 
 import click
 from click.core import ParameterSource
+from rich.text import Text
 
 from kafkalint.audit import Audit, with_edits
 from kafkalint.audit.configuration import Configuration
@@ -242,10 +243,19 @@ def _remaining_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
         label = f"{severity.name.lower()}[{rule}]"
         locations = listed(map(_location, findings), 1)
         fix = fix or findings[0].problem.title
+        entry = _keeping_whole(f"{label} {locations}: {fix}", str(findings[0].assignment), paint)
         # A step shows indented lines as they are, so these are wrapped here.
-        yield from paint.wrap(f"{label} {locations}: {fix}", 7, 9)
+        yield from paint.wrap(entry, 7, 9)
         objections = dict.fromkeys(_objection(report, finding.solution) for finding in findings)
-        yield from (say("fixing.withheld", reason=reason) for reason in objections if reason)
+        for reason in filter(None, objections):
+            yield from paint.wrap(say("fixing.withheld", reason=reason), 9)
+
+
+def _keeping_whole(text: str, assignment: str, paint: Paint) -> Text:
+    """Return `text` so that wrapping does not split the assignment in it, which users copy."""
+    if not assignment:
+        return paint.text(text)
+    return paint.unbroken(assignment).join(map(paint.text, text.split(assignment)))
 
 
 def _open_requirements(

@@ -831,8 +831,8 @@ objection.new-finding:
   en: The edit would cause {rule}. {message}
   ko: 이렇게 수정하면 {rule} 문제가 생깁니다. {message}
 objection.too-few-brokers:
-  en: "{setting} needs more brokers than the files show."
-  ko: "{setting} 설정에는 파일에 있는 것보다 많은 브로커가 필요합니다."
+  en: "The files show too few brokers for {setting}."
+  ko: "파일에 있는 브로커 수가 {setting} 설정에 부족합니다."
 objection.unknown-brokers:
   en: "A replication factor of {count} needs as many brokers, but their number is unknown."
   ko: "복제 계수 {count}에는 그만큼의 브로커가 필요하지만 브로커 수를 알 수 없습니다."

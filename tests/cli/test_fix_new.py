@@ -137,6 +137,17 @@ def test_steps_wrap_at_the_terminal_width_but_commands_do_not(
 
 
 @pytest.mark.slow
+def test_setting_in_the_last_step_stays_on_one_line(
+    cli: Cli, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("COLUMNS", "42")
+
+    result = cli("fix", "--new", files={"compose.yml": COMPOSE})
+
+    assert "KAFKA_DEFAULT_REPLICATION_FACTOR: 3" in result.stderr.partition("that remain:")[2]
+
+
+@pytest.mark.slow
 def test_script_that_adds_a_password_to_the_env_file_costs_no_requirement(cli: Cli) -> None:
     files = {name: example("webshop")[name] for name in (".env", "compose.yml")}
 
