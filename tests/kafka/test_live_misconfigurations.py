@@ -1,8 +1,8 @@
-"""kafkalint reports each fault that is injected into a real, hardened cluster.
+"""kafkalint reports each misconfiguration that is injected into a real, hardened cluster.
 
-Faults are injected in groups, and no unrelated finding may change. A group has at most one fault
-per rule, because one finding lists all affected brokers or topics. It also has no two faults of
-which one's rule supersedes the other's.
+They are injected in groups, and no unrelated finding may change. A group has at most one for each
+rule, because one finding lists all affected brokers or topics. No rule of a group supersedes
+another rule of that group.
 """
 
 from __future__ import annotations
@@ -57,14 +57,14 @@ ANY_USER = "User:*"
 SCRAM_JAAS = "org.apache.kafka.common.security.scram.ScramLoginModule required;"
 
 Injector = Callable[[HardenedCluster], Iterator[None]]
-"""A generator function that injects a fault, yields, and then undoes the fault."""
+"""A generator function that injects a misconfiguration, yields, and then undoes it."""
 
 
-class Fault(NamedTuple):
+class Misconfiguration(NamedTuple):
     """A misconfiguration or failure, how to inject it, and the findings that it must cause.
 
     `expected` maps each rule id to prefixes of the resources ("broker 3") that it must report.
-    `manual_reason` explains why no command can fix the fault; without it, the report's commands
+    `manual_reason` explains why no command can fix it. If that is empty, the report's commands
     must fix it.
     """
 
@@ -318,69 +318,69 @@ NEEDS_REPAIR = "a process must be started or a disk replaced"
 NEEDS_FILE_EDIT = "the broker's file must be edited and the broker restarted"
 NEEDS_CERTIFICATE = "a CA must issue a new certificate"
 
-FAULT_GROUPS = {
+MISCONFIGURATION_GROUPS = {
     "settings, topics and ACLs": [
-        Fault(
+        Misconfiguration(
             "a topic with one replica",
             extra_topic("faulty.one", replicas=1),
             {"replication-factor-below-two": ("topic faulty.one",)},
             NEEDS_REASSIGNMENT,
         ),
-        Fault(
+        Misconfiguration(
             "a topic with two replicas",
             extra_topic("faulty.two", replicas=2, min_insync_replicas="1"),
             {"replication-factor-below-three": ("topic faulty.two",)},
             NEEDS_REASSIGNMENT,
         ),
-        Fault(
+        Misconfiguration(
             "a topic without ACLs",
             extra_topic("bare"),
             {"topic-without-acl": ("topic bare",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "min ISR equal to the replication factor",
             dynamic_setting(TOPIC, "orders", "min.insync.replicas", "3"),
             {"min-isr-blocks-writes": ("topic orders",)},
         ),
-        Fault(
+        Misconfiguration(
             "unclean elections of a topic",
             dynamic_setting(TOPIC, "orders", "unclean.leader.election.enable", "true"),
             {"unclean-leader-election-enabled": ("topic orders",)},
         ),
-        Fault(
+        Misconfiguration(
             "unlimited retention",
             dynamic_setting(TOPIC, "orders", "retention.ms", "-1"),
             {"retention-unbounded": ("topic orders",)},
         ),
-        Fault(
+        Misconfiguration(
             "segments that outlive the retention",
             extra_topic("faulty.slow", retention_ms="86400000", segment_ms="172800000"),
             {"topic-segment-retention-mismatch": ("topic faulty.slow",)},
         ),
-        Fault(
+        Misconfiguration(
             "a dynamic override on one broker",
             dynamic_setting(BROKER, "1", "num.io.threads", "4"),
             {"dynamic-config-shadows-static": ("broker 1",)},
         ),
-        Fault(
+        Misconfiguration(
             "everybody may read",
             extra_acls(allow_acl(ANY_USER, "READ", "TOPIC", "orders")),
             {"acl-wildcard-principal": ("acl allow User:* read topic orders",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "an ACL for a host name",
             extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "orders", host="shop.test")),
             {"acl-ineffective-host": ("acl allow User:shop write topic orders from shop.test",)},
         ),
-        Fault(
+        Misconfiguration(
             "a consumer that may join no group",
             extra_acls(allow_acl("User:shop", "READ", "TOPIC", "orders")),
             {"acl-consumer-without-group": ("principal User:shop",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "a group that lags",
             lagging_group,
             {"consumer-group-behind": ("group billing",)},
@@ -388,7 +388,7 @@ FAULT_GROUPS = {
         ),
     ],
     "settings of all brokers": [
-        Fault(
+        Misconfiguration(
             "unclean elections as a dynamic default",
             cluster_default("unclean.leader.election.enable", "true"),
             {
@@ -397,7 +397,7 @@ FAULT_GROUPS = {
                 )
             },
         ),
-        Fault(
+        Misconfiguration(
             "unlimited retention as a dynamic default",
             cluster_default("log.retention.ms", "-1"),
             {
@@ -406,7 +406,7 @@ FAULT_GROUPS = {
                 )
             },
         ),
-        Fault(
+        Misconfiguration(
             "a dynamic min ISR below that of the files",
             cluster_default("min.insync.replicas", "1", original="2"),
             {
@@ -417,13 +417,13 @@ FAULT_GROUPS = {
                 "dynamic-config-shadows-static": ("brokers 1, 2 and 3",),
             },
         ),
-        Fault(
+        Misconfiguration(
             "everybody may change the cluster",
             extra_acls(allow_acl(ANY_USER, "ALTER", "BROKER", "kafka-cluster")),
             {"acl-wildcard-principal": ("acl allow User:* alter cluster kafka-cluster",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "a one-letter prefix",
             extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "o", pattern="PREFIXED")),
             {"acl-overbroad-resource": ("acl allow User:shop write topic prefix o",)},
@@ -431,35 +431,35 @@ FAULT_GROUPS = {
         ),
     ],
     "low min ISR and broad ACLs": [
-        Fault(
+        Misconfiguration(
             "one replica in sync is enough",
             dynamic_setting(TOPIC, "orders", "min.insync.replicas", "1"),
             {"min-isr-too-low": ("topic orders",)},
         ),
-        Fault(
+        Misconfiguration(
             "a broker with a different retention",
             dynamic_setting(BROKER, "1", "log.retention.ms", "1209600000"),
             {"config-drift": ("log.retention.ms of",)},
         ),
-        Fault(
+        Misconfiguration(
             "a service that may write every topic",
             extra_acls(allow_acl("User:shop", "WRITE", "TOPIC", "*")),
             {"acl-overbroad-resource": ("acl allow User:shop write topic *",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "a service that has all cluster permissions",
             extra_acls(allow_acl("User:shop", "ALL", "BROKER", "kafka-cluster")),
             {"acl-overbroad-resource": ("acl allow User:shop all cluster kafka-cluster",)},
             NEEDS_ACL_DESIGN,
         ),
-        Fault(
+        Misconfiguration(
             "a group without members",
             abandoned_group,
             {"consumer-group-abandoned": ("group billing",)},
             NEEDS_CONSUMERS,
         ),
-        Fault(
+        Misconfiguration(
             "a certificate that expires in a week",
             expiring_certificate,
             {"certificate-expiring": ("endpoint 127.0.0.1:",)},
@@ -467,7 +467,7 @@ FAULT_GROUPS = {
         ),
     ],
     "the file of a broker": [
-        Fault(
+        Misconfiguration(
             "a broker that gives new topics one replica",
             edit_properties(default__replication__factor="1"),
             {
@@ -476,31 +476,31 @@ FAULT_GROUPS = {
             },
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a broker without a rack",
             edit_properties(broker__rack=None),
             {"broker-rack-missing": ("cluster ",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a broker without hostname verification",
             edit_properties(ssl__endpoint__identification__algorithm=""),
             {"tls-hostname-verification-disabled": ("broker 3",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a listener with optional client certificates",
             edit_properties(listener__name__brokers__ssl__client__auth="requested"),
             {"tls-listener-without-client-auth": ("listener BROKERS of broker 3",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a weak TLS version",
             edit_properties(listener__name__clients__ssl__enabled__protocols="TLSv1.2,TLSv1.1"),
             {"tls-weak-protocol": ("listener CLIENTS of broker 3",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a listener that is open to everybody",
             edit_properties(
                 listeners="{listeners},OPEN://0.0.0.0:{port}",
@@ -513,7 +513,7 @@ FAULT_GROUPS = {
             },
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "SASL without encryption",
             edit_properties(
                 listeners="{listeners},LOGIN://0.0.0.0:{port}",
@@ -524,13 +524,13 @@ FAULT_GROUPS = {
             {"sasl-over-plaintext": ("listener LOGIN of broker 3",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "a certificate for another host",
             listener_with_certificate("HOST", host="kafka.example.com"),
             {"certificate-host-mismatch": ("endpoint 127.0.0.1:",)},
             NEEDS_CERTIFICATE,
         ),
-        Fault(
+        Misconfiguration(
             "data in /tmp",
             temporary_log_directory,
             {"log-dirs-in-tmp": ("directory /tmp/kafkalint-fault",)},
@@ -538,7 +538,7 @@ FAULT_GROUPS = {
         ),
     ],
     "other edits of the broker's file": [
-        Fault(
+        Misconfiguration(
             "a broker that auto-creates topics",
             edit_properties(auto__create__topics__enable="true"),
             {
@@ -547,13 +547,13 @@ FAULT_GROUPS = {
             },
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "two brokers in one rack",
             edit_properties(broker__rack="rack-1"),
             {"brokers-in-too-few-zones": ("cluster ",), "cannot-lose-one-zone": ("cluster ",)},
             NEEDS_FILE_EDIT,
         ),
-        Fault(
+        Misconfiguration(
             "an anonymous super user",
             edit_properties(
                 listeners="{listeners},OPEN://127.0.0.1:{port}",
@@ -569,7 +569,7 @@ FAULT_GROUPS = {
         ),
     ],
     "a broker and a controller are down": [
-        Fault(
+        Misconfiguration(
             "a broker and a controller that are down",
             nodes_down(3, 103),
             {"broker-down": ("broker 3",), "quorum-voter-behind": ("voter 103",)},
@@ -577,7 +577,7 @@ FAULT_GROUPS = {
         ),
     ],
     "two brokers are down": [
-        Fault(
+        Misconfiguration(
             "two brokers that are down",
             nodes_down(2, 3),
             {
@@ -588,7 +588,7 @@ FAULT_GROUPS = {
         ),
     ],
     "a disk is broken": [
-        Fault(
+        Misconfiguration(
             "a disk that is broken",
             broken_disk,
             {"log-directory-offline": ("directory ",)},
@@ -603,9 +603,9 @@ def hardened(newest_kafka: Kafka, persistent_directory: Path) -> Iterator[Harden
     with hardened_cluster(newest_kafka, persistent_directory) as hardened:
         _commit_end_offsets(hardened)
         yield hardened
-    count = sum(map(len, FAULT_GROUPS.values()))
+    count = sum(map(len, MISCONFIGURATION_GROUPS.values()))
     add_to_summary(
-        f"Kafka {newest_kafka.release}: a hardened cluster, with {count} injected faults"
+        f"Kafka {newest_kafka.release}: a hardened cluster, with {count} injected misconfigurations"
     )
 
 
@@ -633,41 +633,56 @@ def test_snapshot_contains_no_secret(hardened: HardenedCluster) -> None:
     assert PASSWORD not in repr(snapshot_of(hardened.admin))
 
 
-@pytest.mark.parametrize("faults", FAULT_GROUPS.values(), ids=FAULT_GROUPS)
+@pytest.mark.parametrize(
+    "misconfigurations", MISCONFIGURATION_GROUPS.values(), ids=MISCONFIGURATION_GROUPS
+)
 def test_misconfigurations_are_found_and_fixed_without_side_effects(
-    hardened: HardenedCluster, baseline: frozenset[FindingKey], faults: list[Fault], tools: Tools
+    hardened: HardenedCluster,
+    baseline: frozenset[FindingKey],
+    misconfigurations: list[Misconfiguration],
+    tools: Tools,
 ) -> None:
-    manual_faults = [fault for fault in faults if fault.manual_reason]
-    with injected(faults, hardened):
-        report = audit_until(hardened, lambda keys: is_expected(keys - baseline, faults))
+    manual_misconfigurations = [
+        misconfiguration for misconfiguration in misconfigurations if misconfiguration.manual_reason
+    ]
+    with injected(misconfigurations, hardened):
+        report = audit_until(hardened, lambda keys: is_expected(keys - baseline, misconfigurations))
         findings = finding_keys(report)
         fix_commands = {
-            fault.name: printed_commands(report, caused_by(fault, findings - baseline))
-            for fault in faults
+            misconfiguration.name: printed_commands(
+                report, caused_by(misconfiguration, findings - baseline)
+            )
+            for misconfiguration in misconfigurations
         }
         for command in dict.fromkeys(chain.from_iterable(fix_commands.values())):
             tools.run(command)
         hardened.cluster.wait_for_metadata()
-        fixed = audit_until(hardened, lambda keys: is_expected(keys - baseline, manual_faults))
+        fixed = audit_until(
+            hardened, lambda keys: is_expected(keys - baseline, manual_misconfigurations)
+        )
     undone = audit_until(hardened, lambda keys: keys == baseline)
 
-    assert is_expected(findings - baseline, faults), sorted(findings - baseline)
+    assert is_expected(findings - baseline, misconfigurations), sorted(findings - baseline)
     assert baseline <= findings
     without_commands = {name for name, commands in fix_commands.items() if not commands}
-    assert without_commands == {fault.name for fault in manual_faults}
+    assert without_commands == {
+        misconfiguration.name for misconfiguration in manual_misconfigurations
+    }
     remaining = finding_keys(fixed) - baseline
-    assert is_expected(remaining, manual_faults), (fix_commands, sorted(remaining))
+    assert is_expected(remaining, manual_misconfigurations), (fix_commands, sorted(remaining))
     assert finding_keys(undone) == baseline
 
 
 @contextmanager
-def injected(faults: list[Fault], hardened: HardenedCluster) -> Iterator[None]:
-    """Inject all faults at once, restarting broker 3 if any of them edits its properties."""
+def injected(
+    misconfigurations: list[Misconfiguration], hardened: HardenedCluster
+) -> Iterator[None]:
+    """Inject all misconfigurations, restarting broker 3 if any of them edits its properties."""
     node = hardened.cluster.nodes[3]
     original = dict(node.properties)
     with ExitStack() as stack:
-        for fault in faults:
-            stack.enter_context(contextmanager(fault.inject)(hardened))
+        for misconfiguration in misconfigurations:
+            stack.enter_context(contextmanager(misconfiguration.inject)(hardened))
         needs_restart = node.properties != original
         if needs_restart:
             _restart_broker_3(hardened)
@@ -688,24 +703,30 @@ def printed_commands(report: Report, findings: Container[FindingKey]) -> list[st
     return [command for command in dict.fromkeys(commands) if "describe" not in command]
 
 
-def caused_by(fault: Fault, findings: Iterable[FindingKey]) -> frozenset[FindingKey]:
-    """Return the findings that a fault is expected to cause."""
+def caused_by(
+    misconfiguration: Misconfiguration, findings: Iterable[FindingKey]
+) -> frozenset[FindingKey]:
+    """Return the findings that a misconfiguration is expected to cause."""
     return frozenset(
         finding
         for finding in findings
-        if finding.subject.startswith(fault.expected.get(finding.rule, ()))
+        if finding.subject.startswith(misconfiguration.expected.get(finding.rule, ()))
     )
 
 
-def is_expected(findings: frozenset[FindingKey], faults: Iterable[Fault]) -> bool:
-    """Return whether the findings are exactly those that the faults must cause."""
+def is_expected(
+    findings: frozenset[FindingKey], misconfigurations: Iterable[Misconfiguration]
+) -> bool:
+    """Return whether the findings are exactly those that the misconfigurations must cause."""
     is_complete = all(
         any(finding.rule == rule and finding.subject.startswith(prefix) for finding in findings)
-        for fault in faults
-        for rule, prefixes in fault.expected.items()
+        for misconfiguration in misconfigurations
+        for rule, prefixes in misconfiguration.expected.items()
         for prefix in prefixes
     )
-    explained = frozenset().union(*(caused_by(fault, findings) for fault in faults))
+    explained = frozenset().union(
+        *(caused_by(misconfiguration, findings) for misconfiguration in misconfigurations)
+    )
     return is_complete and findings == explained
 
 
