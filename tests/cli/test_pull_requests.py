@@ -93,7 +93,7 @@ def plaintext(text: str) -> str:
 
 
 def is_reported(path: str) -> bool:
-    """Return whether the file has a plaintext finding or is reported as unreadable."""
+    """Return whether the file is reported for an unencrypted listener, or as unreadable."""
     report = audit_files(select=(RULE,))
     unread = {notice.path for notice in report.notices if notice.kind == "unreadable"}
     return path in unread | {finding.locations[0].path for finding in report.active}

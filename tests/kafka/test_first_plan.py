@@ -92,7 +92,7 @@ def assert_available(cluster: Cluster) -> None:
 
 
 class Operator:
-    """Follows the steps of a plan: runs their commands, and adds, edits and restarts the nodes."""
+    """Simulates a person who follows the steps of `kafkalint plan` on a real cluster."""
 
     def __init__(self, cluster: Cluster, tools: Tools, plan: Path, disk: Path) -> None:
         self._cluster = cluster

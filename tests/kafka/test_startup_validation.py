@@ -49,7 +49,7 @@ REJECTED_BY_PEERS = {
     ("broker-user-rejected", ""),
     ("mechanism-not-enabled", "sasl.mechanism.controller.protocol"),
 }
-"""The `(code, item)` of SASL findings for nodes that start but that their peers reject."""
+"""The problem code and setting of SASL findings for nodes that start, but that peers reject."""
 
 FAIL_AFTER_STARTUP = {
     "inter-broker-listener-invalid": {"protocol-mismatch"},

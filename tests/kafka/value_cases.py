@@ -17,7 +17,7 @@ BASE_SETTINGS = BASES["combined"]
 _SKIPPED_KEYS = (
     frozenset({"process.roles", "node.id", "broker.id"}) | validation.SEPARATELY_CHECKED_KEYS
 )
-"""The keys that identify the node, and the listener and quorum keys that other rules check."""
+"""Settings that get no generated values: node identity, listeners and the quorum."""
 
 _NUMBERS = (
     "", "0", "1", "-1", "-2", "2", "10", "100", "5000", "70000", "1048576", "2147483647",

@@ -51,7 +51,7 @@ VARIABLES = {
 }
 PULUMI_UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 LITERAL_KEYS = {"apiVersion", "kind", "Type", "Ref", "Default", "source", "urn", "op"}
-"""The keys whose values cannot be variables in their file formats."""
+"""Structural keys of deployment files, whose values cannot be `${VARIABLE}` references."""
 
 
 class Mutation(NamedTuple):

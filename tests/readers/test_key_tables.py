@@ -1,4 +1,4 @@
-"""Helm release or Compose keys that kafkalint does not evaluate can make a requirement unknown.
+"""A Compose key or Helm release option that kafkalint ignores can make a requirement unknown.
 
 A key table lists each key as evaluated, irrelevant, or "open": not evaluated, although it could
 change whether a requirement is met.

@@ -10,7 +10,7 @@ Assignment = dict[tuple[str, int], list[int]]
 
 
 def assignment(directory: Path, kind: str = "reassign") -> Assignment:
-    """Return each partition's replicas after a plan's `*{kind}*.json` reassignments, in order."""
+    """Return each partition's final replicas in the `*{kind}*.json` files of `kafkalint plan`."""
     return {
         (entry["topic"], entry["partition"]): entry["replicas"]
         for path in sorted(directory.glob(f"*{kind}*.json"))

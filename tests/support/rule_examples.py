@@ -37,7 +37,7 @@ class Location(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """A rule's results on an example in its file: findings, reasons for unknown results, errors."""
+    """The findings, reasons for unknown results and errors from auditing a rule's example."""
 
     findings: list[Location]
     undecided: list[str]

@@ -33,7 +33,7 @@ def audit_compose(
     protocol: str = "PLAINTEXT",
     **directories: str,
 ) -> Report:
-    """Audit a Compose file with one broker per keyword, whose value is its data directory."""
+    """Audit a Compose file of brokers. `directories` maps each name to its data directory."""
     text = "services:\n" + "".join(
         BROKER.format(name=name, number=ord(name), directory=directory, protocol=protocol)
         for name, directory in directories.items()

@@ -32,12 +32,12 @@ def terraform(values: Mapping[str, object], sensitive: bool = False, indent: int
 
 
 def audit_outputs(files: Mapping[str, str] | None = None, *, path: str = ".") -> Report:
-    """Audit the files with the pedantic rules, and detect the environment of each cluster."""
+    """Return the report on Terraform or Pulumi outputs, as with `--pedantic --env auto`."""
     return audit_files(files, paths=[path], environment="auto", pedantic=True)
 
 
 def audit_stdin(text: str) -> Report:
-    """Audit `text` as standard input with the pedantic rules, and detect each environment."""
+    """Return the report on `text` as standard input, as with `--pedantic --env auto`."""
     return audit_files(paths=["-"], stdin=text.encode(), environment="auto", pedantic=True)
 
 
