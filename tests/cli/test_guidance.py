@@ -64,7 +64,7 @@ def test_extension_is_the_default_format(options: str, mark: str, tree: Tree) ->
     [
         ("check --sarif", "Did you mean '--format sarif'?"),
         ("live --security-protocol=SSL", "Did you mean '-X security.protocol=VALUE'?"),
-        ("explain multi-az", "did you mean 'zones'?"),
+        ("explain zone", "did you mean 'zones'?"),
         ("./infra", "did you mean `kafkalint check ./infra`?"),
         ("infra", "did you mean `kafkalint check infra`?"),
         ("chek", "did you mean 'check'?"),
