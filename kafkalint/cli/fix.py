@@ -8,7 +8,6 @@ from pathlib import Path
 
 import click
 from click.core import ParameterSource
-from rich.text import Text
 
 from kafkalint.audit import Audit, with_edits
 from kafkalint.audit.configuration import Configuration
@@ -243,19 +242,12 @@ def _remaining_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:
         label = f"{severity.name.lower()}[{rule}]"
         locations = listed(map(_location, findings), 1)
         fix = fix or findings[0].problem.title
-        entry = _keeping_whole(f"{label} {locations}: {fix}", str(findings[0].assignment), paint)
+        entry = paint.text(f"{label} {locations}: ") + paint.with_settings(fix)
         # A step shows indented lines as they are, so these are wrapped here.
         yield from paint.wrap(entry, 7, 9)
         objections = dict.fromkeys(_objection(report, finding.solution) for finding in findings)
         for reason in filter(None, objections):
             yield from paint.wrap(say("fixing.withheld", reason=reason), 9)
-
-
-def _keeping_whole(text: str, assignment: str, paint: Paint) -> Text:
-    """Return `text` so that wrapping does not split the assignment in it, which users copy."""
-    if not assignment:
-        return paint.text(text)
-    return paint.unbroken(assignment).join(map(paint.text, text.split(assignment)))
 
 
 def _open_requirements(

@@ -103,7 +103,7 @@ def test_vms_are_ready_once_their_zones_are_supplied() -> None:
         write(Path(f"infra/kafka-{node}"), files)
 
     def supply_zones(output: str) -> None:
-        if "set broker.rack on each to its zone" not in output:
+        if "set broker.rack on each to its zone" not in " ".join(output.split()):
             return
         for node in NODES:
             with Path(f"infra/kafka-{node}/server.properties").open("a") as file:

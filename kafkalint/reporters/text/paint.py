@@ -95,6 +95,10 @@ class Paint:
         """Return untrusted `text` so that no line ends at one of its spaces."""
         return Text.assemble((self.text(text).plain.replace(" ", _UNBREAKABLE), style))
 
+    def with_settings(self, text: str) -> Text:
+        """Return untrusted `text` so that no line ends within a `key: value`."""
+        return Text.assemble(self.text(text).plain.replace(": ", f":{_UNBREAKABLE}"))
+
     def note(self, text: str) -> Text:
         """Return a dim remark in parentheses that stays on one line; nothing if `text` is empty."""
         return Text(" ") + self.unbroken(f"({text})", "dim") if text else Text()
