@@ -33,10 +33,11 @@ from kafkalint.network.connection_problems import (
     no_response_problem,
     socket_problem,
 )
-from kafkalint.network.probing import is_encrypted, offered_mechanisms
+from kafkalint.network.probing import answers, offered_mechanisms
 from kafkalint.readers.live.permissions import IAM_CONNECT
 
 SECONDS = 3.0
+_SECONDS_AFTER_TIMEOUT = 1.0  # so that a hung broker does not cost the whole time twice
 AT_ONCE = 50  # brokers that are tested concurrently
 METADATA = 3
 DESCRIBE_CONFIGS = 32
@@ -229,7 +230,6 @@ class _Conversation:
         self.settings = settings
         self.address = address
         self.seconds = seconds
-        self._briefly = min(1.0, seconds)
 
     def discover_brokers(self) -> Mapping[int, Address]:
         with self.open() as wire:
@@ -262,7 +262,7 @@ class _Conversation:
         except ssl.SSLCertVerificationError as problem:
             raise certificate_problem(self.address, self.seconds, problem) from None
         except (ssl.SSLError, ConnectionError, TimeoutError) as problem:
-            if is_encrypted(self.address, self._briefly, False) is False:
+            if self._answers_other_protocol(problem):
                 raise ConnectionProblem(
                     f"{self.address} answers in plaintext, but the client expects TLS",
                     "Use the port of a listener with TLS. If this port should use TLS, check "
@@ -271,6 +271,17 @@ class _Conversation:
             if isinstance(problem, TimeoutError):
                 raise
             raise self._no_tls(problem) from None
+
+    def _answers_other_protocol(self, problem: Exception) -> bool:
+        """Return whether the listener uses TLS although the client does not, or the reverse.
+
+        Raises:
+            TimeoutError: It does not respond, which proves neither.
+        """
+        seconds = self.seconds
+        if isinstance(problem, TimeoutError):
+            seconds = min(seconds, _SECONDS_AFTER_TIMEOUT)
+        return answers(self.address, seconds, encrypted=not self.settings.is_encrypted)
 
     def _no_tls(self, problem: Exception) -> ConnectionProblem:
         reason = (getattr(problem, "reason", None) or str(problem)).replace("_", " ").lower()
@@ -299,7 +310,7 @@ class _Conversation:
         except ssl.SSLError as problem:  # TLS 1.3 rejects clients only after the handshake
             raise self._no_tls(problem) from None
         except (ClosedError, InvalidResponseError, ConnectionError, TimeoutError) as problem:
-            if not self.settings.is_encrypted and is_encrypted(self.address, self._briefly, True):
+            if not self.settings.is_encrypted and self._answers_other_protocol(problem):
                 protocol = "SASL_SSL" if self.settings.sasl else "SSL (or SASL_SSL)"
                 raise ConnectionProblem(
                     f"{self.address} expects TLS, but the client connected in plaintext",

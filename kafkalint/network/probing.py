@@ -15,6 +15,7 @@ import ssl
 import struct
 from collections.abc import Iterable, Iterator, Sequence, Set
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from typing import NamedTuple
 
 from kafka.protocol.admin import DescribeClusterRequest
@@ -288,17 +289,29 @@ def probe_listener(target: Target, settings: Settings, seconds: float) -> Probe:
 def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | None:
     """Return whether the listener uses TLS; None if it speaks neither TLS nor Kafka."""
     for encrypted in (is_expected, not is_expected):
-        context = trusting_context() if encrypted else None
-        try:
-            with BrokerConnection(address, seconds, context) as wire:
-                wire.fetch_api_versions()
-            return encrypted
-        except ssl.SSLError as problem:
-            if encrypted and "alert" in str(problem).lower():
-                return True  # a TLS alert proves that the listener uses TLS
-        except _SILENCE:
-            continue
+        with suppress(TimeoutError):
+            if answers(address, seconds, encrypted=encrypted):
+                return encrypted
     return None
+
+
+def answers(address: Address, seconds: float, *, encrypted: bool) -> bool:
+    """Return whether a listener responds to a client with TLS, or to one without.
+
+    Raises:
+        TimeoutError: It neither responds nor closes the connection in time.
+    """
+    context = trusting_context() if encrypted else None
+    try:
+        with BrokerConnection(address, seconds, context) as wire:
+            wire.fetch_api_versions()
+    except TimeoutError:
+        raise
+    except ssl.SSLError as problem:
+        return encrypted and "alert" in str(problem).lower()  # An alert proves that it uses TLS.
+    except _SILENCE:
+        return False
+    return True
 
 
 def _with_encryption(result: Probe, address: Address, settings: Settings, seconds: float) -> Probe:

@@ -106,6 +106,22 @@ def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
     assert "accepts connections but does not answer" in problem.message
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("seconds", "message"), [(LONG_TIMEOUT, "expects TLS"), (SHORT_TIMEOUT, "does not answer")]
+)
+def test_slow_tls_listener_is_still_a_broker(serve: Serve, seconds: float, message: str) -> None:
+    handshake_record = b"\x16"
+    fatal_alert = b"\x15\x03\x03\x00\x02\x02\x50"
+
+    def answer(connection: socket.socket) -> None:
+        if connection.recv(10_000).startswith(handshake_record):
+            time.sleep(1.5 * SHORT_TIMEOUT)
+        connection.sendall(fatal_alert)
+
+    assert message in connection_error(Settings((serve(answer),)), seconds).message
+
+
 def test_server_that_closes_the_connection_is_not_a_broker(serve: Serve) -> None:
     problem = connection_error(Settings((serve(lambda connection: None),)))
     assert "is not a Kafka broker" in problem.message
