@@ -130,7 +130,7 @@ hints:
   files: "`kafkalint live` 실행 또는 모든 호스트의 파일을 모아 검사"
   brokers: 브로커의 저장소 검사 또는 `kafkalint live` 실행
   permissions: 거부된 권한을 부여하고 `kafkalint live` 다시 실행
-  describe-topics: 이 사용자에게 모든 토픽의 Describe 권한을 주고 다시 실행
+  describe-topics: 안내에 따라 권한을 주고 다시 실행
   static-setting: 브로커의 설정 파일에 지정하고 동적 값을 삭제한 뒤 브로커 재시작
   only-metrics: "`kafkalint live --msk` 실행"
   retry: 모든 노드가 응답할 때 `kafkalint live` 다시 실행

@@ -286,7 +286,7 @@ hints:
   files: run `kafkalint live`, or check all hosts' files in one directory
   brokers: check the brokers' repository, or run `kafkalint live`
   permissions: grant the denied permissions, and run `kafkalint live` again
-  describe-topics: allow this user Describe on all topics, and run again
+  describe-topics: grant the permissions as the notice describes, and run again
   static-setting: set it in the broker's file, delete the dynamic value, and restart the broker
   only-metrics: run `kafkalint live --msk`
   retry: run `kafkalint live` again when all nodes respond

@@ -15,8 +15,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from confluent_kafka import Message, Producer
-from confluent_kafka.admin import AclOperation, NewTopic
+from confluent_kafka import KafkaError, Message, Producer
+from confluent_kafka.admin import AclOperation, NewTopic, ResourceType
 from harness import auditing, topologies
 from harness.acls import ALL_RESOURCES, allow
 from harness.cluster import TIMEOUT, Cluster, wait_until
@@ -279,27 +279,40 @@ def test_only_throttle_left_after_reassignment_is_reported(
     assert "replication-throttle-left" not in {finding.rule.id for finding in fixed.active}
 
 
-def test_missing_rights_are_granted_by_the_printed_command(
+def test_printed_commands_grant_missing_rights_and_lock_nobody_out(
     newest_kafka: Kafka, tools: Tools, tmp_path: Path
 ) -> None:
-    with secured_cluster(newest_kafka, tmp_path) as secured:
-        secured.cluster.create_topics(NewTopic("orders", 1, 1))
-        acls = [
-            allow("User:auditor", AclOperation.DESCRIBE, *resource) for resource in ALL_RESOURCES
-        ]
-        secured.cluster.delete_acls(acls)
-        denied = auditing.snapshot_of(secured.auditor)
-        text = report_text(denied)
-        commands = (
-            line for line in notices.snapshot_notices(denied)[0].message.splitlines() if "$" in line
+    allow_everyone = {"allow.everyone.if.no.acl.found": "true"}
+    with secured_cluster(newest_kafka, tmp_path, allow_everyone) as secured:
+        cluster = secured.cluster
+        cluster.create_topics(NewTopic("orders", 1, 1), NewTopic("payroll", 1, 1))
+        cluster.delete_acls(
+            [allow("User:auditor", AclOperation.DESCRIBE, *resource) for resource in ALL_RESOURCES]
         )
-        (tmp_path / "admin.properties").write_text(java_properties(secured.admin))
-        for command in commands:
-            tools.run(command.removeprefix("$ "), tmp_path)
-        secured.cluster.wait_for_metadata()
-        granted = auditing.snapshot_of(secured.auditor)
+        cluster.create_acls([allow("User:hr", AclOperation.ALL, ResourceType.TOPIC, "payroll")])
+        denied = auditing.snapshot_of(secured.auditor)
 
-    assert "User:auditor may not read" in text
-    assert "? replication" in text
-    assert granted.refusals == ()
-    assert [topic.name for topic in granted.topics or ()] == ["orders"]
+        (notice,) = notices.snapshot_notices(denied)
+        (tmp_path / "admin.properties").write_text(java_properties(secured.admin))
+        for command in notice.message.split("\n$ ")[1:]:
+            tools.run(command, tmp_path)
+        cluster.wait_for_metadata()
+        granted = auditing.snapshot_of(secured.auditor)
+        open_topic_error = write_error(secured.application, "orders")
+        protected_topic_error = write_error(secured.application, "payroll")
+
+    assert "topic payroll, which this user cannot see" in report_text(denied)
+    assert notices.snapshot_notices(granted) == ()
+    assert {topic.name for topic in granted.topics or ()} == {"orders", "payroll"}
+    assert open_topic_error is None
+    assert protected_topic_error == "TOPIC_AUTHORIZATION_FAILED"
+
+
+def write_error(client: dict[str, str], topic: str) -> str | None:
+    """Write one record, and return the name of the error with which that fails."""
+    errors: list[KafkaError | None] = []
+    producer = Producer(client)
+    producer.produce(topic, b"record", on_delivery=lambda error, _: errors.append(error))
+    producer.flush(TIMEOUT)
+    (error,) = errors
+    return error.name() if error else None

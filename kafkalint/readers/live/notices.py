@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby
 
 from msgspec.structs import replace
 
-from kafkalint.core import shell_words
 from kafkalint.core.notices import Notice, NoticeKind
-from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
+from kafkalint.core.phrases import Reason, joined, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.config_commands import ADMIN_FILE
-from kafkalint.readers.live import model
+from kafkalint.readers.live import grants, model
 from kafkalint.readers.live.model.services import service_of, with_service_limits
 from kafkalint.readers.live.model.topics import TOPIC_CALLS
 from kafkalint.readers.live.permissions import (
@@ -62,13 +60,13 @@ def _hidden_topic_notices(snapshot: Snapshot) -> list[Notice]:
     if not evidence:
         return []
     text = phrase("live.allow-describe", evidence=evidence.sanitized(visible))
-    # The notice about denied requests has the same commands.
-    has_denials = any(refusal.kind == "permission" for refusal in snapshot.refusals)
-    if _can_grant(snapshot) and not has_denials:
-        text = _with_grants(text, snapshot) or text
-    elif _uses_iam(snapshot) and not has_denials:
+    if any(refusal.kind == "permission" for refusal in snapshot.refusals):
+        return [Notice("permission", "", 0, text)]  # The notice about denials has the advice.
+    if _uses_iam(snapshot):
         actions = _listed(map(verbatim, _missing_actions(snapshot)))
         text = phrase("live.needs-permissions", denial=text, permissions=actions)
+    else:
+        text = _with_grants(text, snapshot)
     return [Notice("permission", "", 0, text)]
 
 
@@ -156,13 +154,15 @@ def _forbidden(refusals: Sequence[Refusal], snapshot: Snapshot) -> Reason:
             needs = dict.fromkeys(_missing_actions(snapshot))
         if not needs:
             return denial
-        return phrase(
-            "live.needs-permissions", denial=denial, permissions=_listed(map(verbatim, needs))
-        )
+        permissions = _listed(map(verbatim, needs))
+        denial = phrase("live.needs-permissions", denial=denial, permissions=permissions)
+        return denial if _uses_iam(snapshot) else _with_grants(denial, snapshot)
 
     user = visible(f"User:{snapshot.principal}")
     denial = phrase("live.may-not-read", user=user, subjects=unread)
-    return _with_grants(denial, snapshot) or phrase("live.check-deny-acl", denial=denial)
+    if not missing_rights(snapshot):
+        return phrase("live.check-deny-acl", denial=denial)
+    return _with_grants(denial, snapshot)
 
 
 def _can_grant(snapshot: Snapshot) -> bool:
@@ -187,25 +187,25 @@ def _missing_actions(snapshot: Snapshot) -> list[str]:
 
 
 def _with_grants(denial: Reason, snapshot: Snapshot) -> Reason:
-    """Return a denial with the commands that end it; NO_REASON if no permission is missing."""
-    commands = "\n".join(f"$ {visible(command)}" for command in _grants(snapshot))
-    if not commands:
-        return NO_REASON
-    return phrase("live.grant-permissions", denial=denial, file=ADMIN_FILE, commands=commands)
+    """Return a denial with the commands that end it, and why they may omit `*`."""
+    commands = grants.grant_commands(snapshot) if _can_grant(snapshot) else []
+    advice = [denial]
+    if grants.may_lock_out(snapshot):
+        advice += _lockout_advice(snapshot)
+    if commands:
+        lines = "\n".join(f"$ {visible(command)}" for command in commands)
+        advice.append(phrase("live.grant-permissions", file=ADMIN_FILE, commands=lines))
+    return joined(". ", advice)
 
 
-def _grants(snapshot: Snapshot) -> Iterator[str]:
-    """Yield a kafka-acls.sh command for each operation that the user lacks."""
-    user = visible(f"User:{snapshot.principal}")
-    reach = ["--bootstrap-server", ",".join(snapshot.bootstrap), "--command-config", ADMIN_FILE]
-    program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
-    for operation, rights in groupby(missing_rights(snapshot), lambda right: right.operation):
-        resources = (_resource_option(right.resource_type) for right in rights)
-        yield f"{program} --operation {operation} {' '.join(resources)}"
-
-
-def _resource_option(resource_type: str) -> str:
-    return "--cluster" if resource_type == "cluster" else f"--{resource_type} '*'"
+def _lockout_advice(snapshot: Snapshot) -> list[Reason]:
+    advice = [phrase("live.wildcard-may-lock-out")]
+    if snapshot.acls is None and NEEDS["DescribeAcls"].permission in missing_rights(snapshot):
+        advice.append(phrase("live.cluster-first"))
+    service = service_of(snapshot)
+    if service and service.is_aws_service:
+        advice.append(phrase("live.audit-through-iam"))
+    return advice
 
 
 def _listed(texts: Iterable[Reason]) -> Reason:

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.knowledge.platforms import platform
-from kafkalint.model.authorizer import EVERY_CLIENT, Resource
+from kafkalint.model.authorizer import CLUSTER_RESOURCE, EVERY_CLIENT, Resource
 from kafkalint.readers.live.snapshot import Acl, Broker, Permission, Refusal, Snapshot
 
 ADMINISTRATES = frozenset({"ALL", "ALTER"})
@@ -109,20 +109,30 @@ def missing_rights(snapshot: Snapshot) -> list[Permission]:
     return sorted(
         permission
         for permission in needed
-        if not _is_granted(snapshot, permission.operation, permission.resource_type)
+        if wildcard(permission.resource_type) not in granted_patterns(snapshot, permission)
     )
 
 
-def _is_granted(snapshot: Snapshot, operation: str, resource_type: str) -> bool:
-    return any(
-        acl.principal in (f"User:{snapshot.principal}", EVERY_CLIENT)
-        and (acl.permission, acl.host, acl.resource_type) == ("ALLOW", "*", resource_type.upper())
-        and (
-            resource_type == "cluster" or (acl.resource_name, acl.pattern_type) == ("*", "LITERAL")
-        )
-        and acl.operation.replace("_", "") in ("ALL", operation.upper())
+def wildcard(resource_type: str) -> Resource:
+    """Return the pattern that matches all resources of a type."""
+    name = CLUSTER_RESOURCE if resource_type == "cluster" else "*"
+    return Resource(resource_type, name)
+
+
+def pattern_of(acl: Acl) -> Resource:
+    """Return the resource pattern of an ACL."""
+    return Resource(acl.resource_type.lower(), acl.resource_name, acl.pattern_type.lower())
+
+
+def granted_patterns(snapshot: Snapshot, permission: Permission) -> set[Resource]:
+    """Return the patterns on which an ACL allows the auditing user the permission's operation."""
+    return {
+        pattern_of(acl)
         for acl in snapshot.acls or ()
-    )
+        if acl.principal in (f"User:{snapshot.principal}", EVERY_CLIENT)
+        and (acl.permission, acl.host) == ("ALLOW", "*")
+        and acl.operation.replace("_", "") in ("ALL", permission.operation.upper())
+    }
 
 
 def hidden_topics_reason(snapshot: Snapshot) -> Reason:
@@ -186,7 +196,7 @@ def _hides_topics(acl: Acl, principal: str, visible: Set[str]) -> bool:
         return False
     # With a client certificate the principal is unknown, so any ACL may apply.
     may_apply = not principal or acl.principal in (f"User:{principal}", EVERY_CLIENT)
-    pattern = Resource("topic", acl.resource_name, acl.pattern_type.lower())
+    pattern = pattern_of(acl)
     # A visible topic shows that the ACL does not apply, as for a super user.
     return (
         may_apply

@@ -65,7 +65,8 @@ def test_hidden_topics_need_a_permission(snapshot: Snapshot) -> None:
     snapshot |= {"authorizer": True, "acls": [everyone_denied]}
 
     assert (
-        hints_of(snapshot)["replication"] == "allow this user Describe on all topics, and run again"
+        hints_of(snapshot)["replication"]
+        == "grant the permissions as the notice describes, and run again"
     )
 
 

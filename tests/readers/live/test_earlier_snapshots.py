@@ -18,6 +18,8 @@ from kafkalint.readers.live.permissions import with_incomplete_lists
 from kafkalint.readers.live.snapshot import Snapshot, Topic, from_json
 
 DENIED = "CLUSTER_AUTHORIZATION_FAILED"
+DENYING_BROKER = {"id": 1, "host": "kafka-1", "configs": {"process.roles": {"value": "broker"}}}
+"""A broker that shows its settings, and does not have allow.everyone.if.no.acl.found."""
 
 
 def saved(call: str, scope: str, needs: str, error: str = DENIED, **fields: Any) -> Snapshot:
@@ -25,6 +27,7 @@ def saved(call: str, scope: str, needs: str, error: str = DENIED, **fields: Any)
     document = {
         "version": 1,
         "principal": "audit",
+        "brokers": [DENYING_BROKER],
         "topics": [{"name": "orders"}],
         "refusals": [denied | fields],
     }

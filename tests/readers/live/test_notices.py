@@ -3,13 +3,24 @@
 from __future__ import annotations
 
 import pytest
+from msgspec.structs import replace
 
 from kafkalint.network.read_only_client import ApiError, refusal
 from kafkalint.readers.live import notices
 from kafkalint.readers.live.permissions import with_incomplete_lists
-from kafkalint.readers.live.snapshot import Acl, Permission, Refusal, Snapshot, Topic
+from kafkalint.readers.live.snapshot import (
+    Acl,
+    Broker,
+    Config,
+    Permission,
+    Refusal,
+    Snapshot,
+    Topic,
+)
 
 DENIED = "CLUSTER_AUTHORIZATION_FAILED"
+DENYING_BROKERS = (Broker(1, "b1", configs={"process.roles": Config("broker")}),)
+"""Brokers that show their settings, and do not have allow.everyone.if.no.acl.found."""
 
 
 @pytest.mark.parametrize(
@@ -72,6 +83,7 @@ def test_missing_rights_end_in_commands_that_grant_them() -> None:
         complete=True,
         bootstrap=("b1:9092",),
         principal="audit",
+        brokers=DENYING_BROKERS,
         refusals=FORBIDDEN,
     )
     (notice,) = notices.snapshot_notices(taken)
@@ -79,8 +91,8 @@ def test_missing_rights_end_in_commands_that_grant_them() -> None:
     text, command, second = notice.message.split("\n")
     assert notice.kind == "permission"
     assert text == (
-        "User:audit may not read ACLs and topics; "
-        "an administrator, with settings in admin.properties, allows it by"
+        "User:audit may not read ACLs and topics. "
+        "An administrator, with settings in admin.properties, runs:"
     )
     assert command == (
         "$ kafka-acls.sh --bootstrap-server b1:9092 --command-config admin.properties "
@@ -90,6 +102,7 @@ def test_missing_rights_end_in_commands_that_grant_them() -> None:
 
 
 def suggested_grants(snapshot: Snapshot) -> list[str]:
+    snapshot = replace(snapshot, brokers=DENYING_BROKERS)
     (notice,) = notices.snapshot_notices(with_incomplete_lists(snapshot))
     return [line.partition("--operation ")[2] for line in notice.message.splitlines()[1:]]
 
@@ -135,7 +148,8 @@ def test_rights_in_the_acls_are_not_requested(operation: str, rights: list[str])
 
 
 def test_missing_rights_of_someone_without_a_name_are_listed() -> None:
-    (notice,) = notices.snapshot_notices(Snapshot(complete=True, refusals=FORBIDDEN))
+    taken = Snapshot(complete=True, brokers=DENYING_BROKERS, refusals=FORBIDDEN)
+    (notice,) = notices.snapshot_notices(taken)
     assert notice.message == (
         "this user may not read ACLs and topics; "
         "it needs Describe on the cluster and Describe on the topics"

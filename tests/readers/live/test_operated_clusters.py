@@ -94,7 +94,7 @@ def test_topic_that_only_a_log_directory_shows_makes_the_audit_incomplete() -> N
     [notice] = report.notices
     assert report.incomplete
     assert "stores topic payments" in notice.message
-    assert "allow Describe" in notice.message
+    assert "needs Describe" in notice.message
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,9 @@ def test_topic_that_only_a_log_directory_shows_makes_the_audit_incomplete() -> N
 def test_grants_for_a_hidden_topic_include_describe_on_all_topics(
     refusals: tuple[Refusal, ...],
 ) -> None:
-    broker = Broker(1, "kafka-1", 9092, log_dirs=(LogDir("/data", sizes={"payments-0": 10}),))
+    directory = LogDir("/data", sizes={"payments-0": 10})
+    settings = {"process.roles": Config("broker", STATIC)}
+    broker = Broker(1, "kafka-1", 9092, configs=settings, log_dirs=(directory,))
     snapshot = Snapshot(
         brokers=(broker,), topics=(), authorizer=True, principal="app", refusals=refusals
     )
@@ -113,7 +115,7 @@ def test_grants_for_a_hidden_topic_include_describe_on_all_topics(
     messages = "\n".join(notice.message for notice in audit_snapshot(snapshot).notices)
 
     assert messages.count("User:app --operation Describe --topic '*'") == 1
-    assert "remove any Deny ACL" in messages
+    assert "without a Deny ACL" in messages
 
 
 @pytest.mark.parametrize(("in_file", "status"), [("none", "unknown"), ("required", "met")])
