@@ -36,6 +36,7 @@ from kafkalint.model.facts.authorization import (
     authorizer,
     broker_principal,
     controller_principal,
+    denies_by_default,
     enforces_acls,
     is_authorizing,
     is_for_all_resources,
@@ -573,7 +574,8 @@ def consumer_permissions(principal: Principal) -> Problems:
     """Yield a problem if a consumer can read only its topics or only its group.
 
     Raises:
-        Undecided: An unknown ACL or super user may grant the missing permission.
+        Undecided: An unknown ACL or super user may grant the missing permission, or the group may
+            be open to everyone.
     """
     bypasses_acls = is_super_user(principal.cluster, principal.name)
     if bypasses_acls.is_true:
@@ -584,8 +586,23 @@ def consumer_permissions(principal: Principal) -> Problems:
         yield Problem("topic-read-missing", only_describes.origins)
         return
     may_read_group = reads_groups(principal)
-    if not may_read_group.need():
+    if not may_read_group.need() and _are_groups_closed(principal.cluster).need():
         yield Problem("group-read-missing", may_read_group.origins)
+
+
+@once
+def _are_groups_closed(cluster: Cluster) -> Value[bool]:
+    """Return whether a consumer needs an ACL for its group, whatever its group.id is."""
+    is_denied = denies_by_default(cluster)
+    if is_denied.is_true:
+        return is_denied
+    group_acls = [acl for acl in cluster.acls if acl.resource_type.or_else("group") == "group"]
+    for acl in group_acls:
+        if acl.resource_type.is_known and _is_wildcard(acl):
+            return known(True, acl.anchor)
+    if is_denied.is_false and group_acls:
+        return unknown(phrase("security.group-may-be-open"), *is_denied.origins)
+    return is_denied
 
 
 @fact

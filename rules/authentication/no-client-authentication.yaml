@@ -479,6 +479,15 @@ runbook:
         code: "{plan.revoke_everyone_command}"
       - text: Verify that this lists the topics and groups of every application.
         code: *list-acls
+      - when: is_known(cluster.is_authorizing) && !cluster.is_authorizing
+        text: >-
+          To undo this step, first add the temporary ACLs again, and remove them last. Otherwise a
+          client that loses its ACLs is denied while any other ACL matches its topic or group.
+      - when: "!is_known(cluster.is_authorizing) || cluster.is_authorizing"
+        text: >-
+          To undo this step for a resource that had no ACLs, remove all of its ACLs at once, with
+          `--remove --force`, the resource and no principal. A client that loses its ACLs is denied
+          while any other ACL matches its topic or group.
   - title: Deny everything else
     restarts: true
     when: "!node.has_authorizer || node.allows_everyone || node.has_anonymous_super_user"
@@ -772,6 +781,12 @@ ko:
           --transactional-id를, Kafka 2.8 이전에는 --idempotent를 추가합니다.
         - 임시 ACL을 제거합니다. 거부되는 클라이언트가 있으면 임시 ACL을 다시 추가해 즉시 복구할 수 있습니다.
         - 이 명령이 모든 애플리케이션의 토픽과 그룹을 출력하는지 확인합니다.
+        - >-
+          이 단계를 되돌리려면 임시 ACL을 먼저 다시 추가하고 맨 마지막에 제거하십시오. 그러지 않으면 토픽이나 그룹에 다른 ACL이
+          남아 있는 동안 ACL을 잃은 클라이언트가 거부됩니다.
+        - >-
+          원래 ACL이 없던 리소스에서 이 단계를 되돌리려면 principal 없이 리소스와 `--remove --force`만 지정해 모든 ACL을 한꺼번에
+          제거하십시오. 토픽이나 그룹에 다른 ACL이 남아 있는 동안에는 ACL을 잃은 클라이언트가 거부됩니다.
     - title: 그 밖의 접근 거부
       note:
         - 모든 클라이언트에 ACL이 생기면 ACL이 없는 접근을 거부합니다.

@@ -18,7 +18,13 @@ problems:
   topic-read-missing:
     title: Consumer may not read any topic
     message: "{principal.name} can read a consumer group but no topic."
-    fix: Add an ACL that allows {principal.name} the operation Read on its topics.
+    fix:
+      summary:
+        - when: cluster.may_allow_everyone
+          text: >-
+            Allow {principal.name} the operation Read on those of its topics that already have ACLs
+            (a first ACL can lock out the other clients).
+        - Add an ACL that allows {principal.name} the operation Read on its topics.
   group-read-missing:
     title: Consumer has no ACL for a group
     impact: outage
@@ -36,7 +42,10 @@ ko:
     topic-read-missing:
       title: 컨슈머가 어떤 토픽도 읽을 수 없습니다
       message: "{principal.name} 주체는 컨슈머 그룹은 읽을 수 있지만 토픽은 읽을 수 없습니다."
-      fix: "{principal.name}에 해당 토픽의 Read를 허용하는 ACL을 추가합니다."
+      fix:
+        summary:
+          - "{principal.name}에 이미 ACL이 있는 토픽의 Read만 허용합니다(첫 ACL은 다른 클라이언트를 차단할 수 있음)."
+          - "{principal.name}에 해당 토픽의 Read를 허용하는 ACL을 추가합니다."
     group-read-missing:
       title: 컨슈머에 그룹 ACL이 없습니다
       message: "{principal.name} 주체에 토픽을 읽는 ACL은 있지만 컨슈머 그룹을 읽는 ACL은 없습니다."
@@ -57,6 +66,7 @@ examples:
     finds: ["ACL allow User:billing read topic orders [group-read-missing]"]
     text: |
       authorizer: true
+      brokers: [{id: 1, host: kafka-1, configs: {process.roles: {value: broker}}}]
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
         - {resource_type: GROUP, resource_name: audit, pattern_type: LITERAL, principal: "User:audit", host: "*", operation: READ, permission: ALLOW}
@@ -69,13 +79,12 @@ examples:
         - {resource_type: GROUP, resource_name: billing-, pattern_type: PREFIXED, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:shop", host: "*", operation: WRITE, permission: ALLOW}
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:mirror-maker", host: "*", operation: READ, permission: ALLOW}
-  - bad: main.tf
-    name: in Terraform
+  - undecided: main.tf
+    name: the brokers are elsewhere, and may leave groups without ACLs open
     text: |
       provider "kafka" {
         bootstrap_servers = ["kafka-1:9093"]
       }
-      # finding: group-read-missing
       resource "kafka_acl" "orders" {
         resource_name       = "orders"
         resource_type       = "Topic"
@@ -139,3 +148,58 @@ examples:
           acls:
             - {resource: {type: topic, name: payments}, operations: [Describe]}
             - {resource: {type: group, name: payments}, operations: [Read]}
+  - good: strimzi
+    name: no group has an ACL, so all are open
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: main}
+      spec:
+        kafka:
+          authorization: {type: simple}
+          config: {allow.everyone.if.no.acl.found: true}
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}
+        entityOperator: {userOperator: {}}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: main}}
+      spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 50Gi}}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaUser
+      metadata: {name: ledger, labels: {strimzi.io/cluster: main}}
+      spec:
+        authentication: {type: tls}
+        authorization:
+          type: simple
+          acls:
+            - {resource: {type: topic, name: payments}, operations: [Read]}
+  - undecided: snapshot.yaml
+    name: its group may be open
+    text: |
+      authorizer: true
+      brokers:
+        - id: 1
+          host: kafka-1
+          configs:
+            process.roles: {value: broker}
+            allow.everyone.if.no.acl.found: {value: null, source: STATIC_BROKER_CONFIG, sensitive: true}
+      acls:
+        - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
+        - {resource_type: GROUP, resource_name: audit, pattern_type: LITERAL, principal: "User:audit", host: "*", operation: DESCRIBE, permission: ALLOW}
+  - bad: snapshot.yaml
+    name: an ACL on all groups closes them
+    finds: ["ACL allow User:billing read topic orders [group-read-missing]"]
+    text: |
+      authorizer: true
+      brokers:
+        - id: 1
+          host: kafka-1
+          configs:
+            process.roles: {value: broker}
+            allow.everyone.if.no.acl.found: {value: null, source: STATIC_BROKER_CONFIG, sensitive: true}
+      acls:
+        - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
+        - {resource_type: GROUP, resource_name: "*", pattern_type: LITERAL, principal: "User:audit", host: "*", operation: DESCRIBE, permission: ALLOW}

@@ -12,7 +12,7 @@ why: >-
   Kafka compares the host literally with the client's IP address. With a name, or a range before
   Kafka 4.4, an allow entry grants nothing and a deny entry blocks nothing.
 fix:
-  summary: Replace the ACL with one for each IP address of the client
+  summary: Add an ACL for each IP address of the client, then remove this one
   command: "{acl.removal}"
   effect: now
   note: Write all eight groups of an IPv6 address, without "::".
@@ -21,7 +21,7 @@ ko:
   message: "{acl.principal}의 ACL에 있는 호스트({acl.host})가 완전한 형태의 단일 IP 주소가 아닙니다."
   why: Kafka는 호스트를 클라이언트 IP 주소와 문자 그대로 비교합니다. 이름이나 범위(Kafka 4.4 미만)를 쓰면 허용도 거부도 적용되지 않습니다.
   fix:
-    summary: 이 ACL을 클라이언트의 IP 주소별 ACL로 바꿉니다
+    summary: 클라이언트의 IP 주소마다 ACL을 추가한 뒤 이 ACL을 제거합니다
     note: IPv6 주소는 "::" 없이 여덟 그룹을 모두 적습니다.
 examples:
   - bad: snapshot.yaml

@@ -27,6 +27,10 @@ fix:
     - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
+  note:
+    - when: cluster.may_allow_everyone
+      text: >-
+        With allow.everyone.if.no.acl.found=true, removing the last ACL of a resource opens it to everyone.
   platforms:
     strimzi <0.32:
       summary: "Limit the ACLs of the KafkaUser to the topics and operations that it needs, for example:"
@@ -84,6 +88,8 @@ ko:
             {acl.connected_removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
+    note:
+      - allow.everyone.if.no.acl.found=true이면 리소스의 마지막 ACL을 제거할 때 그 리소스가 모두에게 열립니다.
     platforms:
       strimzi <0.32:
         summary: "KafkaUser의 ACL을 필요한 토픽과 작업으로 제한합니다. 예:"

@@ -10,14 +10,21 @@ references:
   - https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/acl
 why: Kafka rejects an ACL for a bare name, including the distinguished name of a certificate.
 fix:
-  summary: Change the principal to User:{acl.principal}
+  summary:
+    - when: cluster.may_allow_everyone
+      text: >-
+        Change the principal to User:{acl.principal}, together with ACLs for the resource's other
+        clients (a first ACL can lock them out)
+    - Change the principal to User:{acl.principal}
   effect: now
 ko:
   title: ACL 주체에 유형이 없습니다
   message: ACL 주체({acl.principal})가 "User:" 같은 유형으로 시작하지 않습니다.
   why: Kafka는 인증서의 고유 이름을 포함해 유형 없는 이름의 ACL을 거부합니다.
   fix:
-    summary: 주체를 User:{acl.principal} 형식으로 바꿉니다
+    summary:
+      - 주체를 User:{acl.principal} 형식으로 바꾸고 이 리소스의 다른 클라이언트에도 ACL을 함께 만듭니다(첫 ACL이 차단할 수 있음)
+      - 주체를 User:{acl.principal} 형식으로 바꿉니다
 examples:
   - bad: main.tf
     name: a certificate's name

@@ -32,6 +32,10 @@ fix:
     - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
+  note:
+    - when: cluster.may_allow_everyone
+      text: >-
+        With allow.everyone.if.no.acl.found=true, removing the last ACL of a resource opens it to everyone.
   platforms:
     strimzi: Give each client its own KafkaUser with the ACLs that it needs
 ko:
@@ -51,6 +55,8 @@ ko:
             {acl.connected_removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
+    note:
+      - allow.everyone.if.no.acl.found=true이면 리소스의 마지막 ACL을 제거할 때 그 리소스가 모두에게 열립니다.
     platforms:
       strimzi: 클라이언트마다 필요한 ACL을 가진 KafkaUser를 만듭니다
 examples:

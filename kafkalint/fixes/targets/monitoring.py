@@ -25,7 +25,7 @@ from kafkalint.fixes.editing.edits import alerting_rule
 from kafkalint.fixes.editing.yaml_edits import YamlDocument
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Cluster, Node, platform_of
-from kafkalint.model.facts.authorization import is_authorizing
+from kafkalint.model.facts.authorization import is_authorizing, may_allow_everyone
 from kafkalint.model.facts.monitoring import (
     agent_port,
     exporters,
@@ -136,8 +136,10 @@ def ask_for_credentials(
             draft.ask(instruction(key, **values))
     if has_scram:
         draft.ask(instruction("exporter-user", **values), Phase.RUNNING)
-    if is_authorizing(listener.node.cluster).or_else(True):
-        draft.ask(instruction("exporter-acls", **values), Phase.RUNNING)
+    cluster = listener.node.cluster
+    if is_authorizing(cluster).or_else(True):
+        key = "exporter-acls-by-pattern" if may_allow_everyone(cluster) else "exporter-acls"
+        draft.ask(instruction(key, **values), Phase.RUNNING)
 
 
 def _admin_command(connection: Connection, tool: str, draft: Draft) -> str:

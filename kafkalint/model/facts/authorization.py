@@ -21,7 +21,7 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.jaas import LoginModule
-from kafkalint.model import Acl, Cluster, Listener, Node
+from kafkalint.model import Acl, Cluster, Listener, Node, platform_of
 from kafkalint.model.authorizer import EVERY_CLIENT, is_in_range
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.authentication import (
@@ -125,6 +125,27 @@ def allows_everyone(node: Node) -> Value[bool]:
     setting = text_of(node, ALLOW_EVERYONE_KEY)
     text = setting.get() or ""
     return known(text.lower() == "true", *setting.origins, reason=setting.reason)
+
+
+@fact
+def denies_by_default(cluster: Cluster) -> Value[bool]:
+    """Return whether an authorizer keeps resources without ACLs closed to clients.
+
+    Otherwise the first ACL on a resource locks out all other clients, and removing the last one
+    opens the resource (Kafka: StandardAuthorizerData.authorize).
+    """
+    if "acls" in platform_of(cluster).provides:
+        return known(True, cluster.anchor)
+    nodes = kafka_nodes(cluster)
+    if not nodes:
+        return unknown(phrase("security.default-not-shown"), cluster.anchor)
+    return negate(any_of(map(allows_everyone, nodes)))
+
+
+@fact
+def may_allow_everyone(cluster: Cluster) -> bool:
+    """Return whether the cluster is not known to deny by default, so that a first ACL can harm."""
+    return not denies_by_default(cluster).is_true
 
 
 def hides_allow_everyone(node: Node) -> bool:

@@ -124,6 +124,14 @@ supply:
         @{acls} \
           --add --allow-principal @{principal} --operation Describe \
           --cluster --topic '*' --group '*'
+  exporter-acls-by-pattern: |
+    The exporter's ACLs, only on the topics and groups that already have ACLs. Unless allow.everyone.if.no.acl.found is false, the rest are open, and a first ACL on them or on * locks out the other clients. List the patterns, then repeat the second command for each, with --group for a group:
+
+        @{acls} \
+          --list
+        @{acls} \
+          --add --allow-principal @{principal} --operation Describe \
+          --topic '<name>' --resource-pattern-type '<literal-or-prefixed>'
   prometheus: |
     A Prometheus that can reach the scrape targets and loads @{files}.
   rules: |
@@ -150,6 +158,10 @@ ko:
     exporter의 비밀번호 (@{file}의 @{variable}). 이 파일은 Git에 넣지 말고, @{listener} 리스너의 PLAIN
     사용자에 @{user} 사용자를 추가합니다.
   exporter-acls: "exporter의 ACL. 없으면 토픽과 그룹을 볼 수 없습니다:"
+  exporter-acls-by-pattern: >-
+    exporter의 ACL. 이미 ACL이 있는 토픽과 그룹에만 추가합니다. allow.everyone.if.no.acl.found가 false가 아니면
+    나머지는 열려 있으며, 그 리소스나 *에 첫 ACL이 생기면 다른 클라이언트가 차단됩니다. 패턴을 조회한 뒤 패턴마다 두 번째 명령을
+    실행합니다. 그룹에는 --group을 사용합니다:
   prometheus: "@{files} 파일을 읽고 수집 대상에 접속할 수 있는 Prometheus."
   rules: "@{path} 파일을 읽고 클러스터의 exporter를 수집하는 Prometheus."
   receiver: "@{path}의 `alerting`에 지정할 Alertmanager. 없으면 알람이 아무에게도 전달되지 않습니다."
