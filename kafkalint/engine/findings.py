@@ -155,7 +155,8 @@ class ComparisonDetails:
     Attributes:
         outcome: An effect in a few words: "deletes topic orders".
         environment: The environment in which an effect was evaluated: that of the base.
-        addition: What a pull request adds, so that it has no clients yet.
+        addition: What a pull request or a deployment adds, so that it has no clients yet.
+        is_pending: Whether a running cluster would have it only once its files are deployed.
         is_accepted: Whether the change itself accepts it. The reason is `Finding.suppressed`.
         trailer: The commit trailer that accepts an effect that fails a pull request.
         suppression_entry: The entry of `suppress` that accepts it, as a line of YAML.
@@ -166,6 +167,7 @@ class ComparisonDetails:
     outcome: str = ""
     environment: Environment | None = None
     addition: Addition | None = None
+    is_pending: bool = False
     is_accepted: bool = False
     trailer: str = ""
     suppression_entry: str = ""

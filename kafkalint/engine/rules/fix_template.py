@@ -52,8 +52,11 @@ FixTarget = Literal[
 ]
 """What a rule's fix changes: a key of its `fix:`."""
 
-Addition = Literal["cluster", "listener"]
-"""What a pull request adds. Nothing depends on it yet, so its fix needs no migration."""
+Addition = Literal["cluster", "listener", "value"]
+"""What a pull request adds, or a value that only the files of a running cluster have.
+
+Nothing depends on it yet, so its fix needs no migration.
+"""
 
 CHANGES: tuple[FixTarget, ...] = ("set", "override", "service", "argument")
 """The targets that map keys to their new values."""
@@ -215,12 +218,14 @@ class FixTemplate:
             self._new = self._head.text if uses_summary else self._template(self._field("new"))
 
     def for_addition(self, addition: Addition) -> FixTemplate:
-        """Return the fix with its `new` text and without migration steps, if it has such a text."""
-        if self._new is None:
+        """Return the fix without migration steps: its `new` text, or for a value its summary."""
+        if self._new is None and addition != "value":
             return self
         direct = copy(self)
         direct.is_direct = True
         direct._short_lines = ()
+        if self._new is None:
+            return direct
         direct._special_summaries = ()
         direct._head = Paragraph(self._new, self._head.settings, self._head.code)
         if addition == "listener":
