@@ -19,13 +19,19 @@ fix:
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
     - when: difference.wrong_side == "cluster"
-      text: Correct the value in the cluster, because it violates a requirement
+      text: Correct the value in the cluster, as its other finding advises
     - Write the value of the cluster into the files to keep it
   command: "{difference.alteration}"
   unsafe: true
   note:
     - when: difference.kind != "partitions" && difference.wrong_side == ""
       text: If the change was not intended, revert it in the cluster.
+    - when: difference.harm == "deletes-records"
+      text: Reverting it can delete records at once, and that cannot be undone.
+    - when: difference.harm == "stops-writes"
+      text: >-
+        Reverting it can stop writes. First give the topics more in-sync replicas than the new
+        min.insync.replicas.
     - when: difference.tool == "terraform"
       text: To update the cluster, apply the Terraform configuration.
     - when: difference.tool == "strimzi"
@@ -48,10 +54,12 @@ ko:
   fix:
     summary:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
-      - 요구 사항을 위반하는 값이므로 클러스터에서 바로잡습니다
+      - 이 값에 대한 다른 문제의 안내에 따라 클러스터에서 바로잡습니다
       - 클러스터의 값을 유지하려면 파일에 적습니다
     note:
       - 의도하지 않은 변경이면 클러스터에서 되돌리십시오.
+      - 되돌리면 레코드가 즉시 삭제될 수 있으며 복구할 수 없습니다.
+      - 되돌리면 쓰기가 멈출 수 있습니다. 먼저 토픽의 동기화된 복제본을 새 min.insync.replicas보다 많게 하십시오.
       - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.
       - 클러스터에 반영하려면 매니페스트를 적용하십시오.
       - 클러스터에 반영하려면 스택을 배포하십시오.

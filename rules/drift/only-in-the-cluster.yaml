@@ -19,11 +19,19 @@ fix:
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
     - when: difference.wrong_side == "cluster"
-      text: Correct {difference.name} in the cluster first, because it violates a requirement
+      text: Correct {difference.name} in the cluster first, as its other finding advises
     - Add {difference.name} to the files
   note:
-    - when: difference.kind == "broker-setting" && difference.wrong_side != "files"
+    - when: difference.is_hidden
+      text: >-
+        Kafka hides its value, so look it up in the file with which the node started. Do that before
+        the next restart, because clients or nodes may be locked out without it.
+    - when: >-
+        difference.kind == "broker-setting" && difference.wrong_side != "files"
+        && !difference.is_hidden
       text: If the setting is not needed, restart the broker without it instead.
+    - when: difference.harm == "deletes-records"
+      text: Without it, Kafka's default applies, which can delete records at once.
     - when: difference.kind == "node"
       text: If the broker is not needed, move its replicas and decommission it instead.
     - when: difference.kind in ["topic", "acl"]
@@ -35,10 +43,14 @@ ko:
   fix:
     summary:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
-      - "{difference.name} 항목이 요구 사항을 위반하므로 먼저 클러스터에서 바로잡습니다"
+      - "{difference.name} 항목을 다른 문제의 안내에 따라 먼저 클러스터에서 바로잡습니다"
       - "{difference.name} 항목을 파일에 추가합니다"
     note:
+      - >-
+        Kafka가 값을 숨기므로 노드가 시작할 때 사용한 파일에서 확인하십시오. 이 설정이 없으면 클라이언트나 노드가 차단될 수 있으니
+        다음 재시작 전에 확인하십시오.
       - 필요 없는 설정이면 그 설정 없이 브로커를 재시작하십시오.
+      - 이 설정이 없으면 Kafka 기본값이 적용되어 레코드가 즉시 삭제될 수 있습니다.
       - 필요 없는 브로커라면 복제본을 옮긴 뒤 제거하십시오.
       - 어떤 클라이언트에도 필요 없다면 클러스터에서 삭제하십시오.
 examples:

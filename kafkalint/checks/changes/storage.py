@@ -202,6 +202,8 @@ def _moves(old: Node, successors: Sequence[Node], updates: Sequence[Update]) -> 
     targets = [directory for node in successors for directory in directories(node)]
     if not sources or not targets:
         return
+    if old.cluster.running and any(target.path.is_unknown for target in targets):
+        return  # Unlike two revisions, they show no edit: the node may run with these very files.
     is_edited = any(_STORAGE_FIELD.match(update.field) for update in updates)
     for source in sources:
         if not _holders(source, successors) and (data_location(source) or is_edited):

@@ -27,6 +27,8 @@ _MAX_VARIABLES = 10
 _PLAIN_SCALAR = regex(r"(?i)(?!(?:true|false|yes|no|on|off|null)\Z)(?:[a-z_/][\w./-]*|\.)")
 _HIDDEN_FROM_LIVE = {"storage": "declare-storage", "monitoring": "alerts"}
 """The hints that replace `declare` for the requirements that a running cluster does not show."""
+_OFFER_LIVE = ("brokers", "files", "plan")
+"""The general hints that offer `kafkalint live`, apart from `declare`."""
 
 
 def general_hint(cluster: Cluster) -> str:
@@ -213,7 +215,7 @@ def _with_input_hint(
     for missing in inputs:
         if missing.kind is InputKind.VALID_VALUE:
             return _with_hint(assessment, "correct", input=missing.name)
-        if missing.kind is InputKind.FILE:
+        if missing.kind is InputKind.FILE and cluster.running is None:
             name = phrase("subject.generated", subject=missing.name)
             return _with_hint(assessment, "file", input=name)
         if missing.kind is InputKind.HELM_VALUES:
@@ -250,6 +252,9 @@ def _with_tool_hint(
     requirement_id: RequirementId, assessment: Assessment, cluster: Cluster
 ) -> Assessment:
     """Return the assessment with the tool whose output shows what the files do not."""
+    if cluster.running is not None and assessment.hint in _OFFER_LIVE:
+        # The proof was about the cluster's files.
+        return _with_hint(assessment, _HIDDEN_FROM_LIVE.get(requirement_id, "not-reported"))
     if assessment.hint == "plan":
         return _with_hint(assessment, "plan", command=_plan_pipeline(cluster))
 

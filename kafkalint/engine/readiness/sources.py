@@ -92,7 +92,15 @@ def _rests_on_files(requirement_id: RequirementId, cluster: Cluster) -> bool:
         return False
     if requirement_id in hidden_while_running(cluster):
         return True
+    if requirement_id == "zones" and _has_zones_from_files(cluster, cluster.described):
+        return True
     return any(_has_input_from_files(requirement_id, node) for node in cluster.nodes)
+
+
+def _has_zones_from_files(cluster: Cluster, described: Cluster) -> bool:
+    if cluster.managed is None or described.managed is None:
+        return False
+    return cluster.managed.zones is described.managed.zones
 
 
 def _has_input_from_files(requirement_id: RequirementId, node: Node) -> bool:

@@ -23,6 +23,7 @@ from kafkalint.model.authorizer import EVERY_CLIENT, AclEntry
 from kafkalint.model.cluster import OverriddenSetting
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.broker_differences import config_mismatches
+from kafkalint.model.facts.drift_harm import Harm, harm_to_defaults, harm_to_topics
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.nodes import (
     broker_count,
@@ -72,7 +73,8 @@ class Difference(Entity):
     "process" for a broker that has to be restarted. `key` is the setting, and `target` is
     how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
     `broker` is the name of the running broker that has the setting. `wrong_side` is the one that
-    violates a requirement or does not work; the engine sets it after all rules have run.
+    violates a requirement or has a high finding; the engine sets it after all rules have run.
+    `harm` is what giving the cluster the value of the files can do.
     """
 
     how: str = CHANGED
@@ -85,6 +87,7 @@ class Difference(Entity):
     target: str = ""
     broker: str = ""
     wrong_side: Literal["", "cluster", "files"] = ""
+    harm: Harm = ""
 
     def applies_to(self, node: Node) -> bool:
         """Return whether it concerns a running broker."""
@@ -104,6 +107,7 @@ class _Details(TypedDict, total=False):
     key: str
     target: str
     broker: str
+    harm: Harm
 
 
 def difference(
@@ -158,6 +162,12 @@ def is_consistent(difference: Difference) -> Value[bool]:
 
 
 @fact
+def is_hidden(difference: Difference) -> bool:
+    """Return whether the value in the cluster is not shown."""
+    return difference.running.sensitive
+
+
+@fact
 def running_value(difference: Difference) -> str:
     """Return the value in the cluster, in parentheses; "" for a topic, broker or ACL."""
     value = HIDDEN if difference.running.sensitive else difference.running.data
@@ -166,13 +176,20 @@ def running_value(difference: Difference) -> str:
 
 @fact
 def alteration(difference: Difference) -> Value[str]:
-    """Return the kafka-configs.sh command that applies the files' value; absent if none."""
+    """Return the kafka-configs.sh command that applies the files' value.
+
+    The result is absent if there is none, or if it could stop writes.
+    """
     written = difference.written
+    # Without its dynamic value, a broker falls back to its file, but a topic to its brokers.
+    falls_back_to_files = written.is_absent or difference.kind != "topic-setting"
     alter = ""
-    if difference.how == CHANGED:
+    if difference.how == CHANGED and falls_back_to_files:
         alter = alter_arguments(difference.key, None)
     elif written.is_known and not written.sensitive:
         alter = alter_arguments(difference.key, visible(str(written.data)))
+    if difference.harm == "stops-writes":
+        return absent(difference.anchor)
     if not difference.target or not alter:
         return absent(difference.anchor)
     return known(f"kafka-configs.sh {difference.target} {alter}")
@@ -397,8 +414,12 @@ def _setting_differences(
     expected = _effective_setting(synonyms, described.settings)
     actual = _effective_setting(synonyms, running.settings)
     if expected is None:
-        if actual is not None and actual.value.is_known and not described.incomplete_reason:
+        if actual is None or described.incomplete_reason:
+            return
+        if actual.value.is_known:
             yield from _undeclared_setting(synonyms, actual, described, running)
+        elif actual.value.sensitive and actual.key not in running.changed:
+            yield _undeclared_hidden_setting(actual, described, running)
         return
     if not expected.value.is_known or placeholder(str(expected.value.data)):
         return
@@ -444,6 +465,7 @@ def _value_difference(
     elif key in running.changed:
         how = CHANGED
         details = _revert_arguments(actual, running)
+    details["harm"] = harm_to_defaults(running.cluster, key, actual.amount, expected.amount)
     yield difference(f"{key} of {running.name}", how, text, actual.value, **details)
 
 
@@ -481,9 +503,20 @@ def _undeclared_setting(
     if not is_stored and actual.key in running.changed:
         how = CHANGED
         details = _revert_arguments(actual, running)
+    fallback = default.amount if default else None
+    details["harm"] = harm_to_defaults(running.cluster, actual.key, actual.amount, fallback)
     name = f"{actual.key} of {running.name}"
     not_set = absent(described.anchor)
     yield difference(name, how, not_set, actual.value, **details)
+
+
+def _undeclared_hidden_setting(
+    actual: _EffectiveSetting, described: Node, running: Node
+) -> Difference:
+    """Return the difference for a setting with which a node started, and whose value it hides."""
+    hidden = known(HIDDEN, *actual.value.origins).as_secret()
+    name = f"{actual.key} of {running.name}"
+    return difference(name, ONLY_RUNNING, absent(described.anchor), hidden)
 
 
 def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference]:
@@ -514,7 +547,12 @@ def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Diffe
         if not _topic_setting_differs(key, expected, actual, running):
             continue
 
-        details: _Details = {"kind": "topic-setting", "tool": tool}
+        current = _comparable_value(key, actual, "topic")
+        wanted = _inherited_value(key, running)
+        if expected.is_known:
+            wanted = _comparable_value(key, expected, "topic")
+        harm = harm_to_topics([running], key, current, wanted)
+        details: _Details = {"kind": "topic-setting", "tool": tool, "harm": harm}
         how = CHANGED
         if override is None:
             how = UNAPPLIED
@@ -530,7 +568,7 @@ def _topic_setting_differs(
 ) -> bool:
     """Return whether a topic's value is known to differ from the files, or else its brokers."""
     if expected.is_absent:
-        return not _is_inherited(key, actual, running)
+        return bool(_inherited_value(key, running) != _comparable_value(key, actual, "topic"))
     if expected.is_unknown or placeholder(str(expected.data)):
         return False
     return bool(
@@ -561,18 +599,15 @@ def _count_differences(in_files: Topic, running: Topic) -> Iterator[Difference]:
         )
 
 
-def _is_inherited(key: str, topic_value: Value[str], topic: Topic) -> bool:
-    """Return whether the topic would have the value anyway, from its brokers."""
+def _inherited_value(key: str, topic: Topic) -> object:
+    """Return the comparable value that a topic would get from its brokers; None if unknown."""
     for node in brokers(topic.cluster)[:1]:
         for synonym in kafka_settings.synonyms(key):
             value = effective(node, synonym)
             if value.is_known:
                 unit = kafka_settings.factor(key, synonym)
-                return bool(
-                    _comparable_value(synonym, value, "broker", unit)
-                    == _comparable_value(key, topic_value, "topic")
-                )
-    return False
+                return _comparable_value(synonym, value, "broker", unit)
+    return None
 
 
 @fact

@@ -50,9 +50,11 @@ def completed_nodes(running: Cluster, described: Cluster) -> tuple[Node, ...]:
 
 
 def _completed_service(running: Managed | None, described: Managed | None) -> Managed | None:
-    """Return the service with the authentication of its files, if its listeners were not read."""
+    """Return the service with the zones and authentication of its files, unless it shows them."""
     if running is None or described is None:
         return running
+    if running.zones.is_unknown and described.zones.is_known:
+        running = replace(running, zones=described.zones)
     if any(method.is_known for method in running.authentication.values()):
         return running
     return replace(

@@ -136,7 +136,10 @@ def test_min_isr_in_a_file_that_kafka_no_longer_reads_is_set_in_the_cluster() ->
     stored = ("min.insync.replicas", "1", FOR_ALL)
 
     report = compare(
-        {"server.properties": PLAIN.format(1)}, brokers=[broker(1, stored)], features=ELR
+        {"server.properties": PLAIN.format(1)},
+        brokers=[broker(1, stored)],
+        topics=[topic()],
+        features=ELR,
     )
 
     assert [finding.rule.id for finding in report.active] == ["change-never-applied"]
@@ -380,3 +383,61 @@ def test_one_drifted_value_is_one_finding(in_file: str, rule: str) -> None:
 
     assert any(node.overridden_settings for node in report.clusters[0].nodes)
     assert [finding.rule.id for finding in report.active] == [rule]
+
+
+def topics_script(*configs: str) -> dict[str, str]:
+    """Return a broker's file, and a script that creates the topic orders with these settings."""
+    options = "".join(f" --config {config}" for config in configs)
+    command = "kafka-topics.sh --bootstrap-server kafka-1:9092 --create --topic orders"
+    return {"server.properties": PLAIN.format(1), "topics.sh": f"#!/bin/sh\n{command}{options}\n"}
+
+
+@pytest.mark.parametrize(
+    ("in_files", "running", "arguments", "deletes_records"),
+    [
+        (["retention.ms=2592000000"], "7776000000", "--add-config retention.ms=2592000000", True),
+        (["retention.ms=2592000000"], "-1", "--add-config retention.ms=2592000000", True),
+        (["retention.ms=2592000000"], "1000", "--add-config retention.ms=2592000000", False),
+        (["retention.ms=-1"], "7776000000", "--add-config retention.ms=-1", False),
+        ([], "7776000000", "--delete-config retention.ms", True),
+        ([], "1000", "--delete-config retention.ms", False),
+    ],
+)
+def test_reverting_a_topic_gives_it_the_retention_of_its_files(
+    in_files: list[str], running: str, arguments: str, deletes_records: bool
+) -> None:
+    changed = topic(retention__ms={"value": running, "source": OF_TOPIC})
+
+    report = compare(topics_script(*in_files), brokers=[broker(1)], topics=[changed])
+
+    (finding,) = report.active
+    (command,) = finding.solution.commands
+    assert command.endswith(arguments)
+    assert ("can delete records" in finding.fix) == deletes_records
+
+
+def test_reverting_a_longer_retention_of_a_broker_warns_of_deleted_records() -> None:
+    changed = broker(1, ("log.retention.ms", "7776000000", FOR_ALL))
+
+    (finding,) = compare({"server.properties": PLAIN.format(1)}, brokers=[changed]).active
+
+    assert "can delete records" in finding.fix
+
+
+@pytest.mark.parametrize(
+    ("replicas", "is_safe"), [([1], False), ([1, 2], False), ([1, 2, 3], True)]
+)
+def test_min_isr_is_raised_only_if_every_topic_can_spare_a_replica(
+    replicas: list[int], is_safe: bool
+) -> None:
+    stored = broker(1, ("min.insync.replicas", "1", FOR_ALL))
+    partition = {"id": 0, "leader": 1, "replicas": replicas, "isr": replicas}
+    orders = topic() | {"partitions": [partition]}
+
+    report = compare(
+        {"server.properties": PLAIN.format(1)}, brokers=[stored], topics=[orders], features=ELR
+    )
+
+    (finding,) = report.active
+    assert bool(finding.solution.commands) == is_safe
+    assert ("writes can stop" in finding.short_fix) != is_safe
