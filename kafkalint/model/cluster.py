@@ -775,6 +775,7 @@ class Topic(Part):
     is_retained: Value[bool] = absent()  # it stays in Kafka when its resource is deleted
     is_from_command: bool = False  # so its unknown values leave no requirement unknown
     is_from_loose_script: bool = False  # nothing shows that its command is run
+    altered_keys: frozenset[str] = frozenset()  # the settings that a command sets even if it exists
 
 
 class RelatedService(Part):

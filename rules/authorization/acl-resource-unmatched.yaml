@@ -22,7 +22,7 @@ fix:
     - when: new_name == "*" && cluster.may_allow_everyone
       text: >-
         Use "*" with the pattern type {new_type} once the cluster denies by default (it can lock out
-        other clients)
+        clients)
     - when: size(new_name) > 0 && cluster.may_allow_everyone
       text: >-
         Use "{new_name}" with the pattern type {new_type} (as a first ACL, it can lock out other

@@ -19,14 +19,16 @@ fix:
   summary:
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
-    - when: difference.harm == "stops-writes"
+    - when: difference.harm == "needs-replicas"
       text: >-
         Apply it only once the topics have more than {difference.written} in-sync replicas, or
         writes can stop
     - when: difference.harm == "deletes-records"
       text: Correct the files, or apply the change to the cluster, which can delete records at once
+    - when: difference.harm == "rejects-requests"
+      text: Correct the files, or apply the stricter limit to the cluster, which can reject clients
     - when: difference.wrong_side == "cluster"
-      text: Change the value in the cluster, as its other finding advises
+      text: Change the value in the cluster, because it is a finding too
     - Apply the change to the cluster, or correct the files
   command: "{difference.alteration}"
   note:
@@ -66,7 +68,8 @@ ko:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
       - 토픽의 동기화된 복제본이 {difference.written}개보다 많아진 뒤에 적용합니다. 그러지 않으면 쓰기가 멈출 수 있습니다
       - 파일을 고치거나 변경을 클러스터에 적용합니다. 적용하면 레코드가 즉시 삭제될 수 있습니다
-      - 이 값에 대한 다른 문제의 안내에 따라 클러스터에서 변경합니다
+      - 파일을 고치거나 더 엄격한 제한을 클러스터에 적용합니다. 적용하면 클라이언트의 요청이 거부될 수 있습니다
+      - 이 값 자체도 문제이므로 클러스터에서 변경합니다
       - 변경을 클러스터에 적용하거나 파일을 고칩니다
     note:
       - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.

@@ -19,7 +19,7 @@ fix:
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
     - when: difference.wrong_side == "cluster"
-      text: Correct the value in the cluster, as its other finding advises
+      text: Correct the value in the cluster, because it is a finding too
     - Write the value of the cluster into the files to keep it
   command: "{difference.alteration}"
   unsafe: true
@@ -28,7 +28,9 @@ fix:
       text: If the change was not intended, revert it in the cluster.
     - when: difference.harm == "deletes-records"
       text: Reverting it can delete records at once, and that cannot be undone.
-    - when: difference.harm == "stops-writes"
+    - when: difference.harm == "rejects-requests"
+      text: Reverting it makes a limit stricter, so requests that succeed today can be rejected.
+    - when: difference.harm == "needs-replicas"
       text: >-
         Reverting it can stop writes. First give the topics more in-sync replicas than the new
         min.insync.replicas.
@@ -54,11 +56,12 @@ ko:
   fix:
     summary:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
-      - 이 값에 대한 다른 문제의 안내에 따라 클러스터에서 바로잡습니다
+      - 이 값 자체도 문제이므로 클러스터에서 바로잡습니다
       - 클러스터의 값을 유지하려면 파일에 적습니다
     note:
       - 의도하지 않은 변경이면 클러스터에서 되돌리십시오.
       - 되돌리면 레코드가 즉시 삭제될 수 있으며 복구할 수 없습니다.
+      - 되돌리면 제한이 엄격해져 지금은 성공하는 요청이 거부될 수 있습니다.
       - 되돌리면 쓰기가 멈출 수 있습니다. 먼저 토픽의 동기화된 복제본을 새 min.insync.replicas보다 많게 하십시오.
       - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.
       - 클러스터에 반영하려면 매니페스트를 적용하십시오.

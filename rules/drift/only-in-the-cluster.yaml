@@ -19,7 +19,9 @@ fix:
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
     - when: difference.wrong_side == "cluster"
-      text: Correct {difference.name} in the cluster first, as its other finding advises
+      text: Correct {difference.name} in the cluster first, because its value is a finding too
+    - when: difference.key == "allow.everyone.if.no.acl.found"
+      text: Give every client its ACLs before the next restart, which denies access without one
     - Add {difference.name} to the files
   note:
     - when: difference.is_hidden
@@ -43,7 +45,8 @@ ko:
   fix:
     summary:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
-      - "{difference.name} 항목을 다른 문제의 안내에 따라 먼저 클러스터에서 바로잡습니다"
+      - "{difference.name} 항목은 값 자체도 문제이므로 먼저 클러스터에서 바로잡습니다"
+      - 다음 재시작부터 ACL이 없는 접근이 거부되므로 그 전에 모든 클라이언트에 ACL을 부여합니다
       - "{difference.name} 항목을 파일에 추가합니다"
     note:
       - >-

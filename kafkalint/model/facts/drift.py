@@ -22,8 +22,9 @@ from kafkalint.model import Acl, Cluster, Entity, Node, Topic, platform_of
 from kafkalint.model.authorizer import EVERY_CLIENT, AclEntry
 from kafkalint.model.cluster import OverriddenSetting
 from kafkalint.model.facts import fact, once, subject
+from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
 from kafkalint.model.facts.broker_differences import config_mismatches
-from kafkalint.model.facts.drift_harm import Harm, harm_to_defaults, harm_to_topics
+from kafkalint.model.facts.drift_harm import Harm, harm_to_brokers, harm_to_topics
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.nodes import (
     broker_count,
@@ -46,6 +47,7 @@ _EXISTS = "there"
 
 _IDS = frozenset({"node.id", "broker.id"})
 _MIN_ISR = "min.insync.replicas"
+_AUTHORIZER_KEYS = (ALLOW_EVERYONE_KEY, "super.users")
 _ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
 
 _AclIdentity = tuple[str | None, ...]
@@ -74,6 +76,7 @@ class Difference(Entity):
     how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
     `broker` is the name of the running broker that has the setting. `wrong_side` is the one that
     violates a requirement or has a high finding; the engine sets it after all rules have run.
+    `replacement` is the dynamic value that applies the files; absent to delete the present one.
     `harm` is what giving the cluster the value of the files can do.
     """
 
@@ -87,6 +90,7 @@ class Difference(Entity):
     target: str = ""
     broker: str = ""
     wrong_side: Literal["", "cluster", "files"] = ""
+    replacement: Value[object] = absent()
     harm: Harm = ""
 
     def applies_to(self, node: Node) -> bool:
@@ -107,6 +111,7 @@ class _Details(TypedDict, total=False):
     key: str
     target: str
     broker: str
+    replacement: Value[object]
     harm: Harm
 
 
@@ -180,15 +185,13 @@ def alteration(difference: Difference) -> Value[str]:
 
     The result is absent if there is none, or if it could stop writes.
     """
-    written = difference.written
-    # Without its dynamic value, a broker falls back to its file, but a topic to its brokers.
-    falls_back_to_files = written.is_absent or difference.kind != "topic-setting"
+    replacement = difference.replacement
     alter = ""
-    if difference.how == CHANGED and falls_back_to_files:
+    if replacement.is_absent and difference.how == CHANGED:
         alter = alter_arguments(difference.key, None)
-    elif written.is_known and not written.sensitive:
-        alter = alter_arguments(difference.key, visible(str(written.data)))
-    if difference.harm == "stops-writes":
+    elif replacement.is_known and not replacement.sensitive:
+        alter = alter_arguments(difference.key, visible(str(replacement.data)))
+    if difference.harm == "needs-replicas":
         return absent(difference.anchor)
     if not difference.target or not alter:
         return absent(difference.anchor)
@@ -393,7 +396,7 @@ def _compared_keys(described: Node, running: Node) -> list[str]:
         changed_by_user = [key for key in sorted(running.changed) if key in configurable]
         return in_files + changed_by_user
     if is_operated(described.cluster):
-        return in_files
+        return [*in_files, ALLOW_EVERYONE_KEY]
     return [*described.settings, *running.settings]
 
 
@@ -418,7 +421,7 @@ def _setting_differences(
             return
         if actual.value.is_known:
             yield from _undeclared_setting(synonyms, actual, described, running)
-        elif actual.value.sensitive and actual.key not in running.changed:
+        elif _is_hidden_and_lost(actual, described, running):
             yield _undeclared_hidden_setting(actual, described, running)
         return
     if not expected.value.is_known or placeholder(str(expected.value.data)):
@@ -462,11 +465,38 @@ def _value_difference(
         if _is_stored_from(described, actual):
             return
         details = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
+        details["replacement"] = expected.value
     elif key in running.changed:
         how = CHANGED
         details = _revert_arguments(actual, running)
-    details["harm"] = harm_to_defaults(running.cluster, key, actual.amount, expected.amount)
+        if _amount_without(actual, running) != expected.amount:
+            is_same_unit = expected.unit == actual.unit
+            scaled = expected.value.with_data(expected.amount)
+            details["replacement"] = expected.value if is_same_unit else scaled
+    details["harm"] = harm_to_brokers(running.cluster, key, actual.amount, expected.amount)
     yield difference(f"{key} of {running.name}", how, text, actual.value, **details)
+
+
+def _amount_without(dynamic: _EffectiveSetting, running: Node) -> object:
+    """Return the amount that applies once a dynamic setting is deleted; None if it is unknown.
+
+    That is the cluster-wide value, then the one with which the broker started, and then Kafka's
+    default (DynamicBrokerConfig.updateCurrentConfig). The broker does not read its file again.
+    """
+    synonyms = kafka_settings.alternatives(dynamic.key)
+    static = {key: value for key, value in running.settings.items() if key not in running.changed}
+    static |= {override.key: override.static for override in running.overridden_settings}
+    layers = [static, _kafka_defaults(synonyms, running)]
+    if running.cluster.running and not is_set_for_all_brokers(dynamic.value):
+        layers.insert(0, dict(running.cluster.running.dynamic_defaults))
+    for layer in layers:
+        if setting := _effective_setting(synonyms, layer):
+            return setting.amount if setting.value.is_known else None
+    return None
+
+
+def _kafka_defaults(keys: Iterable[str], running: Node) -> dict[str, Value[Any]]:
+    return {key: kafka_settings.default(key, running.version, "broker") for key in keys}
 
 
 def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
@@ -490,8 +520,7 @@ def _undeclared_setting(
     synonyms: Mapping[str, int], actual: _EffectiveSetting, described: Node, running: Node
 ) -> Iterator[Difference]:
     """Yield a difference for a non-default setting that is in no file."""
-    defaults = {key: kafka_settings.default(key, running.version, "broker") for key in synonyms}
-    default = _effective_setting(synonyms, defaults)
+    default = _effective_setting(synonyms, _kafka_defaults(synonyms, running))
     is_stored = actual.key == _MIN_ISR and uses_eligible_replicas(running.cluster)
     is_default = default is not None and (
         not default.value.is_known or default.amount == actual.amount
@@ -500,14 +529,22 @@ def _undeclared_setting(
         return
     how = ONLY_RUNNING
     details: _Details = {"kind": "stored-min-isr" if is_stored else "broker-setting"}
+    fallback = default.amount if default else None
     if not is_stored and actual.key in running.changed:
         how = CHANGED
         details = _revert_arguments(actual, running)
-    fallback = default.amount if default else None
-    details["harm"] = harm_to_defaults(running.cluster, actual.key, actual.amount, fallback)
+        fallback = _amount_without(actual, running)
+    details["harm"] = harm_to_brokers(running.cluster, actual.key, actual.amount, fallback)
     name = f"{actual.key} of {running.name}"
     not_set = absent(described.anchor)
     yield difference(name, how, not_set, actual.value, **details)
+
+
+def _is_hidden_and_lost(actual: _EffectiveSetting, described: Node, running: Node) -> bool:
+    if not actual.value.sensitive or actual.key in running.changed:
+        return False
+    # Images also write their own variables to the file, and Kafka hides every key that it lacks.
+    return described.container is None or actual.key in _AUTHORIZER_KEYS
 
 
 def _undeclared_hidden_setting(
@@ -553,6 +590,7 @@ def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Diffe
             wanted = _comparable_value(key, expected, "topic")
         harm = harm_to_topics([running], key, current, wanted)
         details: _Details = {"kind": "topic-setting", "tool": tool, "harm": harm}
+        details["replacement"] = expected
         how = CHANGED
         if override is None:
             how = UNAPPLIED

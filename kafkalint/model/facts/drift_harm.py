@@ -1,65 +1,77 @@
 """The harm of replacing the value of a setting in a running cluster with that of its files.
 
-Values are parsed, and in the unit of the topic's setting. None stands for an unknown value.
+Values are parsed, and in the unit of the topic's setting. None stands for an unknown value. The
+harmful direction of each setting is in `changes/topic-settings.json`.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Literal
 
+from kafkalint.core.package_data import json_table
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Topic
 
-Harm = Literal["", "deletes-records", "stops-writes"]
+Harm = Literal["", "deletes-records", "rejects-requests", "needs-replicas"]
 
 _MIN_ISR = "min.insync.replicas"
-_POLICY = "cleanup.policy"
-_RETENTION_LIMITS = ("retention.ms", "retention.bytes")
+_HARM_BY_PROBLEM: Mapping[str, Harm] = {
+    "retention-shortened": "deletes-records",
+    "remote-data-deleted": "deletes-records",
+    "limit-lowered": "rejects-requests",
+}
 
 
-def harm_to_defaults(cluster: Cluster, broker_key: str, current: object, wanted: object) -> Harm:
-    """Return what a new value of a broker setting can do to the topics that inherit it."""
-    for key in (_MIN_ISR, _POLICY, *_RETENTION_LIMITS):
+def harm_to_brokers(cluster: Cluster, broker_key: str, current: object, wanted: object) -> Harm:
+    """Return what a new value of a broker setting can do, also to the topics that inherit it."""
+    for key in _rows("topic"):
         if broker_key not in kafka_settings.synonyms(key):
             continue
         if key == _MIN_ISR and cluster.gaps.unknown_topics_reason and _may_rise(current, wanted):
-            return "stops-writes"
+            return "needs-replicas"
         inheriting = [topic for topic in cluster.declared_topics if key not in topic.settings]
         return harm_to_topics(inheriting, key, current, wanted)
-    return ""
+    return _listed_harm(_rows("broker").get(broker_key, {}), current, wanted)
 
 
 def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: object) -> Harm:
     """Return what a new value of a topic setting can do to these topics."""
-    if key == _POLICY:
+    if key == "cleanup.policy":
         return "deletes-records"  # Each policy removes records that the other keeps.
-    if key in _RETENTION_LIMITS and _may_shrink(current, wanted):
-        return "deletes-records"
-    is_stricter = key == _MIN_ISR and _may_rise(current, wanted)
-    if is_stricter and not all(_has_spare_replica(topic, wanted) for topic in topics):
-        return "stops-writes"
+    if key != _MIN_ISR:
+        return _listed_harm(_rows("topic").get(key, {}), current, wanted)
+    if _may_rise(current, wanted) and not all(_has_spare(topic, wanted) for topic in topics):
+        return "needs-replicas"
     return ""
 
 
-def _may_shrink(current: object, wanted: object) -> bool:
-    if not isinstance(current, int) or not isinstance(wanted, int):
+def _rows(scope: str) -> Mapping[str, Mapping[str, str]]:
+    rows: Mapping[str, Mapping[str, str]] = json_table("changes", "topic-settings.json")[scope]
+    return rows
+
+
+def _listed_harm(row: Mapping[str, str], current: object, wanted: object) -> Harm:
+    harm = _HARM_BY_PROBLEM.get(row.get("problem", ""), "")
+    if not harm:
+        return ""
+    if row["harmful"] == "higher":
+        return harm if _may_rise(current, wanted) else ""
+    return harm if _may_rise(wanted, current) else ""
+
+
+def _may_rise(before: object, after: object) -> bool:
+    if not isinstance(before, int) or not isinstance(after, int):
         return True
-    return _limit(wanted) < _limit(current)
+    return _limit(after) > _limit(before)
 
 
 def _limit(amount: int) -> float:
     return math.inf if amount < 0 else amount
 
 
-def _may_rise(current: object, wanted: object) -> bool:
-    if not isinstance(current, int) or not isinstance(wanted, int):
-        return True
-    return wanted > current
-
-
-def _has_spare_replica(topic: Topic, min_isr: object) -> bool:
+def _has_spare(topic: Topic, min_isr: object) -> bool:
     """Return whether every partition would accept acks=all writes while one broker restarts."""
     if not isinstance(min_isr, int) or not topic.placement.is_known:
         return False

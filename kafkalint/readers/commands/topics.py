@@ -77,7 +77,13 @@ def topic_of(invocation: Invocation, locate: Locate) -> Topic | None:
         return None
     reason = phrase("topic.created-elsewhere")
     elsewhere: Value[int] = unknown(reason, anchor)
-    return replace(topic, partitions=elsewhere, replicas=elsewhere, incomplete_reason=reason)
+    return replace(
+        topic,
+        partitions=elsewhere,
+        replicas=elsewhere,
+        incomplete_reason=reason,
+        altered_keys=frozenset(values),
+    )
 
 
 def script_topics(script: Script) -> Iterator[Topic]:
@@ -104,7 +110,11 @@ def merged(topics: Iterable[Topic]) -> tuple[Topic, ...]:
     for topic in sorted(topics, key=lambda topic: bool(topic.incomplete_reason)):
         created = by_name.setdefault(topic.name, replace(topic))
         if topic.incomplete_reason:
-            by_name[topic.name] = replace(created, settings=created.settings | topic.settings)
+            by_name[topic.name] = replace(
+                created,
+                settings=created.settings | topic.settings,
+                altered_keys=created.altered_keys | topic.altered_keys,
+            )
     return tuple(by_name.values())
 
 

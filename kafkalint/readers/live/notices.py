@@ -199,9 +199,10 @@ def _with_grants(denial: Reason, snapshot: Snapshot) -> Reason:
 
 
 def _lockout_advice(snapshot: Snapshot) -> list[Reason]:
-    advice = [phrase("live.wildcard-may-lock-out")]
+    advice = []
     if snapshot.acls is None and NEEDS["DescribeAcls"].permission in missing_rights(snapshot):
         advice.append(phrase("live.cluster-first"))
+    advice.append(phrase("live.wildcard-may-lock-out"))
     service = service_of(snapshot)
     if service and service.is_aws_service:
         advice.append(phrase("live.audit-through-iam"))

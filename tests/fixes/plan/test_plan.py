@@ -463,4 +463,4 @@ def test_grant_commands_have_lines_of_their_own(cli: Cli, command: str) -> None:
 
     result = cli(*command.split(), "--from-snapshot=cluster.json")
 
-    assert "allows it by\n  $ kafka-acls.sh" in result.stderr
+    assert "runs:\n  $ kafka-acls.sh" in result.stderr

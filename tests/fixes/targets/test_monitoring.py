@@ -202,6 +202,23 @@ def test_exporter_acls_are_granted_from_a_broker(cli: Cli) -> None:
     assert "User:CN=kafka-exporter" in command
 
 
+@pytest.mark.parametrize(("allows_everyone", "has_wildcard"), [("true", False), ("false", True)])
+def test_exporter_gets_an_acl_on_all_topics_only_if_they_are_closed(
+    cli: Cli, allows_everyone: str, has_wildcard: bool
+) -> None:
+    authorizer = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+    compose = MUTUAL_TLS + (
+        f"      - KAFKA_AUTHORIZER_CLASS_NAME={authorizer}\n"
+        f"      - KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND={allows_everyone}\n"
+    )
+
+    result = cli("fix", "--select", "monitoring", files={"compose.yml": compose})
+
+    step = " ".join(result.stderr.partition("The exporter's ACLs")[2].split())
+    assert ("--cluster --topic '*'" in step) == has_wildcard
+    assert ("locks out the other clients" in step) != has_wildcard
+
+
 def test_unsupported_mechanism_is_explained(cli: Cli) -> None:
     Path("compose.yml").write_text(SCRAM.replace("SCRAM-SHA-256", "OAUTHBEARER"))
     result = cli("fix", "--select", "monitoring", "--write")

@@ -112,14 +112,14 @@ def test_differing_synonym_is_reported_once_with_both_values() -> None:
 
 
 def test_cluster_wide_difference_is_reported_once() -> None:
-    changed = ("log.retention.hours", "24", FOR_ALL)
+    changed = ("log.retention.ms", "86400000", FOR_ALL)
     files = {f"broker-{number}.properties": PLAIN.format(number) for number in (1, 2, 3)}
 
     report = compare(files, brokers=[broker(number, changed) for number in (1, 2, 3)])
 
     assert messages(report) == [
-        "log.retention.hours of all brokers is 72 in the files "
-        "but was changed to 24 in the cluster."
+        "log.retention.ms of all brokers is 72 (log.retention.hours) in the files "
+        "but was changed to 86400000 in the cluster."
     ]
     assert {place.path for place in report.active[0].locations if place.path} == files.keys()
     assert "--entity-default --alter --delete-config" in report.active[0].solution.commands[0]
@@ -441,3 +441,22 @@ def test_min_isr_is_raised_only_if_every_topic_can_spare_a_replica(
     (finding,) = report.active
     assert bool(finding.solution.commands) == is_safe
     assert ("writes can stop" in finding.short_fix) != is_safe
+
+
+def test_broker_that_started_with_another_value_gets_that_of_its_files() -> None:
+    files = {"server.properties": PLAIN.format(1).replace("hours=72", "hours=4320")}
+    changed = broker(1, ("log.retention.ms", "7776000000", FOR_ALL))
+
+    (finding,) = compare(files, brokers=[changed]).active
+
+    (command,) = finding.solution.commands
+    assert command.endswith(f"--add-config log.retention.ms={4320 * 3_600_000}")
+
+
+def test_reverting_a_higher_limit_warns_of_rejected_requests() -> None:
+    changed = topic(max__message__bytes={"value": "10000000", "source": OF_TOPIC})
+    files = topics_script("max.message.bytes=1000000")
+
+    (finding,) = compare(files, brokers=[broker(1)], topics=[changed]).active
+
+    assert "can be rejected" in finding.fix
