@@ -200,10 +200,8 @@ def _moves(old: Node, successors: Sequence[Node], updates: Sequence[Update]) -> 
     """Yield the directories whose data the successors look for in another location."""
     sources = directories(old)
     targets = [directory for node in successors for directory in directories(node)]
-    if not sources or not targets:
+    if not sources or not targets or _may_run_with(old, targets):
         return
-    if old.cluster.running and any(target.path.is_unknown for target in targets):
-        return  # Unlike two revisions, they show no edit: the node may run with these very files.
     is_edited = any(_STORAGE_FIELD.match(update.field) for update in updates)
     for source in sources:
         if not _holders(source, successors) and (data_location(source) or is_edited):
@@ -211,6 +209,11 @@ def _moves(old: Node, successors: Sequence[Node], updates: Sequence[Update]) -> 
             yield _move(source, with_same_purpose or targets)
     if _splits_off_log(old, targets[-1]):
         yield _move(sources[0], [targets[-1]])
+
+
+def _may_run_with(old: Node, targets: Sequence[Directory]) -> bool:
+    """Return whether a running node may have resolved the unknown paths of these very files."""
+    return old.cluster.running is not None and any(target.path.is_unknown for target in targets)
 
 
 def _splits_off_log(old: Node, target: Directory) -> bool:
