@@ -66,7 +66,12 @@ examples:
     finds: ["ACL allow User:billing read topic orders [group-read-missing]"]
     text: |
       authorizer: true
-      brokers: [{id: 1, host: kafka-1, configs: {process.roles: {value: broker}}}]
+      brokers:
+        - id: 1
+          host: kafka-1
+          configs:
+            process.roles: {value: broker}
+            authorizer.class.name: {value: org.apache.kafka.metadata.authorizer.StandardAuthorizer, source: STATIC_BROKER_CONFIG}
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
         - {resource_type: GROUP, resource_name: audit, pattern_type: LITERAL, principal: "User:audit", host: "*", operation: READ, permission: ALLOW}
@@ -150,6 +155,7 @@ examples:
             - {resource: {type: group, name: payments}, operations: [Read]}
   - good: strimzi
     name: no group has an ACL, so all are open
+    environment: development
     text: |
       apiVersion: kafka.strimzi.io/v1
       kind: Kafka
@@ -185,6 +191,7 @@ examples:
           host: kafka-1
           configs:
             process.roles: {value: broker}
+            authorizer.class.name: {value: org.apache.kafka.metadata.authorizer.StandardAuthorizer, source: STATIC_BROKER_CONFIG}
             allow.everyone.if.no.acl.found: {value: null, source: STATIC_BROKER_CONFIG, sensitive: true}
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
@@ -199,6 +206,7 @@ examples:
           host: kafka-1
           configs:
             process.roles: {value: broker}
+            authorizer.class.name: {value: org.apache.kafka.metadata.authorizer.StandardAuthorizer, source: STATIC_BROKER_CONFIG}
             allow.everyone.if.no.acl.found: {value: null, source: STATIC_BROKER_CONFIG, sensitive: true}
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
