@@ -171,7 +171,11 @@ class Stack(Record):
     environment: str = ""  # as a parameter or the name of a Pulumi stack declares it
     enabled_by: tuple[str, ...] = ()  # the parameters whose defaults were inverted
     state: StackState = StackState()
-    defaults: frozenset[Origin] = frozenset()  # where its variables and parameters have defaults
+    defaults: Mapping[Origin, str] = field(default_factory=dict)
+    """The name of each variable or parameter, by the location of its default.
+
+    A `dynamic` block that has no instance because of a default is listed with that variable too.
+    """
     provisioning: tuple[Provisioning, ...] = ()
     secrets: frozenset[str] = frozenset()  # the values that reports must not show
     other_blocks: Mapping[str, Callable[[], Resource]] = field(default_factory=dict)
@@ -225,6 +229,15 @@ def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
             pending += reversed(current.known_part.values())
         elif isinstance(current.known_part, tuple):
             pending += reversed(current.known_part)
+
+
+def default_variables(value: Value[Any], defaults: Mapping[Origin, str]) -> list[str]:
+    """Return the variables of `Stack.defaults` that decide a value or one of its members."""
+    names = []
+    for member in walk_values(value):
+        for origin in member.origins:
+            names += [defaults[location] for location in origin.chain if location in defaults]
+    return list(dict.fromkeys(names))
 
 
 def map_values(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:

@@ -144,7 +144,7 @@ def _build_stack(scopes: list[StackContext]) -> Stack:
         incomplete_reason=_incompleteness(scopes),
         state=StackState("cloudformation", template.path),
         secrets=frozenset(scopes[0].concealed),
-        defaults=frozenset(origin for scope in scopes for origin in scope.template.defaults()),
+        defaults=dict(default for scope in scopes for default in scope.template.defaults()),
         environment=declared_environment(
             template.sections["Parameters"].entries, scopes[0].parameter
         ),

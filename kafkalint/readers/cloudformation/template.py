@@ -67,11 +67,11 @@ class Template:
             names.append("Fn::Transform")
         return tuple(name for name in names if name != _EXTENSIONS)
 
-    def defaults(self) -> Iterator[Origin]:
-        """Yield the origin of each parameter's default, as `parameter` reports it."""
+    def defaults(self) -> Iterator[tuple[Origin, str]]:
+        """Yield the origin of each default, as `parameter` reports it, and the parameter's name."""
         for name, entry in self.sections["Parameters"].entries.items():
             if isinstance(entry.value, Mapping) and (default := entry.value.entries.get("Default")):
-                yield default.origin._replace(logical=f"Parameters.{name}")
+                yield default.origin._replace(logical=f"Parameters.{name}"), name
 
     def parameter(self, name: str, argument: Value[object] | None) -> Value[object]:
         """Return the value of a declared parameter.

@@ -94,6 +94,8 @@ def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
         raise tf.EvaluationError(phrase("hcl.incomplete-dynamic-block"))
     collection = evaluate_or_unknown(for_each, scope)
     tf.require_known(collection)
+    if not collection.data:
+        scope.world.record_omitted_block(block.origin, collection)
     if collection.data is None:
         return
     iterator = block.body.expression("iterator")

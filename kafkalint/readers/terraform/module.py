@@ -25,7 +25,13 @@ from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model.cluster import ModuleRelease
 from kafkalint.readers import file_search
 from kafkalint.readers.cloud import alerts, cloudwatch_alarms
-from kafkalint.readers.cloud.resource import Reference, Resource, map_values, walk_values
+from kafkalint.readers.cloud.resource import (
+    Reference,
+    Resource,
+    default_variables,
+    map_values,
+    walk_values,
+)
 from kafkalint.readers.cloud.supplied_values import declared_environment, opposite
 from kafkalint.readers.terraform import (
     bodies,
@@ -133,7 +139,7 @@ class RootModule:
         self.computed_paths: set[str] = set()
         self.notices: dict[Notice, None] = {}
         self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
-        self.defaults: set[Origin] = set()  # the defaults of variables that are in use
+        self.defaults: dict[Origin, str] = {}  # see `Stack.defaults`
         self.switches: dict[Origin, str] = {}  # the defaults in use that mean on or off, with names
         self.deciding_switches: dict[Origin, None] = {}  # those on which `left_out` depends
         self.inverted: set[Origin] = set()  # the switches to evaluate with the opposite value
@@ -366,6 +372,11 @@ class Module(EvaluationContext):
         if resolved := self.root.resolve(pattern):
             self.root.computed_paths.add(paths.relative(resolved))
 
+    def record_omitted_block(self, block: Origin, collection: Value[Any]) -> None:
+        """Attribute a `dynamic` block without instances to the variable whose default omits it."""
+        for name in default_variables(collection, self.root.defaults):
+            self.root.defaults[block] = name
+
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
         workspace = self.root.loader.workspace
@@ -472,7 +483,7 @@ class Module(EvaluationContext):
         value = evaluate_or_unknown(default.value, self.scope)
         if self.published:
             return self._as_published_default(name, value)
-        self.root.defaults.add(default.origin)
+        self.root.defaults[default.origin] = f"var.{name}"
         if (inverse := opposite(value.known_part)) is not None:
             self.root.switches[default.origin] = f"var.{name}"
             if default.origin in self.root.inverted:

@@ -90,7 +90,7 @@ def build_stack(root: RootModule) -> Stack:
         computed_paths=frozenset(root.computed_paths),
         files=frozenset(files),
     )
-    defaults = frozenset(root.defaults)
+    defaults = dict(root.defaults)
     has_machines = any(resource.type in MACHINE_TYPES for resource in resources)
     return Stack(
         name,

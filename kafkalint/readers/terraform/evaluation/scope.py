@@ -7,7 +7,7 @@ from typing import Any
 
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value
+from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.resource import Reference
 from kafkalint.readers.terraform.evaluation.values import EvaluationError
 from kafkalint.syntax.text import Text
@@ -42,6 +42,9 @@ class EvaluationContext:
 
     def record_computed_path(self, pattern: str) -> None:
         """Record a path that is only partly known; `*` stands for any text."""
+
+    def record_omitted_block(self, block: Origin, collection: Value[Any]) -> None:
+        """Record a `dynamic` block whose `for_each` is the empty `collection`."""
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings in `value` for redaction."""

@@ -72,7 +72,7 @@ def _provisioned_cluster(stack: Stack, resource: Resource, is_only_cluster: bool
     )
     if instance.is_unknown and _allows_express(resource, zone_count):
         configuration = _for_either_broker_type(configuration, instance.reason)
-    access = broker_settings.client_access(resource)
+    access = broker_settings.client_access(stack, resource)
     parts = attached.cluster_parts(stack, resource, is_only_cluster)
     nodes = tuple(_nodes(resource, platform, brokers, zones, configuration, access))
     name = text(resource.value("cluster_name"))
@@ -168,7 +168,7 @@ def _for_either_broker_type(configuration: Configuration, reason: Reason) -> Con
 
 
 def _source(stack: Stack, name: Value[str]) -> Source:
-    if name.is_default or name.sensitive or not stack.defaults.isdisjoint(name.origins):
+    if name.is_default or name.sensitive or not stack.defaults.keys().isdisjoint(name.origins):
         return Source()
     return Source(deployed_name=name.or_else(""))
 

@@ -7,18 +7,18 @@ listeners". TLS with client certificates and TLS without share a port.
 from __future__ import annotations
 
 import base64
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
-from kafkalint.core.sentences import defaults_to
+from kafkalint.core.sentences import default_label, defaults_to
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Listener, Node
 from kafkalint.readers.cloud.assembled_text import format_scalar
 from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack, default_variables
 from kafkalint.readers.cloud.typed_arguments import (
     Settings,
     boolean,
@@ -71,6 +71,8 @@ def read_configuration(
     blocks = cluster.value("configuration_info")
     if blocks.is_absent or (blocks.is_known and blocks.data == ()):
         defaults = platforms.settings(platform, zones, is_tiered, *cluster.places)
+        variables = _deciding_variables(stack, cluster, blocks)
+        defaults = {key: _through(variables, value) for key, value in defaults.items()}
         return Configuration(defaults, NO_REASON, known(False, *cluster.places))
 
     is_custom = known(True, *blocks.origins) if blocks.is_known else blocks.propagate()
@@ -93,6 +95,22 @@ def read_configuration(
         custom.settings,
         _pinned_revision(cluster, arn),
     )
+
+
+def _deciding_variables(stack: Stack, cluster: Resource, block: Value[object]) -> list[str]:
+    # An absent block also has the origins of its resource, such as the switch that creates it.
+    own_origins = tuple(origin for origin in block.origins if origin not in cluster.places)
+    return default_variables(block.at(own_origins), stack.defaults)
+
+
+def _through(variables: Sequence[str], value: Value[T]) -> Value[T]:
+    """Return MSK's default with the variables whose own defaults leave it in effect."""
+    if not variables or value.reason.key != "default.of-source":
+        return value
+    reason = phrase(
+        "default.through-variables", default=default_label(value.reason), names=", ".join(variables)
+    )
+    return Value(value.data, value.origins, value.provenance, reason)
 
 
 def _missing_configuration_reason(arn: Value[object]) -> Reason:
@@ -167,7 +185,7 @@ class Access(NamedTuple):
     public: Value[bool]
 
 
-def client_access(cluster: Resource) -> Access:
+def client_access(stack: Stack, cluster: Resource) -> Access:
     """Return the access settings of a provisioned cluster, with MSK's defaults."""
     transit = ("encryption_info", "encryption_in_transit")
     public = ("broker_node_group_info", "connectivity_info", "public_access", "type")
@@ -179,7 +197,7 @@ def client_access(cluster: Resource) -> Access:
         client_broker,
         plaintext,
         or_default(boolean(cluster.value(*transit, "in_cluster")), True, cluster),
-        _authentication_methods(cluster),
+        _authentication_methods(stack, cluster),
         or_default(text(cluster.value(*public)), "DISABLED", cluster).map(
             lambda kind: kind != "DISABLED"
         ),
@@ -197,7 +215,7 @@ def or_default(value: Value[T], default: T, cluster: Resource, key: str = "") ->
     return _kafka.by_platform(default, defaults_to("MSK", shown), *origins)
 
 
-def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
+def _authentication_methods(stack: Stack, cluster: Resource) -> dict[str, Value[bool]]:
     """Return which authentication methods are enabled; with none, MSK accepts all clients."""
     path = ("client_authentication", "sasl")
     methods = {method: switch(cluster.value(*path, method)) for method in ("iam", "scram")}
@@ -214,9 +232,10 @@ def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
     if anonymous.is_absent:
         anonymous = has_authentication.map(lambda _: False)
         if has_authentication.is_known and not has_authentication.data:
-            origins = cluster.value("client_authentication").origins or cluster.places
+            block = cluster.value("client_authentication")
             reason = defaults_to("MSK", "unauthenticated=true")
-            anonymous = _kafka.by_platform(True, reason, *origins)
+            anonymous = _kafka.by_platform(True, reason, *(block.origins or cluster.places))
+            anonymous = _through(_deciding_variables(stack, cluster, block), anonymous)
     elif not anonymous.or_else(True) and not has_authentication.or_else(True):
         reason = phrase("msk.no-access")
         anonymous = unknown(reason, *anonymous.origins)
