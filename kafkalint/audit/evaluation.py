@@ -29,7 +29,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 from kafkalint.model.data_coverage import uncovered_version_notices
-from kafkalint.readers.assembly.report_scope import context_file_filter
+from kafkalint.readers.assembly.report_scope import context_file_filter, is_about_unattached_alerts
 from kafkalint.readers.unsupported_formats import is_unchecked_in_cloud
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace import git
@@ -187,6 +187,7 @@ def _unredacted_report(
         is_in_repository=is_in_repository,
     )
     results.notices.extend(uncovered_version_notices(clusters))
+    unattached_alerts = [notice.path for notice in notices if is_about_unattached_alerts(notice)]
     checklists = {}
     for cluster in clusters:
         checklists[id(cluster)] = readiness.checklist(
@@ -195,6 +196,7 @@ def _unredacted_report(
             configuration.declared(cluster),
             results.notices,
             configuration.directory,
+            unattached_alerts,
         )
         results.notices.extend(configuration.contradictions(cluster, checklists[id(cluster)]))
 

@@ -149,6 +149,11 @@ class Assessment:
         """Whether the status comes from a declaration in the configuration file."""
         return self.evidence == "declared"
 
+    @property
+    def lacks_alerts(self) -> bool:
+        """Whether the status is unknown because the cluster has no alerts in the files."""
+        return self.evidence in ("no-alerts", "no-lag-alert")
+
 
 Checklist = Mapping[RequirementId, Assessment]
 """The assessments of one cluster by requirement id, in the order of the report."""

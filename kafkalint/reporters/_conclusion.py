@@ -269,7 +269,7 @@ def _production_reason(report: Report, cluster: Cluster) -> tuple[str, bool]:
         return f"{findings} ({met})" if unknown else all_met, False
     if len(unknown) > _MAX_NAMES:
         return _readiness.tally(report, cluster), False
-    if [checklist[name].evidence for name in unknown] == ["no-alerts"]:
+    if len(unknown) == 1 and checklist[unknown[0]].lacks_alerts:
         return say("conclusion.no-alerts", tally=met), True
     if unknown:
         return say("conclusion.to-confirm", tally=met, names=listed(unknown)), True

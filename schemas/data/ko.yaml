@@ -103,6 +103,8 @@ evidence:
   storage-hidden: 실행 중인 클러스터에서는 디스크의 영속성을 알 수 없음
   alerts: "알람 있음: {signals}"
   no-alerts: 복제 지연 파티션, 오프라인 파티션, 컨슈머 지연의 알람 규칙을 찾지 못함
+  no-lag-alert: 컨슈머 지연의 알람 규칙을 찾지 못함
+  distant-alerts: "{paths}의 알람 규칙은 클러스터의 파일에서 너무 멀어 연결되지 않음"
   alerts-hidden: 실행 중인 클러스터에서는 알람을 알 수 없음
 
 qualifiers:
@@ -145,6 +147,7 @@ hints:
   spread-brokers: 그 조건의 `labelSelector`에서 브로커만 선택
   authorizer: 기본적으로 거부하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   alerts: ".kafkalint.yaml에 `alerts: [DIR]` 또는 `{declaration}` 설정"
+  attach-alerts: "이 클러스터의 알람이라면 .kafkalint.yaml에 `{entry}` 설정, 아니면 `{declaration}` 설정"
   alert-chain: 알람이 동작하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   against: --against PATH 추가 또는 .kafkalint.yaml에 `{declaration}` 설정
   declare: "`kafkalint live` 실행 또는 .kafkalint.yaml에 `{declaration}` 설정"

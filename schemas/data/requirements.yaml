@@ -255,6 +255,8 @@ evidence:
   alerts: alerts on {signals}
   no-alerts: >-
     No alert on under-replicated partitions, offline partitions or consumer lag is in these files.
+  no-lag-alert: No alert on consumer lag is in these files.
+  distant-alerts: The alerts in {paths} are too far from the cluster's files to count for it.
   alerts-hidden: a running cluster does not show its alerts
 
 # What a met status rests on. Each follows the evidence.
@@ -301,6 +303,7 @@ hints:
   spread-brokers: select only the brokers in the `labelSelector` of that constraint
   authorizer: verify that it denies by default, then set `{declaration}` in .kafkalint.yaml
   alerts: "set `alerts: [DIR]` or `{declaration}` in .kafkalint.yaml"
+  attach-alerts: "if they watch this cluster, set `{entry}` in .kafkalint.yaml, or else `{declaration}`"
   alert-chain: verify that the alerts can fire, then set `{declaration}` in .kafkalint.yaml
   against: add --against PATH, or set `{declaration}` in .kafkalint.yaml
   declare: run `kafkalint live`, or set `{declaration}` in .kafkalint.yaml

@@ -6,12 +6,12 @@ decide an unknown one.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
-from kafkalint.engine.readiness.hints import with_specific_hints
+from kafkalint.engine.readiness.hints import distant_alerts_hint, with_specific_hints
 from kafkalint.engine.readiness.proofs import assess
 from kafkalint.engine.readiness.sources import with_output_names
 from kafkalint.engine.requirements import Assessment, Checklist, Status
@@ -26,6 +26,7 @@ def checklist(
     declared: Mapping[str, str],
     notices: list[Notice],
     directory: str = "",
+    unattached_alerts: Sequence[str] = (),
 ) -> Checklist:
     """Return the status of every requirement.
 
@@ -37,6 +38,7 @@ def checklist(
         notices: Receives a notice for each proof that crashes or meets an unreported violation.
             The status of that requirement is unknown.
         directory: The directory of the configuration file, for the paths in hints.
+        unattached_alerts: The paths of the alerts on Kafka that belong to no cluster.
 
     Returns:
         The assessments by requirement id; empty for resources without their cluster.
@@ -56,4 +58,6 @@ def checklist(
             if assessment.status is Status.UNKNOWN and is_filled_in(declaration):
                 assessment = Assessment(Status.MET, "declared", {"reason": declaration})
             assessments[requirement_id] = with_output_names(requirement_id, assessment, cluster)
+    if unattached_alerts and assessments["monitoring"].lacks_alerts:
+        assessments["monitoring"] = distant_alerts_hint(unattached_alerts, directory)
     return with_specific_hints(assessments, cluster, directory)

@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import is_piped
 from kafkalint.engine.readiness.sources import as_code
-from kafkalint.engine.requirements import Assessment, Checklist
+from kafkalint.engine.requirements import Assessment, Checklist, Status
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.nodes import brokers
@@ -85,6 +85,12 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
             hinted = _with_tool_hint(requirement_id, assessment, cluster)
         result[requirement_id] = hinted
     return _with_declarations(result)
+
+
+def distant_alerts_hint(paths: Sequence[str], directory: str) -> Assessment:
+    """Return the status of `monitoring`, with the entry that attaches the alerts at `paths`."""
+    values = {"paths": ", ".join(paths), "entry": _yaml_paths("alerts", paths, directory)}
+    return Assessment(Status.UNKNOWN, "distant-alerts", values, "attach-alerts")
 
 
 def _with_declarations(checklist: Checklist) -> Checklist:

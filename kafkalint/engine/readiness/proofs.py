@@ -20,7 +20,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.checks.authorization import lacks_working_authorizer
-from kafkalint.checks.monitoring.alerts import is_monitored, working_alerts
+from kafkalint.checks.monitoring.alerts import has_partition_metrics, is_monitored, working_alerts
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Undecided, Value, all_of, any_of, negate
@@ -610,7 +610,8 @@ def _prove_monitoring(cluster: Cluster) -> Assessment:
         if unread := cluster.monitoring.unread_alerts_reason:
             reason = phrase("monitoring.maybe-elsewhere", reason=unread)
             return _unknown("unresolved", hint="alerts", reason=reason)
-        return _unknown("no-alerts", hint="alerts")
+        evidence = "no-alerts" if has_partition_metrics(cluster) else "no-lag-alert"
+        return _unknown(evidence, hint="alerts")
 
     has_alert_by_signal = working_alerts(cluster)
     _assert_none_false(has_alert_by_signal.values())

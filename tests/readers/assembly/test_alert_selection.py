@@ -64,7 +64,7 @@ TEMPLATE_ALARM = """\
         ("aws_msk_serverless_cluster.main.cluster_name", "met"),
         ("aws_msk_serverless_cluster.main.arn", "not-met"),
         ('"arn:aws:kafka:us-east-1:111122223333:cluster/orders/1"', "not-met"),
-        ('"Orders"', "unknown: no-alerts"),
+        ('"Orders"', "unknown: no-lag-alert"),
         ("var.name", "unknown: var.name"),
     ],
 )
@@ -85,8 +85,8 @@ def test_alarm_with_the_same_unknown_name_selects_the_cluster(tree: Tree, name: 
     [
         ("teams/mail/infra/aws/alarms", '"orders"', "met"),
         ("mail", "var.name", "unknown: var.name"),
-        ("mail", '"${var.name}-stock"', "unknown: no-alerts"),
-        ("staging", '"orders"', "unknown: no-alerts"),
+        ("mail", '"${var.name}-stock"', "unknown: no-lag-alert"),
+        ("staging", '"orders"', "unknown: no-lag-alert"),
         ("modules/alarms", '"orders"', "unknown: nothing in these files deploys"),
     ],
 )
@@ -121,7 +121,7 @@ def test_module_that_is_not_installed_may_have_the_alarms(tree: Tree) -> None:
     [
         (LAG_QUERY, "met"),
         (f"{LAG_QUERY} where \"Cluster Name\" = 'orders' GROUP BY Topic", "met"),
-        (f"{LAG_QUERY} WHERE \"Cluster Name\" != 'orders'", "unknown: no-alerts"),
+        (f"{LAG_QUERY} WHERE \"Cluster Name\" != 'orders'", "unknown: no-lag-alert"),
         (f"{LAG_QUERY} WHERE \"Cluster Name\" = '${{var.name}}'", "unknown: ${var.name}"),
         (f"{LAG_QUERY} WHERE ClusterName = 'orders'", "not-met"),
         ('SELECT MAX(SumOffsetLag) FROM SCHEMA("AWS/Kafka", "Cluster Name")', "not-met"),
@@ -165,8 +165,8 @@ def test_alarms_in_a_loop_are_unknown(tree: Tree) -> None:
         ("*", "met"),
         ("cluster_name:ord* AND topic:${var.name}", "met"),
         ("cluster_name IN (stock, orders)", "met"),
-        ("cluster_name:stock", "unknown: no-alerts"),
-        ("!cluster_name:orders", "unknown: no-alerts"),
+        ("cluster_name:stock", "unknown: no-lag-alert"),
+        ("!cluster_name:orders", "unknown: no-lag-alert"),
         ("env:staging", "unknown: its alerts select env staging"),
         ("cluster_name:${var.name}", "unknown: ${var.name}"),
         ("${var.name}", "unknown: ${var.name}"),
@@ -190,7 +190,7 @@ def test_confluent_cloud_is_selected_by_id(tree: Tree, cluster_id: str, expected
 
 def test_metric_of_another_platform_does_not_count(tree: Tree) -> None:
     tree({"main.tf": CONFLUENT + DATADOG % "aws.kafka.sum_offset_lag{*}"})
-    assert monitoring_status() == "unknown: no-alerts"
+    assert monitoring_status() == "unknown: no-lag-alert"
 
 
 def test_rule_beside_one_cluster_can_select_another(tree: Tree) -> None:
@@ -209,7 +209,7 @@ def test_rule_beside_one_cluster_can_select_another(tree: Tree) -> None:
     [
         ('"priority": 1', "met"),
         ('"priority": ${var.name}', "unknown: query is not set here"),
-        ('"draft_status": "draft"', "unknown: no-alerts"),
+        ('"draft_status": "draft"', "unknown: no-lag-alert"),
     ],
 )
 def test_datadog_monitor_in_json(tree: Tree, fields: str, expected: str) -> None:
