@@ -20,6 +20,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.health.running_cluster import has_outage
+from kafkalint.model.facts.nodes import has_one_broker
 from kafkalint.reporters import NextCommand, _entries, _readiness
 
 _PLAN_DIRECTORY = "kafka-plan"
@@ -90,15 +91,21 @@ def baseline_usage(report: Report, ctx: click.Context) -> tuple[NextCommand, ...
 
 
 def _for_development(run: Run) -> NextCommand | None:
-    environments = [run.report.environment_of(finding.cluster) for finding in run.failures]
-    if not environments:
-        return None
-    if not all(chosen.is_compose_default and chosen.is_production for chosen in environments):
+    clusters = {finding.cluster for finding in run.failures}
+    if not clusters or not all(_may_be_for_development(run.report, member) for member in clusters):
         return None
     if run.is_piped:
         return NextCommand(phrase("next.development"), "--env development")
     invocation = run.invocation.with_option("--env", "development")
     return NextCommand(phrase("next.development"), invocation.command_line(run.command))
+
+
+def _may_be_for_development(report: Report, cluster: Cluster) -> bool:
+    """Return whether it is Compose or one broker, and production only for lack of evidence."""
+    environment = report.environment_of(cluster)
+    if environment.is_compose_default:
+        return environment.is_production
+    return environment.is_fallback and has_one_broker(cluster)
 
 
 def _next_step(run: Run) -> Sequence[NextCommand | None]:
@@ -120,11 +127,18 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
 
 
 def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:
-    """Return the worst cluster that is not ready, among those that fail the run if any does."""
+    """Return the worst cluster that is not ready, or else one for production that is unconfirmed.
+
+    If some clusters fail the run, it is one of those.
+    """
+    report = run.report
     failing = {finding.cluster for finding in run.failures}
     candidates = [cluster for cluster in worst_first if cluster in failing] or worst_first
     for cluster in candidates:
-        if run.report.verdict_of(cluster) is Verdict.NOT_READY:
+        if report.verdict_of(cluster) is Verdict.NOT_READY:
+            return cluster
+    for cluster in candidates:
+        if report.verdict_of(cluster) is Verdict.UNCONFIRMED:  # Only production has this verdict.
             return cluster
     return None
 
