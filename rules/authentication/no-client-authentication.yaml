@@ -36,6 +36,10 @@ fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
   new: Use SASL_SSL or mutual TLS for the new listener, or do not add it
   short:
+    - when: >-
+        environment == "development" && cluster.platform == "compose"
+        && is_known(listener.exposure) && listener.exposure == "public"
+      text: Publish the port on 127.0.0.1 if only this machine connects; otherwise use TLS and credentials
     - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
       text: Move clients and brokers to a new mutual TLS listener, then remove each anonymous one
     - when: "!cluster.can_use_scram"
@@ -61,6 +65,13 @@ fix:
     - when: cluster.platform in ["vm", "compose"] && !cluster.is_running
       text: For a new cluster, `kafkalint fix --new PATH` writes this and lists what you must supply.
   platforms:
+    development local-clients:
+      summary: "Publish the port only on this machine: {listener.loopback_ports}"
+      settings: ""
+      stages: []
+      note: >-
+        Its clients use localhost or a container's name, so they keep working. Recreating the
+        container deletes any data that is not on a volume.
     # These platforms always create their standard listeners.
     bitnami-kafka with-secure-listener, cfk with-secure-listener:
       summary: >-
@@ -515,6 +526,7 @@ ko:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
     new: 새 리스너에 SASL_SSL 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
     short:
+      - 이 머신에서만 접속한다면 포트를 127.0.0.1에 공개하고, 아니면 TLS와 인증을 사용합니다
       - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
       - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
       - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
@@ -535,6 +547,10 @@ ko:
         새 클러스터라면 `kafkalint fix --new PATH`가 이 설정을 작성하고 직접 준비할 항목을
         알려 줍니다.
     platforms:
+      development local-clients:
+        summary: "포트를 이 머신에만 공개합니다: {listener.loopback_ports}"
+        note: >-
+          클라이언트가 localhost나 컨테이너 이름을 사용하므로 계속 동작합니다. 컨테이너를 다시 만들면 볼륨에 없는 데이터는 삭제됩니다.
       bitnami-kafka with-secure-listener, cfk with-secure-listener:
         summary: >-
           클라이언트를 {listener.secure_alternative.shown_name} 리스너로 옮긴 뒤 {listener.shown_name} 리스너에도 같은

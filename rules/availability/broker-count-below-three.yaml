@@ -19,12 +19,12 @@ why: >-
 fix:
   summary: Run at least three brokers, each in a different zone
   note:
-    - >-
+    - &replicas >-
       Then give existing topics three replicas with kafka-reassign-partitions. Raise
       min.insync.replicas to 2 only when the new replicas are in sync, or acks=all writes can fail
       during the copy.
     - when: cluster.has_kraft_nodes && cluster.platform in ["compose", "swarm", "kubernetes", "vm"]
-      text: >-
+      text: &voters >-
         On a running cluster, give the new nodes only the broker role, or add them as voters with
         the steps of `kafkalint plan`. Two new, empty controllers in controller.quorum.voters could
         elect a leader without your topics.
@@ -71,11 +71,27 @@ fix:
     msk cloudformation:
       summary: Raise NumberOfBrokerNodes to a multiple of the number of subnets, at least 3
       short: *msk-short
-    compose:
-      summary: >-
+    swarm:
+      summary: &hosts >-
         Run at least three brokers on different hosts, each with its own ID, advertised address and
         volume
-      short: Run 3 brokers on different hosts
+      short: &hosts-short Run 3 brokers on different hosts
+    compose:
+      summary:
+        - when: cluster.is_on_one_machine
+          text: Move from Compose to Amazon MSK, Strimzi on Kubernetes, or VMs in three zones
+        - *hosts
+      short:
+        - when: cluster.is_on_one_machine
+          text: Use Amazon MSK, Strimzi, or VMs in three zones
+        - *hosts-short
+      note:
+        - when: "!cluster.is_on_one_machine"
+          text: *replicas
+        - when: "!cluster.is_on_one_machine && cluster.has_kraft_nodes"
+          text: *voters
+        - when: cluster.is_on_one_machine
+          text: More brokers in this project would share its host, so they cannot meet `zones`.
 ko:
   title: 브로커가 세 대 미만입니다
   message: 브로커가 {cluster.shown_broker_count}대뿐이며 3대가 필요합니다.
@@ -85,10 +101,10 @@ ko:
   fix:
     summary: 브로커를 세 대 이상, 서로 다른 영역에서 실행합니다
     note:
-      - >-
+      - &ko-replicas >-
         그다음 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘립니다. 복사 중 acks=all
         쓰기가 실패하지 않도록 min.insync.replicas는 새 복제본이 동기화된 뒤에만 2로 높이십시오.
-      - 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정하거나 `kafkalint plan`의 절차로 투표자에 추가합니다. controller.quorum.voters에 적은 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
+      - &ko-voters 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정하거나 `kafkalint plan`의 절차로 투표자에 추가합니다. controller.quorum.voters에 적은 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
     platforms:
       strimzi without-node-pools: Kafka 리소스의 spec.kafka.replicas를 3으로 설정합니다
       strimzi:
@@ -114,9 +130,20 @@ ko:
       msk cloudformation:
         summary: NumberOfBrokerNodes를 3 이상인 서브넷 수의 배수로 높입니다
         short: *ko-msk-short
+      swarm:
+        summary: &ko-hosts 브로커 세 대 이상을 서로 다른 호스트에서 각자의 ID, 광고 주소, 볼륨으로 실행합니다
+        short: &ko-hosts-short 브로커 3대를 서로 다른 호스트에서 실행합니다
       compose:
-        summary: 브로커 세 대 이상을 서로 다른 호스트에서 각자의 ID, 광고 주소, 볼륨으로 실행합니다
-        short: 브로커 3대를 서로 다른 호스트에서 실행합니다
+        summary:
+          - Compose에서 Amazon MSK, Kubernetes의 Strimzi 또는 세 영역의 VM으로 이전합니다
+          - *ko-hosts
+        short:
+          - Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM을 사용합니다
+          - *ko-hosts-short
+        note:
+          - *ko-replicas
+          - *ko-voters
+          - 이 프로젝트에 브로커를 추가해도 같은 호스트에서 실행되므로 `zones`를 충족할 수 없습니다.
       cp-helm-charts:
         short: "cp-kafka.brokers: 3, 서로 다른 영역에 배치합니다"
 examples:

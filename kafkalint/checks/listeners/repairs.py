@@ -175,6 +175,27 @@ def address_to_bind(port: PublishedPort) -> str:
     return "" if is_open or not platform_of(node.cluster).is_single_host else _LOOPBACK
 
 
+@fact
+def loopback_ports(broker_listener: Listener) -> Value[str]:
+    """Return the listener's published ports as Compose entries that only this machine can reach.
+
+    The result is absent if it has none, or if clients on other machines may need one.
+    """
+    entries = []
+    for port in published_ports(broker_listener.node):
+        if not port.target.equals(broker_listener.port):
+            continue
+        if not address_to_bind(port):
+            return absent(broker_listener.anchor)
+        published = port.published.map(str).or_else("")
+        if port.published.is_unknown:
+            published = "PORT"
+        entries.append(f'"{_LOOPBACK}:{published}:{port.target.data}"')
+    if not entries:
+        return absent(broker_listener.anchor)
+    return known(", ".join(dict.fromkeys(entries)), broker_listener.anchor)
+
+
 def _may_serve_others(node: Node, port: PublishedPort) -> bool:
     """Return whether brokers, servers or clients on other machines may connect to it."""
     if node.software == "zookeeper":

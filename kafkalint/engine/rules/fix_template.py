@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 
 from kafkalint.advice.compose_commands import command_for, compose_command
 from kafkalint.advice.listener_migration import secure_alternative
+from kafkalint.checks.listeners.repairs import loopback_ports
 from kafkalint.core import shell_words
 from kafkalint.core.package_data import read_data
 from kafkalint.core.regex import regex
@@ -32,6 +33,7 @@ from kafkalint.engine.settings_syntax import (
 from kafkalint.knowledge import charts, platforms
 from kafkalint.model import Cluster, Listener, Node, RelatedService, Topic, platform_of
 from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.nodes import (
     broker_count,
     chart_name,
@@ -74,6 +76,10 @@ PRODUCTION = "production"
 """The tag of a variant for the environments in which all requirements apply."""
 WITH_SECURE_LISTENER = "with-secure-listener"
 """The tag of a variant for listeners whose clients can move to one that is already secure."""
+DEVELOPMENT = "development"
+"""The tag of a variant for that environment."""
+LOCAL_CLIENTS = "local-clients"
+"""The tag of a variant for published listeners whose clients are all on the same machine."""
 BETWEEN_NODES = "between-nodes"
 """The tag of a variant for listeners that no client uses."""
 _CHARTS = (charts.BITNAMI, charts.CONFLUENT)
@@ -87,7 +93,9 @@ PLATFORM_TAGS = frozenset(
         _MODULE_CALL,
         _WITHOUT_POOLS,
         PRODUCTION,
+        DEVELOPMENT,
         WITH_SECURE_LISTENER,
+        LOCAL_CLIENTS,
         BETWEEN_NODES,
     }
 )
@@ -584,6 +592,18 @@ def are_between_nodes(scopes: Sequence[Environment]) -> bool:
     """Return whether the subjects of a finding are all listeners that no client uses."""
     subjects = [scope.get("listener") for scope in scopes]
     return all(isinstance(subject, Listener) and subject.is_client.is_false for subject in subjects)
+
+
+def have_local_clients(scopes: Sequence[Environment]) -> bool:
+    """Return whether each subject is a published listener that other machines cannot use."""
+    subjects = [scope.get("listener") for scope in scopes]
+    return bool(subjects) and all(map(_is_published_needlessly, subjects))
+
+
+def _is_published_needlessly(subject: object) -> bool:
+    if not isinstance(subject, Listener) or exposure(subject).or_else(None) != "public":
+        return False
+    return loopback_ports(subject).is_known
 
 
 def has_secure_alternatives(scopes: Sequence[Environment]) -> bool:

@@ -31,7 +31,7 @@ from kafkalint.fixes.targets.node_files import (
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster, Directory, Node, platform_of
 from kafkalint.model.facts import authorization
-from kafkalint.model.facts.availability.racks import max_machines_by_address
+from kafkalint.model.facts.availability.racks import is_on_one_machine, max_machines_by_address
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import broker_count, brokers
@@ -84,7 +84,7 @@ def _ask_for_nodes(cluster: Cluster, draft: Draft) -> None:
 def _ask_for_zones(cluster: Cluster, draft: Draft) -> None:
     racks = [text_of(node, "broker.rack").or_else("") for node in brokers(cluster)]
     zones = min(len({*racks}), max_machines_by_address(cluster).or_else(len(racks)))
-    if platform_of(cluster).is_single_host and len(racks) > 1:
+    if platform_of(cluster).is_single_host and (len(racks) > 1 or is_on_one_machine(cluster)):
         draft.ask(_instruction("platform"))
     elif not all(racks) or zones < min(3, len(racks)):
         draft.ask(_instruction("zones"))
