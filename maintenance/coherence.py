@@ -24,6 +24,7 @@ Command = Callable[[Sequence[str]], int]
 FORMATS = ("json", "sarif", "text", "markdown")
 RULES = Path(__file__).resolve().parent.parent / "rules"
 MAX_SARIF_RESULTS = 5000
+FOLLOWER = re.compile(r"^ +(also|then): .*(?:\n {8,}(?!also: ).*)*", re.MULTILINE)
 NEARBY_LINES = 5
 """The most lines between a rule's id and its location, or between the total and the end."""
 
@@ -234,8 +235,21 @@ def _check_shown(report: Report, lines: Sequence[str]) -> Iterator[Contradiction
             by_name.setdefault(finding.name, []).append(finding)
     for name, findings in by_name.items():
         passages = list(_passages_about(findings[0].rule, lines))
-        if not any(_shows(passage, finding) for passage in passages for finding in findings):
+        is_located = any(_shows(passage, finding) for passage in passages for finding in findings)
+        if not is_located and not _follows_entry(findings, lines):
             yield Contradiction("shown", f"the text does not have {name} with a location")
+
+
+def _follows_entry(findings: Sequence[Finding], lines: Sequence[str]) -> bool:
+    """Return whether another entry has the rule in `also:`, or in `then:` with one of its lines."""
+    tag = re.compile(rf" \[{re.escape(findings[0].rule)}(?:/[\w-]+)?\]")
+    numbers = {location.rpartition(":")[2] for finding in findings for location in finding.lines}
+    for match in FOLLOWER.finditer("\n".join(lines)):
+        text = " ".join(match[0].split())
+        is_located = match[1] == "also" or numbers.intersection(re.findall(r"line (\d+)", text))
+        if is_located and tag.search(text):
+            return True
+    return False
 
 
 def _passages_about(rule: str, lines: Sequence[str]) -> Iterator[str]:

@@ -30,9 +30,10 @@ def sort_key(finding: Finding) -> tuple[object, ...]:
 
 
 def priority(finding: Finding) -> tuple[bool, int, int]:
-    """Return a key that puts what is broken first, then orders by severity and consequence."""
+    """Return a key that puts serious breakage first, then orders by severity and consequence."""
     consequence = "anonymous-access" if _is_anonymous_access(finding) else finding.impact
-    return finding.impact != "broken", -finding.severity, _READING_ORDER.index(consequence)
+    is_urgent = finding.impact == "broken" and finding.severity >= Severity.HIGH
+    return not is_urgent, -finding.severity, _READING_ORDER.index(consequence)
 
 
 def has_external_listener(finding: Finding) -> bool:

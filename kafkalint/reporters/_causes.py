@@ -1,9 +1,10 @@
-"""Merging of the entries that have one cause, and therefore one fix."""
+"""Merging of the entries that have one cause: into one fix, or into an ordered plan."""
 
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from operator import itemgetter
 
 from kafkalint.core.values import Origin
 from kafkalint.engine.expression.tree import Environment
@@ -11,7 +12,7 @@ from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules import fix_template
 from kafkalint.model import Cluster, Directory, Listener
 from kafkalint.model.facts.authentication import can_authenticate
-from kafkalint.reporters._entries import Entry
+from kafkalint.reporters._entries import Entry, by_edit
 
 _Changes = frozenset[fix_template.RequestedChange]
 
@@ -56,6 +57,54 @@ def merged(entries: Sequence[Entry]) -> list[Entry]:
         else:
             followers[index] = []
     return [replace(entries[lead], also=tuple(followers[lead])) for lead in sorted(followers)]
+
+
+def with_steps(entries: Sequence[Entry]) -> list[Entry]:
+    """Return the entries of one cluster, with those that wait for another one's fix below it."""
+    by_rule = {entry.lead.rule.id: entry for entry in reversed(entries)}
+    waiting: dict[str, list[tuple[int, Entry]]] = {}
+    remaining = []
+    for entry in entries:
+        prerequisite = entry.lead.problem.prerequisite
+        first = by_rule.get(prerequisite.rule) if prerequisite else None
+        if prerequisite and first and _waits_for(entry, first):
+            waiting.setdefault(prerequisite.rule, []).append((prerequisite.step, entry))
+        else:
+            remaining.append(entry)
+
+    result = []
+    for entry in remaining:
+        numbered = sorted(waiting.pop(entry.lead.rule.id, ()), key=itemgetter(0))
+        result.append(_with_followers(entry, [follower for _, follower in numbered]))
+    return result
+
+
+def _waits_for(entry: Entry, first: Entry) -> bool:
+    if first.lead.problem.prerequisite:
+        return False  # A plan has one level.
+    if entry.severity > first.severity:
+        return False
+    members = [member for finding in entry.all_findings for member in finding.members or [finding]]
+    return all(_finding_waits_for(member, first.lead.rule.id) for member in members)
+
+
+def _finding_waits_for(finding: Finding, rule_id: str) -> bool:
+    prerequisite = finding.problem.prerequisite
+    if prerequisite is None or finding.impact == "broken":
+        return False
+    return prerequisite.rule == rule_id and prerequisite.holds_for(finding.subjects)
+
+
+def _with_followers(first: Entry, followers: Sequence[Entry]) -> Entry:
+    also = list(first.also)
+    steps = []
+    for follower in followers:
+        has_same_fix = follower.short_fixes == first.short_fixes and not follower.note
+        if has_same_fix and set(follower.clusters) == set(first.clusters):
+            also += [replace(follower, also=()), *follower.also]
+        else:
+            steps += by_edit(follower)
+    return replace(first, also=tuple(also), steps=tuple(steps))
 
 
 def _cause(entry: Entry) -> _Cause:

@@ -4,18 +4,20 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.render_commands import split_pipeline
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.core.visible import visible
 from kafkalint.engine.evaluation.subjects import owning_node
 from kafkalint.engine.findings import Finding, Solution, combined_solution
 from kafkalint.engine.ordering import has_external_listener
 from kafkalint.engine.requirements import in_order
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.model import Cluster, Node
+from kafkalint.model import Cluster, Directory, Listener, Node, Topic
+from kafkalint.model.facts.listeners.resolution import shown_name
 from kafkalint.model.facts.topics import replication_factor
 from kafkalint.reporters._language import listed, localize, say, subject_name
 
@@ -32,6 +34,8 @@ NOTICE_KINDS = (
 )
 """The kinds of notices, the most important first."""
 
+_MAX_SUBJECTS = 10
+
 
 @dataclass(frozen=True)
 class Entry:
@@ -40,16 +44,21 @@ class Entry:
     Attributes:
         note: A sentence with which its fix ends, or "".
         also: The entries of other rules or codes that its fix resolves too.
+        steps: The entries that wait for its fix and need an edit of their own, in that order.
     """
 
     findings: tuple[Finding, ...]
     note: str = ""
     also: tuple[Entry, ...] = ()
+    steps: tuple[Entry, ...] = ()
 
     @property
     def all_findings(self) -> list[Finding]:
-        """Its own findings, and then those of `also`."""
-        return [finding for entry in (self, *self.also) for finding in entry.findings]
+        """Its own findings, and then those of `also` and of `steps`."""
+        findings = list(self.findings)
+        for entry in (*self.also, *self.steps):
+            findings += entry.all_findings
+        return findings
 
     @property
     def lead(self) -> Finding:
@@ -76,13 +85,25 @@ class Entry:
         return say("finding.in-several-files", count=len(other_files) + 1) if other_files else ""
 
     @property
-    def short_fixes(self) -> list[str]:
-        """The short fix of the worst finding, and of others that get the value elsewhere."""
+    def other_subjects(self) -> str:
+        """The topics, listeners or directories that the worst finding's message omits; or ""."""
+        shown = set(_subject_names(self.lead))
+        names = [name for finding in self.findings[1:] for name in _subject_names(finding)]
+        return listed((name for name in names if name not in shown), _MAX_SUBJECTS)
+
+    @property
+    def distinct_edits(self) -> list[Finding]:
+        """The worst finding, and others that get the value elsewhere."""
         shown = [self.lead]
         for finding in self.findings[1:]:
             if all(_needs_other_edit(finding, earlier) for earlier in shown):
                 shown.append(finding)
-        texts = [finding.short_fix for finding in shown if finding.short_fix]
+        return shown
+
+    @property
+    def short_fixes(self) -> list[str]:
+        """The short fixes of `distinct_edits`."""
+        texts = [finding.short_fix for finding in self.distinct_edits if finding.short_fix]
         if len(texts) == 1 and any(finding.short_fix not in texts for finding in self.findings):
             return [say("fix.first-only", fix=texts[0])]
         if not texts and self.lead.fix:
@@ -94,6 +115,26 @@ class Entry:
         """The distinct clusters of the findings."""
         clusters = (cluster for finding in self.findings for cluster in finding.clusters)
         return list(dict.fromkeys(clusters))
+
+
+def by_edit(entry: Entry) -> list[Entry]:
+    """Split an entry into one for each of its `distinct_edits`. The first keeps the rest."""
+    lead, *others = entry.distinct_edits
+    groups: dict[str, list[Finding]] = {finding.short_fix: [] for finding in (lead, *others)}
+    for finding in entry.findings:
+        groups.get(finding.short_fix, groups[lead.short_fix]).append(finding)
+    first, *further = map(tuple, groups.values())
+    return [replace(entry, findings=first), *map(Entry, further)]
+
+
+def _subject_names(finding: Finding) -> list[str]:
+    names = []
+    for subject in finding.entities(finding.rule.kind):
+        if isinstance(subject, Listener):
+            names.append(shown_name(subject))
+        elif isinstance(subject, (Topic, Directory)):
+            names.append(subject_name(subject.name))
+    return list(map(visible, names))
 
 
 def entries(findings: Iterable[Finding]) -> list[Entry]:

@@ -31,7 +31,7 @@ _GUIDE_MIN_ISR = 1
 
 @dataclass(frozen=True)
 class Section:
-    """The entries of one cluster. It is never empty.
+    """The entries of one cluster. In an outline, it is never empty.
 
     Attributes:
         minor_entries: Those that follow in one line each, because others fail the run.
@@ -148,16 +148,27 @@ def _sections(
     by_cluster: dict[Cluster, list[Entry]] = {}
     for findings in groups:
         for cluster, of_cluster in _by_cluster(findings, variants).items():
-            entries = by_problem(of_cluster)
-            is_suppressed = of_cluster[0].suppressed is not None  # Each has its own reason.
-            if not style.full and not is_suppressed:
-                entries = _causes.merged(entries)
-            by_cluster.setdefault(cluster, []).extend(entries)
+            earlier = by_cluster.setdefault(cluster, [])
+            earlier += _entries(report, style, of_cluster, is_first=not earlier)
     for cluster in dict.fromkeys((*_readiness.worst_first(report), *by_cluster)):
         if entries := by_cluster.get(cluster, []):
             whole = [entry for entry in entries if not _is_minor(entry, style)]
             minor = [entry for entry in entries if _is_minor(entry, style)]
-            yield Section(cluster, _with_acceptance_note(report, whole), tuple(minor))
+            yield Section(cluster, tuple(whole), tuple(minor))
+
+
+def _entries(
+    report: Report, style: Style, findings: Sequence[Finding], *, is_first: bool
+) -> list[Entry]:
+    """Return the entries for findings of one cluster. Only its first ones may get a note."""
+    entries = by_problem(findings)
+    is_suppressed = findings[0].suppressed is not None  # Each has its own reason.
+    is_merged = not style.full and not is_suppressed
+    if is_merged:
+        entries = _causes.merged(entries)
+    if is_first:
+        entries = _with_acceptance_note(report, style, entries)
+    return _causes.with_steps(entries) if is_merged else entries
 
 
 def _is_minor(entry: Entry, style: Style) -> bool:
@@ -181,17 +192,17 @@ def _by_cluster(
     return groups
 
 
-def _with_acceptance_note(report: Report, entries: Sequence[Entry]) -> tuple[Entry, ...]:
+def _with_acceptance_note(report: Report, style: Style, entries: list[Entry]) -> list[Entry]:
     """End the first entry about RF 2 with how to accept it, if that would remove the entry."""
     if report.affected is not None:  # A pull request cannot change that setting for itself.
-        return tuple(entries)
+        return entries
     result = list(entries)
     for index, entry in enumerate(entries):
-        if _is_allowed_by_guide(entry):
+        if _is_allowed_by_guide(entry) and not _is_minor(entry, style):
             note = _readiness.with_configuration_name(say("checklist.stricter"), report)
             result[index] = replace(entry, note=note)
             break
-    return tuple(result)
+    return result
 
 
 def _is_allowed_by_guide(entry: Entry) -> bool:
@@ -239,6 +250,13 @@ def other_clusters(entry: Entry, names: Mapping[Cluster, str]) -> str:
     return say("finding.also-in", names=listed(others, _MAX_NAMES)) if others else ""
 
 
+def step_clusters(step: Entry, entry: Entry, names: Mapping[Cluster, str]) -> str:
+    """Return the clusters that a step is for, or "" if they are those of its entry."""
+    if set(step.clusters) == set(entry.clusters):
+        return ""
+    return other_clusters(step, names) or say("finding.only-in", name=names[step.lead.cluster])
+
+
 def _acceptance_label(finding: Finding) -> str:
     """Return "suppressed", "accepted" or "not new"; "" if none of them applies."""
     if finding.suppressed is not None:
@@ -248,13 +266,16 @@ def _acceptance_label(finding: Finding) -> str:
     return ""
 
 
-def checklist(report: Report, cluster: Cluster) -> list[ChecklistRow]:
-    """Return the rows of a cluster. A reason or a hint that several share is given once."""
+def checklist(report: Report, cluster: Cluster, *, full: bool = False) -> list[ChecklistRow]:
+    """Return the rows of a cluster. A reason or a hint that several share is given once.
+
+    With `full`, reasons that differ in more than their cause are all given.
+    """
     rows = []
     unknown: list[_readiness.Row] = []
     for row in _readiness.rows(report, cluster):
         if row.status is Status.UNKNOWN:
-            rows.append(_unknown_row(row, unknown))
+            rows.append(_unknown_row(row, unknown, full=full))
             unknown.append(row)
             continue
         exemption = _exemption(report, cluster, row) if row.status is Status.NOT_MET else ""
@@ -286,10 +307,13 @@ def other_findings(report: Report, cluster: Cluster) -> str:
     return say("list.with-remark", text=worst.message, remark=more)
 
 
-def _unknown_row(row: _readiness.Row, earlier: Sequence[_readiness.Row]) -> ChecklistRow:
+def _unknown_row(
+    row: _readiness.Row, earlier: Sequence[_readiness.Row], *, full: bool
+) -> ChecklistRow:
     name = row.requirement.id
     for other in earlier:
-        if (other.evidence, other.hint) == (row.evidence, row.hint):
+        is_same = other.evidence == row.evidence if full else other.cause == row.cause
+        if is_same and other.hint == row.hint:
             same = say("checklist.same", requirement=other.requirement.id)
             return ChecklistRow(name, row.status, same)
     is_repeated = any(other.hint == row.hint for other in earlier)

@@ -30,6 +30,7 @@ class Row:
     """One line of a cluster's checklist, in the language of the report.
 
     Attributes:
+        cause: Why its status is unknown, without the setting that this requirement needs.
         hint: How to decide an unknown status; otherwise "".
         brief_hint: The hint without the commands that the other requirements share, or "".
         rules: The rules with a finding that explains why it is not met.
@@ -40,6 +41,7 @@ class Row:
     requirement: Requirement
     status: Status
     evidence: str
+    cause: Hashable
     hint: str
     brief_hint: str
     rules: tuple[str, ...]
@@ -101,6 +103,7 @@ def _row(report: Report, cluster: Cluster, requirement: Requirement, assessment:
         requirement=requirement,
         status=assessment.status,
         evidence=_explanation(requirement, violations) if is_violated else _evidence(assessment),
+        cause="" if is_violated else _cause(assessment),
         hint=with_configuration_name(_hint(assessment.hint, assessment), report),
         brief_hint=_hint(_BRIEF_HINTS.get(assessment.hint, ""), assessment),
         rules=tuple(dict.fromkeys(finding.rule.id for finding in violations)),
@@ -109,6 +112,17 @@ def _row(report: Report, cluster: Cluster, requirement: Requirement, assessment:
         is_accepted=is_tolerated and _are_accepted(related),
         is_declared=assessment.is_declared,
     )
+
+
+def _cause(assessment: Assessment) -> Hashable:
+    reason = assessment.values.get("reason")
+    if assessment.evidence != "unresolved" or not isinstance(reason, Reason):
+        return _evidence(assessment)
+    if named_inputs := frozenset(missing for missing in reason.inputs if missing.name):
+        return named_inputs
+    if reason.key == "unknown.not-set-here":
+        return str(reason.value("reason"))
+    return str(reason)
 
 
 def _explanation(requirement: Requirement, violations: Sequence[Finding]) -> str:

@@ -9,6 +9,10 @@ message:
   - when: size(cluster.rackless_brokers) == size(cluster.brokers)
     text: broker.rack is not set, so Kafka ignores zones.
   - broker.rack is not set on {cluster.rackless_brokers}.
+waits-for:
+  rule: broker-count-below-three
+  step: 3
+  when: cluster.shown_broker_count < 3
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks

@@ -9,6 +9,10 @@ for: cluster
 when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && !cluster.has_one_broker
 require: cluster.zone_count >= 3 || (cluster.zone_count == 2 && cluster.two_zones_suffice)
 message: The brokers are in {cluster.zone_count} {zone|zones}, but need 3.
+waits-for:
+  rule: broker-count-below-three
+  step: 3
+  when: cluster.shown_broker_count < 3
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks

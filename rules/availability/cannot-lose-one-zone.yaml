@@ -14,6 +14,10 @@ why: >-
   min.insync.replicas remain.
 problems:
   writes-stop:
+    waits-for:
+      rule: broker-count-below-three
+      step: 7
+      when: cluster.shown_broker_count < 3
     title: Losing one zone stops writes
     message: >-
       Losing 1 of {cluster.zone_count} zones stops acks=all writes to {topic.name} with RF

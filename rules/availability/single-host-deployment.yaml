@@ -10,6 +10,10 @@ message:
   - when: cluster.platform == "compose"
     text: Docker Compose runs every broker on one host.
   - Every broker runs on the same host.
+waits-for:
+  rule: broker-count-below-three
+  step: 1
+  when: cluster.shown_broker_count < 3
 guide: "3"
 references:
   - https://kafka.apache.org/documentation/#replication
@@ -32,9 +36,8 @@ fix:
       short: Use Amazon MSK, Strimzi, or VMs in three zones
       note:
         - >-
-          The guide recommends Compose only for development, MSK for test and production, and VMs
-          for large scale. A Compose project on each of several hosts is no substitute, because
-          nothing detects or replaces a failed host.
+          A Compose project runs on one host, so it cannot meet `zones`, however many brokers and
+          racks it has.
         - >-
           To move a running cluster, copy its topics and consumer offsets to the new one with
           MirrorMaker 2, and then switch the clients.
@@ -58,8 +61,7 @@ ko:
         short: Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM을 사용합니다
         note:
           - >-
-            가이드는 Compose를 개발용으로만 권장하고 테스트와 운영에는 MSK를, 대규모 환경에는 VM을 권장합니다.
-            여러 호스트에서 Compose 프로젝트를 각각 실행해도 장애가 난 호스트를 감지하거나 교체할 수 없습니다.
+            Compose 프로젝트는 한 호스트에서 실행되므로 브로커와 랙이 몇 개든 `zones`를 충족할 수 없습니다.
           - 운영 중인 클러스터는 MirrorMaker 2로 토픽과 컨슈머 오프셋을 새 클러스터에 복사한 뒤 클라이언트를 전환합니다.
       kubernetes, helm, strimzi, cfk, koperator: >-
         kubernetes.io/hostname 기준 파드 안티 어피니티로 브로커를 서로 다른 노드에 배치합니다

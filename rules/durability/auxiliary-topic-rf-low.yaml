@@ -5,6 +5,10 @@ severity: {production: high, test: medium, development: off}
 for: auxiliary-topic
 when: "auxiliary_topic.is_mirrored || !cluster.has_one_broker"
 check: durability.auxiliary_replicas
+waits-for:
+  rule: broker-count-below-three
+  step: 5
+  when: cluster.shown_broker_count < 3 && auxiliary_topic.replicas >= cluster.shown_broker_count
 references:
   - https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor
 why: >-

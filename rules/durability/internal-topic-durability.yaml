@@ -23,6 +23,10 @@ why: >-
   can stop the clients that depend on them, and a lost disk can lose that state.
 problems:
   replicas-low:
+    waits-for:
+      rule: broker-count-below-three
+      step: 4
+      when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
     message:
       - when: cluster.has_state && !topic.is_placed
         text: Kafka creates {topic.name} with {replicas} {replica|replicas} on first use.
@@ -58,6 +62,10 @@ problems:
               text: Set {topic.replication_key}=3 on every broker, with at least 3 brokers
             - Raise the replication factor to 3 with the steps from `kafkalint plan --out DIR`
   min-isr-low:
+    waits-for:
+      rule: broker-count-below-three
+      step: 6
+      when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
     title: Internal topic acknowledges writes on one replica
     message: "{topic.min_isr_key} is {min_isr} for {topic.name}."
     fix:

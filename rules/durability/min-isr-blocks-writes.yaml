@@ -8,6 +8,10 @@ escalate:
 for: topic
 when: topic.replication_factor >= 2 || topic.is_writable == false
 check: durability.blocked_writes
+waits-for:
+  rule: broker-count-below-three
+  step: 6
+  when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas

@@ -19,6 +19,10 @@ yields-to:
   - replication-factor-below-two
   - replication-factor-below-three
 yields-unless: topic.has_written_default_min_isr
+waits-for:
+  rule: broker-count-below-three
+  step: 6
+  when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas

@@ -13,6 +13,10 @@ message:
       {topic.name:Topic|Topics} {topic.name} {has|have} {topic.replication_factor} replicas, too few
       for a safe min ISR.
   - RF {topic.replication_factor} of {topic.name} is too low for a safe min ISR.
+waits-for:
+  rule: broker-count-below-three
+  step: 5
+  when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor

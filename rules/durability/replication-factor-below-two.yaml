@@ -13,6 +13,10 @@ message:
       {topic.name:Topic|Topics} {topic.name} {has|have} {topic.replication_factor}
       {replica|replicas}.
   - The replication factor is {topic.replication_factor} for {topic.name}.
+waits-for:
+  rule: broker-count-below-three
+  step: 5
+  when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor

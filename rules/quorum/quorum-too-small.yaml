@@ -14,6 +14,10 @@ why: >-
   failure or restart leaves no majority.
 problems:
   controllers:
+    waits-for:
+      rule: broker-count-below-three
+      step: 2
+      when: cluster.shown_broker_count < 3
     title: Controller quorum has fewer than three voters
     message: The controller quorum has {count} {voter|voters}, but needs 3.
     fix:
@@ -127,6 +131,10 @@ problems:
           controller.quorum.bootstrap.servers.
       note: Add one controller at a time.
   zookeeper:
+    waits-for:
+      rule: broker-count-below-three
+      step: 2
+      when: cluster.shown_broker_count < 3
     title: ZooKeeper ensemble has fewer than three servers
     message: The ZooKeeper ensemble has {count} {server|servers}, but needs 3.
     fix:

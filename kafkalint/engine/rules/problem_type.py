@@ -67,6 +67,33 @@ class Escalation:
 
 
 @dataclass(frozen=True)
+class Prerequisite:
+    """The rule whose finding must be fixed first, for the subjects for which `when` holds.
+
+    Attributes:
+        step: The position among the fixes that wait for that rule; the lowest comes first.
+    """
+
+    rule: str
+    step: int
+    when: Expression | None
+
+    def holds_for(self, scopes: Sequence[Environment]) -> bool:
+        """Return whether all subjects of a finding are known to wait."""
+        return _holds_for_all(self.when, scopes)
+
+
+def _holds_for_all(condition: Expression | None, scopes: Sequence[Environment]) -> bool:
+    if condition is None:
+        return True
+    for scope in scopes:
+        reset_budget(scope)
+        if condition.run(scope) is not True:
+            return False
+    return True
+
+
+@dataclass(frozen=True)
 class _Message:
     """One wording of a message, for the subjects for which `when` holds."""
 
@@ -74,13 +101,7 @@ class _Message:
     when: Expression | None
 
     def fits(self, scopes: Sequence[Environment]) -> bool:
-        if self.when is None:
-            return True
-        for scope in scopes:
-            reset_budget(scope)
-            if self.when.run(scope) is not True:
-                return False
-        return True
+        return _holds_for_all(self.when, scopes)
 
 
 def _text_of(message: Field) -> Field:
@@ -171,6 +192,15 @@ class ProblemType:
         """Whether the name of a setting or variable is wrong, whatever its value is."""
         return self._field("about-key").text == "true"
 
+    @cached_property
+    def prerequisite(self) -> Prerequisite | None:
+        """The rule under `waits-for`, if it has one."""
+        field = self._field("waits-for")
+        if not field:
+            return None
+        when = field["when"].expression() if field["when"] else None
+        return Prerequisite(field["rule"].text, int(field["step"].text), when)
+
     @property
     def is_pedantic(self) -> bool:
         """Whether it is only reported on request, like hardening, conventions and tuning."""
@@ -256,6 +286,10 @@ class ProblemType:
         def has_tag(tag: str) -> bool:
             if tag == fix_template.PRODUCTION:
                 return is_production
+            if tag == fix_template.DEVELOPMENT:
+                return bool(scopes) and scopes[0]["environment"] == tag
+            if tag == fix_template.LOCAL_CLIENTS:
+                return fix_template.have_local_clients(scopes)
             if tag == fix_template.WITH_SECURE_LISTENER:
                 return fix_template.has_secure_alternatives(scopes)
             if tag == fix_template.BETWEEN_NODES:
@@ -278,6 +312,7 @@ class ProblemType:
         """Yield the fields that contain a boolean expression."""
         yield from (entry["when"] for entry in self._field("escalate"))
         yield from self._field("possible")
+        yield from self._field("waits-for")["when"]
         yield from (entry["when"] for entry in self._field("message") if entry["when"])
         for fix in self.fixes.values():
             yield from fix.conditions

@@ -90,6 +90,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     environment.globals |= {
         "fixes": _entries.distinct_fixes,
         "details": _outline.entry_details,
+        "step_clusters": _outline.step_clusters,
         "say": say,
         "localize": localize,
         "marks": _readiness.MARKS,

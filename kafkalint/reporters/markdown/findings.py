@@ -56,6 +56,10 @@ def _message(entry: Entry) -> str:
     return f"- **{entry.severity.word}**: {escaped_prose(entry.lead.message)}"
 
 
+def _fixes(entry: Entry) -> list[str]:
+    return [escaped_prose(_with_code(short_fix, entry)) for short_fix in entry.short_fixes]
+
+
 def _also(entry: Entry) -> list[str]:
     return [
         f"Also: {escaped_prose(other.lead.message)} `{other.lead.name}`" for other in entry.also
@@ -84,24 +88,46 @@ class FindingList:
     def _item(self, entry: Entry) -> str:
         """Return the worst finding's message, the locations, the rule and the fix."""
         lead = entry.lead
-        lines = [_message(entry), self._details(entry), *_also(entry)]
-        for short_fix in entry.short_fixes:
-            lines.append(f"Fix: {escaped_prose(_with_code(short_fix, entry))}")
-        if entry.note:
-            lines.append(escaped_prose(entry.note))
-        item = "<br>".join(lines)
-
         # The offered entries accept all of them, but the message is only about the worst.
         subjects = list(dict.fromkeys(finding.subject for finding in entry.findings))
-        if lead.comparison.suppression_entry and not lead.effect and len(subjects) > 1:
-            item += sublist(subjects, "subject")
-        return item
+        lists_subjects = lead.comparison.suppression_entry and not lead.effect and len(subjects) > 1
+
+        lines = [_message(entry), self._details(entry)]
+        if not lists_subjects:
+            lines += self._other_subjects(entry)
+        lines += _also(entry)
+        lines += [f"Fix: {fix}" for fix in _fixes(entry)]
+        if entry.note:
+            lines.append(escaped_prose(entry.note))
+        item = "<br>".join([*lines, *self._steps(entry)])
+        return item + sublist(subjects, "subject") if lists_subjects else item
 
     def _minor_item(self, entry: Entry) -> str:
-        return "<br>".join([f"{_message(entry)} · {self._details(entry)}", *_also(entry)])
+        head = f"{_message(entry)} · {self._details(entry)}"
+        return "<br>".join([head, *_also(entry), *self._steps(entry)])
+
+    def _other_subjects(self, entry: Entry) -> list[str]:
+        names = self._report.hide(entry.other_subjects)
+        return [f"Also for: {escaped(names)}"] if names else []
+
+    def _steps(self, entry: Entry) -> Iterator[str]:
+        for step in entry.steps:
+            problem = escaped_prose(step.lead.message.removesuffix("."))
+            fixes = "; ".join(_fixes(step))
+            where = self._locations(step)
+            if clusters := _outline.step_clusters(step, entry, self._outline.names):
+                where += f" · {escaped(self._report.hide(clusters))}"
+            yield f"Then: {problem} · {where}: {fixes} `{step.lead.name}`"
+            yield from self._other_subjects(step)
+            yield from _also(step)
+            if step.note:
+                yield escaped_prose(step.note)
+
+    def _locations(self, entry: Entry) -> str:
+        return listed(map(self._location, entry.findings), _MAX_LOCATIONS - 1)
 
     def _details(self, entry: Entry) -> str:
-        locations = listed(map(self._location, entry.findings), _MAX_LOCATIONS - 1)
+        locations = self._locations(entry)
         if entry.extent:
             locations += f" ({entry.extent})"
         details = map(self._report.hide, _outline.entry_details(entry, self._outline.names))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain, groupby
 
 from rich.text import Text
@@ -18,7 +19,7 @@ from kafkalint.reporters import _entries
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, localize, localized_finding, say
 from kafkalint.reporters._locations import Settings, location
-from kafkalint.reporters._outline import entry_details, other_clusters
+from kafkalint.reporters._outline import entry_details, other_clusters, step_clusters
 from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.paint import Paint, columns
 
@@ -55,8 +56,10 @@ class Diagnostics:
         lines = chain(
             self._head(entry),
             self._setting_and_suppression(entry.lead),
+            self._other_subjects(entry),
             self._also(entry),
             self._short_fix(entry),
+            self._steps(entry),
         )
         return self._rendered(entry, lines)
 
@@ -67,6 +70,28 @@ class Diagnostics:
         """
         lines = chain(self._head(entry), self._findings(entry), self._advice(entry))
         return self._rendered(entry, lines)
+
+    def copies(self, original: Cluster, entries: Sequence[Entry]) -> Iterator[str]:
+        """Yield the rule and location of entries whose words are printed under `original`."""
+        paint = self._paint
+        title = say("finding.copies", name=self._names[original])
+        yield from paint.wrap(paint.text(title, "bold"), 0, _MESSAGE_INDENT)
+        for entry in entries:
+            yield from self._rendered(entry, self._copy_lines(entry))
+
+    def _copy_lines(self, entry: Entry) -> Iterator[str]:
+        paint = self._paint
+        where = _where(entry.lead)
+        elsewhere = [other for other in entry.also if _where(other.lead) != where]
+        here = [other for other in entry.also if _where(other.lead) == where]
+        shown = replace(entry, also=tuple(here), steps=())
+
+        line = self._label(entry) + paint.text(f" {where}") + paint.note(shown.extent)
+        if clusters := other_clusters(entry, self._names):
+            line += Text(" ") + paint.text(f"· {clusters}", "dim")
+        yield from paint.wrap(line, _INDENT, _INDENT + _MESSAGE_INDENT)
+        for other in (*elsewhere, *entry.steps):
+            yield from self._copy_lines(other)
 
     def _rendered(self, entry: Entry, lines: Iterator[str]) -> list[str]:
         return list(until_crash(lines, self._report.notices, f"writing {entry.lead.rule.id}"))
@@ -84,10 +109,12 @@ class Diagnostics:
             pointer += Text(" ") + (paint.unbroken(detail) if is_short else paint.text(detail))
         yield from paint.wrap(pointer, _INDENT, _INDENT + len(_ARROW))
 
-    def _message(self, entry: Entry, style: str = "") -> Text:
+    def _label(self, entry: Entry) -> Text:
         severity = entry.severity.word
-        rule = self._paint.text(f"{severity}[{entry.lead.name}]", severity)
-        return rule + self._paint.text(f": {entry.lead.message}", style)
+        return self._paint.text(f"{severity}[{entry.lead.name}]", severity)
+
+    def _message(self, entry: Entry, style: str = "") -> Text:
+        return self._label(entry) + self._paint.text(f": {entry.lead.message}", style)
 
     def _minor_lines(self, entry: Entry) -> Iterator[str]:
         paint = self._paint
@@ -96,14 +123,35 @@ class Diagnostics:
             line += Text(" ") + paint.text(f"· {detail}", "dim")
         yield from paint.wrap(line, 0, _MESSAGE_INDENT)
         yield from self._also(entry)
+        yield from self._steps(entry)
 
-    def _also(self, entry: Entry) -> Iterator[str]:
-        paint = self._paint
+    def _other_subjects(self, entry: Entry, indent: int = _INDENT) -> Iterator[str]:
+        label = say("finding.also-for")
+        lines = self._paint.wrap(entry.other_subjects, _label_indent(label, indent))
+        yield from self._labelled(label, "dim", lines, indent)
+
+    def _also(self, entry: Entry, indent: int = _INDENT) -> Iterator[str]:
         label = say("finding.also")
         for other in entry.also:
-            rule = paint.text(f"[{other.lead.name}]", "dim")
-            line = paint.text(f"{other.lead.message} ") + rule
-            yield from self._labelled(label, "dim", paint.wrap(line, _label_indent(label)))
+            line = self._with_rule(other.lead.message, other)
+            lines = self._paint.wrap(line, _label_indent(label, indent))
+            yield from self._labelled(label, "dim", lines, indent)
+
+    def _steps(self, entry: Entry) -> Iterator[str]:
+        paint = self._paint
+        label = say("finding.then")
+        indent = _label_indent(label)
+        for step in entry.steps:
+            remarks = [_where_from(entry.lead, step.lead), step_clusters(step, entry, self._names)]
+            problem = _with_remark(step.lead.message, "; ".join(filter(None, remarks)))
+            line = self._with_rule(f"{problem}: {'; '.join(step.short_fixes)}", step)
+            yield from self._labelled(label, "good", paint.wrap(line, indent))
+            yield from self._other_subjects(step, indent)
+            yield from self._also(step, indent)
+            yield from paint.wrap(step.note, indent)
+
+    def _with_rule(self, text: str, entry: Entry) -> Text:
+        return self._paint.text(f"{text} ") + self._paint.text(f"[{entry.lead.name}]", "dim")
 
     def _pointer(self, finding: Finding) -> Text:
         return self._paint.unbroken(_ARROW, "gutter") + self._paint.text(_where(finding))
@@ -196,10 +244,12 @@ class Diagnostics:
         for sentence in (*repeats.references(), entry.note):
             yield from paint.wrap(sentence, indent)
 
-    def _labelled(self, label: str, style: str, lines: Sequence[str]) -> Iterator[str]:
+    def _labelled(
+        self, label: str, style: str, lines: Sequence[str], indent: int = _INDENT
+    ) -> Iterator[str]:
         """Yield `lines` with `label` in the indentation of the first."""
         if lines:
-            yield f"{' ' * _INDENT}{self._paint(label + ':', style)} {lines[0].lstrip()}"
+            yield f"{' ' * indent}{self._paint(label + ':', style)} {lines[0].lstrip()}"
             yield from lines[1:]
 
     def _change(self, lines: Sequence[str], indent: int) -> Iterator[str]:
@@ -213,6 +263,23 @@ def _where(finding: Finding) -> str:
     return location(finding.locations[0], with_column=False) or visible_name(finding.subject)
 
 
+def _where_from(lead: Finding, step: Finding) -> str:
+    """Return the location of a step, without the path if that is the one of its entry."""
+    origin = step.locations[0]
+    has_line = origin.line and not (origin.is_generated or origin.address)
+    if has_line and origin.path == lead.locations[0].path:
+        return say("finding.line", line=origin.line)
+    return _where(step)
+
+
+def _with_remark(message: str, remark: str) -> str:
+    """Return a message without its full stop, and with a remark in its closing parentheses."""
+    clause = message.removesuffix(".")
+    if clause.endswith(")"):
+        return f"{clause.removesuffix(')')}; {remark})"
+    return f"{clause} ({remark})"
+
+
 def _declaration(finding: Finding) -> list[str]:
     """Return the file and line behind a finding that is located in a running cluster, if any."""
     if finding.locations[0].path:
@@ -221,8 +288,8 @@ def _declaration(finding: Finding) -> list[str]:
     return [location(origin, with_column=False) for origin in in_files[:1]]
 
 
-def _label_indent(label: str) -> int:
-    return _INDENT + columns(f"{label}: ")
+def _label_indent(label: str, indent: int = _INDENT) -> int:
+    return indent + columns(f"{label}: ")
 
 
 def _rows(setting: str, width: int) -> list[str]:

@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain
+from itertools import chain, starmap, takewhile
 
 from kafkalint.core.crashes import contained, until_crash
 from kafkalint.engine.findings import Report
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters import (
     Style,
     _acceptance,
     _changes,
     _conclusion,
+    _copies,
     _outline,
     _readiness,
     _state,
 )
+from kafkalint.reporters._copies import SectionWithCopies
 from kafkalint.reporters._language import say
 from kafkalint.reporters._outline import Outline
 from kafkalint.reporters.text import checklist, footer, matrix, overview
@@ -62,20 +65,30 @@ class Layout:
         report = self._report
         style = self._style
         diagnostics = Diagnostics(report, outline.names, self._paint)
-        for section in outline.sections:
+        sections = _copies.with_copies(outline.sections)
+        if style.full or style.quiet:
+            sections = (SectionWithCopies(section) for section in outline.sections)
+        for section in sections:
+            cluster = section.own.cluster
             if outline.needs_titles:
-                name = outline.names[section.cluster]
-                yield overview.title(report, section.cluster, name, self._paint)
-            if style.quiet:
-                yield chain.from_iterable(map(diagnostics.brief, section.entries))
-            else:
-                yield from map(
-                    diagnostics.full if style.full else diagnostics.short, section.entries
-                )
-            yield chain.from_iterable(map(diagnostics.minor, section.minor_entries))
+                yield overview.title(report, cluster, outline.names[cluster], self._paint)
+            yield from self._entries(section, diagnostics)
         if style.show & {"unknown", "passed"} and not style.quiet:
             for part in report.by_cluster():
                 yield self._other_checks(part, outline)
+
+    def _entries(self, section: SectionWithCopies, diagnostics: Diagnostics) -> Iterator[_Block]:
+        """Yield the blocks of one cluster. Its copies stand above its own milder entries."""
+        own = section.own
+        if self._style.quiet:
+            yield chain.from_iterable(map(diagnostics.brief, own.entries))
+        else:
+            write = diagnostics.full if self._style.full else diagnostics.short
+            serious = list(takewhile(lambda entry: entry.severity >= Severity.HIGH, own.entries))
+            yield from map(write, serious)
+            yield from starmap(diagnostics.copies, section.copies)
+            yield from map(write, own.entries[len(serious) :])
+        yield chain.from_iterable(map(diagnostics.minor, own.minor_entries))
 
     def _other_checks(self, part: Report, outline: Outline) -> _Block:
         """Yield the checks of one cluster that `--show` asks for."""
@@ -126,7 +139,7 @@ class Layout:
         report = self._report
         paint = self._paint
         heading = overview.heading(report, cluster, outline.names[cluster], paint)
-        rows = _outline.checklist(report, cluster)
+        rows = _outline.checklist(report, cluster, full=self._style.full)
         is_required = report.environment_of(cluster).is_production
         yield chain(heading, remarks, checklist.lines(rows, paint, is_required=is_required))
         exposure = paint.wrap(_outline.exposed_listeners(cluster), 0, 2)

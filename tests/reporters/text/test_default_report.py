@@ -98,9 +98,11 @@ def test_entries_stand_under_their_cluster() -> None:
 
 
 def test_every_entry_has_its_fix_however_many_there_are() -> None:
-    text = check_output({f"{name}/kafka.yaml": STRIMZI.replace("bus", name) for name in "abcdef"})
+    files = {f"{name}/kafka.yaml": STRIMZI.replace("inside", name) for name in "abcdefghijkl"}
 
-    assert text.count("\n  fix: ") == text.count("\n  --> ") > 30
+    text = check_output(files)
+
+    assert text.count("\n  fix: ") == text.count("\n  --> ") > len(files)
 
 
 def test_medium_finding_takes_one_line_while_others_fail_the_run() -> None:

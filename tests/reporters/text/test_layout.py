@@ -63,14 +63,15 @@ def test_one_cluster_fits_80_columns_and_nothing_is_cut() -> None:
 def test_every_entry_has_a_location() -> None:
     text = render_files({"compose.yml": SINGLE})
 
-    assert text.count("  --> compose.yml:") == len(headings(text)) > 9
+    assert text.count("  --> compose.yml:") == len(headings(text)) > 5
 
 
 def test_full_report_has_the_same_order_and_keeps_merged_entries_apart() -> None:
     short = render_files({"compose.yml": SINGLE}, fails_on_low=True)
     full = render_files({}, full=True)
 
-    merged = ["log-dirs-in-tmp", "client-listener-plaintext"]
+    merged = re.findall(r" \[([\w-]+)[\w/-]*\]$", short, re.MULTILINE)
+    assert {"log-dirs-in-tmp", "client-listener-plaintext", "quorum-too-small"} <= set(merged)
     assert [rule for rule in headings(full) if rule not in merged] == headings(short)
     assert set(merged) <= set(headings(full))
     assert "also: " not in full
@@ -208,7 +209,7 @@ def test_markdown_has_the_summary_and_then_the_entries() -> None:
 def test_markdown_shows_code_as_code() -> None:
     text = render_files({"compose.yml": SINGLE}, "markdown")
 
-    assert "Fix: `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3`" in text
+    assert ": `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3`" in text
     assert "`restart: unless-stopped`" in text
     assert "\\`" not in text
 
