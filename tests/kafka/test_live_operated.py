@@ -232,7 +232,7 @@ def test_hidden_topic_makes_the_audit_incomplete(operator: Operator) -> None:
     operator.cluster.delete_acls([denial])
 
     assert report.exit_status == 3
-    assert "Describe" in report.rows["replication"]["hint"]
+    assert "grant the permissions" in report.rows["replication"]["hint"]
 
 
 def test_client_authentication_takes_a_restart(operator: Operator) -> None:

@@ -137,6 +137,8 @@ def denies_by_default(cluster: Cluster) -> Value[bool]:
     if "acls" in platform_of(cluster).provides:
         return known(True, cluster.anchor)
     nodes = kafka_nodes(cluster)
+    if cluster.running is not None:  # Its dedicated controllers are only read on request.
+        nodes = [node for node in nodes if node in brokers(cluster) or not node.incomplete_reason]
     if not nodes:
         return unknown(phrase("security.default-not-shown"), cluster.anchor)
     return negate(any_of(map(allows_everyone, nodes)))
