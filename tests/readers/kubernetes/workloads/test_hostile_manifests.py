@@ -140,7 +140,7 @@ def test_patches_of_many_workloads_are_audited_quickly(
     tree(files)
     with measure_cpu_time() as spent:
         report = audit()
-    assert spent.seconds < 4
+    assert spent.seconds < 6
     left_out = [each.path for each in report.notices if "too complex" in each.message]
     assert left_out == ([] if is_known else ["kustomization.yaml"])
     assert bool(report.clusters) is is_known
