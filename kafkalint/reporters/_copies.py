@@ -74,7 +74,8 @@ def _by_original(copies: Sequence[_Copy]) -> Iterator[Copies]:
 
 def _may_be_shortened(entry: Entry) -> bool:
     for finding in entry.all_findings:
-        if finding.effect or finding.impact == "broken" or not finding.is_active:
+        does_not_work = finding.impact == "broken" and finding.severity >= Severity.HIGH
+        if finding.effect or does_not_work or not finding.is_active:
             return False
     return True
 
