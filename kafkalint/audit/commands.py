@@ -172,10 +172,11 @@ class _Commands:
         declared_names = {topic.name for topic in cluster.declared_topics}
         created = topics.merged(self._topics.get(cluster, ()))
         added = [topic for topic in created if topic.name not in declared_names]
+        acl_scripts = {effect.origin.path for effect in effects if effect.program == "kafka-acls"}
         cluster = replace(
             with_script_edits(cluster, self._boot_edits.get(cluster, {})),
             declared_topics=(*cluster.declared_topics, *added),
-            gaps=replace(cluster.gaps, commands=()),
+            gaps=replace(cluster.gaps, commands=(), acl_scripts=tuple(sorted(acl_scripts))),
         )
         (cluster,) = configuration.applied_to([cluster])
         return cluster.with_caveats(caveats.caveats_of(effects, cluster))

@@ -12,6 +12,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, derive, known, unknown
 from kafkalint.core.visible import visible
+from kafkalint.knowledge.config_commands import THROTTLE_RATE_KEYS, THROTTLED_REPLICA_KEYS
 from kafkalint.model import (
     Cluster,
     ConsumerGroup,
@@ -73,12 +74,6 @@ _LISTING_OPTIONS = {
     "refusing": "--under-min-isr-partitions",
     "lagging": "--under-replicated-partitions",
 }
-
-_THROTTLE_RATE_KEYS = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
-_THROTTLED_REPLICA_KEYS = (
-    "leader.replication.throttled.replicas",
-    "follower.replication.throttled.replicas",
-)
 
 
 @check
@@ -449,7 +444,7 @@ def _throttled(cluster: Cluster) -> list[tuple[Node | Topic, list[str]]]:
     owners: list[Node | Topic] = [*brokers(cluster), *cluster.declared_topics]
     throttled = []
     for owner in owners:
-        candidates = _THROTTLED_REPLICA_KEYS if isinstance(owner, Topic) else _THROTTLE_RATE_KEYS
+        candidates = THROTTLED_REPLICA_KEYS if isinstance(owner, Topic) else THROTTLE_RATE_KEYS
         settings = owner.settings
         keys = [key for key in candidates if key in settings and settings[key].or_else("")]
         if keys:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Container, Hashable, Iterable, Mapping, Se
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
+from itertools import groupby
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.core import shell_words
@@ -49,6 +50,18 @@ class Edit(NamedTuple):
     new: tuple[str, ...]
 
 
+class Command(NamedTuple):
+    """A shell command for a running cluster, with the harm that running it can do."""
+
+    text: str
+    warning: Reason = NO_REASON
+
+    def lines(self, language: str = "en", prompt: str = "") -> list[str]:
+        """Return the command, below its warning as a shell comment. Every format prints these."""
+        comments = [f"# {self.warning.render(language)}"] if self.warning else []
+        return [*comments, f"{prompt}{self.text}"]
+
+
 class Solution(NamedTuple):
     """The edits, commands and manual changes that fix a finding, with secrets hidden.
 
@@ -64,7 +77,7 @@ class Solution(NamedTuple):
     """
 
     edits: tuple[Edit, ...] = ()
-    commands: tuple[str, ...] = ()
+    commands: tuple[Command, ...] = ()
     manual: tuple[Reason, ...] = ()
     effects: tuple[Finding, ...] = ()
     warning: str = ""
@@ -109,7 +122,9 @@ class Solution(NamedTuple):
             diff = (*(f"- {line}" for line in edit.old), *(f"+ {line}" for line in edit.new))
             locations.setdefault(diff, []).append(f"{edit.path}:{edit.line}")
         lines = [line for diff, paths in locations.items() for line in (*paths, *diff)]
-        lines += [f"$ {command}" for command in _with_loop(self.commands)]
+        for warning, run in groupby(self.commands, lambda command: command.warning):
+            for text in _with_loop([command.text for command in run]):
+                lines += Command(text, warning).lines(language, prompt="$ ")
         lines += [phrase("manual.step", step=step).render(language) for step in self.manual]
         return lines
 

@@ -8,12 +8,14 @@ from typing import NamedTuple
 from kafkalint.core import shell_words
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
-from kafkalint.engine.findings import Finding, Solution
+from kafkalint.engine.findings import Command, Finding, Solution
 from kafkalint.fixes.changes import REPLICAS, Change, changes, manual_step
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import once_per_key
+from kafkalint.model.facts.drift import harm_of_setting
+from kafkalint.model.facts.drift_harm import Harm
 from kafkalint.model.facts.health.partition_state import is_refusing
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.nodes import brokers
@@ -26,7 +28,7 @@ from kafkalint.model.facts.tool_options import (
     bootstrap_argument,
     client_file,
 )
-from kafkalint.model.facts.topics import is_set_for_all_brokers, min_isr
+from kafkalint.model.facts.topics import is_set_for_all_brokers, min_isr, topics_by_name
 from kafkalint.syntax.scalar import whole_number
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
@@ -62,7 +64,8 @@ def solution(finding: Finding) -> Solution:
         if _stops_writes(change, finding.cluster):
             timing = phrase("manual.once-in-sync")
         elif change_commands := list(_command(change, finding.cluster, wanted)):
-            commands += change_commands
+            warning = _warning(_harm_of(change, cluster))
+            commands += [Command(text, warning) for text in change_commands]
             continue
         else:
             timing = phrase("manual.with-restart") if change.target == "set" else NO_REASON
@@ -96,9 +99,9 @@ def conflicting_commands(findings: Iterable[Finding]) -> set[str]:
         if finding.fix_template.is_text:
             continue
         for command in solution(finding).commands:
-            altered = _altered_settings(command)
+            altered = _altered_settings(command.text)
             if any(values.get(setting, value) != value for setting, value in altered.items()):
-                conflicts.add(command)
+                conflicts.add(command.text)
             else:
                 values |= altered
     return conflicts
@@ -146,9 +149,23 @@ def _blocked_topics(cluster: Cluster, new_min_isr: int) -> list[Topic]:
     return blocked
 
 
-def _rule_commands(finding: Finding) -> Iterator[str]:
+def _rule_commands(finding: Finding) -> Iterator[Command]:
+    template = finding.fix_template
     for environment in finding.subjects:
-        yield from finding.fix_template.commands_for(environment)
+        for text in template.commands_for(environment):
+            yield Command(text, _warning(template.harm_for(environment)))
+
+
+def _harm_of(change: Change, cluster: Cluster) -> Harm:
+    if change.target == "topic":
+        topic = topics_by_name(cluster).get(change.name)
+        return harm_of_setting(topic, change.key, change.new) if topic else ""
+    node = next(node for node in cluster.nodes if node.anchor == change.anchor)
+    return harm_of_setting(node, change.key, change.new)
+
+
+def _warning(harm: str) -> Reason:
+    return phrase(f"command-harm.{harm}") if harm else NO_REASON
 
 
 def with_connection(command: str, servers: str, file: str) -> str:
@@ -170,9 +187,9 @@ def with_connection(command: str, servers: str, file: str) -> str:
     return f"{program} {' '.join(options)} {rest}"
 
 
-def _connected(command: str, cluster: Cluster) -> str:
-    file = client_file(cluster, _needed_permissions(command))
-    return with_connection(command, bootstrap_argument(cluster), file)
+def _connected(command: Command, cluster: Cluster) -> Command:
+    file = client_file(cluster, _needed_permissions(command.text))
+    return command._replace(text=with_connection(command.text, bootstrap_argument(cluster), file))
 
 
 def _needed_permissions(command: str) -> list[Permission]:

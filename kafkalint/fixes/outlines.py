@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalint.core.phrases import Reason, joined, verbatim
-from kafkalint.engine.findings import Finding, Report, Solution
+from kafkalint.engine.findings import Command, Finding, Report, Solution
 from kafkalint.engine.settings_syntax import settings_syntax
 from kafkalint.fixes import cluster_commands
 from kafkalint.fixes.changes import Change, changes, manual_step
@@ -34,9 +34,13 @@ class Outliner:
     def _commands(self, finding: Finding) -> Solution:
         solution = cluster_commands.solution(finding)
         # Taking a secret out of a command can take a quotation mark with it.
-        whole = (line for line in solution.commands if self._redact(line) == line)
-        commands = tuple(line for line in whole if line not in self._conflicts_in(finding.cluster))
+        whole = (command for command in solution.commands if self._has_no_secret(command))
+        conflicts = self._conflicts_in(finding.cluster) if solution.commands else set()
+        commands = tuple(command for command in whole if command.text not in conflicts)
         return Solution(commands=commands, manual=self._redacted(solution.manual))
+
+    def _has_no_secret(self, command: Command) -> bool:
+        return self._redact(command.text) == command.text
 
     def _conflicts_in(self, cluster: Cluster) -> set[str]:
         if cluster not in self._conflicts:

@@ -15,6 +15,19 @@ CLIENT_FILE = "client.properties"
 KEY = regex(r"\w[\w.-]*", re.ASCII)
 """A key that the tool reads as one: a comma or an equals sign would begin another."""
 
+THROTTLE_RATE_KEYS = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
+THROTTLED_REPLICA_KEYS = (
+    "leader.replication.throttled.replicas",
+    "follower.replication.throttled.replicas",
+)
+THROTTLE_KEYS = (
+    *THROTTLE_RATE_KEYS,
+    *THROTTLED_REPLICA_KEYS,
+    "replica.alter.log.dirs.io.max.bytes.per.second",
+)
+"""What kafka-reassign-partitions.sh sets for a move, and deletes with --verify
+(ReassignPartitionsCommand, Kafka 4.1)."""
+
 
 def alter_arguments(key: str, value: str | None) -> str:
     """Return the arguments that set `key` (or delete it, for None), or "" if they are unsafe.

@@ -814,8 +814,13 @@ class Topic(Part):
     unapplied: tuple[str, ...] = ()  # which of TOPIC_ATTRIBUTES its manager does not update
     is_retained: Value[bool] = absent()  # it stays in Kafka when its resource is deleted
     is_from_command: bool = False  # so its unknown values leave no requirement unknown
-    is_from_loose_script: bool = False  # nothing shows that its command is run
+    as_scripted: Topic | None = None  # with all its values, if nothing shows that its command runs
     altered_keys: frozenset[str] = frozenset()  # the settings that a command sets even if it exists
+
+    @property
+    def is_from_loose_script(self) -> bool:
+        """Whether nothing shows that its command is run."""
+        return self.as_scripted is not None
 
     @property
     def identity(self) -> Identity:
@@ -982,6 +987,7 @@ class Gaps(FieldGroup):
     unread: tuple[UnreadInput, ...] = ()  # what can override any of its values
     caveats: tuple[Caveat, ...] = ()  # what can break a requirement that its values meet
     commands: tuple[CommandEffect, ...] = ()  # those that it runs; linking turns them into caveats
+    acl_scripts: tuple[str, ...] = ()  # the files that run kafka-acls, whose ACLs are not read
     placeholders: Mapping[str, Reason] = field(default_factory=dict)
     """Why each value that a stack passes to a script or a template is unknown."""
 

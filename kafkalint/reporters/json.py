@@ -229,7 +229,7 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
         "fix": finding.fix + manual_steps,
         "edits": [edit._asdict() for edit in solution.edits] if solution.is_whole else [],
         **review_as_dict(solution),
-        "commands": list(solution.commands),
+        "commands": ["\n".join(command.lines()) for command in solution.commands],
         "locations": _locations(finding.locations),
         "fingerprint": finding.fingerprint,
         "suppressed": finding.suppressed,

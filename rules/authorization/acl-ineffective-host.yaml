@@ -14,6 +14,7 @@ why: >-
 fix:
   summary: Add an ACL for each IP address of the client, then remove this one
   command: "{acl.removal}"
+  harm: opens-resource
   effect: now
   note: Write all eight groups of an IPv6 address, without "::".
 ko:

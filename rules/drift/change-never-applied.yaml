@@ -17,6 +17,16 @@ why: |
   takes effect unexpectedly at the next restart.
 fix:
   summary:
+    - when: difference.is_kept && has(difference.written)
+      text: >-
+        Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
+        gets {difference.written}
+    - when: difference.is_kept
+      text: >-
+        Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
+        gets the default
+    - when: difference.harm == "weakens-durability" && difference.wrong_side != "cluster"
+      text: Write the cluster's value into the script, or a rebuilt cluster is less durable
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
     - when: difference.harm == "needs-replicas"
@@ -27,10 +37,13 @@ fix:
       text: Correct the files, or apply the change to the cluster, which can delete records at once
     - when: difference.harm == "rejects-requests"
       text: Correct the files, or apply the stricter limit to the cluster, which can reject clients
+    - when: difference.harm == "breaks-connections"
+      text: Correct the files, or apply the change to the cluster, which can lock clients out
     - when: difference.wrong_side == "cluster"
       text: Change the value in the cluster, because it is a finding too
     - Apply the change to the cluster, or correct the files
   command: "{difference.alteration}"
+  harm: "{difference.harm}"
   note:
     - when: difference.tool == "terraform"
       text: To update the cluster, apply the Terraform configuration.
@@ -54,7 +67,7 @@ fix:
       text: >-
         Kafka can add partitions but not remove them, and recreating the topic loses its records.
         If the topic has more partitions than the files, correct the files.
-    - when: difference.kind == "replicas"
+    - when: difference.kind == "replicas" && difference.harm == "" && difference.wrong_side != "files"
       text: To change the replication factor, use kafka-reassign-partitions.sh.
     - when: difference.source == "default"
       text: The running value is the brokers' default.
@@ -65,10 +78,14 @@ ko:
   why: 브로커는 시작할 때만 설정 파일을 읽습니다. 재시작하지 않은 변경은 지금 적용되지 않으며, 다음에 재시작할 때 예기치 않게 적용됩니다.
   fix:
     summary:
+      - "파일의 값을 고칩니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 파일의 값({difference.written})이 적용됩니다"
+      - "파일에 값을 적습니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 기본값이 적용됩니다"
+      - "스크립트에 현재 값을 적습니다. 그러지 않으면 다시 만든 클러스터의 내구성이 낮아집니다"
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
       - 토픽의 동기화된 복제본이 {difference.written}개보다 많아진 뒤에 적용합니다. 그러지 않으면 쓰기가 멈출 수 있습니다
       - 파일을 고치거나 변경을 클러스터에 적용합니다. 적용하면 레코드가 즉시 삭제될 수 있습니다
       - 파일을 고치거나 더 엄격한 제한을 클러스터에 적용합니다. 적용하면 클라이언트의 요청이 거부될 수 있습니다
+      - 파일을 고치거나 변경을 클러스터에 적용합니다. 적용하면 클라이언트가 연결하지 못할 수 있습니다
       - 이 값 자체도 문제이므로 클러스터에서 변경합니다
       - 변경을 클러스터에 적용하거나 파일을 고칩니다
     note:

@@ -16,24 +16,39 @@ why: |
   misleading from then on, and a cluster rebuilt from it behaves differently.
 fix:
   summary:
+    - when: difference.is_kept && has(difference.written)
+      text: >-
+        Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
+        gets {difference.written}
+    - when: difference.is_kept
+      text: >-
+        Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
+        gets the default
+    - when: difference.harm == "weakens-durability" && difference.wrong_side != "cluster"
+      text: Write the cluster's value into the script, or a rebuilt cluster is less durable
     - when: difference.wrong_side == "files"
       text: Do not deploy these files until the problems that `kafkalint check` reports are fixed
-    - when: difference.wrong_side == "cluster"
-      text: Correct the value in the cluster, because it is a finding too
-    - Write the value of the cluster into the files to keep it
-  command: "{difference.alteration}"
-  unsafe: true
-  note:
-    - when: difference.kind != "partitions" && difference.wrong_side == ""
-      text: If the change was not intended, revert it in the cluster.
-    - when: difference.harm == "deletes-records"
-      text: Reverting it can delete records at once, and that cannot be undone.
-    - when: difference.harm == "rejects-requests"
-      text: Reverting it makes a limit stricter, so requests that succeed today can be rejected.
     - when: difference.harm == "needs-replicas"
       text: >-
-        Reverting it can stop writes. First give the topics more in-sync replicas than the new
-        min.insync.replicas.
+        Write the value of the cluster into the files, or first give the topics more in-sync
+        replicas. Reverting it now can stop writes
+    - when: difference.wrong_side == "cluster"
+      text: Correct the value in the cluster, because it is a finding too
+    - when: difference.harm == "deletes-records"
+      text: Write the value of the cluster into the files. Reverting it can delete records at once
+    - when: difference.harm == "rejects-requests"
+      text: Write the value of the cluster into the files. Reverting it can reject clients
+    - when: difference.harm == "breaks-connections"
+      text: >-
+        Write the value of the cluster into the files. Reverting it can lock clients out, for
+        example with an expired certificate
+    - Write the value of the cluster into the files to keep it
+  command: "{difference.alteration}"
+  harm: "{difference.harm}"
+  unsafe: true
+  note:
+    - when: difference.kind != "partitions" && difference.wrong_side == "" && difference.harm == ""
+      text: If the change was not intended, revert it in the cluster.
     - when: difference.tool == "terraform"
       text: To update the cluster, apply the Terraform configuration.
     - when: difference.tool == "strimzi"
@@ -44,7 +59,7 @@ fix:
       text: >-
         Kafka can add partitions but not remove them, and recreating the topic loses its records.
         If the topic has more partitions than the files, correct the files.
-    - when: difference.kind == "replicas"
+    - when: difference.kind == "replicas" && difference.harm == "" && difference.wrong_side != "files"
       text: To change the replication factor, use kafka-reassign-partitions.sh.
 ko:
   title: 클러스터에서 바꾼 설정이 파일에 반영되지 않았습니다
@@ -55,14 +70,18 @@ ko:
     동작합니다.
   fix:
     summary:
+      - "파일의 값을 고칩니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 파일의 값({difference.written})이 적용됩니다"
+      - "파일에 값을 적습니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 기본값이 적용됩니다"
+      - "스크립트에 현재 값을 적습니다. 그러지 않으면 다시 만든 클러스터의 내구성이 낮아집니다"
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
+      - 클러스터의 값을 파일에 적거나, 먼저 토픽의 동기화된 복제본을 늘립니다. 지금 되돌리면 쓰기가 멈출 수 있습니다
       - 이 값 자체도 문제이므로 클러스터에서 바로잡습니다
+      - 클러스터의 값을 파일에 적습니다. 되돌리면 레코드가 즉시 삭제될 수 있습니다
+      - 클러스터의 값을 파일에 적습니다. 되돌리면 클라이언트의 요청이 거부될 수 있습니다
+      - 클러스터의 값을 파일에 적습니다. 되돌리면 만료된 인증서 등으로 클라이언트가 연결하지 못할 수 있습니다
       - 클러스터의 값을 유지하려면 파일에 적습니다
     note:
       - 의도하지 않은 변경이면 클러스터에서 되돌리십시오.
-      - 되돌리면 레코드가 즉시 삭제될 수 있으며 복구할 수 없습니다.
-      - 되돌리면 제한이 엄격해져 지금은 성공하는 요청이 거부될 수 있습니다.
-      - 되돌리면 쓰기가 멈출 수 있습니다. 먼저 토픽의 동기화된 복제본을 새 min.insync.replicas보다 많게 하십시오.
       - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.
       - 클러스터에 반영하려면 매니페스트를 적용하십시오.
       - 클러스터에 반영하려면 스택을 배포하십시오.

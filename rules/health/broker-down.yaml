@@ -49,6 +49,7 @@ problems:
     fix:
       summary: Start the broker again, or unregister it if it was removed permanently
       command: kafka-cluster.sh unregister --id {broker.unneeded_id}
+      harm: removes-broker
       unsafe: true
       platforms: *services
   replicas-unknown:

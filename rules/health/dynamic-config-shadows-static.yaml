@@ -23,6 +23,7 @@ fix:
     - >-
       kafka-configs.sh --entity-type brokers --entity-name {broker["node.id"]} --alter --delete-config
       {broker.keys_overridden_alone}
+  harm: restores-static-values
   stages:
     - Write the dynamic values into the files, and restart one broker at a time.
     - >-

@@ -18,6 +18,7 @@ fix:
   summary: Finalize the upgrade once you no longer need to roll back
   command: >-
     kafka-features.sh upgrade --feature metadata.version={cluster.metadata_level_possible}
+  harm: irreversible
   unsafe: true
   note: This may be irreversible.
 ko:

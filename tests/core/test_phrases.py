@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import copy
+import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -40,9 +41,11 @@ EVIDENCE_NOUNS = {
 KEY = re.compile(r"[a-z-]+\.[a-z0-9-]+")
 PROSE = re.compile(r"[A-Za-z]+ [a-z]+")
 HARMS = ["replaces", *(effect for effect in Effect if effect.is_harmful)]
+FIX_KEYS = json.loads(read_data("schemas", "rule.schema.json"))["$defs"]["fix"]["properties"]
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
     "broker-status.": ["hung", "unreachable", "fenced", "down", "unknown"],
+    "command-harm.": [name for name in FIX_KEYS["harm"]["enum"] if "{" not in name],
     "count.": [*EVIDENCE_NOUNS, "combined-node"],
     "defect.": [defect.id.lower() for defect in (*known_bugs(), *known_vulnerabilities())],
     "difference.": ["added", "removed", "recreated", "changed"],

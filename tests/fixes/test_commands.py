@@ -14,7 +14,7 @@ import pytest
 
 from kafkalint import audit, reporters
 from kafkalint.core import shell_words
-from kafkalint.engine.findings import Report, Solution
+from kafkalint.engine.findings import Command, Report, Solution, combined_solution
 from kafkalint.fixes.cluster_commands import MAX_SUBJECTS
 from kafkalint.readers.live import model, snapshot
 
@@ -22,6 +22,10 @@ from kafkalint.readers.live import model, snapshot
 def solutions_of(rule: str, **cluster: Any) -> list[Solution]:
     """Audit a snapshot with the fields in `cluster`, and return each finding's suggested fix."""
     return [finding.solution for finding in audit_snapshot(rule, **cluster).findings]
+
+
+def commands(solution: Solution) -> tuple[str, ...]:
+    return tuple(command.text for command in solution.commands)
 
 
 def audit_snapshot(rule: str, **cluster: Any) -> Report:
@@ -59,7 +63,7 @@ def test_cluster_wide_dynamic_setting_needs_one_command() -> None:
 
     (solution,) = solutions_of("unclean-leader-election-enabled", brokers=brokers)
 
-    assert solution.commands == (
+    assert commands(solution) == (
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers --entity-default "
         "--alter --add-config unclean.leader.election.enable=false",
     )
@@ -72,7 +76,7 @@ ALL_OPERATIONS = ["ALTER", "ALTER_CONFIGS", "CLUSTER_ACTION", "DESCRIBE", "DESCR
 
 def client_file(solution: Solution) -> str:
     """Return the --command-config argument of the first suggested Kafka command, or ""."""
-    words = shlex.split(solution.commands[0])
+    words = shlex.split(commands(solution)[0])
     return words[words.index("--command-config") + 1] if "--command-config" in words else ""
 
 
@@ -164,19 +168,22 @@ def test_topic_override_gets_a_separate_command(key: str, value: str) -> None:
 
     solutions = solutions_of("unclean-leader-election-enabled", brokers=[broker(1)], topics=topics)
 
-    assert [command for solution in solutions for command in solution.commands] == [
+    assert [command for solution in solutions for command in commands(solution)] == [
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type topics --entity-name orders "
         "--alter --add-config unclean.leader.election.enable=false"
     ]
 
 
 def test_many_commands_that_differ_in_a_name_are_shown_as_a_loop() -> None:
-    commands = tuple(f"kafka-topics.sh --alter --topic {name}" for name in ("a", "b", "'c d'", "e"))
+    names = ("a", "b", "'c d'", "e")
+    alterations = tuple(Command(f"kafka-topics.sh --alter --topic {name}") for name in names)
 
-    assert Solution(commands=commands).lines() == [
+    assert Solution(commands=alterations).lines() == [
         "$ for name in a b 'c d' e; do kafka-topics.sh --alter --topic \"$name\"; done"
     ]
-    assert Solution(commands=commands[:3]).lines() == [f"$ {command}" for command in commands[:3]]
+    assert Solution(commands=alterations[:3]).lines() == [
+        f"$ {command.text}" for command in alterations[:3]
+    ]
 
 
 def acl(principal: str, resource: str, **changed: str) -> dict[str, str]:
@@ -193,10 +200,7 @@ def test_partly_masked_shell_loop_is_hidden_entirely(form: str) -> None:
     acls = [acl("User:app", name, host="10.0.0.0/8", resource_type="GROUP") for name in names]
     report = audit_snapshot("acl-ineffective-host", authorizer=True, acls=acls)
     (finding, *_) = report.findings
-    commands = tuple(
-        command for finding in report.findings for command in finding.solution.commands
-    )
-    solution = Solution(commands=commands)
+    solution = combined_solution(report.findings)
 
     stream = io.StringIO()
 
@@ -215,7 +219,7 @@ def test_acl_that_matches_no_client_is_removed_and_no_other() -> None:
 
     (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
-    assert solution.commands == (
+    assert commands(solution) == (
         "kafka-acls.sh --bootstrap-server b1:9092 --command-config admin.properties --remove "
         "--force --allow-principal User:app --allow-host 10.0.0.0/8 --operation Read "
         "--topic 'or ders' --resource-pattern-type prefixed",
@@ -228,7 +232,7 @@ def test_no_command_removes_the_literal_acl_of_a_cluster_for_a_prefixed_one() ->
 
     (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
 
 
 def test_acl_of_the_cluster_is_removed_without_a_resource_name() -> None:
@@ -237,7 +241,7 @@ def test_acl_of_the_cluster_is_removed_without_a_resource_name() -> None:
 
     (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=acls)
 
-    assert solution.commands[0].endswith("--operation AlterConfigs --cluster")
+    assert commands(solution)[0].endswith("--operation AlterConfigs --cluster")
 
 
 def test_access_of_every_client_is_not_removed_at_once() -> None:
@@ -245,7 +249,7 @@ def test_access_of_every_client_is_not_removed_at_once() -> None:
 
     (solution,) = solutions_of("acl-wildcard-principal", authorizer=True, acls=acls)
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
 
 
 def test_group_name_is_quoted_for_the_shell() -> None:
@@ -254,7 +258,7 @@ def test_group_name_is_quoted_for_the_shell() -> None:
 
     (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
-    assert solution.commands == (
+    assert commands(solution) == (
         "kafka-consumer-groups.sh --bootstrap-server b1:9092 --describe --group 'a; reboot'",
     )
 
@@ -270,7 +274,7 @@ def test_quoted_name_survives_every_shell(shell: str, name: str) -> None:
     group = {"id": name, "state": "STABLE", "type": "consumer", "members": [{"id": "1"}]}
     (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
-    word = solution.commands[0].partition("--group ")[2]
+    word = commands(solution)[0].partition("--group ")[2]
 
     assert subprocess.check_output([shell, "-c", f"printf %s {word}"], text=True) == name
 
@@ -289,7 +293,7 @@ def test_command_is_shown_whole_on_a_narrow_terminal(address: str, name: str) ->
     topic = {"name": name, "partitions": [], "configs": {"unclean.leader.election.enable": setting}}
     report = audit_snapshot("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
 
-    (command,) = report.findings[0].solution.commands
+    (command,) = commands(report.findings[0].solution)
     stream = io.StringIO()
     reporters.load("text").write(report, stream, reporters.Style(width=40, full=True))
     text = stream.getvalue()
@@ -324,7 +328,7 @@ def test_dynamic_setting_is_deleted_where_it_was_set(source: str, entity: str) -
 
     (solution,) = solutions_of("dynamic-config-shadows-static", brokers=brokers)
 
-    assert solution.commands == (
+    assert commands(solution) == (
         f"kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers {entity} "
         "--alter --delete-config min.insync.replicas",
     )
@@ -336,7 +340,7 @@ def test_min_isr_is_never_deleted_with_eligible_leader_replicas() -> None:
 
     (solution,) = solutions_of("dynamic-config-shadows-static", brokers=brokers, features=features)
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
 
 
 def test_tools_get_the_client_settings_by_their_own_option() -> None:
@@ -351,11 +355,11 @@ def test_tools_get_the_client_settings_by_their_own_option() -> None:
     (elected,) = solutions_of("leaders-not-preferred", **cluster)
     (removed,) = solutions_of("broker-down", **cluster)
 
-    assert elected.commands == (
+    assert commands(elected) == (
         "kafka-leader-election.sh --bootstrap-server b1:9092 --admin.config client.properties "
         "--election-type preferred --all-topic-partitions",
     )
-    assert removed.commands == (
+    assert commands(removed) == (
         "kafka-cluster.sh unregister --bootstrap-server b1:9092 --config client.properties --id 3",
     )
 
@@ -367,7 +371,7 @@ def test_name_that_looks_like_a_secret_does_not_end_the_quotation(name: str) -> 
 
     (solution,) = solutions_of("consumer-group-behind", groups=[{**group, "offsets": offsets}])
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
 
 
 @pytest.mark.parametrize(
@@ -385,7 +389,7 @@ def test_acl_that_the_command_would_take_for_another_is_not_removed(
 
     (solution,) = solutions_of("acl-ineffective-host", authorizer=True, acls=[acl(**entry)])
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
 
 
 @pytest.mark.parametrize(
@@ -410,7 +414,7 @@ def test_setting_that_would_do_something_else_gets_no_command(
 
     (solution,) = solutions_of(rule, brokers=[{"id": 1, "configs": configs}])
 
-    assert solution.commands == ()
+    assert commands(solution) == ()
     assert solution.manual
 
 
@@ -437,7 +441,7 @@ def test_commands_for_very_many_topics_are_counted() -> None:
         "min-isr-too-low", brokers=[broker(1), broker(2), broker(3)], topics=topics
     )
 
-    assert len(solution.commands) == MAX_SUBJECTS
+    assert len(commands(solution)) == MAX_SUBJECTS
     assert list(map(str, solution.manual)) == ["the same for 7 others"]
 
 
@@ -491,7 +495,7 @@ def test_setting_is_deleted_only_where_it_is_set(source: str, scopes: list[str])
 
     (solution,) = solutions_of("hazardous-value", brokers=[{"id": 1, "configs": configs}])
 
-    assert [command.split()[5] for command in solution.commands] == scopes
+    assert [command.split()[5] for command in commands(solution)] == scopes
 
 
 def test_missing_replicas_refer_to_the_plan() -> None:
@@ -513,7 +517,7 @@ def test_min_isr_is_raised_only_with_replicas_in_sync(isr: list[int], count: int
 
     (solution,) = solutions_of("min-isr-too-low", brokers=THREE_BROKERS, topics=topics)
 
-    assert len(solution.commands) == count
+    assert len(commands(solution)) == count
 
 
 @pytest.mark.parametrize(
@@ -532,7 +536,7 @@ def test_only_active_limits_are_lifted(age: str, size: str, policy: str, lifted:
 
     solutions = solutions_of("consumer-group-losing-records", topics=topics, groups=LAGGING_GROUPS)
 
-    assert [shlex.split(solution.commands[0])[-1] for solution in solutions] == lifted
+    assert [shlex.split(commands(solution)[0])[-1] for solution in solutions] == lifted
 
 
 @pytest.mark.parametrize(("groups", "value"), [([], "604800000"), (LAGGING_GROUPS, "-1")])
@@ -546,5 +550,21 @@ def test_command_does_not_undo_a_more_urgent_one(groups: list[Any], value: str) 
         groups=groups,
     )
 
-    words = {word for item in solutions for line in item.commands for word in shlex.split(line)}
+    words = {word for item in solutions for line in commands(item) for word in shlex.split(line)}
     assert {word for word in words if "retention.ms" in word} == {f"retention.ms={value}"}
+
+
+@pytest.mark.parametrize(("outlier", "is_harmful"), [("7776000000", True), ("1000", False)])
+def test_command_for_a_setting_warns_if_it_shortens_retention(
+    outlier: str, is_harmful: bool
+) -> None:
+    brokers = [broker(number, log__retention__ms="86400000") for number in (1, 2, 3)]
+    dynamic = {"value": outlier, "source": "DYNAMIC_BROKER_CONFIG"}
+    brokers[2]["configs"]["log.retention.ms"] = dynamic
+    partition = {"id": 0, "leader": 3, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
+    orders = {"name": "orders", "partitions": [partition], "configs": {}}
+
+    (solution,) = solutions_of("config-drift", brokers=brokers, topics=[orders])
+
+    (command,) = solution.commands
+    assert ("can delete records" in str(command.warning)) == is_harmful

@@ -695,7 +695,7 @@ def injected(
 def printed_commands(report: Report, findings: Container[FindingKey]) -> list[str]:
     """Return the report's fix commands for the findings, except read-only `describe` commands."""
     commands = [
-        command
+        command.text
         for finding in report.active
         if FindingKey(finding.rule.id, finding.subject) in findings
         for command in finding.solution.commands

@@ -274,7 +274,7 @@ def test_only_throttle_left_after_reassignment_is_reported(
         finding for finding in after.active if finding.rule.id == "replication-throttle-left"
     )
     for command in leftover.solution.commands:
-        tools.run(command)
+        tools.run(command.text)
     fixed = auditing.audit_running(cluster.client_config)
     assert "replication-throttle-left" not in {finding.rule.id for finding in fixed.active}
 

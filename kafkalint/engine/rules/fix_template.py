@@ -205,6 +205,7 @@ class FixTemplate:
         self.effect = self._field("effect").text
         self.is_unsafe = self._field("unsafe").text == "true"
         self.commands = tuple(map(self._template, self._field("command")))
+        self._harm = self._template(self._field("harm"))
         self.entries = tuple(self._patterns(self._field))
         self.stages = tuple(map(self._paragraph, self._field("stages")))
         self._notes = tuple(map(self._paragraph, self._field("note")))
@@ -450,6 +451,10 @@ class FixTemplate:
             else:
                 lines += text.splitlines()
         return tuple(lines)
+
+    def harm_for(self, environment: Environment) -> str:
+        """Return the name of the harm that the commands for one subject can do, or ""."""
+        return _text(self._harm, environment)
 
 
 @cache

@@ -16,7 +16,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.comparison import differs, pair_by_key
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, all_origins, known, unknown
 from kafkalint.core.visible import visible
-from kafkalint.knowledge.config_commands import KEY, alter_arguments
+from kafkalint.knowledge.config_commands import KEY, THROTTLE_KEYS, alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Acl, Cluster, Entity, Node, Topic, platform_of
 from kafkalint.model.authorizer import EVERY_CLIENT, AclEntry
@@ -24,7 +24,7 @@ from kafkalint.model.cluster import OverriddenSetting
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
 from kafkalint.model.facts.broker_differences import config_mismatches
-from kafkalint.model.facts.drift_harm import Harm, harm_to_brokers, harm_to_topics
+from kafkalint.model.facts.drift_harm import Harm, harm_to_brokers, harm_to_topics, is_lower
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
 from kafkalint.model.facts.nodes import (
     broker_count,
@@ -76,6 +76,7 @@ class Difference(Entity):
     how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
     `broker` is the name of the running broker that has the setting. `wrong_side` is the one that
     violates a requirement or has a high finding; the engine sets it after all rules have run.
+    `is_kept` is whether the cluster keeps its value when the wrong files are deployed.
     `replacement` is the dynamic value that applies the files; absent to delete the present one.
     `harm` is what giving the cluster the value of the files can do.
     """
@@ -90,6 +91,7 @@ class Difference(Entity):
     target: str = ""
     broker: str = ""
     wrong_side: Literal["", "cluster", "files"] = ""
+    is_kept: bool = False
     replacement: Value[object] = absent()
     harm: Harm = ""
 
@@ -188,7 +190,7 @@ def running_value(difference: Difference) -> str:
 def alteration(difference: Difference) -> Value[str]:
     """Return the kafka-configs.sh command that applies the files' value.
 
-    The result is absent if there is none, or if it could stop writes.
+    The result is absent if there is none, or if it could stop writes or weaken durability.
     """
     replacement = difference.replacement
     alter = ""
@@ -196,7 +198,7 @@ def alteration(difference: Difference) -> Value[str]:
         alter = alter_arguments(difference.key, None)
     elif replacement.is_known and not replacement.sensitive:
         alter = alter_arguments(difference.key, visible(str(replacement.data)))
-    if difference.harm == "needs-replicas":
+    if difference.harm in ("needs-replicas", "weakens-durability"):
         return absent(difference.anchor)
     if not difference.target or not alter:
         return absent(difference.anchor)
@@ -334,7 +336,7 @@ def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Differenc
     declared_acls = {_acl_identity(acl): acl for acl in described.acls}
     running_acls = {_acl_identity(acl): acl for acl in running.acls}
     are_all_known = all(None not in identity for identity in declared_acls)
-    declares_all = are_all_known and not described.gaps.unknown_acls_reason
+    declares_all = are_all_known and not described.gaps.acl_scripts
     if running.platform == "confluent-cloud":
         _discard_same_accounts(declared_acls, running_acls)
     for identity, declared, actual in pair_by_key(declared_acls, running_acls):
@@ -407,7 +409,7 @@ def _compared_keys(described: Node, running: Node) -> list[str]:
 
 def _node_setting_differences(described: Node, running: Node) -> Iterator[Difference]:
     """Yield the settings of one broker that differ, each once whatever its synonyms."""
-    compared = set(_IDS)
+    compared = {*_IDS, *THROTTLE_KEYS}
     for key in _compared_keys(described, running):
         if key not in compared:
             synonyms = kafka_settings.alternatives(key)
@@ -514,6 +516,28 @@ def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
     return {"key": actual.key, "target": target}
 
 
+def harm_of_setting(owner: Node | Topic, key: str, new: str | None) -> Harm:
+    """Return what a dynamic value for a running broker or topic can do. None deletes the value."""
+    if isinstance(owner, Topic):
+        wanted = _inherited_value(key, owner)
+        if new is not None:
+            wanted = _comparable_value(key, known(new), "topic")
+        present = owner.settings.get(key) or (owner.defaults or {}).get(key, absent())
+        current = _inherited_value(key, owner)
+        if present.is_known:
+            current = _comparable_value(key, present, "topic")
+        return harm_to_topics([owner], key, current, wanted)
+
+    synonyms = kafka_settings.alternatives(key)
+    actual = _effective_setting(synonyms, {**(owner.defaults or {}), **owner.settings})
+    if actual is None or not actual.value.is_known:
+        return harm_to_brokers(owner.cluster, key, None, None)
+    wanted = _amount_without(actual, owner)
+    if new is not None:
+        wanted = _comparable_value(key, known(new), "broker", synonyms[key])
+    return harm_to_brokers(owner.cluster, key, actual.amount, wanted)
+
+
 def _is_stored_from(described: Node, actual: _EffectiveSetting) -> bool:
     """Return whether the stored value comes from another node's file, such as a controller's."""
     texts = [node.settings.get(actual.key, absent()) for node in described.cluster.nodes]
@@ -576,12 +600,17 @@ def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference
 
 def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Difference]:
     """Yield the partitions, replicas and settings of a topic that differ."""
-    yield from _count_differences(declared, running)
     tool = deployment_tool(declared)
+    # No rule has checked these values of a loose script, so advice must not lower them.
+    is_unchecked = declared.as_scripted is not None
+    declared = declared.as_scripted or declared
+    for entry in _count_differences(declared, running, tool):
+        is_weaker = entry.kind == "replicas" and running.replicas.exceeds(declared.replicas)
+        yield replace(entry, harm="weakens-durability") if is_unchecked and is_weaker else entry
     defaults = running.defaults or {}
     for key, in_files, override in pair_by_key(declared.settings, running.settings):
         actual = override or defaults.get(key)
-        if actual is None or not actual.is_known:
+        if actual is None or not actual.is_known or key in THROTTLE_KEYS:
             continue
         expected = in_files or absent(declared.anchor)
         if expected.is_absent and declared.incomplete_reason:
@@ -594,6 +623,8 @@ def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Diffe
         if expected.is_known:
             wanted = _comparable_value(key, expected, "topic")
         harm = harm_to_topics([running], key, current, wanted)
+        if is_unchecked and key == _MIN_ISR and is_lower(wanted, current):
+            harm = "weakens-durability"
         details: _Details = {"kind": "topic-setting", "tool": tool, "harm": harm}
         details["replacement"] = expected
         how = CHANGED
@@ -619,7 +650,7 @@ def _topic_setting_differs(
     )
 
 
-def _count_differences(in_files: Topic, running: Topic) -> Iterator[Difference]:
+def _count_differences(in_files: Topic, running: Topic, tool: str) -> Iterator[Difference]:
     """Yield differences in partition and replica counts. Kafka never removes partitions."""
     counts: tuple[tuple[DifferenceKind, str, Value[int], Value[int]], ...] = (
         ("partitions", "num.partitions", in_files.partitions, running.partitions),
@@ -630,15 +661,15 @@ def _count_differences(in_files: Topic, running: Topic) -> Iterator[Difference]:
             continue
         defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]
         is_default = actual.data in defaults
-        is_lower = actual.data < declared.data
+        has_fewer = actual.data < declared.data
         yield difference(
             f"{kind} of topic {in_files.name}",
-            UNAPPLIED if is_default or is_lower else CHANGED,
+            UNAPPLIED if is_default or has_fewer else CHANGED,
             declared,
             actual,
             kind=kind,
             source="default" if is_default else "",
-            tool=deployment_tool(in_files) if kind == "partitions" and is_lower else "",
+            tool=tool if kind == "partitions" and has_fewer else "",
         )
 
 

@@ -14,9 +14,18 @@ from kafkalint.core.package_data import json_table
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Topic
 
-Harm = Literal["", "deletes-records", "rejects-requests", "needs-replicas"]
+Harm = Literal[
+    "",
+    "deletes-records",
+    "rejects-requests",
+    "breaks-connections",
+    "needs-replicas",
+    "weakens-durability",
+]
 
 _MIN_ISR = "min.insync.replicas"
+_CONNECTION_PREFIXES = ("ssl.", "sasl.", "listener", "advertised.listeners", "principal.")
+"""The keys that decide who can connect. An earlier key store may hold an expired certificate."""
 _HARM_BY_PROBLEM: Mapping[str, Harm] = {
     "retention-shortened": "deletes-records",
     "remote-data-deleted": "deletes-records",
@@ -26,6 +35,8 @@ _HARM_BY_PROBLEM: Mapping[str, Harm] = {
 
 def harm_to_brokers(cluster: Cluster, broker_key: str, current: object, wanted: object) -> Harm:
     """Return what a new value of a broker setting can do, also to the topics that inherit it."""
+    if broker_key.startswith(_CONNECTION_PREFIXES):
+        return "breaks-connections"
     for key in _rows("topic"):
         if broker_key not in kafka_settings.synonyms(key):
             continue
@@ -45,6 +56,11 @@ def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: o
     if _may_rise(current, wanted) and not all(_has_spare(topic, wanted) for topic in topics):
         return "needs-replicas"
     return ""
+
+
+def is_lower(wanted: object, current: object) -> bool:
+    """Return whether both values are numbers, and the wanted one is the lower."""
+    return isinstance(wanted, int) and isinstance(current, int) and wanted < current
 
 
 def _rows(scope: str) -> Mapping[str, Mapping[str, str]]:

@@ -7,23 +7,19 @@ in, such as `<zookeeper host>`, may be the same host as any other blank.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import NamedTuple
 
-from kafkalint.core.errors import UsageError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
-from kafkalint.model.facts.drift import numeric_node_id
 from kafkalint.model.facts.quorum import SERVER
 from kafkalint.syntax.placeholders import blank_to_fill_in, placeholder
 
 _THIS_MACHINE = frozenset({"localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""})
 _ANY_BLANK = "<host>"
 _CLIENT_PORT = "2181"  # for an address without one (ConnectStringParser)
-
-_UNRELATED = (0, 0)  # the similarity of clusters that share nothing
 
 
 class Identity(NamedTuple):
@@ -153,73 +149,3 @@ def external_ensemble_reason(host: str) -> Reason:
     if blank := placeholder(host):
         return phrase("quorum.zookeeper-anywhere", host=blank)
     return phrase("quorum.zookeeper-missing", host=host)
-
-
-def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
-    """Return the cluster among `clusters` that corresponds to the live cluster.
-
-    Match by cluster ID, then by node IDs, addresses and topics. A sole candidate matches
-    unless its ID differs. Raises UsageError if there is no unique match.
-    """
-    candidates = [cluster for cluster in clusters if _describes_kafka(cluster)]
-    if not candidates:
-        raise UsageError("these files describe no Kafka cluster to compare with the running one")
-    if len(candidates) == 1:
-        _reject_other_id(candidates[0], running)
-        return candidates[0]
-
-    similarities = {cluster: _similarity(cluster, running) for cluster in candidates}
-    highest = max(similarities.values())
-    most_similar = [cluster for cluster in candidates if similarities[cluster] == highest]
-    if len(most_similar) == 1 and highest > _UNRELATED:
-        return most_similar[0]
-    names = ", ".join(cluster.id for cluster in most_similar[:5])
-    raise UsageError(
-        f"these files describe {len(candidates)} clusters, and none clearly matches the running "
-        f"one: {names}",
-        remedy="pass only that cluster's files: --against PATH",
-    )
-
-
-def _describes_kafka(cluster: Cluster) -> bool:
-    return bool(cluster.declared_topics) or any(node.software == "kafka" for node in cluster.nodes)
-
-
-def _reject_other_id(described: Cluster, running: Cluster) -> None:
-    described_id = _cluster_id(described)
-    running_id = _cluster_id(running)
-    if described_id and running_id and described_id != running_id:
-        raise UsageError(
-            f"these files describe cluster {described_id}, but the running cluster is {running_id}",
-            remedy="pass the files of the running cluster: --against PATH",
-        )
-
-
-def is_recognised(described: Cluster, running: Cluster) -> bool:
-    """Return whether the clusters share an ID, node ID, address or topic."""
-    return _similarity(described, running) > _UNRELATED
-
-
-def _cluster_id(cluster: Cluster) -> str:
-    value = cluster.metadata.get("cluster.id")
-    return str(value.data) if value is not None and value.is_known else ""
-
-
-def _similarity(cluster: Cluster, running: Cluster) -> tuple[int, int]:
-    """Return whether the IDs match, and the number of shared nodes, addresses and topics.
-
-    Only the cluster ID is proof, so it ranks first; many files do not contain it.
-    """
-    is_same = _cluster_id(cluster) != "" and _cluster_id(cluster) == _cluster_id(running)
-    return int(is_same), len(_identifiers(cluster) & _identifiers(running))
-
-
-def _identifiers(cluster: Cluster) -> set[str]:
-    identifiers = {f"topic {topic.name}" for topic in cluster.declared_topics}
-    for node in cluster.nodes:
-        identifiers.add(f"node {numeric_node_id(node)}")
-        for key in ("advertised.listeners", "listeners"):
-            value = node.settings.get(key)
-            if value is not None and value.is_known:
-                identifiers.update(part.strip() for part in value.data.split(","))
-    return identifiers - {"node None"}

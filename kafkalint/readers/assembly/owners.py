@@ -7,6 +7,9 @@ from dataclasses import replace
 
 from kafkalint.model import Cluster
 
+PROVIDER_PREFIX = "provider "
+"""The start of the name of a related service that stands for a provider of a stack."""
+
 
 def merge_into_owners(
     clusters: Sequence[Cluster], audited: Iterable[Cluster]
@@ -39,13 +42,16 @@ def with_part(cluster: Cluster, part: Cluster) -> Cluster:
             connectors=(*managed.connectors, *part.managed.connectors),
         )
     unknown_acls_reason = cluster.gaps.unknown_acls_reason or part.gaps.unknown_acls_reason
+    acl_scripts = tuple(dict.fromkeys((*cluster.gaps.acl_scripts, *part.gaps.acl_scripts)))
     return replace(
         cluster,
         declared_topics=(*cluster.declared_topics, *part.declared_topics),
         connector_topics=(*cluster.connector_topics, *part.connector_topics),
         quotas={**cluster.quotas, **part.quotas},
         acls=(*cluster.acls, *part.acls),
-        gaps=replace(cluster.gaps, unknown_acls_reason=unknown_acls_reason),
+        gaps=replace(
+            cluster.gaps, unknown_acls_reason=unknown_acls_reason, acl_scripts=acl_scripts
+        ),
         related_services=(*cluster.related_services, *part.related_services),
         files=tuple(dict.fromkeys((*cluster.files, *part.files))),
         managed=managed,

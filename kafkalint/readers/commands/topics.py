@@ -100,7 +100,7 @@ def as_loose(topic: Topic) -> Topic:
         topic,
         replicas=unknown(reason, topic.anchor),
         settings={**topic.settings, MIN_ISR: unknown(reason, topic.anchor)},
-        is_from_loose_script=True,
+        as_scripted=topic,
     )
 
 

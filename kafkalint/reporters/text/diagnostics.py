@@ -255,7 +255,7 @@ class Diagnostics:
 
     def _change(self, lines: Sequence[str], indent: int) -> Iterator[str]:
         """Yield diffs and commands. They are never wrapped, so that they can be copied."""
-        styles = {"- ": "high", "+ ": "good", "$ ": "bold"}
+        styles = {"- ": "high", "+ ": "good", "$ ": "bold", "# ": "medium"}
         for line in lines:
             yield " " * indent + self._paint(visible(line), styles.get(line[:2], "dim"))
 

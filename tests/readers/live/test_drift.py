@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
+import html
 import io
 import json
+import re
+from itertools import pairwise, permutations
 from pathlib import Path
 from typing import Any
 
 import pytest
 from directories import write
 
-from kafkalint import audit
+from kafkalint import audit, reporters
 from kafkalint.core.errors import UsageError
 from kafkalint.core.values import known
-from kafkalint.engine.findings import Report
+from kafkalint.engine.findings import Finding, Report, combined_solution
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import text as text_report
 
@@ -67,6 +70,10 @@ def messages(report: Report) -> list[str]:
     return [finding.message for finding in report.active]
 
 
+def commands(finding: Finding) -> tuple[str, ...]:
+    return tuple(command.text for command in finding.solution.commands)
+
+
 def topic(partitions: int = 6, **configs: dict[str, Any]) -> dict[str, Any]:
     parts = [
         {"id": number, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
@@ -104,7 +111,7 @@ def test_differing_synonym_is_reported_once_with_both_values() -> None:
         "3600000 in the cluster."
     ]
     assert report.active[0].locations[0].line == 5
-    assert report.active[0].solution.commands == (
+    assert commands(report.active[0]) == (
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers --entity-name 1 "
         "--alter --delete-config log.retention.ms",
     )
@@ -122,7 +129,7 @@ def test_cluster_wide_difference_is_reported_once() -> None:
         "but was changed to 86400000 in the cluster."
     ]
     assert {place.path for place in report.active[0].locations if place.path} == files.keys()
-    assert "--entity-default --alter --delete-config" in report.active[0].solution.commands[0]
+    assert "--entity-default --alter --delete-config" in commands(report.active[0])[0]
 
 
 def test_min_isr_stored_by_kafka_is_not_drift() -> None:
@@ -143,7 +150,7 @@ def test_min_isr_in_a_file_that_kafka_no_longer_reads_is_set_in_the_cluster() ->
     )
 
     assert [finding.rule.id for finding in report.active] == ["change-never-applied"]
-    assert report.active[0].solution.commands == (
+    assert commands(report.active[0]) == (
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers --entity-default "
         "--alter --add-config min.insync.replicas=2",
     )
@@ -174,7 +181,7 @@ def test_topic_that_takes_the_brokers_value_was_not_changed() -> None:
     ]
     assert "apply the Terraform configuration" in report.active[0].fix
     assert "the brokers' default" in report.active[0].fix
-    assert report.active[0].solution.commands == ()
+    assert commands(report.active[0]) == ()
 
 
 def test_fix_never_reduces_partition_count() -> None:
@@ -411,7 +418,7 @@ def test_reverting_a_topic_gives_it_the_retention_of_its_files(
     report = compare(topics_script(*in_files), brokers=[broker(1)], topics=[changed])
 
     (finding,) = report.active
-    (command,) = finding.solution.commands
+    (command,) = commands(finding)
     assert command.endswith(arguments)
     assert ("can delete records" in finding.fix) == deletes_records
 
@@ -439,7 +446,7 @@ def test_min_isr_is_raised_only_if_every_topic_can_spare_a_replica(
     )
 
     (finding,) = report.active
-    assert bool(finding.solution.commands) == is_safe
+    assert bool(commands(finding)) == is_safe
     assert ("writes can stop" in finding.short_fix) != is_safe
 
 
@@ -449,7 +456,7 @@ def test_broker_that_started_with_another_value_gets_that_of_its_files() -> None
 
     (finding,) = compare(files, brokers=[changed]).active
 
-    (command,) = finding.solution.commands
+    (command,) = commands(finding)
     assert command.endswith(f"--add-config log.retention.ms={4320 * 3_600_000}")
 
 
@@ -459,4 +466,144 @@ def test_reverting_a_higher_limit_warns_of_rejected_requests() -> None:
 
     (finding,) = compare(files, brokers=[broker(1)], topics=[changed]).active
 
-    assert "can be rejected" in finding.fix
+    assert "can reject clients" in finding.fix
+
+
+DRIFTED_SETTINGS = {
+    "compression.type": ("lz4", "gzip"),
+    "retention.ms": ("86400000", "7776000000"),
+    "cleanup.policy": ("compact", "delete"),
+}
+"""The values in the files and in the cluster. Reverting the last two deletes records."""
+
+
+@pytest.mark.parametrize("keys", list(permutations(DRIFTED_SETTINGS)), ids="-".join)
+def test_every_format_prints_the_warning_directly_above_its_command(keys: tuple[str, ...]) -> None:
+    script = "#!/bin/sh\n"
+    topics = []
+    for number, key in enumerate(keys):
+        written, running = DRIFTED_SETTINGS[key]
+        script += f"kafka-topics.sh --create --topic t{number} --config {key}={written}\n"
+        configs = {key: {"value": running, "source": OF_TOPIC}}
+        topics.append(topic() | {"name": f"t{number}", "configs": configs})
+    files = {"server.properties": PLAIN.format(1), "topics.sh": script}
+
+    report = compare(files, brokers=[broker(1)], topics=topics)
+
+    with_commands = set()
+    for name in reporters.names():
+        stream = io.StringIO()
+        reporters.load(name).write(report, stream, reporters.PLAIN._replace(full=True))
+        lines = re.split(r"\n|\\n", html.unescape(stream.getvalue()))
+        for above, line in pairwise(lines):
+            if "--alter" in line:
+                with_commands.add(name)
+                assert ("can delete records" in above) == ("compression.type" not in line), name
+    assert with_commands == {"text", "html", "json"}
+
+
+def test_loop_over_many_topics_keeps_the_warning() -> None:
+    names = [f"t{number}" for number in range(5)]
+    script = "".join(f"kafka-topics.sh --create --topic {name}\n" for name in names)
+    longer = topic(retention__ms={"value": "7776000000", "source": OF_TOPIC})
+    files = {"server.properties": PLAIN.format(1), "topics.sh": script}
+
+    report = compare(files, brokers=[broker(1)], topics=[longer | {"name": name} for name in names])
+
+    warning, loop = combined_solution(report.active).lines()
+    assert "can delete records" in warning
+    assert loop.startswith("$ for name in t0 t1")
+
+
+def test_reverting_a_rotated_key_store_warns_of_failing_connections() -> None:
+    key = "listener.name.clients.ssl.keystore.location"
+    files = {"server.properties": f"{PLAIN.format(1)}{key}=/etc/kafka/2025.p12\n"}
+
+    (finding,) = compare(files, brokers=[broker(1, (key, "/etc/kafka/2026.p12", FOR_ONE))]).active
+
+    (command,) = finding.solution.commands
+    assert "new connections can fail" in str(command.warning)
+    assert "expired certificate" in finding.short_fix
+
+
+def test_throttles_of_a_reassignment_are_no_drift() -> None:
+    throttled_broker = broker(1, ("leader.replication.throttled.rate", "1000000", FOR_ONE))
+    replicas = {"value": "0:1", "source": OF_TOPIC}
+    throttled_topic = topic(follower__replication__throttled__replicas=replicas)
+
+    report = compare(topics_script(), brokers=[throttled_broker], topics=[throttled_topic])
+
+    assert messages(report) == []
+
+
+def test_script_with_less_durable_topics_is_to_be_corrected_and_not_applied() -> None:
+    files = topics_script("min.insync.replicas=1")
+    files["topics.sh"] = files["topics.sh"].replace("--create", "--create --replication-factor 2")
+    orders = topic(min__insync__replicas={"value": "2", "source": OF_TOPIC})
+
+    report = compare(files, brokers=[broker(1)], topics=[orders])
+
+    (finding,) = report.active
+    assert len(finding.subjects) == 2
+    assert finding.short_fix.endswith("into the script, or a rebuilt cluster is less durable")
+    assert commands(finding) == ()
+
+
+def test_value_that_a_script_alters_later_is_no_drift() -> None:
+    files = topics_script("min.insync.replicas=1")
+    files["topics.sh"] += (
+        "kafka-configs.sh --alter --entity-type topics --entity-name orders "
+        "--add-config min.insync.replicas=2\n"
+    )
+    orders = topic(min__insync__replicas={"value": "2", "source": OF_TOPIC})
+
+    assert messages(compare(files, brokers=[broker(1)], topics=[orders])) == []
+
+
+def test_acls_of_a_script_are_said_not_to_be_compared() -> None:
+    files = topics_script()
+    files["topics.sh"] += "kafka-acls.sh --add --allow-principal User:shop --topic orders\n"
+
+    (notice,) = compare(files, brokers=[broker(1)], topics=[topic()]).notices
+
+    assert notice.message.endswith("; the ACLs of topics.sh are not compared")
+
+
+@pytest.mark.parametrize(
+    ("line", "rebuilt"), [("min.insync.replicas=1\n", "1"), ("", "the default")]
+)
+def test_dynamic_value_that_overrides_a_violation_is_said_to_be_kept(
+    line: str, rebuilt: str
+) -> None:
+    text = PLAIN.replace("min.insync.replicas=2\n", f"default.replication.factor=3\n{line}")
+    files = {f"broker-{number}.properties": text.format(number) for number in (1, 2, 3)}
+    changed = [("min.insync.replicas", "2", FOR_ALL), ("default.replication.factor", "3", STATIC)]
+
+    report = compare(files, brokers=[broker(number, *changed) for number in (1, 2, 3)])
+
+    (finding,) = report.active
+    assert finding.short_fix.endswith(f"keeps that value, but a rebuilt one gets {rebuilt}")
+    assert commands(finding) == ()
+
+
+def test_acl_that_the_files_no_longer_have_is_reported() -> None:
+    stack = """
+        resource "kafka_acl" "shop" {
+          resource_name       = "orders"
+          resource_type       = "Topic"
+          acl_principal       = "User:shop"
+          acl_host            = "*"
+          acl_operation       = "Write"
+          acl_permission_type = "Allow"
+        }
+        """
+    resource = {"resource_type": "TOPIC", "resource_name": "orders", "pattern_type": "LITERAL"}
+    grant = {**resource, "operation": "WRITE", "host": "*", "permission": "ALLOW"}
+    acls = [{**grant, "principal": name} for name in ("User:shop", "User:old")]
+    files = {"server.properties": PLAIN.format(1), "acls.tf": stack}
+
+    report = compare(files, brokers=[broker(1)], authorizer=True, acls=acls)
+
+    assert messages(report) == [
+        "ACL allow User:old write topic orders is in the cluster but not in the files."
+    ]

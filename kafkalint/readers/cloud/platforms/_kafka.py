@@ -15,6 +15,7 @@ from kafkalint.knowledge.resource_updates import update_behaviours
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Acl, Cluster, Gaps, Listener, Node, RelatedService, Topic
 from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, without_keys
+from kafkalint.readers.assembly.owners import PROVIDER_PREFIX
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 from kafkalint.readers.cloud.typed_arguments import (
     boolean,
@@ -234,7 +235,7 @@ def _provider_service(resource: Resource, provider: str) -> RelatedService:
     if addresses and all(address.is_known for address in addresses):
         servers = ",".join(address.data for address in addresses)
         settings["bootstrap.servers"] = known(servers, *all_origins(addresses))
-    return RelatedService(f"provider {provider}", resource.anchor, settings=settings)
+    return RelatedService(PROVIDER_PREFIX + provider, resource.anchor, settings=settings)
 
 
 def protection(resource: Resource, *arguments: str) -> Value[bool]:

@@ -186,7 +186,7 @@ class HostFiles:
             deployed += self.commands(broker).topics()
         names = {topic.name for topic in deployed}
         loose = [topic for topic in self._loose_topics(brokers) if topic.name not in names]
-        return topics.merged([*deployed, *loose])
+        return (*topics.merged(deployed), *map(topics.as_loose, topics.merged(loose)))
 
     def _loose_topics(self, brokers: Iterable[PropertyFile]) -> Iterator[Topic]:
         paths: set[str] = set()
@@ -195,7 +195,7 @@ class HostFiles:
         for path in sorted(paths):
             text = read_or_none(self._workspace, path) if path.endswith(".sh") else None
             if text and "kafka-" in text.content:
-                yield from map(topics.as_loose, topics.script_topics(Script(text)))
+                yield from topics.script_topics(Script(text))
 
     def _files_near(self, broker: PropertyFile, directories: Iterable[str]) -> Iterator[str]:
         for directory in directories:

@@ -1,0 +1,205 @@
+"""The files that describe a running cluster: those of its brokers, its topics and its ACLs."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import reduce
+from typing import NamedTuple
+
+from kafkalint.core.errors import UsageError
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.values import absent
+from kafkalint.core.visible import visible
+from kafkalint.model import Cluster
+from kafkalint.model.addresses import Address, find_addresses
+from kafkalint.model.facts.drift import numeric_node_id
+from kafkalint.model.facts.listeners.container_ports import advertised_listeners
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.readers.assembly.owners import PROVIDER_PREFIX, with_part
+
+_MAX_LISTED_CLUSTERS = 5
+
+
+class Match(NamedTuple):
+    """The description of a running cluster, and why each other cluster is not a part of it."""
+
+    described: Cluster
+    left_out: Mapping[Cluster, Reason]
+
+
+class _Similarity(NamedTuple):
+    """What two clusters share, the strongest evidence first."""
+
+    has_same_id: bool = False
+    addresses: int = 0
+    names: int = 0  # node IDs and topics, which other environments repeat
+
+
+def match_files(clusters: Sequence[Cluster], running: Cluster) -> Match:
+    """Return what `clusters` describe of a running cluster.
+
+    It is matched among the clusters that have Kafka nodes. Topics, ACLs and users belong to it too
+    if they are sent to one of its brokers, or if that is unknown and there is no other cluster.
+
+    Raises:
+        UsageError: Nothing describes it, or several clusters match equally well.
+    """
+    candidates = [cluster for cluster in clusters if _has_kafka_nodes(cluster)]
+    with_nodes = [_most_similar(candidates, running)] if candidates else []
+    addresses = _bootstrap_addresses(running).union(*map(_bootstrap_addresses, with_nodes))
+
+    unmatched = [cluster for cluster in clusters if cluster not in with_nodes]
+    others = [cluster for cluster in unmatched if not _connects_only_to(addresses, cluster)]
+    left_out = {}
+    for cluster in others:
+        if reason := _reason_to_leave_out(cluster, others, with_nodes, running):
+            left_out[cluster] = reason
+
+    parts = [*with_nodes, *(cluster for cluster in unmatched if cluster not in left_out)]
+    if not parts:
+        raise _no_match_error(left_out)
+    return Match(reduce(with_part, parts), left_out)
+
+
+def is_recognised(described: Cluster, running: Cluster) -> bool:
+    """Return whether the clusters share an ID, address, node ID or topic."""
+    return _similarity(described, running) > _Similarity()
+
+
+def _has_kafka_nodes(cluster: Cluster) -> bool:
+    return any(node.software == "kafka" for node in cluster.nodes)
+
+
+def _most_similar(candidates: Sequence[Cluster], running: Cluster) -> Cluster:
+    if len(candidates) == 1:
+        _reject_other_id(candidates[0], running)
+        return candidates[0]
+
+    similarities = {cluster: _similarity(cluster, running) for cluster in candidates}
+    highest = max(similarities.values())
+    most_similar = [cluster for cluster in candidates if similarities[cluster] == highest]
+    if len(most_similar) == 1 and highest > _Similarity():
+        return most_similar[0]
+    names = ", ".join(cluster.id for cluster in most_similar[:_MAX_LISTED_CLUSTERS])
+    raise UsageError(
+        f"these files describe {len(candidates)} clusters, and none clearly matches the running "
+        f"one: {names}",
+        remedy="pass only that cluster's files: --against PATH",
+    )
+
+
+def _reason_to_leave_out(
+    part: Cluster, others: Sequence[Cluster], with_nodes: Sequence[Cluster], running: Cluster
+) -> Reason:
+    """Return why a cluster that no address ties to the running one is not compared, if it is not.
+
+    `others` are all such clusters, and `with_nodes` has the one that matches, if there is one.
+    """
+    if not _declares_resources(part):
+        return phrase("drift.other-cluster")
+    has_rivals = any(other is not part and _is_separate_cluster(other) for other in others)
+    if part.configured.declaration and not has_rivals and not with_nodes:
+        return NO_REASON
+    if addresses := _provider_addresses(part):
+        listed = sorted(f"{address.host}:{address.port}" for address in addresses)
+        return phrase("drift.other-address", addresses=visible(", ".join(listed)))
+    if any(_is_known_to_differ(part, cluster, running) for cluster in with_nodes):
+        return phrase("drift.other-cluster")
+    return phrase("drift.unknown-owner") if has_rivals else NO_REASON
+
+
+def _is_known_to_differ(part: Cluster, described: Cluster, running: Cluster) -> bool:
+    if part.platform == "kafka":
+        return False  # Its tool works with any platform.
+    # The reader of a stack has already attached the resources that name its cluster.
+    is_same_stack = part.entry_point == described.entry_point
+    return is_same_stack or part.platform != running.platform
+
+
+def _declares_resources(cluster: Cluster) -> bool:
+    """Return whether it has no nodes, but can have topics, ACLs or users."""
+    if cluster.nodes:
+        return False
+    has_resources = bool(cluster.declared_topics or cluster.acls)
+    return has_resources or cluster.platform == "kafka" or cluster.managed is not None
+
+
+def _is_separate_cluster(cluster: Cluster) -> bool:
+    return cluster.is_kafka or bool(_provider_addresses(cluster))
+
+
+def _connects_only_to(addresses: set[Address], part: Cluster) -> bool:
+    """Return whether every provider of some topics, ACLs or users is known to use an address."""
+    if not _declares_resources(part):
+        return False
+    lists = _provider_lists(part)
+    return bool(lists) and all(not addresses.isdisjoint(servers) for servers in lists)
+
+
+def _provider_addresses(part: Cluster) -> set[Address]:
+    return set().union(*_provider_lists(part))
+
+
+def _provider_lists(part: Cluster) -> list[set[Address]]:
+    """Return the bootstrap servers of each provider; an empty set where they are unknown."""
+    lists = []
+    for service in part.related_services:
+        if service.name.startswith(PROVIDER_PREFIX):
+            servers = service.settings.get("bootstrap.servers", absent())
+            lists.append(set(find_addresses(servers.or_else(""))))
+    return lists
+
+
+def _bootstrap_addresses(cluster: Cluster) -> set[Address]:
+    """Return the addresses that its brokers advertise, and those through which it was read."""
+    dialled = cluster.running.bootstrap if cluster.running else ()
+    addresses = set(find_addresses(",".join(dialled)))
+    for node in brokers(cluster):
+        for listener in advertised_listeners(node):
+            host = listener.advertised_host.or_else("")
+            port = listener.advertised_port.or_else(None)
+            if host and port:
+                addresses.add(Address(host.lower(), str(port)))
+    return addresses
+
+
+def _no_match_error(left_out: Mapping[Cluster, Reason]) -> UsageError:
+    message = "these files describe no Kafka cluster to compare with the running one"
+    for cluster, reason in left_out.items():
+        if _declares_resources(cluster):
+            return UsageError(message, remedy=f"{visible(cluster.anchor.path)} {reason}")
+    return UsageError(message)
+
+
+def _reject_other_id(described: Cluster, running: Cluster) -> None:
+    described_id = _cluster_id(described)
+    running_id = _cluster_id(running)
+    if described_id and running_id and described_id != running_id:
+        raise UsageError(
+            f"these files describe cluster {described_id}, but the running cluster is {running_id}",
+            remedy="pass the files of the running cluster: --against PATH",
+        )
+
+
+def _cluster_id(cluster: Cluster) -> str:
+    return cluster.metadata.get("cluster.id", absent()).or_else("")
+
+
+def _similarity(cluster: Cluster, running: Cluster) -> _Similarity:
+    cluster_id = _cluster_id(cluster)
+    addresses = _bootstrap_addresses(cluster) | _provider_addresses(cluster)
+    return _Similarity(
+        has_same_id=bool(cluster_id) and cluster_id == _cluster_id(running),
+        addresses=len(addresses & _bootstrap_addresses(running)),
+        names=len(_names(cluster) & _names(running)),
+    )
+
+
+def _names(cluster: Cluster) -> set[str]:
+    names = {f"topic {topic.name}" for topic in cluster.declared_topics}
+    for node in cluster.nodes:
+        names.add(f"node {numeric_node_id(node)}")
+        for key in ("advertised.listeners", "listeners"):
+            listeners = node.settings.get(key, absent()).or_else("")
+            names.update(listener.strip() for listener in listeners.split(","))
+    return names - {"node None", ""}
