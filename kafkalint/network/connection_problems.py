@@ -81,7 +81,7 @@ def no_response_problem(address: Address) -> ConnectionProblem:
     return ConnectionProblem(
         f"{address} accepts connections but does not answer",
         "Check the broker's log: it may hang or be overloaded, or another program may use this "
-        "port.",
+        "port. If it is only slow, raise --timeout, for example to 300.",
         "timeout",
     )
 

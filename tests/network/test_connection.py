@@ -104,6 +104,7 @@ def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
 
     problem = connection_error(Settings((address,), protocol), SHORT_TIMEOUT)
     assert "accepts connections but does not answer" in problem.message
+    assert "--timeout" in problem.remedy
 
 
 @pytest.mark.slow
