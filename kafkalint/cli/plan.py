@@ -74,7 +74,8 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     some brokers or topics could not be listed, or ZooKeeper does not respond.
     """
     ctx.with_resource(gc_disabled())
-    cluster, notices = running_cluster.load_cluster(ctx, args)
+    # The plan accounts for every serious finding, and some of them only a probe shows.
+    cluster, notices = running_cluster.load_cluster(ctx, args, probe=True)
     if cluster.managed is not None and not platform_of(cluster).allows_reassignment:
         raise UsageError(f"{cluster.platform} places replicas itself", remedy="use kafkalint live")
     audit_options = audit_setup.with_configuration(ctx, Options())

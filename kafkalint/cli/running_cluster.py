@@ -212,19 +212,24 @@ class ConnectionOptions(NamedTuple):
 
 
 def load_cluster(
-    ctx: click.Context, args: ClusterArguments, tasks: tuple[TaskName, ...] = ()
+    ctx: click.Context,
+    args: ClusterArguments,
+    tasks: tuple[TaskName, ...] = (),
+    *,
+    probe: bool = False,
 ) -> tuple[Cluster, list[Notice]]:
     """Return the selected cluster with its configured zones, and notices about unread parts.
 
     `tasks` limits the requests to those tasks of `cluster_reading`, such as "topics". Include
     "ACLs" to detect topics that the user may not see. CloudWatch metrics are left out: they are
-    minutes old and show no replicas, so no operation may rely on them.
+    minutes old and show no replicas, so no operation may rely on them. `probe` also tests the
+    listeners and administrative ports, as `live` does.
 
     Raises:
         UsageError: If the options do not select exactly one cluster.
         InputError: If the cluster or the snapshot cannot be read.
     """
-    brokers = ConnectionOptions.of(args, probe=False, tasks=tasks)
+    brokers = ConnectionOptions.of(args, probe=probe, tasks=tasks)
     if args.msk:
         msk_reading = read_msk(args, brokers, configuration_of(ctx), reads_metrics=False)
         clusters = [*msk_reading.clusters]

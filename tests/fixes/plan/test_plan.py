@@ -20,9 +20,10 @@ from directories import Tree
 from fake_cluster import cluster_factory
 from invocation import Cli, run_cli
 
+from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.fixes.plan.placement import place
 from kafkalint.readers.live import model
-from kafkalint.readers.live.snapshot import from_json
+from kafkalint.readers.live.snapshot import Snapshot, from_json
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -332,6 +333,20 @@ def test_unclean_election_is_disabled_where_it_is_set() -> None:
 
     shared[UNCLEAN]["source"] = "DYNAMIC_BROKER_CONFIG"
     assert uncovered_rules(plan(cluster)) == ["unclean-leader-election-enabled"]
+
+
+def test_findings_of_probes_are_listed(monkeypatch: pytest.MonkeyPatch) -> None:
+    def take(options: ConnectionOptions, _: object) -> Snapshot:
+        cluster = snapshot("abc", topic("t", [1, 2, 3]))
+        if options.probe:
+            port = {"host": "k1", "port": 2181, "service": "zookeeper", "answers": True}
+            cluster["open_ports"] = [port]
+        return from_json(json.dumps(cluster).encode(), "cluster.json")
+
+    monkeypatch.setattr(ConnectionOptions, "take", take)
+
+    assert run_cli("plan", "--bootstrap=k1:9092", f"--out={OUT}").status == 0
+    assert uncovered_rules((OUT / "README.md").read_text("utf-8")) == ["operator-port-open"]
 
 
 def test_only_findings_without_a_step_are_not_covered() -> None:
