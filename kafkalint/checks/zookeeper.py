@@ -238,8 +238,9 @@ def connect_string(node: Node) -> Problems:
         yield Problem("chroots-differ", origins)
     if len(entries) > 1 and (unreachable := _partly_unreachable(node, text)):
         yield Problem("server-unreachable", origins, addresses=unreachable)
-    for server in silent_servers(node.cluster):
-        yield Problem("server-silent", (server.anchor,), server.name)
+    if silent := silent_servers(node.cluster):
+        names = ", ".join(sorted(server.name for server in silent))
+        yield Problem("server-silent", [server.anchor for server in silent], names)
     if len(entries) == 1:
         yield from _single_address(entries[0], origins, node.cluster)
 

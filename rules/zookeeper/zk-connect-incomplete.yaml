@@ -49,10 +49,10 @@ problems:
     message: "{broker.name} cannot reach {addresses} in zookeeper.connect."
   server-silent:
     title: A ZooKeeper server does not answer
-    message: ZooKeeper at {item} does not answer, although other servers do.
+    message: ZooKeeper at {item} does not answer, although another server is reachable.
     why: >-
-      A server that is down does not protect the ensemble. If an ensemble of three then loses
-      another server, Kafka cannot elect partition leaders.
+      A server that is down does not protect the ensemble. Once two of three servers are down,
+      Kafka cannot elect partition leaders.
     fix:
       summary: Start the server, or check its log and its firewall if it is running
   single-server:
@@ -96,8 +96,8 @@ ko:
       message: "{broker.name}에서 zookeeper.connect의 {addresses}에 연결할 수 없습니다."
     server-silent:
       title: ZooKeeper 서버가 응답하지 않습니다
-      message: 다른 서버는 응답하지만 {item}의 ZooKeeper는 응답하지 않습니다.
-      why: 내려간 서버는 장애 대비에 도움이 되지 않습니다. 3대인 앙상블에서 1대에 더 장애가 나면 Kafka가 파티션 리더를 선출할 수 없습니다.
+      message: 다른 서버에는 연결되지만 {item}의 ZooKeeper는 응답하지 않습니다.
+      why: 내려간 서버는 장애 대비에 도움이 되지 않습니다. 3대 중 2대에 장애가 나면 Kafka가 파티션 리더를 선출할 수 없습니다.
       fix: 서버를 시작하고, 이미 실행 중이면 로그와 방화벽을 확인합니다
     single-server:
       title: zookeeper.connect에 서버가 하나뿐입니다
@@ -203,4 +203,17 @@ examples:
       open_ports:
         - {host: kafka-1, port: 2181, service: zookeeper, answers: true}
         - {host: kafka-2, port: 2181, service: zookeeper, answers: true}
+        - {host: kafka-3, port: 2181, service: zookeeper}
+  - bad: snapshot.yaml
+    name: two servers are down, so the third opens no session
+    finds: ["kafka-2:2181 [server-silent]"]
+    text: |
+      brokers:
+        - id: 1
+          host: kafka-1
+          configs:
+            zookeeper.connect: {value: "kafka-1:2181,kafka-2:2181,kafka-3:2181", source: STATIC_BROKER_CONFIG}
+      open_ports:
+        - {host: kafka-1, port: 2181, service: zookeeper, answers: false}
+        - {host: kafka-2, port: 2181, service: zookeeper}
         - {host: kafka-3, port: 2181, service: zookeeper}

@@ -35,14 +35,17 @@ class _Server(NamedTuple):
 
 
 def silent_servers(cluster: Cluster) -> list[OpenPort]:
-    """Return the probed servers that open no session while others do.
+    """Return the probed servers that open no session, or accept no connection, while others do.
 
-    If none does, the cause may be a firewall or TLS, and the result is empty.
+    If all behave alike, the cause may be a firewall or TLS, and the result is empty.
     """
-    answering = _answering_servers(cluster)
-    if not answering:
+    probes = _probes(cluster)
+    # Without a majority, or with TLS, a running server accepts connections but opens no session.
+    reachable = {_probed_server(probe) for probe in probes if probe.answers.is_known}
+    alive = _answering_servers(cluster) or reachable
+    if not alive:
         return []
-    return [probe for probe in _probes(cluster) if _probed_server(probe) not in answering]
+    return [probe for probe in probes if _probed_server(probe) not in alive]
 
 
 def ensemble_left(cluster: Cluster, lost_brokers: Collection[int]) -> Value[bool]:
