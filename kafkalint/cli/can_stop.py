@@ -39,6 +39,7 @@ _TASKS: tuple[TaskName, ...] = (
     "quorum",
     "ACLs",
     "log directories",
+    "ZooKeeper",
 )
 _EXIT_STATUS = {True: 0, False: 1, None: 3}
 _VERDICTS = {
@@ -106,8 +107,9 @@ def command(ctx: click.Context, args: CanStopArguments) -> int:
 
     TARGET is a node ID or zone:NAME. Stopping all targets together is safe if no partition goes
     offline, no working acks=all write is rejected, and a controller quorum remains. Without a
-    target, every node and zone is listed, with an order for a rolling restart. ZooKeeper is
-    checked only for a zone whose brokers share their hosts with its servers.
+    target, every node and zone is listed, with an order for a rolling restart. For a broker,
+    the result is about its process; a warning follows if ZooKeeper needs its machine. Only
+    ZooKeeper servers on the brokers' hosts are checked.
 
     Exit status: 0 safe (without a target: for every single node); 1 not safe; 2 usage error;
     3 unknown.
@@ -118,7 +120,7 @@ def command(ctx: click.Context, args: CanStopArguments) -> int:
     if args.format == "json":
         document = _as_json(worst) if args.targets else _overview_as_json(stops, worst, order)
         show([json.dumps(document, indent=2)])
-        if worst.unknown or worst.unclean or worst.is_zookeeper_unchecked:
+        if worst.unknown or worst.unclean or worst.host_warning or worst.is_zookeeper_unchecked:
             click.echo(f"kafkalint: {paint.text(_summary(worst)).plain}", err=True)
     elif args.targets or not order:
         show(_details(next(iter(stops)), worst, paint))
@@ -145,15 +147,10 @@ def _wait_until_safe(ctx: click.Context, args: CanStopArguments, paint: Paint) -
         time.sleep(min(POLL_SECONDS, seconds_left))
 
 
-def _tasks(targets: tuple[str, ...]) -> tuple[TaskName, ...]:
-    has_zones = not targets or any(name.startswith(ZONE) for name in targets)
-    return (*_TASKS, "ZooKeeper") if has_zones else _TASKS
-
-
 def _assess(ctx: click.Context, args: CanStopArguments) -> _Assessment:
     label = ", ".join(args.targets) or "any node"
     try:
-        cluster, notices = running_cluster.load_cluster(ctx, args, _tasks(args.targets))
+        cluster, notices = running_cluster.load_cluster(ctx, args, _TASKS)
     except InputError as problem:
         stop = Stop(unknown=tuple(map(str.strip, redact_error(problem).splitlines())))
         return _Assessment(None, {label: stop}, stop)
@@ -184,9 +181,10 @@ def _assess_each(
     return _Assessment(cluster, stops, max(node_stops, key=_risk))
 
 
-def _risk(stop: Stop) -> tuple[bool, bool, bool]:
-    """Rank an unsafe stop above an unknown one, and that above one that may lose records."""
-    return stop.is_safe is False, not stop.is_safe, stop.counts(stop.unclean)
+def _risk(stop: Stop) -> tuple[bool, ...]:
+    """Rank an unsafe stop above an unknown one, and that above one with a warning."""
+    may_lose_records = stop.counts(stop.unclean)
+    return stop.is_safe is False, not stop.is_safe, may_lose_records, bool(stop.host_warning)
 
 
 def _overview_as_json(stops: dict[str, Stop], worst: Stop, order: list[int]) -> dict[str, object]:
@@ -217,6 +215,8 @@ def _consequences(stop: Stop) -> Iterator[tuple[str, tuple[tuple[str, int], ...]
             if listed := tuple(part for part in partitions if stop.counts([part]) == counts):
                 yield f"{plural(len(listed), noun)} would {effect}", listed
     yield from ((reason, ()) for reason in stop.unknown)
+    if stop.host_warning:
+        yield stop.host_warning, ()
     if stop.is_zookeeper_unchecked and stop.is_safe:
         yield "ZooKeeper is not checked", ()
 

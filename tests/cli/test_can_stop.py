@@ -290,7 +290,7 @@ ENSEMBLE = "kafka-1,kafka-2,kafka-3"
         (with_zookeeper("kafka-1,kafka-2,kafka-4"), "zone:a", 1, "quorum would be lost"),
         (with_zookeeper("kafka-1.example.com"), "zone:a", 1, "quorum would be lost"),
         (with_zookeeper("zk-1,zk-2,zk-3"), "zone:a", 0, "ZooKeeper is not checked"),
-        (with_zookeeper(ENSEMBLE, True, True, None), "1", 0, "ZooKeeper is not checked"),
+        (with_zookeeper("zk-1,zk-2,zk-3"), "1", 0, "ZooKeeper is not checked"),
     ],
 )
 def test_zone_needs_a_majority_of_zookeeper_outside_it(
@@ -299,6 +299,40 @@ def test_zone_needs_a_majority_of_zookeeper_outside_it(
     result = run_can_stop(state, target)
     assert result.status == expected
     assert text in " ".join(result.stdout.split())
+
+
+@pytest.mark.parametrize(
+    ("state", "cause"),
+    [
+        (with_zookeeper(ENSEMBLE, True, True, None), "kafka-3:2181, which did not answer"),
+        (with_zookeeper(ENSEMBLE, False, False, None), "kafka-3:2181, which did not answer"),
+        (with_zookeeper(ENSEMBLE, None, None, None), "state is unknown"),
+        (with_zookeeper("kafka-1", True), "would lose its majority"),
+    ],
+)
+@pytest.mark.parametrize("arguments", ["1", "1 --format=json", "--format=json"])
+def test_safe_broker_warns_if_zookeeper_needs_its_machine(
+    state: Snapshot, cause: str, arguments: str
+) -> None:
+    result = run_can_stop(state, arguments)
+
+    output = " ".join((result.stdout + result.stderr).split())
+    assert result.status == 0
+    assert "do not stop or reboot the machine (kafka-1)" in output
+    assert cause in output
+
+
+@pytest.mark.parametrize(("third", "target"), [(True, "1"), (None, "3"), (None, "zone:a")])
+def test_no_machine_warning_for_a_spare_server_or_a_zone(third: bool | None, target: str) -> None:
+    assert "machine" not in run_can_stop(with_zookeeper(ENSEMBLE, True, True, third), target).stdout
+
+
+def test_live_reports_both_dead_zookeeper_servers() -> None:
+    Path("snapshot.json").write_bytes(to_json(with_zookeeper(ENSEMBLE, False, None, None)))
+
+    result = run_cli("live", "--from-snapshot=snapshot.json")
+
+    assert "ZooKeeper at kafka-2:2181, kafka-3:2181 does not" in " ".join(result.stdout.split())
 
 
 def test_zookeeper_alias_is_located_by_its_probe() -> None:

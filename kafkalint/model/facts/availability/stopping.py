@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.availability import running_losses
@@ -29,7 +29,9 @@ class Stop:
         unclean: Partitions that stay online only by an unclean election, which loses records.
         unknown: The reasons why there may be more damage.
         excepted: The topics whose partitions are listed but do not count.
-        is_zookeeper_unchecked: Whether there is an ensemble, of which no server is known to stop.
+        is_zookeeper_unchecked: Whether there is an ensemble, but no server is known on these hosts.
+        host_warning: Why the brokers' hosts must stay up for ZooKeeper. It does not affect
+            `is_safe`, which is about the brokers' processes.
     """
 
     offline: tuple[PartitionId, ...] = ()
@@ -39,6 +41,7 @@ class Stop:
     unknown: tuple[str, ...] = ()
     excepted: frozenset[str] = frozenset()
     is_zookeeper_unchecked: bool = False
+    host_warning: str = ""
 
     def counts(self, partitions: Collection[PartitionId]) -> bool:
         """Return whether any of the partitions belongs to a topic that is not excepted."""
@@ -88,6 +91,7 @@ def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection
     valid_targets = targets(cluster)
     stopped = _node_ids(valid_targets, names)
     quorum = _quorum_left(cluster, names)
+    ensemble = ensemble_left(cluster, stopped)
 
     reasons = list(_missing_data(cluster, names, excepted))
     if quorum.is_unknown:
@@ -112,8 +116,21 @@ def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection
         quorum_lost=quorum.is_false,
         unknown=tuple(dict.fromkeys(str(reason) for reason in reasons if reason)),
         excepted=excepted,
-        is_zookeeper_unchecked=quorum.is_absent and is_zookeeper_mode(cluster).is_true,
+        is_zookeeper_unchecked=ensemble.is_absent and is_zookeeper_mode(cluster).is_true,
+        host_warning=str(_host_warning(cluster, names, ensemble)),
     )
+
+
+def _host_warning(cluster: Cluster, names: Collection[str], ensemble: Value[bool]) -> Reason:
+    """Return why the hosts of the brokers among `names` must stay up, if ZooKeeper needs them."""
+    if ensemble.is_absent or ensemble.is_true:
+        return NO_REASON
+    named = (node for node in brokers(cluster) if str(broker_id(node)) in names)
+    hosts = ", ".join(sorted({node.host.or_else(node.name) for node in named}))
+    if not hosts:
+        return NO_REASON  # A zone stops with its hosts, so its result includes ZooKeeper.
+    cause = ensemble.reason if ensemble.is_unknown else phrase("quorum.zookeeper-majority-lost")
+    return phrase("quorum.keep-zookeeper-hosts", hosts=hosts, cause=cause)
 
 
 def _quorum_left(cluster: Cluster, names: Collection[str]) -> Value[bool]:
