@@ -23,6 +23,7 @@ fix:
       : ""}'
     controller.quorum.voters: '{environment == "production" ? "" : node.own_vote}'
     listeners: '{environment == "production" ? "" : node.listeners_with_controller}'
+    advertised.listeners: '{environment == "production" ? "" : node.advertised_for_host}'
     listener.security.protocol.map: '{environment == "production" ? "" : node.protocols_with_controller}'
     "offsets.topic.replication.factor,transaction.state.log.replication.factor,transaction.state.log.min.isr": '{environment
       != "production" && node.is_missing_all ? "1" : ""}'

@@ -74,3 +74,22 @@ def test_runbook_begins_with_the_defaults(tree: Tree, cli: Cli) -> None:
 
     assert output.count(ROLES) == 1
     assert output.index(ROLES) < output.index("SECURE://")
+
+
+@pytest.mark.parametrize(
+    ("lines", "advertised"),
+    [
+        ('    ports: ["19092:9092"]\n', "PLAINTEXT://localhost:19092"),
+        ('    ports: ["127.0.0.1:9092:9092"]\n', "PLAINTEXT://localhost:9092"),
+        ("", ""),
+        ('    ports: ["9092:9092"]\n  app: {image: acme/app, command: "-b events:9092"}\n', ""),
+    ],
+)
+def test_restored_defaults_let_the_host_connect(cli: Cli, lines: str, advertised: str) -> None:
+    text = COMPOSE.format(tag="4.1.0") + "    environment:\n      KAFKA_NUM_PARTITIONS: 6\n"
+
+    cli("fix", "--write", "--env", "development", files={"kafka.yaml": text + lines})
+
+    written = Path("kafka.yaml").read_text()
+    assert ROLES in written
+    assert written.partition("KAFKA_ADVERTISED_LISTENERS: ")[2].partition("\n")[0] == advertised

@@ -11,7 +11,7 @@ from dataclasses import field
 from functools import lru_cache
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.hosts import intended_name
+from kafkalint.core.hosts import intended_name, is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, collect, known, unknown
 from kafkalint.knowledge import images, versions
@@ -20,6 +20,7 @@ from kafkalint.knowledge.images import Family, family, naming
 from kafkalint.model import Cluster, Entity, Node, Variable
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.listeners import container_ports
 from kafkalint.model.facts.listeners.resolution import extended_protocol_map, listeners
 from kafkalint.model.facts.settings import effective, image_family
 from kafkalint.syntax.placeholders import literal, may_stand_for
@@ -236,6 +237,26 @@ def listeners_with_controller(node: Node) -> str:
         if is_missing_all(node)
         else ""
     )
+
+
+@fact
+def advertised_for_host(node: Node) -> str:
+    """Return the `advertised.listeners` that the image's defaults had, with the published port.
+
+    Without it, Kafka advertises the container's ID, which only other containers can resolve. They
+    cannot use localhost, so the result is "" if one refers to the broker.
+    """
+    if not is_missing_all(node) or "advertised.listeners" in node.settings:
+        return ""
+    if len(listeners(node)) != 1 or any(node.cluster.surroundings.find_referrers()):
+        return ""
+    (listener,) = listeners(node)
+    for port in container_ports.published_ports(node):
+        address = port.port.host_ip.or_else("?")
+        is_local = port.port.host_ip.is_absent or address in ("", "0.0.0.0") or is_loopback(address)
+        if is_local and port.published.is_known and container_ports.listener(port) is listener:
+            return f"{listener.name}://localhost:{port.published.data}"
+    return ""
 
 
 @fact
