@@ -37,7 +37,7 @@ def compose_command(cluster: Cluster) -> str:
 
 @fact
 def has_template(cluster: Cluster) -> bool:
-    """Return whether another tool renders or copies one of its Compose files before the start."""
+    """Return whether another tool renders or copies one of its files before the start."""
     return bool(cluster.surroundings.template)
 
 

@@ -1033,10 +1033,11 @@ class Surroundings(Record):
 
     Attributes:
         find_referrers: Returns the names of the services or resources that contain a broker's
-            address or depend on one. It is lazy, because only `fix --new` needs them.
+            address or depend on one. It is lazy, because only some fixes need them.
         tracks_file: Returns whether version control may track a path. It asks Git.
         mounted_by: A service that mounts the property file of a node: "app in compose.yml".
-        template: One of its Compose files that another tool renders or copies before the start.
+        template: One of its Compose or property files that another tool renders or copies before
+            the start.
         extended_by: A Compose file in another directory that extends the service of a node.
     """
 

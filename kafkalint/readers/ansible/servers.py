@@ -29,7 +29,7 @@ from kafkalint.readers.ansible.variables import definitions
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties.brokers import classify
 from kafkalint.readers.properties.brokers.host_files import HostFiles
-from kafkalint.readers.properties.brokers.server_files import MAX_NODES, BrokerFile
+from kafkalint.readers.properties.brokers.server_files import MAX_NODES, BrokerFile, surroundings_of
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.zookeeper import is_zookeeper
@@ -349,6 +349,7 @@ def _cluster(
             commands=host_files.command_effects(kafka_files),
         ),
         files=tuple(dict.fromkeys((site.inventory.path, *templates, *site.files, *other_paths))),
+        surroundings=surroundings_of(kafka_files),
     )
 
 

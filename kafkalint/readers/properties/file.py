@@ -21,6 +21,7 @@ SED_MARK = "#init#"
 """A marker that init containers replace with sed: `#init#broker.id=#init#`."""
 _KEY_PLACEHOLDER = regex(r"\$?[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
 _VALUE_PLACEHOLDER = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
+_IN_ROLE = regex(r"(?:\A|/)roles/[^/]+/(?:files|templates)/")
 _MAX_ORIGINS = 20
 
 
@@ -63,6 +64,12 @@ class PropertyFile:
     def installed_path(self) -> str:
         """Its path on the host if a task shows it, otherwise that in the repository."""
         return installed_path(self.path, self.target)
+
+    @property
+    def is_deployed_by_tool(self) -> bool:
+        """Whether a tool renders or copies it, and so deploys no file that is added beside it."""
+        is_installed = bool(self.target) or _IN_ROLE.search(self.path) is not None
+        return is_installed or self.is_rendered or bool(self.passed_variables)
 
     def text(self, key: str) -> str:
         """Return the value of `key`, or "" if it is absent or unknown."""

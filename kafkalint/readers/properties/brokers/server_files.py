@@ -17,6 +17,7 @@ from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
 from kafkalint.model.addresses import MEMBERSHIP_KEYS
+from kafkalint.model.cluster import Surroundings
 from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import brokers, file_grouping
@@ -28,6 +29,7 @@ from kafkalint.readers.properties.brokers.host_files import (
     restart_policy,
 )
 from kafkalint.readers.properties.clients import services
+from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import (
     Footprint,
     Member,
@@ -171,7 +173,14 @@ def cluster(
             placeholders=dict(ChainMap(*(file.passed_variables for file in property_files))),
         ),
         files=tuple(dict.fromkeys(files)),
+        surroundings=surroundings_of(property_files),
     )
+
+
+def surroundings_of(files: Iterable[PropertyFile]) -> Surroundings:
+    """Return what the property files of a cluster show about how they are deployed."""
+    templates = (file.path for file in files if file.is_deployed_by_tool)
+    return Surroundings(template=next(templates, ""))
 
 
 def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> Reason:
