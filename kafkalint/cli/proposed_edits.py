@@ -10,14 +10,15 @@ from dataclasses import replace
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core import crashes, log
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.core.visible import visible_name
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Report
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.fixes.editing.diff import Patch, unified_diff
 from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.new_cluster import skipped_clusters
 from kafkalint.fixes.rounds import Consent, Outcome, no_progress
 from kafkalint.reporters import _language
-from kafkalint.reporters._language import listed, say
+from kafkalint.reporters._language import listed, localized, say
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
 
@@ -131,7 +132,35 @@ def open_items(fixed: Outcome, paint: Paint, last_steps: Sequence[str] = ()) -> 
     obstacles = [line for text in fixed.obstacles for line in paint.wrap(text, 2, 4)]
     yield from paint.titled(say("fixing.not-written"), obstacles)
     lines = []
-    for number, instruction in enumerate((*fixed.instructions, *last_steps), 1):
+    steps = (*_repair_steps(fixed, paint), *fixed.instructions, *last_steps)
+    for number, instruction in enumerate(steps, 1):
         first, *rest = paint.prose(instruction, 5)
         lines += [f"{number:3}. {first.lstrip()}", *rest]
     yield from paint.titled(say("fixing.supply"), lines)
+
+
+def _repair_steps(fixed: Outcome, paint: Paint) -> Iterator[str]:
+    """Yield one step for everything that does not work as written, if there is any."""
+    if fixed.broken is None or not fixed.broken.findings:
+        return
+    groups: dict[tuple[str, str], list[Finding]] = {}
+    for finding in localized(fixed.broken).findings:
+        groups.setdefault((rule_name(finding), finding.short_fix), []).append(finding)
+    lines = [say("fixing.repairs")]
+    for (rule, fix), findings in groups.items():
+        locations = listed(map(location_of, findings), 1)
+        # A step shows indented lines as they are, so these are wrapped here.
+        lines += paint.wrap(paint.text(f"{locations}: {findings[0].message} [{rule}]"), 7, 9)
+        lines += paint.wrap(paint.with_settings(fix), 9)
+    yield "\n".join(lines)
+
+
+def location_of(finding: Finding) -> str:
+    """Return the primary location of a finding, as `path:line` if it is in a file."""
+    origin = finding.locations[0]
+    return visible_name(f"{origin.path}:{origin.line}" if origin.path else origin.logical)
+
+
+def rule_name(finding: Finding) -> str:
+    """Return the name by which the user selects the rule of a finding."""
+    return finding.rule.written_in or finding.rule.id

@@ -18,7 +18,6 @@ from kafkalint.advice.security_plan import NodePlan, SecurityPlan, advertised_ad
 from kafkalint.core import shell_words
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.requirement_ids import RequirementId
-from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.fixes.editing.draft import Draft, Phase
 from kafkalint.fixes.targets import certificate_script
@@ -45,14 +44,6 @@ def lacks_nodes(
     return any(checklist[name].status is Status.NOT_MET for name in selected)
 
 
-def broken_rules(cluster: Cluster, report: Report) -> list[str]:
-    """Return the ids of the rules that report something in a cluster that does not work."""
-    findings = (finding for shared in report.active for finding in shared.per_cluster())
-    failures = (finding for finding in findings if finding.impact == "broken")
-    rule_ids = (finding.rule.id for finding in failures if finding.cluster is cluster)
-    return list(dict.fromkeys(rule_ids))
-
-
 def start_instruction(cluster: Cluster, *, has_postponed: bool) -> Instruction:
     """Return how to start a cluster: with a command for each Compose project, else in general.
 
@@ -77,7 +68,9 @@ def ask_for_credentials(cluster: Cluster, plan: SecurityPlan, script: str, draft
     if script:
         if certificate_script.UNKNOWN_HOST in draft.source(script).content:
             draft.ask(_instruction("host-names", script=script))
-        draft.ask(_instruction("certificates", command=certificate_script.command(script)))
+        has_certificates = any(change.needs_keystore for change in plan.nodes.values())
+        key = "certificates" if has_certificates else "passwords"
+        draft.ask(_instruction(key, command=certificate_script.command(script)))
         if cluster.platform != "compose" or any(map(_mounts_other_files, plan.nodes.values())):
             draft.ask(_instruction("copy", directory=plan.files.directory))
         if certificate_script.writes_env_file(script, draft):

@@ -13,6 +13,7 @@ from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.editing.yaml_edits import KeyPath, YamlDocument
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.settings import has_mounted_config, variable_of
+from kafkalint.readers.jinja.templates import is_template
 from kafkalint.syntax import dotenv, properties
 from kafkalint.syntax.text import Text
 
@@ -107,11 +108,11 @@ def _values_of(process: Process, name: str) -> list[Value[str]]:
 
 
 def require_files_in_place(cluster: Cluster) -> None:
-    """Raise EditError if files beside its Compose file would not be there at the start."""
+    """Raise EditError if files beside its own would not be there at the start."""
     if template := cluster.surroundings.template:
         raise EditError(
-            f"{template} is a template, and its tool would not deploy the files that this needs "
-            "beside it; run `kafkalint fix --new` on the rendered file to see them"
+            f"{template} is a template or part of a role, and its tool would not deploy the files "
+            "that this needs; run `kafkalint fix --new` on the rendered file to see them"
         )
 
 
@@ -269,6 +270,9 @@ def _property_file(node: Node) -> str:
 def _write_properties(draft: Draft, path: str, values: Values) -> None:
     source = draft.source(path)
     entries = properties.read(Text(path, source.content))
+    # The new values derive from rendered ones, and would replace the variables by literals.
+    if any(is_template(f"{entry.key} {entry.value}") for entry in entries):
+        raise EditError(f"{path} is a template; change its settings manually")
     replacements = []
     separator = "="
     for entry in entries:

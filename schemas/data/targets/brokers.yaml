@@ -113,10 +113,15 @@ supply:
     Network access between the brokers on listener @{name}. The inter-broker listener was invalid, so they now replicate through this one.
   disk: |
     A persistent disk for @{paths}, writable by the user that runs the node. Mount it at a parent directory, because Kafka rejects lost+found.
+  zookeeper-volume: |
+    A volume for ZooKeeper's data in @{names}, unless it has one. The files do not show where its image keeps that data. If a new container loses it, brokers that kept theirs fail to start, because the cluster ID no longer matches.
   host-names: |
     The host name of each node, in place of <host> in @{script}.
   certificates: |
     Certificates, keystores and passwords. The script needs OpenSSL 3 and keytool, and the keystores need Java 8u301, 11.0.12 or later:
+        @{command}
+  passwords: |
+    Passwords. The nodes keep their keystores, so also copy the certificate of the CA that signed those to tls/ca.crt, after this command:
         @{command}
   copy: |
     Each node's files from tls/, copied to its @{directory} and readable only by Kafka.
@@ -188,6 +193,11 @@ ko:
   inter-broker-listener: >-
     @{name} 리스너를 통한 브로커 간 네트워크 접근. 브로커 간 리스너가 잘못되어 있어 이제 이 리스너로 복제합니다.
   disk: 노드를 실행하는 사용자가 쓸 수 있는 @{paths} 경로의 영구 디스크. Kafka는 lost+found를 거부하므로 상위 디렉터리에 마운트합니다.
+  zookeeper-volume: >-
+    @{names}의 ZooKeeper 데이터를 보관할 볼륨(아직 없는 경우). 이미지가 데이터를 어디에 두는지는 파일에서 알 수 없습니다. 새
+    컨테이너에서 이 데이터가 사라지면, 데이터가 남아 있는 브로커는 클러스터 ID가 맞지 않아 시작되지 않습니다.
+  passwords: >-
+    비밀번호. 노드는 기존 키스토어를 그대로 사용하므로, 다음 명령을 실행한 뒤 그 인증서에 서명한 CA의 인증서를 tls/ca.crt로 복사합니다:
   host-names: "@{script}의 <host> 자리에 넣을 각 노드의 호스트 이름."
   certificates: "인증서, 키스토어, 비밀번호 (스크립트에는 OpenSSL 3과 keytool이, 키스토어에는 Java 8u301, 11.0.12 이상이 필요):"
   copy: tls/ 아래의 노드별 파일을 해당 노드의 @{directory}에 복사하고 Kafka만 읽을 수 있게 합니다.

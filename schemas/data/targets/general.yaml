@@ -34,9 +34,6 @@ supply:
   source: The input is set at @{location}.
   prerequisite: >-
     A change that avoids @{problem}; until then `fix --new` omits these edits. @{message}
-  repairs: >-
-    Before the start, a fix for what does not work in @{cluster}: @{rules}. `kafkalint check` shows
-    how.
   next-run: >-
     Do not deploy @{cluster} yet. With nodes for three zones in its files, `kafkalint fix --new`
     lists the start and the steps that follow it.
@@ -67,8 +64,6 @@ ko:
     설정도 제어합니다.
   source: "입력은 @{location}에 설정되어 있습니다."
   prerequisite: "@{problem} 문제를 피하는 변경. 그 전까지 `fix --new`는 이 수정을 생략합니다. @{message}"
-  repairs: >-
-    시작하기 전에 @{cluster}에서 동작하지 않는 부분을 수정합니다: @{rules}. 방법은 `kafkalint check`가 보여 줍니다.
   next-run: >-
     @{cluster} 클러스터는 아직 배포하지 마십시오. 가용 영역 3개의 노드를 파일에 추가하면 `kafkalint fix --new`가
     시작 방법과 그다음 단계를 안내합니다.

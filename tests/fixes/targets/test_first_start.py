@@ -135,7 +135,7 @@ def test_what_does_not_work_is_fixed_before_the_start(tree: Tree) -> None:
     compose = Path("compose.yml")
     compose.write_text(compose.read_text().replace("cp-kafka:7.9.2", "cp-kafka:latest"))
 
-    assert_in_order(steps_of_fix(), ["Before the start", "latest-without-zookeeper", "up -d"])
+    assert_in_order(steps_of_fix(), ["1. First", "latest-without-zookeeper", "up -d"])
 
 
 @pytest.mark.parametrize(

@@ -46,6 +46,11 @@ services:
 SCRAM = COMPOSE.replace("APPS:PLAINTEXT", "APPS:SASL_SSL") + (
     "      - KAFKA_SASL_ENABLED_MECHANISMS=SCRAM-SHA-256\n"
 )
+UNENCRYPTED_SCRAM = SCRAM.replace("SASL_SSL", "SASL_PLAINTEXT") + (
+    "      - KAFKA_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-256\n"
+    "      - KAFKA_OPTS=-Djava.security.auth.login.config=/etc/mq/jaas.conf\n"
+    "    volumes: [/etc/mq:/etc/mq:ro]\n"
+)
 MUTUAL_TLS = COMPOSE.replace("APPS:PLAINTEXT", "APPS:SSL") + (
     "      - KAFKA_SSL_CLIENT_AUTH=required\n"
 )
@@ -151,9 +156,7 @@ def test_exporter_and_its_snippet_follow_the_listener(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "compose", [COMPOSE, SCRAM.replace("SASL_SSL", "SASL_PLAINTEXT")], ids=["plaintext", "sasl"]
-)
+@pytest.mark.parametrize("compose", [COMPOSE, UNENCRYPTED_SCRAM], ids=["plaintext", "sasl"])
 def test_exporter_snippet_fits_the_secured_listener(audit: Audit, cli: Cli, compose: str) -> None:
     findings = audit({"compose.yml": compose}).findings
     (advice,) = (finding.fix for finding in findings if finding.rule.id == "no-metrics-pipeline")
@@ -197,7 +200,7 @@ def test_second_run_on_a_single_file_changes_nothing() -> None:
 @pytest.mark.slow
 @pytest.mark.slow
 def test_added_exporter_follows_a_sasl_listener_to_tls(cli: Cli) -> None:
-    files = {"compose.yml": SCRAM.replace("SASL_SSL", "SASL_PLAINTEXT")}
+    files = {"compose.yml": UNENCRYPTED_SCRAM}
     cli("fix", "--new", "--write", files=files)
     assert ":?" not in Path("compose.yml").read_text()
 

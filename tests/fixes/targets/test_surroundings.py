@@ -296,3 +296,106 @@ def test_go_template_in_a_command_makes_no_template(cli: Cli) -> None:
     cli(*SECURE, files={"compose.yml": project() + proxy})
 
     assert is_secured()
+
+
+TRAM = """\
+broker.id=1
+listeners=PLAINTEXT://tram.example.net:9092
+log.dirs=/srv/kafka
+zookeeper.connect=zk.example.net:2181
+"""
+TRAM_WITH_TLS = TRAM.replace("PLAINTEXT", "SSL") + "security.inter.broker.protocol=SSL\n"
+STORES = "ssl.keystore.location=/etc/tram.jks\nssl.keystore.password=${file:/etc/tram:store}\n"
+STORES += "config.providers=file\nconfig.providers.file.class="
+STORES += "org.apache.kafka.common.config.provider.FileConfigProvider\n"
+TASKS = "- template: {src: server.properties, dest: /opt/kafka/config/server.properties}\n"
+ZOOKEEPER_STACK = """\
+services:
+  keeper: {image: acme/keeper}
+  bus:
+    image: confluentinc/cp-kafka:7.9.1
+    environment:
+      KAFKA_BROKER_ID: 1
+      KAFKA_ZOOKEEPER_CONNECT: keeper:2181
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://bus:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+"""
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"server.properties": TRAM.replace("tram.example.net", "{{ host }}")},
+        {"roles/bus/files/server.properties": TRAM},
+        {"roles/bus/files/server.properties": TRAM_WITH_TLS + STORES},
+        {
+            "roles/bus/templates/server.properties": TRAM,
+            "roles/bus/tasks/main.yml": TASKS,
+            "site.yml": "- hosts: kafka\n  roles: [bus]\n",
+            "inventory.ini": "[kafka]\ntram\n",
+        },
+        {
+            "server.properties": TRAM.replace("id=1", "id=${id}"),
+            "main.tf": 'locals {\n  file = templatefile("server.properties", { id = 1 })\n}\n',
+        },
+    ],
+    ids=["tag", "role", "only passwords", "inventory", "templatefile"],
+)
+def test_property_file_that_a_tool_deploys_is_not_secured(files: dict[str, str]) -> None:
+    printed = unwrapped_output(files, *SECURE)
+
+    assert "server.properties is a template" in printed
+    assert {path: Path(path).read_text() for path in files} == files
+
+
+def test_variable_of_a_template_stays() -> None:
+    files = {
+        "roles/bus/templates/server.properties": TRAM.replace("/srv/kafka", "{{ data }}"),
+        "roles/bus/defaults/main.yml": "data: /tmp/kafka\n",
+    }
+
+    unwrapped_output(files, *FIX, "--select", "storage")
+
+    assert "{{ data }}" in Path("roles/bus/templates/server.properties").read_text()
+
+
+def test_broker_that_cannot_start_is_not_secured() -> None:
+    printed = unwrapped_output({"server.properties": TRAM_WITH_TLS}, *SECURE)
+
+    assert Path("server.properties").read_text() == TRAM_WITH_TLS
+    assert not Path("create-certificates.sh").exists()
+    assert "fix tls-material-missing first" in printed
+
+
+def test_script_without_certificates_asks_for_the_authority() -> None:
+    printed = unwrapped_output({"server.properties": TRAM_WITH_TLS + STORES}, *SECURE)
+
+    assert "copy the certificate of the CA that signed those to tls/ca.crt" in printed
+
+
+def test_what_does_not_work_comes_before_monitoring() -> None:
+    files = {"compose.yml": ZOOKEEPER_STACK.replace("7.9.1", "latest")}
+
+    printed = unwrapped_output(files, *FIX, "--select", "monitoring")
+
+    first_step = printed.partition(" 1. ")[2].partition(" 2. ")[0]
+    assert "[latest-without-zookeeper]" in first_step
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_listed"),
+    [
+        ("", "", True),
+        ("acme/keeper", "acme/zookeeper", True),
+        ("acme/keeper", "zookeeper:3.9", False),
+        ("keeper:2181", "keeper.example.net:2181", False),
+    ],
+)
+def test_zookeeper_with_an_unknown_image_needs_a_volume(
+    old: str, new: str, is_listed: bool
+) -> None:
+    files = {"compose.yml": ZOOKEEPER_STACK.replace(old, new)}
+
+    printed = unwrapped_output(files, *FIX, "--select", "storage")
+
+    assert ("A volume for ZooKeeper's data in keeper" in printed) == is_listed
