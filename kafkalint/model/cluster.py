@@ -638,6 +638,7 @@ class StackState(Record):
             of different types may have the same name.
         var_file: The variable file that distinguishes it from other stacks with that path.
         is_plan: Whether it comes from a plan or a preview, which may change nothing.
+        is_partial: Whether it may have further resources, as in a module that was not read.
         prior: The clusters before a plan is applied; empty for other inputs.
         resource_types: The type of each resource and unread module call, by address. It omits
             data sources, providers and the resources inside published modules.
@@ -657,6 +658,7 @@ class StackState(Record):
     replaced: frozenset[tuple[str, str]] = frozenset()
     var_file: str = ""
     is_plan: bool = False
+    is_partial: bool = False
     prior: tuple[Cluster, ...] = ()
     resource_types: Mapping[str, str] = field(default_factory=dict)
     anchors: Mapping[str, Origin] = field(default_factory=dict)

@@ -191,8 +191,8 @@ def distinct_fixes(findings: Sequence[Finding]) -> list[str]:
     subjects_by_fix: dict[str, list[str]] = {}
     for finding in findings:
         if finding.short_fix != lead.short_fix and not lead.fix.startswith(finding.short_fix):
-            subject = subject_name(finding.subject)
-            subjects_by_fix.setdefault(finding.short_fix, []).append(subject)
+            names = [entry.name for entry in finding.entities("difference")] or [finding.subject]
+            subjects_by_fix.setdefault(finding.short_fix, []).extend(map(subject_name, names))
     texts = [lead.short_fix, lead.fix] if _lacks_own_key(lead) else [lead.fix]
     texts += [f"{fix} ({listed(subjects)})" for fix, subjects in subjects_by_fix.items()]
     return [text for text in texts if text.strip()]

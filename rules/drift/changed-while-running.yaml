@@ -42,13 +42,13 @@ fix:
       text: >-
         Write the value of the cluster into the files. Reverting it can lock clients out, for
         example with an expired certificate
-    - Write the value of the cluster into the files to keep it
+    - when: difference.kind == "partitions"
+      text: Write the value of the cluster into the files
+    - Write the value of the cluster into the files, or revert it if the change was not intended
   command: "{difference.alteration}"
   harm: "{difference.harm}"
   unsafe: true
   note:
-    - when: difference.kind != "partitions" && difference.wrong_side == "" && difference.harm == ""
-      text: If the change was not intended, revert it in the cluster.
     - when: difference.tool == "terraform"
       text: To update the cluster, apply the Terraform configuration.
     - when: difference.tool == "strimzi"
@@ -79,9 +79,9 @@ ko:
       - 클러스터의 값을 파일에 적습니다. 되돌리면 레코드가 즉시 삭제될 수 있습니다
       - 클러스터의 값을 파일에 적습니다. 되돌리면 클라이언트의 요청이 거부될 수 있습니다
       - 클러스터의 값을 파일에 적습니다. 되돌리면 만료된 인증서 등으로 클라이언트가 연결하지 못할 수 있습니다
-      - 클러스터의 값을 유지하려면 파일에 적습니다
+      - 클러스터의 값을 파일에 적습니다
+      - 클러스터의 값을 파일에 적거나, 의도하지 않은 변경이면 되돌립니다
     note:
-      - 의도하지 않은 변경이면 클러스터에서 되돌리십시오.
       - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.
       - 클러스터에 반영하려면 매니페스트를 적용하십시오.
       - 클러스터에 반영하려면 스택을 배포하십시오.

@@ -270,9 +270,10 @@ def _property_file(node: Node) -> str:
 def _write_properties(draft: Draft, path: str, values: Values) -> None:
     source = draft.source(path)
     entries = properties.read(Text(path, source.content))
-    # The new values derive from rendered ones, and would replace the variables by literals.
-    if any(is_template(f"{entry.key} {entry.value}") for entry in entries):
-        raise EditError(f"{path} is a template; change its settings manually")
+    for entry in entries:
+        # A new value derives from the rendered one, and would replace its variables by literals.
+        if entry.key in values and is_template(entry.value):
+            raise EditError(f"{entry.key} in {path} has a variable; change it manually")
     replacements = []
     separator = "="
     for entry in entries:

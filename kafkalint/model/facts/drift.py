@@ -313,22 +313,25 @@ def _nodes_not_running(
 
 def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     """Yield the topics that only one side has, and what differs between those that both have."""
-    declared_topics = {
-        topic.name: topic for topic in described.declared_topics if not topic.unnamed
-    }
+    declared_topics: dict[str, list[Topic]] = {}  # Several files may declare one topic.
+    for topic in described.declared_topics:
+        if not topic.unnamed:
+            declared_topics.setdefault(topic.name, []).append(topic)
     running_topics = {topic.name: topic for topic in running.declared_topics}
     # A topic whose name is unknown may be any of the running ones.
     has_all_names = all(topic.name in declared_topics for topic in described.declared_topics)
     declares_all = bool(declared_topics) and has_all_names
     generated = ("_", *platform_of(running).generated_topics)
-    for name, declared, actual in pair_by_key(declared_topics, running_topics):
-        if declared and actual:
-            yield from topic_setting_differences(declared, actual)
-        elif declared and not running.gaps.unknown_topics_reason:
-            yield only_written(f"topic {name}", declared, "topic")
-        elif (
-            actual and declares_all and not name.startswith(generated) and actual.kind == "declared"
-        ):
+    for name in dict.fromkeys((*declared_topics, *running_topics)):
+        declarations = declared_topics.get(name, [])
+        actual = running_topics.get(name)
+        if actual is None:
+            if not running.gaps.unknown_topics_reason:
+                yield only_written(f"topic {name}", declarations[0], "topic")
+        elif declarations:
+            for declared in declarations:
+                yield from topic_setting_differences(declared, actual)
+        elif declares_all and not name.startswith(generated) and actual.kind == "declared":
             yield only_running(f"topic {name}", actual, "topic")
 
 
@@ -336,7 +339,8 @@ def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Differenc
     declared_acls = {_acl_identity(acl): acl for acl in described.acls}
     running_acls = {_acl_identity(acl): acl for acl in running.acls}
     are_all_known = all(None not in identity for identity in declared_acls)
-    declares_all = are_all_known and not described.gaps.acl_scripts
+    has_unread_module = any(stack.is_partial for stack in described.source.stacks)
+    declares_all = are_all_known and not (has_unread_module or described.gaps.acl_scripts)
     if running.platform == "confluent-cloud":
         _discard_same_accounts(declared_acls, running_acls)
     for identity, declared, actual in pair_by_key(declared_acls, running_acls):
@@ -519,13 +523,9 @@ def _revert_arguments(actual: _EffectiveSetting, running: Node) -> _Details:
 def harm_of_setting(owner: Node | Topic, key: str, new: str | None) -> Harm:
     """Return what a dynamic value for a running broker or topic can do. None deletes the value."""
     if isinstance(owner, Topic):
-        wanted = _inherited_value(key, owner)
-        if new is not None:
-            wanted = _comparable_value(key, known(new), "topic")
         present = owner.settings.get(key) or (owner.defaults or {}).get(key, absent())
-        current = _inherited_value(key, owner)
-        if present.is_known:
-            current = _comparable_value(key, present, "topic")
+        current = _topic_value(key, present, owner)
+        wanted = _topic_value(key, absent() if new is None else known(new), owner)
         return harm_to_topics([owner], key, current, wanted)
 
     synonyms = kafka_settings.alternatives(key)
@@ -607,10 +607,16 @@ def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Diffe
     for entry in _count_differences(declared, running, tool):
         is_weaker = entry.kind == "replicas" and running.replicas.exceeds(declared.replicas)
         yield replace(entry, harm="weakens-durability") if is_unchecked and is_weaker else entry
+    yield from _override_differences(declared, running, tool, is_unchecked=is_unchecked)
+
+
+def _override_differences(
+    declared: Topic, running: Topic, tool: str, *, is_unchecked: bool
+) -> Iterator[Difference]:
     defaults = running.defaults or {}
     for key, in_files, override in pair_by_key(declared.settings, running.settings):
-        actual = override or defaults.get(key)
-        if actual is None or not actual.is_known or key in THROTTLE_KEYS:
+        actual = override or defaults.get(key, absent())
+        if not actual.is_known or key in THROTTLE_KEYS:
             continue
         expected = in_files or absent(declared.anchor)
         if expected.is_absent and declared.incomplete_reason:
@@ -619,9 +625,7 @@ def topic_setting_differences(declared: Topic, running: Topic) -> Iterator[Diffe
             continue
 
         current = _comparable_value(key, actual, "topic")
-        wanted = _inherited_value(key, running)
-        if expected.is_known:
-            wanted = _comparable_value(key, expected, "topic")
+        wanted = _topic_value(key, expected, running)
         harm = harm_to_topics([running], key, current, wanted)
         if is_unchecked and key == _MIN_ISR and is_lower(wanted, current):
             harm = "weakens-durability"
@@ -671,6 +675,13 @@ def _count_differences(in_files: Topic, running: Topic, tool: str) -> Iterator[D
             source="default" if is_default else "",
             tool=tool if kind == "partitions" and has_fewer else "",
         )
+
+
+def _topic_value(key: str, value: Value[str], topic: Topic) -> object:
+    """Return a topic's own value to compare, or else the one that it would get from its brokers."""
+    if value.is_known:
+        return _comparable_value(key, value, "topic")
+    return _inherited_value(key, topic)
 
 
 def _inherited_value(key: str, topic: Topic) -> object:

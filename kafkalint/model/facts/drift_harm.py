@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Literal
 
 from kafkalint.core.package_data import json_table
+from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Topic
 
@@ -24,6 +25,9 @@ Harm = Literal[
 ]
 
 _MIN_ISR = "min.insync.replicas"
+_COMPACTION_DELAYS = ("min.compaction.lag.ms", "max.compaction.lag.ms", "delete.retention.ms")
+"""How long a compacted topic keeps superseded records and tombstones."""
+_LISTENER_PREFIX = regex(r"\Alistener\.name\.[^.]+\.")
 _CONNECTION_PREFIXES = ("ssl.", "sasl.", "listener", "advertised.listeners", "principal.")
 """The keys that decide who can connect. An earlier key store may hold an expired certificate."""
 _HARM_BY_PROBLEM: Mapping[str, Harm] = {
@@ -35,9 +39,10 @@ _HARM_BY_PROBLEM: Mapping[str, Harm] = {
 
 def harm_to_brokers(cluster: Cluster, broker_key: str, current: object, wanted: object) -> Harm:
     """Return what a new value of a broker setting can do, also to the topics that inherit it."""
+    broker_key = _LISTENER_PREFIX.sub("", broker_key)
     if broker_key.startswith(_CONNECTION_PREFIXES):
         return "breaks-connections"
-    for key in _rows("topic"):
+    for key in (*_rows("topic"), *_COMPACTION_DELAYS):
         if broker_key not in kafka_settings.synonyms(key):
             continue
         if key == _MIN_ISR and cluster.gaps.unknown_topics_reason and _may_rise(current, wanted):
@@ -51,6 +56,8 @@ def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: o
     """Return what a new value of a topic setting can do to these topics."""
     if key == "cleanup.policy":
         return "deletes-records"  # Each policy removes records that the other keeps.
+    if key in _COMPACTION_DELAYS:
+        return "deletes-records" if _may_rise(wanted, current) else ""
     if key != _MIN_ISR:
         return _listed_harm(_rows("topic").get(key, {}), current, wanted)
     if _may_rise(current, wanted) and not all(_has_spare(topic, wanted) for topic in topics):

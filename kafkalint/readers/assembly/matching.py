@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import reduce
+from itertools import filterfalse
 from typing import NamedTuple
 
 from kafkalint.core.errors import UsageError
+from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import absent
 from kafkalint.core.visible import visible
@@ -35,6 +37,20 @@ class _Similarity(NamedTuple):
     names: int = 0  # node IDs and topics, which other environments repeat
 
 
+class _BrokerAddresses(NamedTuple):
+    """Where a running cluster can be reached.
+
+    Attributes:
+        hosts: The brokers of a managed service, which hides the ports of its other listeners.
+    """
+
+    known: frozenset[Address]
+    hosts: frozenset[str]
+
+    def includes(self, address: Address) -> bool:
+        return address in self.known or address.host in self.hosts
+
+
 def match_files(clusters: Sequence[Cluster], running: Cluster) -> Match:
     """Return what `clusters` describe of a running cluster.
 
@@ -46,16 +62,9 @@ def match_files(clusters: Sequence[Cluster], running: Cluster) -> Match:
     """
     candidates = [cluster for cluster in clusters if _has_kafka_nodes(cluster)]
     with_nodes = [_most_similar(candidates, running)] if candidates else []
-    addresses = _bootstrap_addresses(running).union(*map(_bootstrap_addresses, with_nodes))
-
-    unmatched = [cluster for cluster in clusters if cluster not in with_nodes]
-    others = [cluster for cluster in unmatched if not _connects_only_to(addresses, cluster)]
-    left_out = {}
-    for cluster in others:
-        if reason := _reason_to_leave_out(cluster, others, with_nodes, running):
-            left_out[cluster] = reason
-
-    parts = [*with_nodes, *(cluster for cluster in unmatched if cluster not in left_out)]
+    left_out = _left_out(clusters, with_nodes, running)
+    taken = [cluster for cluster in clusters if cluster not in left_out]
+    parts = list(dict.fromkeys((*with_nodes, *taken)))
     if not parts:
         raise _no_match_error(left_out)
     return Match(reduce(with_part, parts), left_out)
@@ -88,24 +97,50 @@ def _most_similar(candidates: Sequence[Cluster], running: Cluster) -> Cluster:
     )
 
 
-def _reason_to_leave_out(
-    part: Cluster, others: Sequence[Cluster], with_nodes: Sequence[Cluster], running: Cluster
-) -> Reason:
-    """Return why a cluster that no address ties to the running one is not compared, if it is not.
+def _left_out(
+    clusters: Sequence[Cluster], with_nodes: Sequence[Cluster], running: Cluster
+) -> dict[Cluster, Reason]:
+    """Return why clusters are not compared. `with_nodes` has the matching one, if there is any."""
+    addresses = _broker_addresses(running, with_nodes)
+    tied = [*with_nodes, *(part for part in clusters if _connects_only_to(addresses, part))]
+    untied = [cluster for cluster in clusters if cluster not in tied]
+    reasons = {}
+    for cluster in untied:
+        has_rival = _has_rival(cluster, untied, tied)
+        if cluster.configured.declaration and not (with_nodes or has_rival):
+            continue  # Its owner has declared that it is this cluster.
+        if reason := _mismatch(cluster, with_nodes, running, addresses):
+            reasons[cluster] = reason
+        elif has_rival:
+            reasons[cluster] = phrase("drift.unknown-owner")
+    return reasons
 
-    `others` are all such clusters, and `with_nodes` has the one that matches, if there is one.
-    """
+
+def _mismatch(
+    part: Cluster, with_nodes: Sequence[Cluster], running: Cluster, addresses: _BrokerAddresses
+) -> Reason:
+    """Return what shows that a part belongs to another cluster, or NO_REASON."""
     if not _declares_resources(part):
         return phrase("drift.other-cluster")
-    has_rivals = any(other is not part and _is_separate_cluster(other) for other in others)
-    if part.configured.declaration and not has_rivals and not with_nodes:
-        return NO_REASON
-    if addresses := _provider_addresses(part):
-        listed = sorted(f"{address.host}:{address.port}" for address in addresses)
+    foreign = [server for server in _provider_addresses(part) if not addresses.includes(server)]
+    if foreign:
+        listed = sorted(f"{address.host}:{address.port}" for address in foreign)
         return phrase("drift.other-address", addresses=visible(", ".join(listed)))
     if any(_is_known_to_differ(part, cluster, running) for cluster in with_nodes):
         return phrase("drift.other-cluster")
-    return phrase("drift.unknown-owner") if has_rivals else NO_REASON
+    return NO_REASON
+
+
+def _has_rival(part: Cluster, untied: Sequence[Cluster], tied: Sequence[Cluster]) -> bool:
+    """Return whether the files describe a further cluster, to which a part may belong."""
+    if any(other is not part and _is_separate_cluster(other) for other in untied):
+        return True
+    # Two stacks do not manage the same topic of one cluster.
+    return any(_managed_topics(part) & _managed_topics(other) for other in tied)
+
+
+def _managed_topics(cluster: Cluster) -> set[str]:
+    return {topic.name for topic in cluster.declared_topics if topic.manager}
 
 
 def _is_known_to_differ(part: Cluster, described: Cluster, running: Cluster) -> bool:
@@ -128,12 +163,12 @@ def _is_separate_cluster(cluster: Cluster) -> bool:
     return cluster.is_kafka or bool(_provider_addresses(cluster))
 
 
-def _connects_only_to(addresses: set[Address], part: Cluster) -> bool:
+def _connects_only_to(addresses: _BrokerAddresses, part: Cluster) -> bool:
     """Return whether every provider of some topics, ACLs or users is known to use an address."""
     if not _declares_resources(part):
         return False
     lists = _provider_lists(part)
-    return bool(lists) and all(not addresses.isdisjoint(servers) for servers in lists)
+    return bool(lists) and all(any(map(addresses.includes, servers)) for servers in lists)
 
 
 def _provider_addresses(part: Cluster) -> set[Address]:
@@ -148,6 +183,12 @@ def _provider_lists(part: Cluster) -> list[set[Address]]:
             servers = service.settings.get("bootstrap.servers", absent())
             lists.append(set(find_addresses(servers.or_else(""))))
     return lists
+
+
+def _broker_addresses(running: Cluster, with_nodes: Sequence[Cluster]) -> _BrokerAddresses:
+    known = _bootstrap_addresses(running).union(*map(_bootstrap_addresses, with_nodes))
+    hosts = {node.host.or_else("") for node in brokers(running) if running.managed}
+    return _BrokerAddresses(frozenset(known), frozenset(filterfalse(is_loopback, hosts)))
 
 
 def _bootstrap_addresses(cluster: Cluster) -> set[Address]:

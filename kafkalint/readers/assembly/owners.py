@@ -8,7 +8,7 @@ from dataclasses import replace
 from kafkalint.model import Cluster
 
 PROVIDER_PREFIX = "provider "
-"""The start of the name of a related service that stands for a provider of a stack."""
+"""The start of the name of a related service that stands for the tool that applies topics."""
 
 
 def merge_into_owners(

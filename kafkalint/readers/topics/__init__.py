@@ -12,11 +12,12 @@ _MARKERS = (
     (b"kafka.jikkou.io/", b"KafkaTopic"),
     (b".jikkou.io/", b"ConfigMap"),
     (b"replicationFactor:", b"meta:", b"cluster:", b"spec:"),
+    (b"bootstrapAddrs:", b"meta:", b"spec:"),
 )
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file may declare topics or settings that topics share."""
+    """Return whether the file may declare topics, their shared settings or their cluster."""
     return is_named_manifest(path) and any(_has_all(content, words) for words in _MARKERS)
 
 

@@ -13,8 +13,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
-from kafkalint.model import Cluster, Gaps, Topic, Unit
+from kafkalint.model import Cluster, Gaps, RelatedService, Topic, Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
+from kafkalint.readers.assembly.owners import PROVIDER_PREFIX
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
@@ -69,7 +70,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         environment = target.environment or ("" if environment_of(word) == "production" else word)
         managed = replace(topic, manager=target.tool.lower())
         groups.setdefault(replace(target, environment=environment), []).append(managed)
-    reading.clusters.extend(_cluster(target, topics) for target, topics in groups.items())
+    providers = dict(_topicctl_clusters(documents))
+    for target, topics in groups.items():
+        reading.clusters.append(_cluster(target, topics, providers.get(target)))
     return reading
 
 
@@ -96,7 +99,7 @@ def _field(node: tree_node.Mapping, conditional: frozenset[int]) -> Field:
     return root(KubernetesObject(version, kind, "", "", {}, {}, node, conditional))
 
 
-def _cluster(target: _Target, topics: Sequence[Topic]) -> Cluster:
+def _cluster(target: _Target, topics: Sequence[Topic], provider: RelatedService | None) -> Cluster:
     paths = sorted({topic.anchor.path for topic in topics})
     directory = "/".join(common_prefix([path.split("/") for path in paths])) or "."
     label = " ".join(filter(None, dict.fromkeys((target.cluster, target.environment))))
@@ -113,6 +116,7 @@ def _cluster(target: _Target, topics: Sequence[Topic]) -> Cluster:
             environment=target.environment,
         ),
         declared_topics=tuple(topics),
+        related_services=(provider,) if provider else (),
         gaps=Gaps(unknown_nodes_reason=phrase("unknown.brokers-elsewhere")),
         files=tuple(dict.fromkeys((*paths, *(origin.path for origin in origins)))),
     )
@@ -139,6 +143,19 @@ def _declared_topics(documents: Sequence[Field]) -> Iterator[tuple[_Target, Topi
 def _is_topicctl(document: Field) -> bool:
     required = (("meta", "name"), ("meta", "cluster"), ("spec", "replicationFactor"))
     return all(document.get(*keys).node is not None for keys in required)
+
+
+def _topicctl_clusters(documents: Sequence[Field]) -> Iterator[tuple[_Target, RelatedService]]:
+    """Yield the addresses to which topicctl sends the topics of each cluster."""
+    for document in documents:
+        servers = document.get("spec", "bootstrapAddrs")
+        addresses = [item.word for item in servers.items()]
+        if document.owner.kind or not addresses or not all(addresses):
+            continue
+        names = (document.get("meta", key).word for key in ("name", "environment", "region"))
+        settings = {"bootstrap.servers": known(",".join(addresses), servers.place)}
+        provider = RelatedService(f"{PROVIDER_PREFIX}topicctl", servers.place, settings=settings)
+        yield _Target("topicctl", *names), provider
 
 
 def _topicctl(document: Field) -> tuple[_Target, Topic]:

@@ -174,3 +174,36 @@ def test_nothing_but_topics_for_another_address_is_a_usage_error() -> None:
         compare({"main.tf": topics(ELSEWHERE)})
 
     assert ELSEWHERE in raised.value.remedy
+
+
+def test_second_stack_with_the_same_topic_and_an_unknown_address_is_not_compared() -> None:
+    files = {"server.properties": properties(), "a/main.tf": topics(HERE), "b/main.tf": topics("")}
+
+    assert left_out(compare(files)).keys() == {"b/main.tf"}
+
+
+@pytest.mark.parametrize("differing", ["a/main.tf", "b/main.tf"])
+def test_each_declaration_of_a_topic_is_compared(differing: str) -> None:
+    files = {"a/main.tf": topics(HERE), "b/main.tf": topics(HERE)}
+    files[differing] = topics(HERE).replace("partitions = 1", "partitions = 3")
+
+    (finding,) = compare({"server.properties": properties(), **files}).active
+
+    assert finding.locations[0].path == differing
+
+
+def test_topicctl_files_belong_to_the_cluster_at_their_address() -> None:
+    files = {"server.properties": properties()}
+    for name, address in (("blue", HERE), ("green", ELSEWHERE)):
+        files[f"{name}/cluster.yaml"] = (
+            f"meta: {{name: {name}}}\nspec: {{bootstrapAddrs: ['{address}']}}\n"
+        )
+        files[f"{name}/topics/orders.yaml"] = (
+            f"meta: {{name: orders, cluster: {name}}}\n"
+            "spec: {partitions: 1, replicationFactor: 1}\n"
+        )
+
+    report = compare(files)
+
+    assert "blue/topics/orders.yaml" in compared_files(report)
+    assert ELSEWHERE in left_out(report)["green/topics/orders.yaml"]

@@ -586,7 +586,8 @@ def test_dynamic_value_that_overrides_a_violation_is_said_to_be_kept(
     assert commands(finding) == ()
 
 
-def test_acl_that_the_files_no_longer_have_is_reported() -> None:
+@pytest.mark.parametrize("has_unread_module", [False, True])
+def test_acl_that_no_file_can_have_is_reported(has_unread_module: bool) -> None:
     stack = """
         resource "kafka_acl" "shop" {
           resource_name       = "orders"
@@ -597,6 +598,8 @@ def test_acl_that_the_files_no_longer_have_is_reported() -> None:
           acl_permission_type = "Allow"
         }
         """
+    if has_unread_module:
+        stack += 'module "acls" { source = "example/acls/kafka" }\n'
     resource = {"resource_type": "TOPIC", "resource_name": "orders", "pattern_type": "LITERAL"}
     grant = {**resource, "operation": "WRITE", "host": "*", "permission": "ALLOW"}
     acls = [{**grant, "principal": name} for name in ("User:shop", "User:old")]
@@ -604,6 +607,15 @@ def test_acl_that_the_files_no_longer_have_is_reported() -> None:
 
     report = compare(files, brokers=[broker(1)], authorizer=True, acls=acls)
 
-    assert messages(report) == [
-        "ACL allow User:old write topic orders is in the cluster but not in the files."
-    ]
+    expected = "ACL allow User:old write topic orders is in the cluster but not in the files."
+    assert messages(report) == ([] if has_unread_module else [expected])
+
+
+@pytest.mark.parametrize("key", ["min.compaction.lag.ms", "delete.retention.ms"])
+def test_reverting_a_longer_delay_of_compaction_warns_of_deleted_records(key: str) -> None:
+    changed = topic(**{key: {"value": "604800000", "source": OF_TOPIC}})
+
+    (finding,) = compare(topics_script(f"{key}=1000"), brokers=[broker(1)], topics=[changed]).active
+
+    (command,) = finding.solution.commands
+    assert "can delete records" in str(command.warning)

@@ -87,6 +87,7 @@ def clusters(stack: Stack) -> Reading:
         stack.state,
         resource_types=_resource_types(stack),
         anchors=anchors,
+        is_partial=bool(stack.incomplete_reason),
         repeated_blocks=_repeated_blocks(stack),
     )
     resources = tuple(replace(resource, state=state) for resource in stack.resources)
