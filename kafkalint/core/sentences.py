@@ -27,6 +27,16 @@ def quoted_name(name: str, is_label: bool = False) -> str:
     return f'{word[1]}"{word[2]}"' if word and (word[1] or not is_label) else name
 
 
+def without_backticks(code: str) -> str:
+    """Return code from a user's file so that it cannot end the span in which it is shown."""
+    return code.replace("`", "'")
+
+
+def code_span(code: str) -> str:
+    """Return a key, value or path between backticks, which reports show as code."""
+    return f"`{without_backticks(code)}`"
+
+
 def normalize_message(sentence: str) -> str:
     """Capitalize a message, use "in" before file names, and keep it from starting a command."""
     sentence = escape_line_start(sentence)

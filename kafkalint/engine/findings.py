@@ -363,7 +363,7 @@ class Finding(NamedTuple):
         elif self.supplier:
             remark = phrase("fix.at-input", input=self.supplier).render(self.language)
         supplier = self._short_supplier()
-        if supplier and short_fix and not assignment and supplier not in short_fix.split():
+        if supplier and short_fix and not assignment and supplier not in short_fix:
             located = phrase("fix.with-input", fix=short_fix, input=supplier)
             short_fix = located.render(self.language)
         fix = template.render(self.subjects, remark).strip()

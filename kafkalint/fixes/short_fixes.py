@@ -9,9 +9,9 @@ import posixpath
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
+from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.regex import regex
-from kafkalint.core.sentences import overriding_input
+from kafkalint.core.sentences import code_span, overriding_input
 from kafkalint.core.values import HIDDEN, Origin, Value
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.fix_template import platform_tags
@@ -56,7 +56,7 @@ class Speller:
         self._sources: dict[str, SourceText] = {}
 
     def assignment(self, finding: Finding) -> Reason:
-        """Return the unredacted change, such as "KAFKA_NUM_PARTITIONS: 3", or NO_REASON."""
+        """Return the unredacted change, such as "`KAFKA_NUM_PARTITIONS: 3`", or NO_REASON."""
         wanted = _distinct_changes(finding)
         spelled = [self._spell(change, finding) for change in wanted]
         assignments = [assignment for assignment in spelled if assignment is not None]
@@ -65,7 +65,9 @@ class Speller:
         locations = {assignment.location for assignment in assignments}
         if len(locations) > 1:
             return NO_REASON
-        text = joined(", ", dict.fromkeys(assignment.text for assignment in assignments))
+        text, *second = dict.fromkeys(assignment.text for assignment in assignments)
+        if second:
+            text = phrase("list.complete", names=text, last=second[0])
         if location := locations.pop():
             return phrase("fix.assignment-in", assignment=text, location=location)
         return text
@@ -73,7 +75,7 @@ class Speller:
     def supplier(self, finding: Finding) -> Reason:
         """Return the input that supplies the offending value, unredacted, or NO_REASON.
 
-        An example is "in_sync in prod/main.tf:3".
+        An example is "`in_sync` in prod/main.tf:3".
         """
         origin = finding.origin
         source = origin.source
@@ -86,7 +88,11 @@ class Speller:
         if is_primary and not origin.inputs and origin.logical.endswith(name):
             return NO_REASON  # The advice already has this key, as in a map of settings.
         location = f"{source.path}:{source.line}"
-        return phrase("fix.input", name=name, location=location) if name else verbatim(location)
+        return (
+            phrase("fix.input", name=code_span(name), location=location)
+            if name
+            else verbatim(location)
+        )
 
     def _spell(self, change: Change, finding: Finding) -> _Assignment | None:
         new = change.new
@@ -123,7 +129,7 @@ class Speller:
     ) -> _Assignment:
         """Change a setting through its input, so that other users of its line are not affected."""
         use = present.origins[0]
-        result = verbatim(f"{key}={new}")
+        result = _code(f"{key}={new}")
         entry = self._entries([use]).get(use)
         if entry is not None and _is_spelling_of(entry.name, key):
             result = _like(entry, entry.name, new)
@@ -138,7 +144,7 @@ class Speller:
         entries = self._entries(present.origins)
         for origin, entry in entries.items():
             if entry.lacks_quotes(new):
-                return _Assignment(phrase("fix.quoted", assignment=f'{entry.name}: "{new}"'))
+                return _Assignment(phrase("fix.quoted", assignment=_code(f'{entry.name}: "{new}"')))
             is_source = entry.value.strip().lower() == present.data.lower()
             if is_source and not _sets_other_keys(origin, key, owner.settings):
                 return self._rewritten(entry, new, origin, shown)
@@ -148,7 +154,7 @@ class Speller:
             text = _like(entry, entry.name, new)
             # No file has the value of this variable: the user supplies it.
             if reference := _REFERENCE.fullmatch(entry.value):
-                text = phrase("fix.through-input", assignment=text, input=reference[1])
+                text = phrase("fix.through-input", assignment=text, input=_code(reference[1]))
             return _Assignment(text)
         return None
 
@@ -158,7 +164,7 @@ class Speller:
         """Rewrite an input, or state the `result` to reach if the value is computed from it."""
         entry = self._entries([source]).get(source)
         if entry is not None and entry.lacks_quotes(new):
-            return _Assignment(phrase("fix.quoted", assignment=f'{entry.name}: "{new}"'))
+            return _Assignment(phrase("fix.quoted", assignment=_code(f'{entry.name}: "{new}"')))
         if entry is not None and entry.name == "ParameterValue":  # Its name is another member.
             entry = _PARAMETER_ENTRY._replace(name=self._input_name(source), value=entry.value)
         if entry is not None and entry.value.strip().lower() == present.lower():
@@ -172,8 +178,8 @@ class Speller:
         if not name:
             return verbatim(f"{source.path}:{source.line}")
         if source.path == shown.path:
-            return verbatim(name)
-        return phrase("fix.input", name=name, location=source.path)
+            return _code(name)
+        return phrase("fix.input", name=code_span(name), location=source.path)
 
     def _input_name(self, source: Origin) -> str:
         """Return the name of the variable, parameter or key at a location, or ""."""
@@ -192,20 +198,20 @@ class Speller:
     def _added_setting(self, owner: Process | Topic, key: str, new: str) -> _Assignment | None:
         """Spell a setting as the platform expects it."""
         if isinstance(owner, Topic):
-            return None if key == REPLICAS else _Assignment(verbatim(f"{key}={new}"))
+            return None if key == REPLICAS else _Assignment(_code(f"{key}={new}"))
         if not isinstance(owner, Node):
-            return _Assignment(verbatim(f"{key}={new}"))
+            return _Assignment(_code(f"{key}={new}"))
         syntax = settings_syntax([key], owner.cluster, owner)
         name = syntax.names[key]
-        field = syntax.field
+        field = syntax.field and code_span(syntax.field)
         if syntax.form == OVERRIDE or owner.cluster.module:
-            return _Assignment(verbatim(syntax.line(key, new)), field)
-        if field == "environment":
+            return _Assignment(_code(syntax.line(key, new)), field)
+        if syntax.field == "environment":
             return _Assignment(_like(self._variable_style(owner), name, new))
         if syntax.form.startswith("{key}: "):
             style = _YAML_ENTRY._replace(name=key)
             return _Assignment(_like(style, name, new), field)
-        return _Assignment(verbatim(f"{name}={new}"), field)
+        return _Assignment(_code(f"{name}={new}"), field)
 
     def _variable_style(self, node: Node) -> WrittenEntry:
         if node.container is None:
@@ -227,7 +233,11 @@ class Speller:
                 return assignment
         if not cluster.module:
             return _added_argument(name, new, cluster)
-        return _Assignment(_terraform_argument(name, new), parent) if path else None
+        return (
+            _Assignment(_terraform_argument(name, new), parent and code_span(parent))
+            if path
+            else None
+        )
 
     def _replaced_argument(
         self, name: str, present: Value[object], new: str, shown: Origin
@@ -263,7 +273,7 @@ class Speller:
             return _Assignment(text, "" if origin.path == shown.path else path)
         location = f"{path}:{origin.line}"
         if variable := self._terraform_variable(origin):
-            location = f'variable "{variable}" ({location})'
+            location = f"variable {code_span(variable)} ({location})"
         return _Assignment(text, location)
 
     def _terraform_variable(self, origin: Origin) -> str:
@@ -374,18 +384,20 @@ def _letters(name: str) -> str:
     return "".join(filter(str.isalnum, name)).lower()
 
 
+def _code(text: str) -> Reason:
+    return verbatim(code_span(text))
+
+
 def _like(entry: WrittenEntry, name: str, value: str) -> Reason:
     """Return an assignment in the style of an entry, without its alignment."""
-    return verbatim(" ".join(next(entry._replace(around="").like(name, value)).split()))
+    return _code(" ".join(next(entry._replace(around="").like(name, value)).split()))
 
 
 def _added_argument(name: str, new: str, cluster: Cluster) -> _Assignment | None:
     tags = platform_tags(cluster)
     for tool, style in _ARGUMENT_STYLES.items():
         if tool in tags:
-            return _Assignment(
-                verbatim(f"{'.'.join(argument_edits.path_like(style, [name]))}: {new}")
-            )
+            return _Assignment(_code(f"{'.'.join(argument_edits.path_like(style, [name]))}: {new}"))
     if "terraform" not in tags:
         return None
     return _Assignment(_terraform_argument(name, new))
@@ -400,4 +412,4 @@ def _literal_argument(argument: WrittenEntry, value: str) -> Reason:
 
 def _terraform_argument(name: str, value: str) -> Reason:
     literal = value if LITERAL.fullmatch(value) else f'"{value}"'
-    return verbatim(f"{name} = {literal}")
+    return _code(f"{name} = {literal}")

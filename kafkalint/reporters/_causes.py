@@ -99,12 +99,17 @@ def _with_followers(first: Entry, followers: Sequence[Entry]) -> Entry:
     also = list(first.also)
     steps = []
     for follower in followers:
-        has_same_fix = follower.short_fixes == first.short_fixes and not follower.note
-        if has_same_fix and set(follower.clusters) == set(first.clusters):
+        is_resolved = all(map(_is_resolved_by_prerequisite, follower.findings))
+        if is_resolved and set(follower.clusters) == set(first.clusters):
             also += [replace(follower, also=()), *follower.also]
         else:
             steps += by_edit(follower)
     return replace(first, also=tuple(also), steps=tuple(steps))
+
+
+def _is_resolved_by_prerequisite(finding: Finding) -> bool:
+    prerequisite = finding.problem.prerequisite
+    return prerequisite is not None and prerequisite.resolves(finding.subjects)
 
 
 def _cause(entry: Entry) -> _Cause:

@@ -77,12 +77,14 @@ class Entry:
 
     @property
     def extent(self) -> str:
-        """The number of its findings, or of the files with its only finding's setting; or ""."""
-        count = len(self.all_findings)
-        if count > 1:
-            return say("count.finding", count=count)
-        other_files = {origin.path for origin in self.lead.peer_locations}
-        return say("finding.in-several-files", count=len(other_files) + 1) if other_files else ""
+        """The number of the nodes' files that have its setting, if there are several; or ""."""
+        nodes = self.lead.source_cluster.nodes
+        node_files = {node.anchor.path for node in nodes} - {""}
+        files = {self.lead.locations[0].path}
+        for finding in self.findings:
+            files.update(origin.path for origin in finding.peer_locations)
+            files.update({finding.locations[0].path} & node_files)
+        return say("finding.in-several-files", count=len(files)) if len(files) > 1 else ""
 
     @property
     def other_subjects(self) -> str:
@@ -194,7 +196,8 @@ def distinct_fixes(findings: Sequence[Finding]) -> list[str]:
             names = [entry.name for entry in finding.entities("difference")] or [finding.subject]
             subjects_by_fix.setdefault(finding.short_fix, []).extend(map(subject_name, names))
     texts = [lead.short_fix, lead.fix] if _lacks_own_key(lead) else [lead.fix]
-    texts += [f"{fix} ({listed(subjects)})" for fix, subjects in subjects_by_fix.items()]
+    for fix, subjects in subjects_by_fix.items():
+        texts.append(say("fix.for-subjects", subjects=listed(subjects), fix=fix))
     return [text for text in texts if text.strip()]
 
 
@@ -202,7 +205,7 @@ def _lacks_own_key(finding: Finding) -> bool:
     """Return whether only the short fix has the key as the user's file spells it."""
     if not finding.assignment or finding.solution.edits:
         return False
-    key = str(finding.assignment).replace(":", "=").partition("=")[0]
+    key = str(finding.assignment).lstrip("`").replace(":", "=").partition("=")[0]
     return key.strip() not in finding.fix
 
 

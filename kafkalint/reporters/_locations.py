@@ -90,6 +90,7 @@ class Quotation(NamedTuple):
 
     line: int
     text: str
+    value: str
 
 
 class Settings:
@@ -119,7 +120,8 @@ class Settings:
         is_anchor = any(entity.anchor.plain == origin for entity in (cluster, *cluster.nodes))
         if is_anchor and not setting["value"].isdigit():
             return None
-        return Quotation(origin.line, visible(" ".join(setting[0].split())))
+        text = " ".join(setting[0].split())
+        return Quotation(origin.line, visible(text), visible(setting["value"]))
 
     def _text_at(self, origin: Origin) -> str:
         span = origin.span

@@ -14,6 +14,7 @@ waits-for:
   rule: broker-count-below-three
   step: 1
   when: cluster.shown_broker_count < 3
+  resolved-when: cluster.platform == "compose"
 guide: "3"
 references:
   - https://kafka.apache.org/documentation/#replication

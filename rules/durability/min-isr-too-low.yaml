@@ -22,7 +22,9 @@ yields-unless: topic.has_written_default_min_isr
 waits-for:
   rule: broker-count-below-three
   step: 6
-  when: cluster.shown_broker_count < 3 && topic.replication_factor >= cluster.shown_broker_count
+  when: >-
+    cluster.shown_broker_count < 3
+    && (!is_known(topic.replication_factor) || topic.replication_factor >= cluster.shown_broker_count)
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas

@@ -43,13 +43,13 @@ image-defaults:
     이 이미지는 변수로 설정을 하나라도 지정하면 기본 설정을 모두 버리므로 Kafka가 시작되지 않습니다. 기본
     설정도 다음과 같이 명시하고 이 목록에서 값을 수정하십시오:
 image-defaults-short:
-  en: "{fix} (also set the image's defaults: see --full)"
-  ko: "{fix} (이미지 기본 설정도 함께 명시: --full 참고)"
+  en: "{fix} Also set the image's defaults, which `--full` lists: one variable drops them all."
+  ko: "{fix} 변수를 하나라도 지정하면 이미지의 기본 설정이 사라지므로 `--full`에 나오는 기본 설정도 함께 명시합니다."
 
 # At the top level, the values of a Helm dependency would configure the parent chart.
 dependency:
   en: The chart is a dependency, so its values go under `{key}`.
   ko: 이 차트는 의존성이므로 값을 `{key}` 아래에 설정합니다.
 dependency-short:
-  en: "Values under `{key}`: {fix}"
-  ko: "`{key}` 아래의 값: {fix}"
+  en: "{fix} Put these values under `{key}`."
+  ko: "{fix} 이 값은 `{key}` 아래에 둡니다."

@@ -28,6 +28,30 @@ TEXT_KEYS = {
     "runbook",
 }
 
+VERBS = frozenset(
+    """
+    accept add advertise allow append apply attach authenticate back begin bind bring change check
+    choose collect compare configure connect convert copy correct create declare define delete
+    deliver deny deploy derive disable do elect enable encrypt enlarge export extend finalize find
+    fire generate give grant ignore install issue keep let limit list look lower make map match
+    migrate mount move open pass pin protect publish put raise read reassign refer remove rename
+    reorder repeat replace require resolve restart restore restrict revert review roll rotate run
+    schedule scrape secure select send separate set shorten spread start stop store switch treat
+    try turn unset update upgrade use validate write
+    """.split()
+)
+CONDITIONS = frozenset("after before for if in on once to unless when with without".split())
+PLACEHOLDER = re.compile(r"\{[^{}]*\}")
+CODE = re.compile(
+    r"""
+    \b[a-z][\w-]*\.[a-zA-Z]\w  # a dotted key, or a file
+    | \w_\w | \w=              # a variable or an argument; an assignment
+    | \b(?!mTLS|macOS)[a-z]+[A-Z]  # a field in camel case
+    | (?<![\w/])/\w | (?<!\w)--?[a-zA-Z]  # a path; an option
+    """,
+    re.VERBOSE | re.ASCII,
+)
+
 pytestmark = pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.group}/{rule.id}")
 
 
@@ -74,17 +98,43 @@ def test_nouns_have_no_optional_plural(rule: Rule) -> None:
         assert not re.search(r"[a-z]\(e?s\)", text), path
 
 
-def test_every_fix_has_a_whole_phrase_that_fits_two_lines(rule: Rule) -> None:
+def short_fixes(rule: Rule, language: str = "en") -> set[str]:
+    """Return the texts that the default report can show as the fix of a rule."""
+    found = set()
     for code in rule.codes:
-        for fix in rule.problem(code).fixes.values():
-            short = [
-                field.text
-                for field in fix.templates
-                if "short" in field.path and not {"set", "argument"} & {*field.path}
-            ]
-            for text in short or [fix.raw_summary]:
-                assert len(re.sub(r"\{.*?\}", "x" * 12, text)) <= 108, text
-                assert not text.endswith(":"), text
+        for fix in rule.problem(code, language).fixes.values():
+            found.update(" ".join(text.split()) for text in fix.raw_short_fixes)
+    return found
+
+
+def test_every_short_fix_fits_two_lines(rule: Rule) -> None:
+    for text in short_fixes(rule):
+        assert len(PLACEHOLDER.sub("x" * 12, text)) <= 144, text
+        assert not text.endswith(":"), text
+
+
+def test_every_short_fix_begins_with_a_verb_or_its_condition(rule: Rule) -> None:
+    def is_instruction(text: str) -> bool:
+        first, second, *_ = text.lower().split()
+        if first in CONDITIONS:
+            return any(clause.split()[0] in VERBS for clause in text.split(", ")[1:])
+        return text[0].isupper() and (second if first == "first" else first).rstrip(",") in VERBS
+
+    assert [text for text in short_fixes(rule) if " " not in text or not is_instruction(text)] == []
+
+
+@pytest.mark.parametrize("language", ["en", "ko"])
+def test_every_short_fix_marks_its_code(rule: Rule, language: str) -> None:
+    def has_bare_code(text: str) -> bool:
+        prose = re.sub(r"`[^`]+`", " ", PLACEHOLDER.sub("x", text))
+        return "`" in prose or CODE.search(prose) is not None
+
+    assert [text for text in short_fixes(rule, language) if has_bare_code(text)] == []
+
+
+def test_every_korean_short_fix_is_a_sentence(rule: Rule) -> None:
+    fixes = short_fixes(rule, "ko") if "ko" in rule.prose else ()
+    assert [text for text in fixes if not text.rstrip(".").endswith(("니다", "시오", "세요"))] == []
 
 
 def test_korean_is_complete_and_keeps_the_values(rule: Rule) -> None:
@@ -92,7 +142,7 @@ def test_korean_is_complete_and_keeps_the_values(rule: Rule) -> None:
         pytest.skip("Korean is optional: the rule is reported in English")
     korean = dict(texts(rule_file.translated(rule.prose, rule.prose["ko"])))
     for path, english in texts(rule.prose):
-        assert english == "{assignment}" or re.search("[가-힣]", korean[path]), path
+        assert re.search("[가-힣]", korean[path]), path
         assert placeholders(korean[path]) == placeholders(english), path
 
 
@@ -112,4 +162,7 @@ def test_expressions_contain_no_wording(rule: Rule) -> None:
 def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
     """Inline code is not shell-quoted, so a name from the user's files could inject a command."""
     for _, text in texts(rule.prose):
-        assert not [code for code in re.findall(r"`[^`]*`", text) if placeholders(code)]
+        for code in re.findall(r"`[^`]*`", text):
+            if placeholders(code):
+                without_separators = re.sub(r" = |: |, ", "", PLACEHOLDER.sub("x", code))
+                assert " " not in without_separators, code

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from kafkalint.core.enumerations import MOST_SHOWN, SHOWN_OF_MANY, enumeration, korean_enumeration
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.sentences import quoted_name
+from kafkalint.core.sentences import code_span, quoted_name, without_backticks
 from kafkalint.core.values import HIDDEN, Value
 from kafkalint.core.visible import visible
 from kafkalint.engine.expression.builtin_functions import show
@@ -85,7 +85,8 @@ class Template:
 
     In a `message`, names that read as ordinary words are in quotes, lists are joined with "and",
     and an empty value is shown as two quotes. In Korean prose, the names that kafkalint generates
-    are translated. For `{has|have}`, see `word_forms`.
+    are translated. A placeholder that is alone between backticks marks each of its values as code.
+    For `{has|have}`, see `word_forms`.
     Raises ExpressionError, whose offsets count from the start of the text.
     """
 
@@ -137,8 +138,11 @@ class Template:
         is_label = not match.start() and after == ":"
         if is_message and shown.is_name:
             self._names[shown] = is_label
-        is_literal = before[2].endswith(("=", "[", '"'))
-        shown.is_enumerated = (is_message or self._is_korean_prose) and not is_literal
+        shown.is_code = self.text.count("`", 0, match.start()) % 2 == 1
+        shown.is_whole_span = shown.is_code and before[2].endswith("`") and after == "`"
+        is_literal = before[2].endswith(("=", "[", '"')) or shown.is_code
+        is_word = (is_message or self._is_korean_prose) and not is_literal
+        shown.is_enumerated = is_word or shown.is_whole_span
         shown.is_required = is_message and _is_plain_word(placeholder)
         return shown
 
@@ -204,6 +208,10 @@ class Template:
             if placeholder in self._margins:
                 texts[index] = _one_per_line(items, self._margins[placeholder])
                 continue
+            if placeholder.is_whole_span and items:
+                items = tuple(map(code_span, items))
+                texts[index - 1] = texts[index - 1].removesuffix("`")
+                texts[index + 1] = texts[index + 1].removeprefix("`")
             # The list of a single subject is complete: the user has to correct each element.
             texts[index] = self._listed(items, environments, shorten=len(column) > 1)
             if self._is_korean_prose and texts[index] not in items:
@@ -282,10 +290,12 @@ class _Placeholder:
         "_evidence",
         "_language",
         "_value",
+        "is_code",
         "is_enumerated",
         "is_inline",
         "is_name",
         "is_required",
+        "is_whole_span",
     )
 
     def __init__(self, expression: Expression, language: str) -> None:
@@ -294,6 +304,8 @@ class _Placeholder:
         self._evidence: Callable[[Environment], Evidence] | None = None
         self.is_inline = False  # within a line: a break in its text would pass for advice
         self.is_enumerated = False  # the elements of a list are words of the sentence
+        self.is_code = False  # between backticks, which its text must not close
+        self.is_whole_span = False  # alone between them: each of its values gets a pair
         self.is_required = False  # the sentence has a gap without it
         self.is_name = isinstance(tree, Select) and tree.field in _NAMES
         if isinstance(tree, Name):
@@ -335,6 +347,7 @@ class _Placeholder:
     def _hidden(self, text: str, environment: Environment) -> str:
         """Return the escaped text, or the redaction marker if it derives from a secret."""
         text = visible(text) if self.is_inline else text
+        text = without_backticks(text) if self.is_code else text
         if self._evidence is None or text in ("?", "not set"):
             return text
         return HIDDEN if self._evidence(environment).sensitive else text

@@ -254,6 +254,18 @@ class FixTemplate:
         return self._head.text.text
 
     @property
+    def raw_short_fixes(self) -> list[str]:
+        """The texts that `short` may choose from, with their placeholders."""
+        lines = self._short_lines
+        templates = [line.text for line in lines]
+        has_default = any(not line.when and not _shows_assignment(line.text) for line in lines)
+        if not has_default:
+            templates += (summary.text for summary in (*self._special_summaries, self._head))
+        if self._new is not None:
+            templates.append(self._new)
+        return [template.text for template in templates if template.text]
+
+    @property
     def shows_configuration(self) -> bool:
         """Whether its text states the change in the syntax of the platform."""
         head = self._head
@@ -374,11 +386,14 @@ class FixTemplate:
         return next((line for line in self._short_lines if line.applies(scopes)), None)
 
     def short(self, scopes: Sequence[Environment], assignment: str = "") -> str:
-        """Return the fix in one line: the first `short` line that applies, or the summary.
+        """Return the fix as an instruction: the first `short` line that applies, or the summary.
 
         `assignment` spells the changes of `short_line`. Without it, lines that need it are skipped.
         """
-        text = self._short_text(scopes, assignment)
+        text = self._short_text(scopes, assignment).rstrip(".:")
+        if not text:
+            return ""
+        text += "."
         if key := _dependency_key(text, scopes):
             text = _effects()["dependency-short"][self._language].format(fix=text, key=key)
         if node_with_fragile_defaults(scopes[0]["cluster"]) is None:
@@ -394,7 +409,7 @@ class FixTemplate:
             if is_complete and line.applies(scopes):
                 text = line.text.render([{**scope, ASSIGNMENT: assignment} for scope in scopes])
                 return text if _shows_assignment(line.text) else _spelled_for_node(text, scopes)
-        return " ".join(self.summary(scopes).split()).rstrip(".:")
+        return " ".join(self.summary(scopes).split())
 
     def warning(self, scopes: Sequence[Environment]) -> str:
         """Return the notes, except those that only spell out the settings."""

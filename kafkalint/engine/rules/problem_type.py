@@ -66,17 +66,27 @@ class Escalation:
     impact: Impact | None = None
 
 
+DEFAULTS = "defaults"
+"""The variable of a `message` that holds a remark such as " (Kafka's default)", or ""."""
+
+
 @dataclass(frozen=True)
 class Prerequisite:
     """The rule whose finding must be fixed first, for the subjects for which `when` holds.
 
     Attributes:
         step: The position among the fixes that wait for that rule; the lowest comes first.
+        resolved_when: Where the fix of that rule resolves this finding too; None for nowhere.
     """
 
     rule: str
     step: int
     when: Expression | None
+    resolved_when: Expression | None
+
+    def resolves(self, scopes: Sequence[Environment]) -> bool:
+        """Return whether a finding is known to need no step of its own."""
+        return self.resolved_when is not None and _holds_for_all(self.resolved_when, scopes)
 
     def holds_for(self, scopes: Sequence[Environment]) -> bool:
         """Return whether all subjects of a finding are known to wait."""
@@ -204,7 +214,8 @@ class ProblemType:
         if not field:
             return None
         when = field["when"].expression() if field["when"] else None
-        return Prerequisite(field["rule"].text, int(field["step"].text), when)
+        resolved_when = field["resolved-when"].expression() if field["resolved-when"] else None
+        return Prerequisite(field["rule"].text, int(field["step"].text), when, resolved_when)
 
     @property
     def is_pedantic(self) -> bool:
@@ -307,17 +318,24 @@ class ProblemType:
         return self._fix(next(filter(applies, self._variants)))
 
     def render_message(self, scopes: Sequence[Environment], defaults: str = "") -> str:
-        """Return the message for the subjects of a finding, with the source of its defaults."""
-        message = normalize_message(self.message_for(scopes).sentence(scopes))
-        if not defaults:
-            return message
-        return f"{message.removesuffix('.')} ({defaults}){'.' * message.endswith('.')}"
+        """Return the message for the subjects of a finding, with the source of its defaults.
+
+        That source stands at the end, unless the message has the placeholder `DEFAULTS`.
+        """
+        template = self.message_for(scopes)
+        remark = f" ({defaults})" if defaults else ""
+        if any(expression.text == DEFAULTS for expression, _ in template.expressions):
+            with_remark = [{**scope, DEFAULTS: remark} for scope in scopes]
+            return normalize_message(template.sentence(with_remark))
+        message = normalize_message(template.sentence(scopes))
+        return f"{message.removesuffix('.')}{remark}{'.' * message.endswith('.')}"
 
     def conditions(self) -> Iterator[Field]:
         """Yield the fields that contain a boolean expression."""
         yield from (entry["when"] for entry in self._field("escalate"))
         yield from self._field("possible")
         yield from self._field("waits-for")["when"]
+        yield from self._field("waits-for")["resolved-when"]
         yield from (entry["when"] for entry in self._field("message") if entry["when"])
         for fix in self.fixes.values():
             yield from fix.conditions

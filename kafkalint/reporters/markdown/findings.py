@@ -6,7 +6,6 @@ import os
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from kafkalint.core.phrases import Reason
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import _outline
 from kafkalint.reporters._entries import Entry
@@ -35,29 +34,12 @@ def sublist(texts: Sequence[str], noun: str, max_unfolded: int = _MAX_UNFOLDED_I
     return f"\n  <details><summary>{plural(len(texts), noun)}</summary>\n{items}\n  </details>\n"
 
 
-def _with_code(short_fix: str, entry: Entry) -> str:
-    """Return a short fix with backticks around its assignment, which the terminal shows bare."""
-    for finding in entry.findings:
-        code = _bare_assignment(finding.assignment)
-        if code and code in short_fix and "`" not in short_fix:
-            return short_fix.replace(code, f"`{code}`", 1)
-    return short_fix
-
-
-def _bare_assignment(assignment: Reason) -> str:
-    """Return an assignment without the words around it, such as the file that it belongs in."""
-    code = str(assignment)
-    for part in assignment.walk():
-        code = str(dict(part.values).get("assignment", code))
-    return code
-
-
 def _message(entry: Entry) -> str:
     return f"- **{entry.severity.word}**: {escaped_prose(entry.lead.message)}"
 
 
 def _fixes(entry: Entry) -> list[str]:
-    return [escaped_prose(_with_code(short_fix, entry)) for short_fix in entry.short_fixes]
+    return [escaped_prose(short_fix) for short_fix in entry.short_fixes]
 
 
 def _also(entry: Entry) -> list[str]:
@@ -112,12 +94,12 @@ class FindingList:
 
     def _steps(self, entry: Entry) -> Iterator[str]:
         for step in entry.steps:
-            problem = escaped_prose(step.lead.message.removesuffix("."))
-            fixes = "; ".join(_fixes(step))
+            problem = escaped_prose(step.lead.message)
+            fixes = " ".join(_fixes(step))
             where = self._locations(step)
             if clusters := _outline.step_clusters(step, entry, self._outline.names):
                 where += f" · {escaped(self._report.hide(clusters))}"
-            yield f"Then: {problem} · {where}: {fixes} `{step.lead.name}`"
+            yield f"Then: {fixes} · {where}: {problem} `{step.lead.name}`"
             yield from self._other_subjects(step)
             yield from _also(step)
             if step.note:

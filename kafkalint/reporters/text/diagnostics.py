@@ -18,7 +18,7 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import _entries
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, localize, localized_finding, say
-from kafkalint.reporters._locations import Settings, location
+from kafkalint.reporters._locations import Quotation, Settings, location
 from kafkalint.reporters._outline import entry_details, other_clusters, step_clusters
 from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.paint import Paint, columns
@@ -142,13 +142,25 @@ class Diagnostics:
         label = say("finding.then")
         indent = _label_indent(label)
         for step in entry.steps:
-            remarks = [_where_from(entry.lead, step.lead), step_clusters(step, entry, self._names)]
-            problem = _with_remark(step.lead.message, "; ".join(filter(None, remarks)))
-            line = self._with_rule(f"{problem}: {'; '.join(step.short_fixes)}", step)
-            yield from self._labelled(label, "good", paint.wrap(line, indent))
+            instruction = paint.wrap(" ".join(step.short_fixes), indent)
+            yield from self._labelled(label, "good", instruction)
+            yield from paint.wrap(self._step_location(step, entry), indent, indent + len(_ARROW))
             yield from self._other_subjects(step, indent)
             yield from self._also(step, indent)
             yield from paint.wrap(step.note, indent)
+
+    def _step_location(self, step: Entry, entry: Entry) -> Text:
+        """Return where a step edits, with the present value or else the message of its finding."""
+        paint = self._paint
+        line = self._pointer(step.lead)
+        quotation = self._quotation(step.lead)
+        if quotation:
+            line += paint.note(say("finding.now", value=quotation.value))
+        if clusters := step_clusters(step, entry, self._names):
+            line += paint.text(f" · {clusters}")
+        if not quotation:
+            line += paint.text(f" · {step.lead.message}")
+        return line + paint.text(f" [{step.lead.name}]", "dim")
 
     def _with_rule(self, text: str, entry: Entry) -> Text:
         return self._paint.text(f"{text} ") + self._paint.text(f"[{entry.lead.name}]", "dim")
@@ -162,11 +174,14 @@ class Diagnostics:
             reason = say("finding.suppression-reason", reason=finding.suppressed)
             yield from self._paint.wrap(reason, _INDENT)
 
+    def _quotation(self, finding: Finding) -> Quotation | None:
+        with contained(self._report.notices, "quoting it", finding.locations[0].path):
+            return self._settings.quote(finding)
+        return None
+
     def _setting(self, finding: Finding) -> Iterator[str]:
         paint = self._paint
-        quotation = None
-        with contained(self._report.notices, "quoting it", finding.locations[0].path):
-            quotation = self._settings.quote(finding)
+        quotation = self._quotation(finding)
         if quotation is None:
             return
         number = f"{quotation.line:>5}"
@@ -262,23 +277,6 @@ class Diagnostics:
 
 def _where(finding: Finding) -> str:
     return location(finding.locations[0], with_column=False) or visible_name(finding.subject)
-
-
-def _where_from(lead: Finding, step: Finding) -> str:
-    """Return the location of a step, without the path if that is the one of its entry."""
-    origin = step.locations[0]
-    has_line = origin.line and not (origin.is_generated or origin.address)
-    if has_line and origin.path == lead.locations[0].path:
-        return say("finding.line", line=origin.line)
-    return _where(step)
-
-
-def _with_remark(message: str, remark: str) -> str:
-    """Return a message without its full stop, and with a remark in its closing parentheses."""
-    clause = message.removesuffix(".")
-    if clause.endswith(")"):
-        return f"{clause.removesuffix(')')}; {remark})"
-    return f"{clause} ({remark})"
 
 
 def _declaration(finding: Finding) -> list[str]:

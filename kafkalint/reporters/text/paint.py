@@ -28,6 +28,7 @@ THEME = Theme(
         "low": "cyan",
         "good": "green",
         "gutter": "blue",
+        "code": "cyan",
         "met": "green",
         "not-met": "red",
         "unknown": "dim",
@@ -85,11 +86,16 @@ class Paint:
     def text(self, text: str, style: str = "") -> Text:
         """Return untrusted `text` as one paragraph without secrets and control characters.
 
-        What stands between backticks is never wrapped, so that it can be copied.
+        What stands between backticks is never wrapped, so that it can be copied. Unless the whole
+        text has a style, it is in colour.
         """
         safe = _SPACE.sub(" ", visible(self._hide(text), keep="\n\t"))
         safe = _CODE_SPAN.sub(lambda span: span[0].replace(" ", _UNBREAKABLE), safe)
-        return Text.assemble((_BEFORE_PROMPT.sub(_UNBREAKABLE, safe), style))
+        result = Text.assemble((_BEFORE_PROMPT.sub(_UNBREAKABLE, safe), style))
+        if not style:
+            for span in _CODE_SPAN.finditer(result.plain):
+                result.stylize("code", *span.span())
+        return result
 
     def unbroken(self, text: str, style: str = "") -> Text:
         """Return untrusted `text` so that no line ends at one of its spaces."""
