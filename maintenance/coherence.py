@@ -24,7 +24,7 @@ Command = Callable[[Sequence[str]], int]
 FORMATS = ("json", "sarif", "text", "markdown")
 RULES = Path(__file__).resolve().parent.parent / "rules"
 MAX_SARIF_RESULTS = 5000
-FOLLOWER = re.compile(r"^ +(also|then): .*(?:\n {8,}(?!also: ).*)*", re.MULTILINE)
+FOLLOWER = re.compile(r"^ +also: .*(?:\n {8,}(?!also: ).*)*", re.MULTILINE)
 NEARBY_LINES = 5
 """The most lines between a rule's id and its location, or between the total and the end."""
 
@@ -204,7 +204,9 @@ def check_formats(report: Report, outputs: Mapping[str, str]) -> Iterator[Contra
     if not total and not any(cluster.verdict for cluster in report.clusters):
         return
     numbers = f"{total}|{total:,}" if total else "0|no"
-    stated_total = re.compile(rf"(?<![\w,])(?:{numbers})[\s*]+findings?\b", re.IGNORECASE)
+    stated_total = re.compile(
+        rf"(?<![\w,])(?:{numbers})[\s*]+(?:finding|problem)s?\b", re.IGNORECASE
+    )
     if not stated_total.search("\n".join(lines[-NEARBY_LINES:])):
         yield Contradiction("total", f"the text does not end with {total} findings")
     if not stated_total.search(outputs["markdown"]):
@@ -241,15 +243,10 @@ def _check_shown(report: Report, lines: Sequence[str]) -> Iterator[Contradiction
 
 
 def _follows_entry(findings: Sequence[Finding], lines: Sequence[str]) -> bool:
-    """Return whether another entry has the rule in `also:`, or in `then:` with one of its lines."""
+    """Return whether another entry has the rule in `also:`, which has no location."""
     tag = re.compile(rf" \[{re.escape(findings[0].rule)}(?:/[\w-]+)?\]")
-    numbers = {location.rpartition(":")[2] for finding in findings for location in finding.lines}
-    for match in FOLLOWER.finditer("\n".join(lines)):
-        text = " ".join(match[0].split())
-        is_located = match[1] == "also" or numbers.intersection(re.findall(r"line (\d+)", text))
-        if is_located and tag.search(text):
-            return True
-    return False
+    passages = (" ".join(match[0].split()) for match in FOLLOWER.finditer("\n".join(lines)))
+    return any(map(tag.search, passages))
 
 
 def _passages_about(rule: str, lines: Sequence[str]) -> Iterator[str]:

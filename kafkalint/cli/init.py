@@ -179,7 +179,14 @@ def _results(report: Report, clusters: Iterable[Cluster]) -> Counter[Hashable]:
 
 
 def _render(entries: Mapping[str, _Entry], report: Report) -> str:
-    lines = ["# The Kafka clusters of this repository. Correct what is marked as a guess.", ""]
+    lines = [
+        "# The Kafka clusters of this repository. Correct what is marked as a guess.",
+        "# To drop a cluster, delete its entry and set `discover: false` below.",
+        "# Without that, the cluster is discovered again.",
+    ]
+    if not all(entry.is_active for entry in entries.values()):
+        lines += ["# With it, the clusters that are left to discovery are dropped too."]
+    lines += [""]
     lines += ["clusters:" if any(entry.is_active for entry in entries.values()) else "# clusters:"]
     for name, entry in entries.items():
         prefix = "  " if entry.is_active else "  # "

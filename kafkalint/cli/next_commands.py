@@ -9,10 +9,14 @@ from pathlib import PurePosixPath
 import click
 
 from kafkalint.audit import Audit, Sources
+from kafkalint.audit.configuration import NAMES as CONFIGURATION_NAMES
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.invocation import Invocation, invocation_of
+from kafkalint.core import paths as local_paths
 from kafkalint.core.phrases import phrase
+from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.readiness.hints import yaml_path
 from kafkalint.engine.requirements import Verdict
@@ -22,8 +26,10 @@ from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.health.running_cluster import has_outage
 from kafkalint.model.facts.nodes import has_one_broker
 from kafkalint.reporters import NextCommand, _entries, _readiness
+from kafkalint.workspace import disk
 
 _PLAN_DIRECTORY = "kafka-plan"
+_MONITORING: RequirementId = "monitoring"
 
 
 @dataclass(frozen=True)
@@ -33,6 +39,7 @@ class Run:
     Attributes:
         command: Its name.
         fails: Returns whether a finding fails it.
+        is_configured: Whether it has read a configuration file.
         is_full: Whether its report already shows each cluster in detail.
         sources: The audited files; None for a running cluster.
         select: The names of `--select`, or of the configuration.
@@ -43,6 +50,7 @@ class Run:
     invocation: Invocation
     report: Report
     fails: Callable[[Finding], bool]
+    is_configured: bool
     is_full: bool
     sources: Sources | None
     select: tuple[str, ...]
@@ -68,8 +76,8 @@ class Run:
 
 
 def next_commands(run: Run) -> tuple[NextCommand, ...]:
-    """Return the way out of an assumed production, if it applies, and the next step."""
-    commands = (_for_development(run), *_next_step(run))
+    """Return the ways to correct what was assumed, if they apply, and the next step."""
+    commands = (_for_development(run), _for_declaring_clusters(run), *_next_step(run))
     return tuple(command for command in commands if command is not None)
 
 
@@ -108,6 +116,24 @@ def _may_be_for_development(report: Report, cluster: Cluster) -> bool:
     return environment.is_fallback and has_one_broker(cluster)
 
 
+def _for_declaring_clusters(run: Run) -> NextCommand | None:
+    """Return `init` if several clusters count as production, one of them for lack of evidence."""
+    report = run.report
+    is_whole_directory = all(map(_is_working_directory, run.invocation.arguments))
+    if run.files is None or run.is_configured or report.has_base or not is_whole_directory:
+        return None
+    if any(map(disk.exists, CONFIGURATION_NAMES)):
+        return None  # --no-config hides it, and `init` does not overwrite it.
+    production = list(map(report.environment_of, _readiness.production_clusters(report)))
+    if len(production) > 1 and any(environment.is_fallback for environment in production):
+        return NextCommand(phrase("next.init"), "kafkalint init")
+    return None
+
+
+def _is_working_directory(path: str) -> bool:
+    return local_paths.relative(path) == "."
+
+
 def _next_step(run: Run) -> Sequence[NextCommand | None]:
     report = run.report
     if report.incomplete and not run.failures and (command := _completing_command(report)):
@@ -123,7 +149,7 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
             return [_for_running_cluster(run, cluster, violations)]
         if violations:
             return list(_for_requirement(run, violations))
-    return [_safe_edits(run) or _for_other_failure(run)]
+    return [_safe_edits(run) or _for_other_failure(run) or _for_missing_alerts(run)]
 
 
 def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:
@@ -247,6 +273,23 @@ def _for_other_failure(run: Run) -> NextCommand | None:
     if is_production and (command := _for_new_cluster(run, invocation, [worst])):
         return command
     return NextCommand(phrase("next.plan"), invocation.explaining(worst.rule.id))
+
+
+def _for_missing_alerts(run: Run) -> NextCommand | None:
+    """Return the command that writes the alerts of production clusters whose files have none."""
+    report = run.report
+    files = run.files
+    if files is None or _for_covered_clusters(run) != run.invocation:
+        return None
+    if _MONITORING not in requirements.selected(run.select, run.ignore):
+        return None
+    checklists = map(report.checklist_of, _readiness.production_clusters(report))
+    if not any(checklist and checklist[_MONITORING].lacks_alerts for checklist in checklists):
+        return None
+    if not editability.has_edit_for_monitoring(files):
+        return None
+    invocation = run.invocation.with_option("--select", _MONITORING)
+    return NextCommand(phrase("next.alerts"), invocation.command_line("fix"))
 
 
 def _for_new_cluster(

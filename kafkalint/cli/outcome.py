@@ -16,6 +16,7 @@ from kafkalint import reporters
 from kafkalint.audit import Sources, with_edits
 from kafkalint.cli import BUG
 from kafkalint.cli.arguments import ReportArguments
+from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.invocation import invocation_of
 from kafkalint.cli.options import NEVER, FailOn, Output
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
@@ -81,7 +82,7 @@ def deliver(
 
 def _summary_for_stderr(report: Report, args: ReportArguments, exit_status: int) -> Iterator[str]:
     """Yield how to use a new baseline, and the result if every report goes to a file."""
-    from kafkalint.reporters import _conclusion
+    from kafkalint.reporters import _conclusion, _copies, _outline
     from kafkalint.reporters.text import footer
     from kafkalint.reporters.text.paint import Paint
 
@@ -96,7 +97,9 @@ def _summary_for_stderr(report: Report, args: ReportArguments, exit_status: int)
     files = ", ".join(dict.fromkeys(output.file for output in args.outputs))
     yield visible(_language.say("footer.written", files=files))
     if result := _conclusion.result(report, plain):
-        yield from footer.total_lines(_conclusion.total(report, plain), paint, offers_details=False)
+        sections = _copies.text_sections(_outline.outline(report, plain).sections, plain)
+        total = footer.total_of(report, plain, sections)
+        yield from footer.total_lines(total, paint, offers_details=False)
         yield from footer.verdict(result, paint)
 
 
@@ -173,6 +176,7 @@ def _next_commands(
         invocation=invocation_of(ctx),
         report=report,
         fails=partial(fails, fail_on=args.fail_on),
+        is_configured=bool(configuration_of(ctx).path),
         is_full=args.full,
         sources=sources,
         select=tuple(ctx.params.get("select", ())),

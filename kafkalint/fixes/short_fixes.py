@@ -88,11 +88,9 @@ class Speller:
         if is_primary and not origin.inputs and origin.logical.endswith(name):
             return NO_REASON  # The advice already has this key, as in a map of settings.
         location = f"{source.path}:{source.line}"
-        return (
-            phrase("fix.input", name=code_span(name), location=location)
-            if name
-            else verbatim(location)
-        )
+        if not name:
+            return verbatim(location)
+        return phrase("fix.input", name=code_span(name), location=location)
 
     def _spell(self, change: Change, finding: Finding) -> _Assignment | None:
         new = change.new
@@ -233,11 +231,9 @@ class Speller:
                 return assignment
         if not cluster.module:
             return _added_argument(name, new, cluster)
-        return (
-            _Assignment(_terraform_argument(name, new), parent and code_span(parent))
-            if path
-            else None
-        )
+        if not path:
+            return None
+        return _Assignment(_terraform_argument(name, new), code_span(parent) if parent else "")
 
     def _replaced_argument(
         self, name: str, present: Value[object], new: str, shown: Origin

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from kafkalint.engine.findings import Finding, Report
@@ -12,6 +12,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters import FAILED, Style, _readiness
 from kafkalint.reporters._attention import attention
+from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, say
 
 _MAX_NAMES = 3
@@ -22,18 +23,21 @@ class Total:
     """The findings that count.
 
     Attributes:
-        words: Their number: "9 findings".
+        words: Their number, "9 findings", or that of their entries, "4 problems".
         by_severity: The numbers of those that have an entry, the worst first: "2 critical".
         not_shown: The number of the others, "3 low not shown", or "".
+        findings: The number of findings if `words` has another one, otherwise 0.
     """
 
     words: str
     by_severity: Mapping[Severity, str]
     not_shown: str = ""
+    findings: int = 0
 
     def __str__(self) -> str:
         details = _clauses(", ".join(self.by_severity.values()), self.not_shown)
-        return f"{self.words} ({details})" if details else self.words
+        text = f"{self.words} ({details})" if details else self.words
+        return f"{text} · {say('count.finding', count=self.findings)}" if self.findings else text
 
 
 @dataclass(frozen=True)
@@ -65,6 +69,16 @@ def total(report: Report, style: Style) -> Total:
     hidden_counts = ", ".join(_readiness.severity_counts(hidden).values())
     not_shown = say("total.not-shown", findings=hidden_counts) if hidden else ""
     return Total(words, _readiness.severity_counts(shown), not_shown)
+
+
+def total_of_entries(report: Report, style: Style, entries: Iterable[Entry]) -> Total:
+    """Count the entries that a report shows as problems, or its findings if it shows none."""
+    problems = [entry.lead for entry in entries if entry.lead.is_active]
+    if not problems:
+        return total(report, style)
+    words = say("total.new-problems" if report.accepted else "total.problems", count=len(problems))
+    findings = len(report.active) if len(report.active) != len(problems) else 0
+    return Total(words, _readiness.severity_counts(problems), findings=findings)
 
 
 def uncounted(report: Report) -> dict[str, str]:

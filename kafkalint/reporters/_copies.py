@@ -9,7 +9,9 @@ from typing import NamedTuple
 
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
+from kafkalint.reporters import Style
 from kafkalint.reporters._entries import Entry
+from kafkalint.reporters._locations import location
 from kafkalint.reporters._outline import Section, consequences
 
 
@@ -32,13 +34,39 @@ class SectionWithCopies:
     own: Section
     copies: tuple[Copies, ...] = ()
 
+    @property
+    def printed_entries(self) -> list[Entry]:
+        """The entries that have a line with their severity."""
+        repeated = (entry for group in self.copies for entry in group.entries)
+        return [*self.own.all_entries, *(line for entry in repeated for line in copy_lines(entry))]
+
 
 class _Copy(NamedTuple):
     original: Cluster
     entry: Entry
 
 
-def with_copies(sections: Iterable[Section]) -> Iterator[SectionWithCopies]:
+def text_sections(sections: Iterable[Section], style: Style) -> list[SectionWithCopies]:
+    """Return the sections of the text report. Only the default one shortens its copies."""
+    if style.full or style.quiet:
+        return list(map(SectionWithCopies, sections))
+    return list(_with_copies(sections))
+
+
+def copy_lines(entry: Entry) -> Iterator[Entry]:
+    """Yield a copy, then its steps and what it resolves at other locations."""
+    yield entry
+    position = _position(entry)
+    elsewhere = [other for other in entry.also if _position(other) != position]
+    for other in (*elsewhere, *entry.steps):
+        yield from copy_lines(other)
+
+
+def _position(entry: Entry) -> str:
+    return location(entry.lead.locations[0], with_column=False) or entry.lead.subject
+
+
+def _with_copies(sections: Iterable[Section]) -> Iterator[SectionWithCopies]:
     """Yield the sections in order, each with the entries that repeat an earlier one set apart."""
     printed_under: dict[Hashable, Cluster] = {}
     for section in sections:

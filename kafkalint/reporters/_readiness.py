@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from string import Formatter
-from typing import Any
+from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import Reason, verbatim
 from kafkalint.core.visible import visible
@@ -22,6 +22,7 @@ from kafkalint.reporters._language import environment_name, listed, localize, sa
 
 MARKS = {Status.MET: "✓", Status.NOT_MET: "✗", Status.UNKNOWN: "?"}
 VERDICT_MARKS = {Verdict.READY: "✓", Verdict.NOT_READY: "✗", Verdict.UNCONFIRMED: "?"}
+_REQUIRED_BROKERS = 3
 _BRIEF_HINTS = {"output-or-live": "output", "output-state-or-live": "output"}
 
 
@@ -211,18 +212,45 @@ def production_clusters(report: Report) -> list[Cluster]:
 
 
 def worst_first(report: Report) -> Sequence[Cluster]:
-    """Return the clusters with production before other environments, each by verdict."""
+    """Return the clusters with production first, each by verdict, then the likeliest first."""
 
-    def rank(cluster: Cluster) -> tuple[bool, int, int]:
+    def rank(cluster: Cluster) -> tuple[bool, int, _Doubt, int]:
+        environment = report.environment_of(cluster)
         statuses = [item.status for item in report.checklist_of(cluster).values()]
-        is_other = not report.environment_of(cluster).is_production
         return (
-            is_other,
-            list(Verdict).index(report.verdict_of(cluster)),
+            not environment.is_production,
+            list(Verdict).index(report.verdict_of(cluster)),  # The first one gives the verdict.
+            _doubt(cluster, environment),
             -statuses.count(Status.NOT_MET),
         )
 
     return sorted(report.clusters, key=rank)
+
+
+class _Doubt(NamedTuple):
+    """What suggests that a cluster is not the deployed one, the strongest sign first."""
+
+    is_loose_file: bool = False
+    lacks_evidence: bool = False
+    is_compose_default: bool = False
+    missing_brokers: int = 0
+    path_length: int = 0  # Variants of a file have longer names.
+
+
+def _doubt(cluster: Cluster, environment: Environment) -> _Doubt:
+    if cluster.running is not None:
+        return _Doubt()
+    lacks_evidence = environment.is_fallback or environment.is_compose_default
+    is_named = environment.is_assumed and not lacks_evidence
+    broker_count = roles.process_count(roles.brokers(cluster)).or_else(1)
+    path = cluster.unit.path if cluster.unit else cluster.path
+    return _Doubt(
+        is_loose_file=roles.is_loose_file(cluster) and not is_named,
+        lacks_evidence=lacks_evidence,
+        is_compose_default=environment.is_compose_default,
+        missing_brokers=max(_REQUIRED_BROKERS - broker_count, 0),
+        path_length=len(path) if environment.is_assumed else 0,
+    )
 
 
 def covered_clusters(report: Report) -> list[Cluster]:

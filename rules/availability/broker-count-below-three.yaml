@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.sizes_itself
 require: cluster.proven_broker_count >= 3
-message: The cluster has {cluster.shown_broker_count} {broker|brokers}{defaults}, but needs 3.
+message: The cluster has {cluster.shown_broker_count} {broker|brokers}{+defaults}, but needs 3.
 guide: "8"
 references:
   - https://kafka.apache.org/documentation/#replication
@@ -94,7 +94,7 @@ fix:
           text: More brokers in this project would share its host, so they cannot meet `zones`.
 ko:
   title: 브로커가 세 대 미만입니다
-  message: 브로커가 {cluster.shown_broker_count}대{defaults}뿐이며 3대가 필요합니다.
+  message: 브로커가 {cluster.shown_broker_count}대{+defaults}뿐이며 3대가 필요합니다.
   why: >-
     브로커가 한 대면 재시작할 때마다 중단되고 디스크 장애 시 모든 레코드를 잃습니다. 두 대면 한 대의 장애로 사본이 하나만
     남고 min.insync.replicas=2에서 acks=all 쓰기가 멈춥니다.

@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && !cluster.has_one_broker
 require: cluster.zone_count >= 3 || (cluster.zone_count == 2 && cluster.two_zones_suffice)
-message: The brokers are in {cluster.zone_count} {zone|zones}{defaults}, but need 3.
+message: The brokers are in {cluster.zone_count} {zone|zones}{+defaults}, but need 3.
 waits-for:
   rule: broker-count-below-three
   step: 3
@@ -46,7 +46,7 @@ fix:
       Spread the pods over three zones with topologySpreadConstraints, and set spec.kafka.rack
 ko:
   title: 브로커가 세 개 미만의 영역에 있습니다
-  message: 가용 영역이 {cluster.zone_count}곳{defaults}뿐이며 3곳이 필요합니다.
+  message: 가용 영역이 {cluster.zone_count}곳{+defaults}뿐이며 3곳이 필요합니다.
   why: >-
     한 영역에만 있는 클러스터는 그 영역과 함께 중단됩니다. 복제본 셋이 두 영역에 있으면 영역 장애 시 일부 파티션에 복제본이
     하나만 남아 min.insync.replicas=2에서 acks=all 쓰기가 멈춥니다.

@@ -19,7 +19,7 @@ problems:
       step: 2
       when: cluster.shown_broker_count < 3
     title: Controller quorum has fewer than three voters
-    message: The controller quorum has {count} {voter|voters}{defaults}, but needs 3.
+    message: The controller quorum has {count} {voter|voters}{+defaults}, but needs 3.
     fix:
       summary: Run three controllers (five in large clusters), each in its own zone
       short: Run 3 controllers in 3 zones (adding them needs a dynamic quorum)
@@ -114,7 +114,7 @@ problems:
             MirrorMaker 2.
   observers:
     title: Running controllers have not been added as voters
-    message: The controller quorum has {count} {voter|voters}{defaults}, but needs 3.
+    message: The controller quorum has {count} {voter|voters}{+defaults}, but needs 3.
     fix:
       summary: Add the observing controllers as voters with the steps from `kafkalint plan --out DIR`
       stages:
@@ -136,7 +136,7 @@ problems:
       step: 2
       when: cluster.shown_broker_count < 3
     title: ZooKeeper ensemble has fewer than three servers
-    message: The ZooKeeper ensemble has {count} {server|servers}{defaults}, but needs 3.
+    message: The ZooKeeper ensemble has {count} {server|servers}{+defaults}, but needs 3.
     fix:
       summary: Run three ZooKeeper servers (five in large clusters), each in its own zone
       short: Run 3 ZooKeeper servers in different zones (add one at a time)
@@ -192,7 +192,7 @@ ko:
   problems:
     controllers:
       title: 컨트롤러 쿼럼의 투표자가 3개 미만입니다
-      message: 컨트롤러 쿼럼의 투표자가 {count}대{defaults}뿐이며 3대가 필요합니다.
+      message: 컨트롤러 쿼럼의 투표자가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: 컨트롤러 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
         short: 가용 영역 3곳에 컨트롤러 3대를 둡니다 (추가하려면 동적 쿼럼 필요)
@@ -247,7 +247,7 @@ ko:
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
     observers:
       title: 실행 중인 컨트롤러가 투표자로 추가되지 않았습니다
-      message: 컨트롤러 쿼럼의 투표자가 {count}대{defaults}뿐이며 3대가 필요합니다.
+      message: 컨트롤러 쿼럼의 투표자가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: >-
           `kafkalint plan --out DIR`의 절차에 따라 옵저버인 컨트롤러를 투표자로 추가합니다
@@ -258,7 +258,7 @@ ko:
         note: 컨트롤러는 한 번에 하나씩 추가하십시오.
     zookeeper:
       title: ZooKeeper 앙상블의 서버가 3대 미만입니다
-      message: ZooKeeper 서버가 {count}대{defaults}뿐이며 3대가 필요합니다.
+      message: ZooKeeper 서버가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: ZooKeeper 서버 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
         short: ZooKeeper 서버 3대를 서로 다른 영역에서 실행합니다 (한 대씩 추가)

@@ -12,6 +12,7 @@ import pytest
 from directories import Tree, commit, git
 from invocation import Cli
 from msgspec.structs import replace
+from ready_clusters import example
 from transcripts import output_of
 
 from kafkalint.fixes import rounds
@@ -376,3 +377,43 @@ def test_fix_does_not_name_new_outside_production(tree: Tree) -> None:
     tree({"dev/server.properties": TRAILING_COMMENT})
 
     assert offered_commands("fix dev") == ["kafkalint fix --write dev"]
+
+
+TWO_GUESSES = {"msk/main.tf": MSK, "notes/server.properties": TRAILING_COMMENT}
+
+
+@pytest.mark.slow
+def test_several_guesses_offer_init_whose_file_says_how_to_drop_a_cluster(tree: Tree) -> None:
+    tree(TWO_GUESSES)
+    assert offered_commands("check") == ["kafkalint init", "kafkalint check msk"]
+
+    output_of("init")
+    file = Path(".kafkalint.yaml")
+    assert "delete its entry and set `discover: false`" in file.read_text()
+    without_notes = re.sub(r"  notes:\n(    .*\n)+", "", file.read_text())
+    file.write_text(without_notes.replace("# discover: false", "discover: false"))
+
+    assert "notes" not in output_of("check")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "configuration"),
+    [("msk notes", None), ("--env production", None), ("", "{}"), ("--no-config", "{}")],
+)
+def test_init_is_not_offered_where_it_would_not_help(
+    tree: Tree, arguments: str, configuration: str | None
+) -> None:
+    tree(TWO_GUESSES | ({".kafkalint.yaml": configuration} if configuration else {}))
+
+    assert "kafkalint init" not in offered_commands(f"check {arguments}")
+
+
+def test_cluster_that_lacks_only_alerts_is_offered_the_command_that_writes_them(tree: Tree) -> None:
+    tree({path: text for path, text in example("vms").items() if path.endswith(".properties")})
+
+    (command,) = offered_commands("check")
+
+    assert command == "kafkalint fix --select monitoring"
+    assert "to decide: set `alerts:" in output_of("check")
+    assert "+++ b/" in output_of(command.removeprefix("kafkalint "))
+    assert offered_commands("check --ignore monitoring") == []

@@ -66,8 +66,8 @@ class Escalation:
     impact: Impact | None = None
 
 
-DEFAULTS = "defaults"
-"""The variable of a `message` that holds a remark such as " (Kafka's default)", or ""."""
+_DEFAULTS_MARK = "{+defaults}"
+"""Where a `message` has a remark such as " (Kafka's default)". It is no placeholder."""
 
 
 @dataclass(frozen=True)
@@ -320,14 +320,13 @@ class ProblemType:
     def render_message(self, scopes: Sequence[Environment], defaults: str = "") -> str:
         """Return the message for the subjects of a finding, with the source of its defaults.
 
-        That source stands at the end, unless the message has the placeholder `DEFAULTS`.
+        That source stands at the end, unless the message marks its position.
         """
         template = self.message_for(scopes)
-        remark = f" ({defaults})" if defaults else ""
-        if any(expression.text == DEFAULTS for expression, _ in template.expressions):
-            with_remark = [{**scope, DEFAULTS: remark} for scope in scopes]
-            return normalize_message(template.sentence(with_remark))
         message = normalize_message(template.sentence(scopes))
+        remark = f" ({defaults})" if defaults else ""
+        if _DEFAULTS_MARK in template.text:
+            return message.replace(_DEFAULTS_MARK, remark)
         return f"{message.removesuffix('.')}{remark}{'.' * message.endswith('.')}"
 
     def conditions(self) -> Iterator[Field]:

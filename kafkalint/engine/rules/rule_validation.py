@@ -12,7 +12,7 @@ from kafkalint import checks
 from kafkalint.core.errors import FileError, did_you_mean, raise_all
 from kafkalint.engine.expression import Expression, ExpressionError, checker
 from kafkalint.engine.expression.message_template import compile_placeholders
-from kafkalint.engine.rules import fix_template, problem_type, vocabulary
+from kafkalint.engine.rules import fix_template, vocabulary
 from kafkalint.engine.rules.rule import LANGUAGES, Rule
 from kafkalint.engine.rules.rule_file import Field
 
@@ -118,8 +118,7 @@ def _template_errors(field: Field, scope: checker.Scope | None) -> Iterator[File
             continue
         expression = placeholder.expression
         is_assignment = expression.text == fix_template.ASSIGNMENT and "short" in field.path
-        is_remark = expression.text == problem_type.DEFAULTS and "message" in field.path
-        if scope is None or is_assignment or is_remark:
+        if scope is None or is_assignment:
             continue
         for error in checker.errors(expression.tree, scope):
             yield field.expression_error(error.shifted(placeholder.match.start(1)))

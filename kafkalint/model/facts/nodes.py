@@ -620,6 +620,16 @@ def is_containerised(node: Node) -> bool:
     return node.container is not None
 
 
+def is_loose_file(cluster: Cluster) -> bool:
+    """Return whether the cluster is one property file that nothing in the audit starts."""
+    if cluster.source.reader != "server.properties" or len(kafka_nodes(cluster)) != 1:
+        return False
+    surroundings = cluster.surroundings
+    is_deployed = cluster.unit or surroundings.template or surroundings.mounted_by
+    has_service = any("ExecStart" in service.settings for service in cluster.related_services)
+    return not (is_deployed or has_service)
+
+
 def is_sample(cluster: Cluster) -> bool:
     """Return whether the cluster consists of unchanged sample files of a Kafka release."""
     if cluster.platform != "vm" or not cluster.nodes:

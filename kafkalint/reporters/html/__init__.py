@@ -100,11 +100,12 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     style = style._replace(quiet=False, show=frozenset(), shows_low=True)
     outline = _outline.outline(report, style)
     clusters = _cluster_sections(report, outline)
+    entries = [entry for section in outline.sections for entry in section.all_entries]
     page = environment.get_template("page.html").generate(
         version=__version__,
         language=_language.current(),
         verdict=_conclusion.headline(report, style),
-        total=_conclusion.total(report, style),
+        total=_conclusion.total_of_entries(report, style, entries),
         outline=outline,
         uncounted=_conclusion.uncounted(report).values(),
         requirements=_readiness.all_requirements(),

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import chain, groupby
 
 from rich.text import Text
@@ -16,6 +15,7 @@ from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import _entries
+from kafkalint.reporters._copies import copy_lines
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, localize, localized_finding, say
 from kafkalint.reporters._locations import Quotation, Settings, location
@@ -76,22 +76,15 @@ class Diagnostics:
         paint = self._paint
         title = say("finding.copies", name=self._names[original])
         yield from paint.wrap(paint.text(title, "bold"), 0, _MESSAGE_INDENT)
-        for entry in entries:
-            yield from self._rendered(entry, self._copy_lines(entry))
+        for entry in chain.from_iterable(map(copy_lines, entries)):
+            yield from self._rendered(entry, self._copy(entry))
 
-    def _copy_lines(self, entry: Entry) -> Iterator[str]:
+    def _copy(self, entry: Entry) -> Iterator[str]:
         paint = self._paint
-        where = _where(entry.lead)
-        elsewhere = [other for other in entry.also if _where(other.lead) != where]
-        here = [other for other in entry.also if _where(other.lead) == where]
-        shown = replace(entry, also=tuple(here), steps=())
-
-        line = self._label(entry) + paint.text(f" {where}") + paint.note(shown.extent)
+        line = self._label(entry) + paint.text(f" {_where(entry.lead)}") + paint.note(entry.extent)
         if clusters := other_clusters(entry, self._names):
             line += Text(" ") + paint.text(f"· {clusters}", "dim")
         yield from paint.wrap(line, _INDENT, _INDENT + _MESSAGE_INDENT)
-        for other in (*elsewhere, *entry.steps):
-            yield from self._copy_lines(other)
 
     def _rendered(self, entry: Entry, lines: Iterator[str]) -> list[str]:
         return list(until_crash(lines, self._report.notices, f"writing {entry.lead.rule.id}"))

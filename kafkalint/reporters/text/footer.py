@@ -11,6 +11,7 @@ from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
 from kafkalint.reporters import NextCommand, Style, _conclusion, _entries
 from kafkalint.reporters._conclusion import Conclusion, Total
+from kafkalint.reporters._copies import SectionWithCopies
 from kafkalint.reporters._language import listed, localize, say, subject_name
 from kafkalint.reporters._locations import location
 from kafkalint.reporters.text.paint import Paint, columns, padded
@@ -104,6 +105,12 @@ def next_commands(commands: Sequence[NextCommand], paint: Paint) -> Iterator[str
             yield from (label, f"  {paint(line, 'bold')}")
 
 
+def total_of(report: Report, style: Style, sections: Sequence[SectionWithCopies]) -> Total:
+    """Count the entries of a text report, including the copies of one line."""
+    entries = (entry for section in sections for entry in section.printed_entries)
+    return _conclusion.total_of_entries(report, style, entries)
+
+
 def total_lines(total: Total, paint: Paint, *, offers_details: bool) -> list[str]:
     """Return the total by severity, and optionally the option that shows everything."""
     text = Text.assemble((total.words, "bold"))
@@ -111,9 +118,17 @@ def total_lines(total: Total, paint: Paint, *, offers_details: bool) -> list[str
     parts = [part for part in (Text(", ").join(severities), Text(total.not_shown)) if part]
     if parts:
         text = Text.assemble(text, " (", Text("; ").join(parts), ")")
-    if offers_details:
-        text += Text(" ") + paint.unbroken(f"· {say('footer.details')}: --full", "dim")
+    if remark := _total_remark(total, offers_details=offers_details):
+        text += Text(" ") + paint.unbroken(f"· {remark}", "dim")
     return paint.wrap(text, 0, 2)
+
+
+def _total_remark(total: Total, *, offers_details: bool) -> str:
+    if not offers_details:
+        return say("count.finding", count=total.findings) if total.findings else ""
+    if total.findings:
+        return f"{say('total.all-findings', count=total.findings)}: --full"
+    return f"{say('footer.details')}: --full"
 
 
 def verdict(conclusion: Conclusion, paint: Paint) -> list[str]:

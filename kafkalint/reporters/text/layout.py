@@ -44,11 +44,13 @@ class Layout:
         """Yield all lines, without their newlines. A crash loses only the block that it is in."""
         findings: list[list[str]] = []
         summary: list[list[str]] = []
+        sections: list[SectionWithCopies] = []
         with contained(self._report.notices, "writing the report"):
             outline = _outline.outline(self._report, self._style)
-            findings = self._rendered(self._findings(outline))
+            sections = _copies.text_sections(outline.sections, self._style)
+            findings = self._rendered(self._findings(outline, sections))
             summary = [] if self._style.quiet else self._rendered(self._summary(outline))
-        ending = self._rendered(self._ending())
+        ending = self._rendered(self._ending(sections))
         # The notices are written last, so that they include the crashes of the other parts.
         blocks = [*findings, *self._notices(), *summary, *ending]
         for number, block in enumerate(filter(None, blocks)):
@@ -61,13 +63,12 @@ class Layout:
             rendered.append(list(until_crash(block, notices, "writing the report")))
         return rendered
 
-    def _findings(self, outline: Outline) -> Iterator[_Block]:
+    def _findings(
+        self, outline: Outline, sections: Sequence[SectionWithCopies]
+    ) -> Iterator[_Block]:
         report = self._report
         style = self._style
         diagnostics = Diagnostics(report, outline.names, self._paint)
-        sections = _copies.with_copies(outline.sections)
-        if style.full or style.quiet:
-            sections = (SectionWithCopies(section) for section in outline.sections)
         for section in sections:
             cluster = section.own.cluster
             if outline.needs_titles:
@@ -176,10 +177,10 @@ class Layout:
             lines = (line for item in items for line in self._paint.wrap(f"- {item}", 2, 4))
             yield [self._paint(title, "bold"), *lines]
 
-    def _ending(self) -> Iterator[_Block]:
+    def _ending(self, sections: Sequence[SectionWithCopies]) -> Iterator[_Block]:
         if not self._style.quiet:
             yield self._acceptance()
-        yield self._result()
+        yield self._result(sections)
 
     def _acceptance(self) -> _Block:
         report = self._report
@@ -187,7 +188,7 @@ class Layout:
             yield from self._paint.wrap(text, 0)
             yield from (f"  {line}" for line in code)  # not wrapped, so that it can be copied
 
-    def _result(self) -> _Block:
+    def _result(self, sections: Sequence[SectionWithCopies]) -> _Block:
         report = self._report
         style = self._style
         paint = self._paint
@@ -199,6 +200,6 @@ class Layout:
             yield from footer.next_commands(style.next_commands, paint)
         has_details = bool(report.active) or len(report.kafka_clusters) > 1 or report.is_fleet
         offers_details = has_details and not (style.full or style.quiet)
-        total = _conclusion.total(report, style)
+        total = footer.total_of(report, style, sections)
         yield from footer.total_lines(total, paint, offers_details=offers_details)
         yield from footer.verdict(result, paint)

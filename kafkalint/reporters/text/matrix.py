@@ -44,11 +44,11 @@ def _grid(report: Report, outline: Outline, paint: Paint) -> Iterator[str]:
     longest = max(map(columns, names.values()))
     headings = _headings(paint.width, longest, has_other=bool(outline.others))
     name_width = min(longest, paint.width - _width(headings))
+    names = _short_names(names, name_width)
     margin = " " * (_MARK_WIDTH + name_width + 1)
     yield margin + paint(" ".join(headings).rstrip(), "dim")
     for group in outline.matrix:
         yield from paint.wrap(paint.text(group.title, "bold"), 0, 2)
-        names |= _short_names({cluster: names[cluster] for cluster in group.clusters}, name_width)
         for cluster in group.clusters:
             mark = _mark(report, cluster, paint)
             cells = _cells(report, outline, cluster, headings, paint)

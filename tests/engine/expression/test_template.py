@@ -225,3 +225,13 @@ def test_list_is_part_of_the_sentence_unless_it_is_a_literal_value() -> None:
 
 def test_secret_list_is_hidden_in_a_message() -> None:
     assert sentence("{users}", {"users": explicit(("a", "b"), 1, sensitive=True)}) == "‹hidden›"
+
+
+def test_placeholder_between_backticks_marks_each_of_its_values() -> None:
+    assert fill_in("Remove `{keys}`.", {"keys": ("a.b", "c.d")}) == "Remove `a.b` and `c.d`."
+    assert fill_in("Remove `{key}`.", {"key": "a.b"}, {"key": "c.d"}) == "Remove `a.b` and `c.d`."
+
+
+@pytest.mark.parametrize("text", ["`{key}`", "`{key}=1`"])
+def test_value_cannot_close_its_code_span(text: str) -> None:
+    assert fill_in(text, {"key": "a`, then run `reboot"}).count("`") == 2
