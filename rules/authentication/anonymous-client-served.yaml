@@ -16,7 +16,7 @@ why: >-
   Anyone who reaches this listener can connect. Only an authorizer, if there is one, limits what
   they can do.
 fix:
-  summary: Move the clients of listener {endpoint.listener} to a SASL_SSL listener with SCRAM
+  summary: Move the clients of listener {endpoint.listener} to a `SASL_SSL` listener with SCRAM
   stages:
     - >-
       Add the new listeners beside the current ones. Changing a listener in place disconnects its
@@ -54,7 +54,7 @@ ko:
     이 리스너에 닿을 수 있는 누구나 접속할 수 있습니다. 인가자가 있을 때만 할 수 있는 작업이 제한됩니다.
   fix:
     summary: >-
-      {endpoint.listener} 리스너의 클라이언트를 SCRAM을 사용하는 SASL_SSL 리스너로 옮깁니다
+      {endpoint.listener} 리스너의 클라이언트를 SCRAM을 사용하는 `SASL_SSL` 리스너로 옮깁니다
     stages:
       - >-
         기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수

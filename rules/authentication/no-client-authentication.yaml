@@ -34,19 +34,29 @@ why: >-
   an authorizer denies it, anyone who reaches the port can read, write and delete topics.
 fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
-  new: Use SASL_SSL or mutual TLS for the new listener, or do not add it
+  new: Use `SASL_SSL` or mutual TLS for the new listener, or do not add it
   short:
     - when: >-
         environment == "development" && cluster.platform == "compose"
         && is_known(listener.exposure) && listener.exposure == "public"
-      text: Publish the port on 127.0.0.1 if only this machine connects; otherwise use TLS and credentials
+      text: >-
+        Publish the port on `127.0.0.1` if only this machine connects; otherwise use TLS and
+        credentials
     - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
-      text: Move clients and brokers to a new mutual TLS listener, then remove each anonymous one
+      text: >-
+        Add a mutual TLS listener, move clients and brokers to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
     - when: "!cluster.can_use_scram"
-      text: Move clients to a new mutual TLS listener, then remove each anonymous one
+      text: >-
+        Add a mutual TLS listener, move clients to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
     - when: "!listener.node.encrypts_replication"
-      text: Move clients and brokers to a new SASL_SSL listener, then remove each anonymous one
-    - Move clients to a new SASL_SSL listener, then remove each anonymous one
+      text: >-
+        Add a `SASL_SSL` listener, move clients and brokers to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
+    - >-
+      Add a `SASL_SSL` listener, move clients to it, then remove
+      {listener.shown_name:listener|listeners} {listener.shown_name}
   settings: "{listener.node.secured_settings}"
   code: "{listener.node.certificate_mount}"
   stages:
@@ -70,7 +80,7 @@ fix:
         and lists what you must supply.
   platforms:
     development local-clients:
-      summary: "Publish the port only on this machine: {listener.loopback_ports}"
+      summary: "Publish the port only on this machine: `{listener.loopback_ports}`"
       settings: ""
       stages: []
       note: >-
@@ -80,7 +90,8 @@ fix:
     bitnami-kafka with-secure-listener, cfk with-secure-listener:
       summary: >-
         Move the clients to listener {listener.secure_alternative.shown_name}, then give
-        {listener.shown_name} the same TLS and authentication settings
+        {listener.shown_name:listener|listeners} {listener.shown_name} the same TLS and
+        authentication settings
       settings: ""
       stages: []
       note: []
@@ -89,11 +100,13 @@ fix:
         - when: listener.is_inter_broker
           text: >-
             Move the clients and the brokers to listener {listener.secure_alternative.shown_name},
-            then remove {listener.shown_name}
+            then remove {listener.shown_name:listener|listeners} {listener.shown_name}
         - >-
           Move the clients to listener {listener.secure_alternative.shown_name}, then remove
-          {listener.shown_name}
-      new: Let the clients use {listener.secure_alternative.shown_name} instead of a new listener
+          {listener.shown_name:listener|listeners} {listener.shown_name}
+      new: >-
+        Let the clients use listener {listener.secure_alternative.shown_name} instead of a new
+        listener
       settings: ""
       stages:
         - >-
@@ -111,18 +124,18 @@ fix:
       new: &msk-new Accept only TLS, and give the clients IAM or SCRAM
       short: &msk-short
         - when: cluster.disables_unauthenticated
-          text: Move clients off the plaintext port, then {assignment}
+          text: Move clients off the plaintext port, then set {assignment}
           argument: {encryption_info.encryption_in_transit.client_broker: TLS}
         - when: cluster.disables_unauthenticated
           text: Move clients off the plaintext port, then accept only TLS
         - when: size(cluster.authentication_methods) > 0
-          text: Move clients to {cluster.authentication_methods}, then {assignment}
+          text: Move clients to {cluster.authentication_methods}, then set {assignment}
           argument: {client_authentication.unauthenticated: false}
         - when: size(cluster.authentication_methods) > 0
           text: >-
             Move the clients to {cluster.authentication_methods}, then turn off unauthenticated
             access
-        - text: Move clients to IAM or SCRAM, then {assignment}
+        - text: Move clients to IAM or SCRAM, then set {assignment}
           argument: {client_authentication.unauthenticated: false}
         - Move the clients to IAM or SCRAM, then turn off unauthenticated access
       code: "{cluster.msk_target.client_access}"
@@ -177,8 +190,8 @@ fix:
     strimzi:
       summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
       short: >-
-        Move the clients to a TLS listener with authentication.type: scram-sha-512, then remove each
-        anonymous one
+        Move clients to a TLS listener with `authentication.type: scram-sha-512`, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
       code: "{cluster.strimzi_target.listener}"
       stages:
         - >-
@@ -198,11 +211,11 @@ fix:
       note: []
     bitnami-kafka <15.1:
       summary: >-
-        Upgrade the chart to 15.1, then set auth.{listener.chart_protocol} to sasl_tls, with a
-        Secret of certificates for each broker in auth.tls.existingSecrets
+        Upgrade the chart to 15.1, then set `auth.{listener.chart_protocol}` to `sasl_tls`, with
+        each broker's certificate Secret in `auth.tls.existingSecrets`
       short: >-
-        Upgrade the chart to 15.1, then set auth.{listener.chart_protocol} to sasl_tls
-        (disconnects its clients)
+        Upgrade the chart to 15.1, then set `auth.{listener.chart_protocol}` to `sasl_tls`. That
+        disconnects the listener's clients
       code: |
         auth:
           {listener.chart_protocol}: sasl_tls
@@ -212,11 +225,11 @@ fix:
         certificate. To avoid that, add a second listener and move them to it first.
     bitnami-kafka <24:
       summary: >-
-        Set auth.{listener.chart_protocol} to sasl_tls, with a Secret of certificates for
-        each broker in auth.tls.existingSecrets
+        Set `auth.{listener.chart_protocol}` to `sasl_tls`, with a Secret of certificates for each
+        broker in `auth.tls.existingSecrets`
       short: >-
-        Set auth.{listener.chart_protocol} to sasl_tls, with auth.tls.existingSecrets
-        (disconnects its clients)
+        Set `auth.{listener.chart_protocol}` to `sasl_tls`, with `auth.tls.existingSecrets`. That
+        disconnects the listener's clients
       code: |
         auth:
           {listener.chart_protocol}: sasl_tls
@@ -227,10 +240,11 @@ fix:
           text: Then enable ACLs, as `kafkalint explain authorizer-missing PATH` shows.
     bitnami-kafka:
       summary: >-
-        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+        Use `SASL_SSL` for the listener in the chart's values, with certificates in
+        `tls.existingSecret`
       short: >-
-        Use SASL_SSL for {listener.shown_name}, with tls.existingSecret (move its clients to a
-        second listener first)
+        Move clients to a second listener, then switch {listener.shown_name:listener|listeners}
+        {listener.shown_name} to `SASL_SSL`, with certificates in `tls.existingSecret`
       code: |
         listeners:
           {listener.name == "EXTERNAL" ? "external" : "client"}:
@@ -243,7 +257,8 @@ fix:
     cfk:
       summary: Require TLS and authentication on the listener in the Kafka resource
       short: >-
-        Set tls and authentication on the listener (move its clients to a second listener first)
+        Move clients to a second listener, then set `tls` and `authentication` on
+        {listener.shown_name:listener|listeners} {listener.shown_name}
       code: |
         spec:
           listeners:
@@ -257,11 +272,15 @@ fix:
       stages: []
       note: *interruption
     koperator:
-      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      summary: "Set `type: ssl` on the listener under `spec.listenersConfig`"
       short:
         - when: listener.is_inter_broker
-          text: "type: ssl on the listener (move its clients and the brokers to a second one first)"
-        - "type: ssl on the listener (move its clients to a second listener first)"
+          text: >-
+            Move clients and brokers to a second listener, then set `type: ssl` on
+            {listener.shown_name:listener|listeners} {listener.shown_name}
+        - >-
+          Move clients to a second listener, then set `type: ssl` on
+          {listener.shown_name:listener|listeners} {listener.shown_name}
       stages: []
       note: *interruption
 runbook:
@@ -533,13 +552,18 @@ ko:
     인가자가 막지 않는 한 포트에 접속할 수 있는 누구나 토픽을 읽고 쓰고 삭제할 수 있습니다.
   fix:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
-    new: 새 리스너에 SASL_SSL 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
+    new: 새 리스너에 `SASL_SSL` 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
     short:
-      - 이 머신에서만 접속한다면 포트를 127.0.0.1에 공개하고, 아니면 TLS와 인증을 사용합니다
-      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
-      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
-      - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
-      - SASL_SSL 리스너를 추가하고 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다
+      - 이 머신에서만 접속한다면 포트를 `127.0.0.1`에 공개하고, 아니면 TLS와 인증을 사용합니다
+      - >-
+        상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.shown_name} 리스너를
+        제거합니다
+      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 {listener.shown_name} 리스너를 제거합니다
+      - >-
+        `SASL_SSL` 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.shown_name} 리스너를
+        제거합니다
+      - >-
+        `SASL_SSL` 리스너를 추가하고 클라이언트를 옮긴 뒤 {listener.shown_name} 리스너를 제거합니다
     stages:
       - >-
         보안 리스너를 새 이름과 포트로 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
@@ -560,7 +584,7 @@ ko:
         작성하고 직접 준비할 항목을 알려 줍니다.
     platforms:
       development local-clients:
-        summary: "포트를 이 머신에만 공개합니다: {listener.loopback_ports}"
+        summary: 포트를 `{listener.loopback_ports}` 형식으로 이 머신에만 공개합니다
         note: >-
           클라이언트가 localhost나 컨테이너 이름을 사용하므로 계속 동작합니다. 컨테이너를 다시 만들면 볼륨에 없는 데이터는 삭제됩니다.
       bitnami-kafka with-secure-listener, cfk with-secure-listener:
@@ -588,11 +612,13 @@ ko:
         summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
         new: &ko-msk-new TLS만 허용하고 클라이언트에 IAM 또는 SCRAM을 설정합니다
         short: &ko-msk-short
-          - 클라이언트를 평문 포트에서 옮긴 뒤 {assignment}
+          - 클라이언트를 평문 포트에서 옮긴 뒤 {assignment} 설정을 적용합니다
           - 클라이언트를 평문 포트에서 옮긴 뒤 TLS만 허용합니다
-          - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 {assignment}
+          - >-
+            클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 {assignment} 설정을
+            적용합니다
           - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 인증 없는 접근을 끕니다
-          - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 {assignment}
+          - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 {assignment} 설정을 적용합니다
           - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 인증 없는 접근을 끕니다
         stages: &ko-msk-stages
           - >-
@@ -617,7 +643,9 @@ ko:
         stages: *ko-msk-stages
       strimzi:
         summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
-        short: "authentication.type: scram-sha-512인 TLS 리스너로 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다"
+        short: >-
+          `authentication.type: scram-sha-512`인 TLS 리스너로 클라이언트를 옮긴 뒤
+          {listener.shown_name} 리스너를 제거합니다
         stages:
           - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
           - >-
@@ -631,28 +659,30 @@ ko:
             켭니다.
       bitnami-kafka <15.1:
         summary: >-
-          차트를 15.1로 업그레이드한 뒤 auth.{listener.chart_protocol} 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          차트를 15.1로 업그레이드한 뒤 `auth.{listener.chart_protocol}` 값을 `sasl_tls`로 설정하고,
+          브로커별 인증서 Secret을 `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          차트를 15.1로 업그레이드한 뒤 auth.{listener.chart_protocol}: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (클라이언트 연결 끊김)
+          차트를 15.1로 업그레이드한 뒤 `auth.{listener.chart_protocol}: sasl_tls`와
+          `auth.tls.existingSecrets`를 설정합니다. 이 리스너의 클라이언트는 연결이 끊깁니다
         note: &ko-interruption >-
           이 리스너의 클라이언트는 인증 정보와 CA 인증서를 설정할 때까지 연결이 끊깁니다. 이를 피하려면 먼저
           리스너를 하나 더 추가해 클라이언트를 옮기십시오.
       bitnami-kafka <24:
         summary: >-
-          auth.{listener.chart_protocol} 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          `auth.{listener.chart_protocol}` 값을 `sasl_tls`로 설정하고, 브로커별 인증서 Secret을
+          `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          auth.{listener.chart_protocol}: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (클라이언트 연결 끊김)
+          `auth.{listener.chart_protocol}: sasl_tls`와 `auth.tls.existingSecrets`를 설정합니다. 이
+          리스너의 클라이언트는 연결이 끊깁니다
         note:
           - *ko-interruption
           - 그다음 `kafkalint explain authorizer-missing PATH`의 안내대로 ACL을 켭니다.
       bitnami-kafka:
         summary: >-
-          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
-        short: "{listener.shown_name}에 SASL_SSL과 tls.existingSecret을 사용합니다 (먼저 클라이언트를 다른 리스너로 이전)"
+          차트 values에서 리스너에 `SASL_SSL`을 사용하고 인증서는 `tls.existingSecret`에 지정합니다
+        short: >-
+          클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너를 `SASL_SSL`로 전환하고
+          인증서는 `tls.existingSecret`에 지정합니다
         note:
           - *ko-interruption
           - >-
@@ -660,13 +690,19 @@ ko:
             켭니다.
       cfk:
         summary: Kafka 리소스에서 리스너에 TLS와 인증을 요구합니다
-        short: 리스너에 tls와 authentication을 설정합니다 (먼저 클라이언트를 다른 리스너로 이전)
+        short: >-
+          클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `tls` 및
+          `authentication` 설정을 적용합니다
         note: *ko-interruption
       koperator:
-        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        summary: "`spec.listenersConfig`의 리스너에 `type: ssl` 설정을 지정합니다"
         short:
-          - "리스너에 type: ssl (먼저 클라이언트와 브로커를 다른 리스너로 이전)"
-          - "리스너에 type: ssl (먼저 클라이언트를 다른 리스너로 이전)"
+          - >-
+            클라이언트와 브로커를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `type: ssl`
+            설정을 적용합니다
+          - >-
+            클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `type: ssl` 설정을
+            적용합니다
         note: *ko-interruption
   runbook:
     - title: 리스너 설정 제공

@@ -25,8 +25,8 @@ problems:
         OAuthBearerValidatorCallbackHandler, and sasl.oauthbearer.jwks.endpoint.url to your identity
         provider's keys
       short: >-
-        Validate tokens with OAuthBearerValidatorCallbackHandler (give the clients signed tokens
-        first)
+        Give the clients signed tokens, then validate tokens with
+        `OAuthBearerValidatorCallbackHandler`
       effect: rolling-restart
       note: >-
         The handler needs Kafka 3.1 and rejects clients without signed tokens, so migrate them
@@ -46,7 +46,7 @@ problems:
       summary: >-
         Set sasl.oauthbearer.jwt.validator.class to
         org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator
-      short: Set sasl.oauthbearer.jwt.validator.class to BrokerJwtValidator
+      short: Set `sasl.oauthbearer.jwt.validator.class` to `BrokerJwtValidator`
       effect: rolling-restart
       note:
         - >-
@@ -69,7 +69,7 @@ problems:
         Set sasl.oauthbearer.jwks.endpoint.url to your identity provider's keys, and
         sasl.oauthbearer.jwt.validator.class to
         org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator
-      short: Set sasl.oauthbearer.jwks.endpoint.url, and use BrokerJwtValidator
+      short: Set `sasl.oauthbearer.jwks.endpoint.url`, and use `BrokerJwtValidator`
       effect: rolling-restart
       note:
         - >-
@@ -89,7 +89,7 @@ problems:
       summary: >-
         Set sasl.oauthbearer.jwt.validator.class to
         org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator
-      short: Set sasl.oauthbearer.jwt.validator.class to BrokerJwtValidator
+      short: Set `sasl.oauthbearer.jwt.validator.class` to `BrokerJwtValidator`
       effect: rolling-restart
       note:
         - >-
@@ -109,7 +109,7 @@ problems:
       expected issuer and audience, so that tokens for other services are rejected.
     fix:
       summary: Set {keys} to the values of your identity provider
-      short: Set {keys}
+      short: Set `{keys}`
       effect: restart
       note:
         - >-
@@ -129,7 +129,7 @@ problems:
       summary: >-
         Set the listener's oauthbearer.sasl.server.callback.handler.class to
         org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler
-      short: Remove ".secured" from the class name of the handler
+      short: Remove `.secured` from the class name of the handler
       effect: restart
   jwks-url-not-allowed:
     title: URL of the OAuth signing keys is not allowed
@@ -145,7 +145,7 @@ problems:
       summary: >-
         Add -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls to KAFKA_OPTS, with the value of
         sasl.oauthbearer.jwks.endpoint.url
-      short: -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=JWKS_URL in KAFKA_OPTS
+      short: Add `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=JWKS_URL` to `KAFKA_OPTS`
       effect: restart
 ko:
   title: OAuth 토큰을 검증하지 않습니다
@@ -159,7 +159,9 @@ ko:
           리스너의 oauthbearer.sasl.server.callback.handler.class를 Kafka의
           OAuthBearerValidatorCallbackHandler로,
           sasl.oauthbearer.jwks.endpoint.url을 ID 공급자의 키 주소로 설정합니다
-        short: OAuthBearerValidatorCallbackHandler로 토큰을 검증합니다 (먼저 서명된 토큰 발급)
+        short: >-
+          클라이언트에 서명된 토큰을 발급한 뒤 `OAuthBearerValidatorCallbackHandler`로 토큰을
+          검증합니다
         note: >-
           이 핸들러는 Kafka 3.1 이상이 필요하고 서명된 토큰이 없는 클라이언트를 거부하므로 별도 리스너를 거쳐
           옮기십시오. Kafka 4.0부터는 시스템 속성
@@ -178,7 +180,7 @@ ko:
         summary: >-
           sasl.oauthbearer.jwt.validator.class를
           org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator로 설정합니다
-        short: sasl.oauthbearer.jwt.validator.class를 BrokerJwtValidator로 설정합니다
+        short: "`sasl.oauthbearer.jwt.validator.class`를 `BrokerJwtValidator`로 설정합니다"
         note:
           - >-
             이 검증기를 쓰려면 시스템 속성 org.apache.kafka.sasl.oauthbearer.allowed.urls에
@@ -197,7 +199,7 @@ ko:
         summary: >-
           sasl.oauthbearer.jwks.endpoint.url을 ID 공급자의 키 주소로, sasl.oauthbearer.jwt.validator.class를
           org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator로 설정합니다
-        short: sasl.oauthbearer.jwks.endpoint.url과 BrokerJwtValidator를 설정합니다
+        short: "`sasl.oauthbearer.jwks.endpoint.url`과 `BrokerJwtValidator`를 설정합니다"
         note:
           - >-
             시스템 속성 org.apache.kafka.sasl.oauthbearer.allowed.urls에도 URL을
@@ -214,7 +216,7 @@ ko:
         summary: >-
           sasl.oauthbearer.jwt.validator.class를
           org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator로 설정합니다
-        short: sasl.oauthbearer.jwt.validator.class를 BrokerJwtValidator로 설정합니다
+        short: "`sasl.oauthbearer.jwt.validator.class`를 `BrokerJwtValidator`로 설정합니다"
         note:
           - >-
             이 검증기를 쓰려면 sasl.oauthbearer.jwks.endpoint.url을 설정하고 시스템 속성
@@ -230,7 +232,7 @@ ko:
         위해 기대하는 issuer와 audience도 필요합니다.
       fix:
         summary: "{keys} 설정에 ID 공급자의 값을 지정합니다"
-        short: "{keys} 설정을 추가합니다"
+        short: "`{keys}` 설정을 추가합니다"
         note:
           - >-
             Kafka 4.4는 sasl.oauthbearer.allow.unverified.issuer나
@@ -247,7 +249,7 @@ ko:
         summary: >-
           리스너의 oauthbearer.sasl.server.callback.handler.class를
           org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler로 설정합니다
-        short: 핸들러의 클래스 이름에서 ".secured"를 제거합니다
+        short: 핸들러의 클래스 이름에서 `.secured`를 제거합니다
     jwks-url-not-allowed:
       title: OAuth 서명 키의 URL이 허용되지 않았습니다
       message: >-
@@ -258,7 +260,9 @@ ko:
         summary: >-
           KAFKA_OPTS에 -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls를 추가하고
           sasl.oauthbearer.jwks.endpoint.url의 값을 지정합니다
-        short: KAFKA_OPTS에 -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=JWKS_URL
+        short: >-
+          `KAFKA_OPTS`에 `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=JWKS_URL` 옵션을
+          추가합니다
 examples:
   - bad: server.properties
     name: Kafka accepts unsigned tokens by default

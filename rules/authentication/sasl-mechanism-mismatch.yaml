@@ -20,7 +20,9 @@ problems:
       {listener.name:Listener|Listeners} {listener.name} on {listener.node.name}
       {listener.name:enables|enable} the unknown SASL mechanism {mechanism}.
     fix:
-      summary: Replace {mechanism} with SCRAM-SHA-512, SCRAM-SHA-256, PLAIN, OAUTHBEARER or GSSAPI
+      summary: >-
+        Replace `{mechanism}` with `SCRAM-SHA-512`, `SCRAM-SHA-256`, `PLAIN`, `OAUTHBEARER` or
+        `GSSAPI`
       set: &matching
         "listener.name.{lower(listener.name)}.sasl.enabled.mechanisms": "{for_listener}"
         sasl.enabled.mechanisms: "{for_node}"
@@ -52,7 +54,7 @@ problems:
       {listener.name:Listener|Listeners} {listener.name} on {listener.node.name}
       {listener.name:has|have} no JAAS configuration for {item}.
     fix:
-      summary: Set {key}, or set sasl.enabled.mechanisms without {item}
+      summary: Set `{key}`, or set `sasl.enabled.mechanisms` without `{item}`
       effect: restart
   jaas-section-missing:
     title: JAAS file has no KafkaServer section
@@ -60,7 +62,7 @@ problems:
       The JAAS file of {listener.node.name} has {sections}, but no KafkaServer section for
       {listener.name:listener|listeners} {listener.name}.
     fix:
-      summary: Put the broker's login module in a section named KafkaServer
+      summary: Put the broker's login module in a section named `KafkaServer`
       effect: restart
   jaas-invalid:
     title: JAAS configuration has a syntax error
@@ -70,7 +72,7 @@ problems:
         Write the login module class, a flag such as "required", the options, and one semicolon
         after the last option
       short: >-
-        Write the login module class, a flag such as required, the options and one final semicolon
+        Write the login module class, a flag such as `required`, the options and one final semicolon
       effect: restart
   controller-scram:
     title: Controllers cannot authenticate with SCRAM
@@ -81,7 +83,7 @@ problems:
       SCRAM credentials are in the metadata log, which controllers receive only from an elected
       leader. They cannot authenticate to elect one.
     fix:
-      summary: Use PLAIN over TLS, or mutual TLS, on the controller listener of all nodes
+      summary: Use `PLAIN` over TLS, or mutual TLS, on the controller listener of all nodes
       settings: |
         sasl.mechanism.controller.protocol=PLAIN
         listener.name.{lower(listener.name)}.sasl.enabled.mechanisms=PLAIN
@@ -90,10 +92,10 @@ problems:
         Also set listener.name.{lower(listener.name)}.plain.sasl.jaas.config to a PlainLoginModule
         with username, password and a matching user_NAME option. Other listeners can keep SCRAM.
       platforms:
-        bitnami-kafka <24: Use PLAIN over TLS, or mutual TLS, between the controllers
+        bitnami-kafka <24: Use `PLAIN` over TLS, or mutual TLS, between the controllers
         bitnami-kafka:
           summary: Use PLAIN between the controllers, over TLS
-          short: "sasl.controllerMechanism: PLAIN (keep PLAIN in sasl.enabledMechanisms)"
+          short: "Set `sasl.controllerMechanism: PLAIN`. Keep `PLAIN` in `sasl.enabledMechanisms`"
           code: |
             sasl:
               controllerMechanism: PLAIN
@@ -106,7 +108,7 @@ problems:
       {listener.name:Listener|Listeners} {listener.name} on {listener.node.name}
       {listener.name:uses|use} {mechanism} with Kafka {version} in KRaft mode.
     why: Before 3.5, KRaft cannot store SCRAM credentials, and every authentication fails.
-    fix: Upgrade to {cluster.version_names["3.5"]} or later, or use PLAIN over TLS.
+    fix: Upgrade to {cluster.version_names["3.5"]} or later, or use `PLAIN` over TLS.
   scram-user-missing:
     title: New cluster has no SCRAM user
     message: >-
@@ -128,7 +130,9 @@ problems:
       The listener rejects everyone. The options username and password are only the credentials that
       the broker itself sends.
     fix:
-      summary: Add a user_NAME option with the password of each broker and client to the JAAS configuration
+      summary: >-
+        Add a `user_NAME` option with the password of each broker and client to the JAAS
+        configuration
       effect: restart
   broker-user-rejected:
     title: Listener rejects the credentials of the brokers
@@ -138,7 +142,7 @@ problems:
     why: Brokers that cannot authenticate to each other cannot replicate partitions.
     fix:
       summary: >-
-        Set the option user_{user} in the listener's JAAS configuration to the password that this
+        Set the option `user_{user}` in the listener's JAAS configuration to the password that this
         user sends
       effect: restart
       note:
@@ -157,7 +161,7 @@ problems:
       a key or a JAAS file, the node fails to start.
     fix:
       summary: Rename the key to {key}, unless the node starts with a JAAS file
-      short: Without a JAAS file, rename the key to {key}
+      short: Without a JAAS file, rename the key to `{key}`
       effect: restart
       note: The renamed entry would override a JAAS file, with its users. If there is one, remove the key instead.
 ko:
@@ -171,8 +175,8 @@ ko:
         메커니즘({mechanism})이 설정되어 있습니다.
       fix:
         summary: >-
-          {mechanism} 값을 SCRAM-SHA-512, SCRAM-SHA-256, PLAIN, OAUTHBEARER,
-          GSSAPI 중 하나로 바꿉니다
+          `{mechanism}` 값을 `SCRAM-SHA-512`, `SCRAM-SHA-256`, `PLAIN`, `OAUTHBEARER`, `GSSAPI` 중
+          하나로 바꿉니다
     mechanism-not-enabled:
       title: 노드가 활성화되지 않은 SASL 메커니즘을 사용합니다
       message: >-
@@ -192,20 +196,20 @@ ko:
       title: SASL 메커니즘에 JAAS 설정이 없습니다
       message: "{listener.node.name}의 {listener.name} 리스너에 {item}용 JAAS 설정이 없습니다."
       fix:
-        summary: "{key} 설정을 추가하거나 sasl.enabled.mechanisms를 {item} 없이 설정합니다"
+        summary: "`{key}` 설정을 추가하거나 `sasl.enabled.mechanisms`를 `{item}` 없이 설정합니다"
     jaas-section-missing:
       title: JAAS 파일에 KafkaServer 섹션이 없습니다
       message: >-
         {listener.node.name}의 JAAS 파일에 {sections} 섹션만 있고 {listener.name}
         리스너용 KafkaServer 섹션이 없습니다.
       fix:
-        summary: 브로커의 로그인 모듈을 KafkaServer 섹션에 넣습니다
+        summary: 브로커의 로그인 모듈을 `KafkaServer` 섹션에 넣습니다
     jaas-invalid:
       title: JAAS 설정에 구문 오류가 있습니다
       message: "{listener.node.name}의 JAAS 설정({item})을 해석할 수 없습니다."
       fix:
         summary: 로그인 모듈 클래스, "required" 같은 플래그, 옵션을 차례로 적고 마지막 옵션 뒤에만 세미콜론을 붙입니다
-        short: 로그인 모듈 클래스, required 등의 플래그, 옵션, 마지막 세미콜론 순서로 씁니다
+        short: 로그인 모듈 클래스, `required` 등의 플래그, 옵션, 마지막 세미콜론 순서로 씁니다
     controller-scram:
       title: 컨트롤러끼리는 SCRAM으로 인증할 수 없습니다
       message: >-
@@ -213,16 +217,18 @@ ko:
         메커니즘을 사용합니다(sasl.mechanism.controller.protocol).
       why: SCRAM 자격 증명은 선출된 리더에게서만 받는 메타데이터 로그에 있습니다. 따라서 컨트롤러가 리더 선출을 위해 서로 인증할 수 없습니다.
       fix:
-        summary: 모든 노드의 컨트롤러 리스너에 TLS 위의 PLAIN이나 상호 TLS를 사용합니다
+        summary: 모든 노드의 컨트롤러 리스너에 TLS 위의 `PLAIN`이나 상호 TLS를 사용합니다
         note: >-
           listener.name.{lower(listener.name)}.plain.sasl.jaas.config에도
           username, password와 이에 맞는 user_NAME 옵션이 있는 PlainLoginModule을
           설정합니다. 다른 리스너는 SCRAM을 계속 쓸 수 있습니다.
         platforms:
-          bitnami-kafka <24: 컨트롤러 간에 TLS 위의 PLAIN이나 상호 TLS를 사용합니다
+          bitnami-kafka <24: 컨트롤러 간에 TLS 위의 `PLAIN`이나 상호 TLS를 사용합니다
           bitnami-kafka:
             summary: 컨트롤러 간에 TLS 위의 PLAIN을 사용합니다
-            short: "sasl.controllerMechanism: PLAIN (sasl.enabledMechanisms에 PLAIN 유지)"
+            short: >-
+              `sasl.controllerMechanism: PLAIN` 설정을 적용합니다. `sasl.enabledMechanisms`에는
+              `PLAIN`을 유지합니다
             note: >-
               sasl.enabledMechanisms에 PLAIN을 유지하고 sasl.mechanism.controller.protocol을
               재정의했다면 제거합니다. 클라이언트와 브로커는 SCRAM을 계속 쓸 수 있습니다.
@@ -232,7 +238,8 @@ ko:
         {listener.node.name}의 {listener.name} 리스너가 KRaft 모드의 Kafka
         {version}에서 {mechanism} 메커니즘을 사용합니다.
       why: 3.5 이전의 KRaft는 SCRAM 자격 증명을 저장할 수 없어 모든 인증이 실패합니다.
-      fix: '{cluster.version_names["3.5"]} 이상으로 업그레이드하거나 TLS 위의 PLAIN을 사용합니다.'
+      fix: >-
+        {cluster.version_names["3.5"]} 이상으로 업그레이드하거나 TLS 위의 `PLAIN`을 사용합니다.
     scram-user-missing:
       title: 새 클러스터에 SCRAM 사용자가 없습니다
       message: "{listener.node.name}의 모든 클라이언트 리스너가 SCRAM을 요구하지만 이미지는 사용자 없이 스토리지를 포맷합니다."
@@ -247,7 +254,7 @@ ko:
         user_NAME 옵션이 없습니다.
       why: 리스너가 모든 사용자를 거부합니다. username과 password 옵션은 브로커 자신이 보내는 자격 증명일 뿐입니다.
       fix:
-        summary: 브로커와 클라이언트마다 비밀번호를 담은 user_NAME 옵션을 JAAS 설정에 추가합니다
+        summary: 브로커와 클라이언트마다 비밀번호를 담은 `user_NAME` 옵션을 JAAS 설정에 추가합니다
     broker-user-rejected:
       title: 리스너가 브로커의 자격 증명을 거부합니다
       message: >-
@@ -255,7 +262,7 @@ ko:
         자격 증명을 거부합니다.
       why: 브로커끼리 인증하지 못하면 파티션을 복제할 수 없습니다.
       fix:
-        summary: 리스너 JAAS 설정의 user_{user} 옵션을 이 사용자가 보내는 비밀번호로 설정합니다
+        summary: 리스너 JAAS 설정의 `user_{user}` 옵션을 이 사용자가 보내는 비밀번호로 설정합니다
         note:
           - 이 옵션은 다른 비밀번호로 이미 있습니다. 다른 클라이언트가 사용 중이면 보내는 쪽의 비밀번호를 고치십시오.
     jaas-key-ignored:
@@ -264,7 +271,7 @@ ko:
       why: 키에는 리스너와 메커니즘의 이름이 소문자로 들어가야 합니다. 그런 키도 JAAS 파일도 없으면 노드가 시작되지 않습니다.
       fix:
         summary: 노드가 JAAS 파일 없이 시작된다면 {key} 키로 바꿉니다
-        short: JAAS 파일이 없다면 {key} 키로 바꿉니다
+        short: JAAS 파일이 없다면 `{key}` 키로 바꿉니다
         note: 바꾼 항목은 JAAS 파일과 그 안의 사용자보다 우선합니다. JAAS 파일이 있다면 대신 이 키를 제거하십시오.
 examples:
   - bad: server.properties

@@ -14,7 +14,7 @@ why: >-
   SASL_SSL listeners ignore this setting unless it has the listener's prefix. Clients can connect
   without a certificate.
 fix:
-  summary: Remove ssl.client.auth
+  summary: Remove `ssl.client.auth`
   unset: [ssl.client.auth]
   effect: rolling-restart
   note: >-
@@ -25,7 +25,7 @@ ko:
   message: "{node.name}에 ssl.client.auth가 설정되어 있지만 TLS 리스너는 모두 SASL_SSL입니다."
   why: SASL_SSL 리스너는 리스너 접두사가 없는 이 설정을 무시합니다. 클라이언트는 인증서 없이 연결할 수 있습니다.
   fix:
-    summary: ssl.client.auth를 제거합니다
+    summary: "`ssl.client.auth`를 제거합니다"
     note: >-
       SASL에 더해 인증서도 요구하려면 먼저 모든 클라이언트에 인증서를 발급한 뒤
       listener.name.NAME.ssl.client.auth=required를 설정합니다.

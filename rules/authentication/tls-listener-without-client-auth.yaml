@@ -36,7 +36,7 @@ fix:
     Require client certificates with ssl.client.auth=required, or move the clients to SASL_SSL
   new: Require certificates or SASL on the new listener, or do not add it
   short:
-    - text: Give every client a trusted certificate, then {assignment}
+    - text: Give every client a trusted certificate, then set {assignment}
       set: {ssl.client.auth: required}
     - Give every client a trusted certificate, then require it
   set:
@@ -52,16 +52,18 @@ fix:
   platforms:
     strimzi between-nodes:
       summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
-      new: Do not add the annotation strimzi.io/internal-cluster-security
-      short: Remove the annotation strimzi.io/internal-cluster-security (needs downtime)
+      new: Do not add the annotation `strimzi.io/internal-cluster-security`
+      short: Remove the annotation `strimzi.io/internal-cluster-security`. That needs downtime
       note: >-
         The operator rejects this change while the cluster runs. Follow "Changing the internal
         cluster security configuration" in Strimzi's documentation.
     strimzi with-secure-listener:
       summary: >-
         Move the clients to listener {listener.secure_alternative.shown_name}, then remove
-        {listener.shown_name}
-      new: Let the clients use {listener.secure_alternative.shown_name} instead of a new listener
+        {listener.shown_name:listener|listeners} {listener.shown_name}
+      new: >-
+        Let the clients use listener {listener.secure_alternative.shown_name} instead of a new
+        listener
       stages:
         - >-
           Give each client credentials for {listener.secure_alternative.shown_name}, the certificate
@@ -73,13 +75,13 @@ fix:
       summary: &msk-summary Turn off unauthenticated access and accept only TLS
       short: &msk-short
         - when: size(cluster.authentication_methods) > 0
-          text: Move clients to {cluster.authentication_methods}, then {assignment}
+          text: Move clients to {cluster.authentication_methods}, then set {assignment}
           argument: {client_authentication.unauthenticated: false}
         - when: size(cluster.authentication_methods) > 0
           text: >-
             Move the clients to {cluster.authentication_methods}, then turn off unauthenticated
             access
-        - text: Move clients to IAM or SCRAM, then {assignment}
+        - text: Move clients to IAM or SCRAM, then set {assignment}
           argument: {client_authentication.unauthenticated: false}
         - Move the clients to IAM or SCRAM, then turn off unauthenticated access
       code: "{cluster.msk_target.client_access}"
@@ -129,34 +131,35 @@ fix:
       stages: *msk-stages
       note: []
     strimzi:
-      summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
+      summary: >-
+        Set `authentication.type: scram-sha-512` on {listener.shown_name:listener|listeners}
+        {listener.shown_name} in the Kafka resource
       short: >-
-        Move the clients to a TLS listener with authentication.type: scram-sha-512, then remove each
-        anonymous one
-      code: "{cluster.strimzi_target.listener}"
+        Give clients credentials, then set `authentication.type: scram-sha-512` on
+        {listener.shown_name:listener|listeners} {listener.shown_name}. Clients fail until they use
+        `SASL_SSL`
       stages:
-        - >-
-          Add this listener beside the current one, with the same type, an unused name and a free
-          port.
         - text: >-
             Create a KafkaUser for each application. This needs spec.entityOperator.userOperator,
             and ACLs if authorization is enabled.
           code: "{cluster.strimzi_target.user_authentication}"
         - >-
-          Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
-          CA certificate, then remove the old listener.
-      note: []
+          Change the listener, and at the same time switch its clients to SASL_SSL with their
+          KafkaUser's Secret.
+      note: >-
+        Clients cannot connect while only one side has changed. To avoid that, first move them to a
+        second listener that has authentication.
     bitnami-kafka <24:
       summary: Require client certificates in the chart's values
-      short: "Give every client a trusted certificate, then auth.{listener.chart_protocol}: mtls"
+      short: >-
+        Give every client a trusted certificate, then set `auth.{listener.chart_protocol}: mtls`
       code: |
         auth:
           {listener.chart_protocol}: mtls
       note: *certificates
     bitnami-kafka:
       summary: Require client certificates in the chart's values
-      short: >-
-        Give every client a trusted certificate, then sslClientAuth: required
+      short: "Give every client a trusted certificate, then set `sslClientAuth: required`"
       code: |
         listeners:
           {listener.name == "INTERNAL" ? "interbroker" : lower(listener.name)}:
@@ -164,7 +167,7 @@ fix:
       note: *certificates
     cfk:
       summary: Require client certificates on the listener
-      short: "Give every client a trusted certificate, then authentication.type: mtls"
+      short: "Give every client a trusted certificate, then set `authentication.type: mtls`"
       code: |
         spec:
           listeners:
@@ -173,8 +176,8 @@ fix:
                 type: mtls
       note: *certificates
     koperator:
-      summary: Remove sslClientAuth from the listener under spec.listenersConfig
-      short: Give every client a trusted certificate, then remove sslClientAuth
+      summary: Remove `sslClientAuth` from the listener under `spec.listenersConfig`
+      short: Give every client a trusted certificate, then remove `sslClientAuth`
       note: *certificates
 ko:
   title: TLS 리스너가 클라이언트를 인증하지 않습니다
@@ -189,7 +192,7 @@ ko:
       ssl.client.auth=required로 클라이언트 인증서를 요구하거나 클라이언트를 SASL_SSL로 옮깁니다
     new: 새 리스너에 클라이언트 인증서나 SASL을 요구하거나 리스너를 추가하지 않습니다
     short:
-      - 모든 클라이언트에 신뢰할 인증서를 준 뒤 {assignment}
+      - 모든 클라이언트에 신뢰할 인증서를 준 뒤 {assignment} 설정을 적용합니다
       - 모든 클라이언트에 신뢰할 인증서를 준 뒤 인증서를 요구합니다
     note:
       - &ko-certificates >-
@@ -201,8 +204,9 @@ ko:
     platforms:
       strimzi between-nodes:
         summary: Kafka 리소스에서 strimzi.io/internal-cluster-security 어노테이션을 제거합니다
-        new: strimzi.io/internal-cluster-security 어노테이션을 추가하지 않습니다
-        short: strimzi.io/internal-cluster-security 어노테이션을 제거합니다 (중단 시간 필요)
+        new: "`strimzi.io/internal-cluster-security` 어노테이션을 추가하지 않습니다"
+        short: >-
+          `strimzi.io/internal-cluster-security` 어노테이션을 제거합니다. 중단 시간이 필요합니다
         note: >-
           클러스터가 실행 중이면 오퍼레이터가 이 변경을 거부합니다. Strimzi 문서의 "Changing the internal
           cluster security configuration" 절차를 따르십시오.
@@ -218,9 +222,11 @@ ko:
       msk terraform:
         summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
         short: &ko-msk-short
-          - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 {assignment}
+          - >-
+            클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 {assignment} 설정을
+            적용합니다
           - 클라이언트를 {cluster.authentication_methods} 인증으로 옮긴 뒤 인증 없는 접근을 끕니다
-          - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 {assignment}
+          - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 {assignment} 설정을 적용합니다
           - 클라이언트를 IAM 또는 SCRAM으로 옮긴 뒤 인증 없는 접근을 끕니다
         stages: &ko-msk-stages
           - >-
@@ -241,31 +247,39 @@ ko:
         short: *ko-msk-short
         stages: *ko-msk-stages
       strimzi:
-        summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
-        short: "authentication.type: scram-sha-512인 TLS 리스너로 클라이언트를 옮긴 뒤 인증 없는 리스너를 모두 제거합니다"
+        summary: >-
+          Kafka 리소스에서 {listener.shown_name} 리스너에 `authentication.type: scram-sha-512`
+          설정을 적용합니다
+        short: >-
+          클라이언트에 인증 정보를 준 뒤 {listener.shown_name} 리스너에
+          `authentication.type: scram-sha-512` 설정을 적용합니다. 클라이언트는 `SASL_SSL`로 전환할
+          때까지 접속할 수 없습니다
         stages:
-          - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
           - >-
             애플리케이션마다 KafkaUser를 만듭니다. spec.entityOperator.userOperator가
             필요하며, 인가가 켜져 있다면 ACL도 필요합니다.
-          - >-
-            클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
-            옮긴 뒤 기존 리스너를 제거합니다.
+          - 리스너를 변경하면서 동시에 클라이언트에 SASL_SSL과 KafkaUser의 Secret을 설정합니다.
+        note: >-
+          한쪽만 변경된 동안에는 클라이언트가 접속할 수 없습니다. 이를 피하려면 먼저 인증을 설정한
+          다른 리스너로 클라이언트를 옮기십시오.
       bitnami-kafka <24:
         summary: 차트 values에서 클라이언트 인증서를 요구합니다
-        short: "모든 클라이언트에 신뢰할 인증서를 준 뒤 auth.{listener.chart_protocol}: mtls"
+        short: >-
+          모든 클라이언트에 신뢰할 인증서를 준 뒤 `auth.{listener.chart_protocol}: mtls` 설정을
+          적용합니다
         note: *ko-certificates
       bitnami-kafka:
         summary: 차트 values에서 클라이언트 인증서를 요구합니다
-        short: "모든 클라이언트에 신뢰할 인증서를 준 뒤 sslClientAuth: required"
+        short: "모든 클라이언트에 신뢰할 인증서를 준 뒤 `sslClientAuth: required` 설정을 적용합니다"
         note: *ko-certificates
       cfk:
         summary: 리스너에 클라이언트 인증서를 요구합니다
-        short: "모든 클라이언트에 신뢰할 인증서를 준 뒤 authentication.type: mtls"
+        short: >-
+          모든 클라이언트에 신뢰할 인증서를 준 뒤 `authentication.type: mtls` 설정을 적용합니다
         note: *ko-certificates
       koperator:
-        summary: spec.listenersConfig의 리스너에서 sslClientAuth를 제거합니다
-        short: 모든 클라이언트에 신뢰할 인증서를 준 뒤 sslClientAuth를 제거합니다
+        summary: "`spec.listenersConfig`의 리스너에서 `sslClientAuth`를 제거합니다"
+        short: 모든 클라이언트에 신뢰할 인증서를 준 뒤 `sslClientAuth`를 제거합니다
         note: *ko-certificates
 examples:
   - bad: server.properties

@@ -22,16 +22,17 @@ problems:
       summary:
         - when: cluster.may_allow_everyone
           text: >-
-            Allow {principal.name} the operation Read on those of its topics that already have ACLs
-            (a first ACL can lock out the other clients).
-        - Add an ACL that allows {principal.name} the operation Read on its topics.
+            Allow {principal.name} the operation `Read` on those of its topics that already have
+            ACLs. A first ACL can lock out the other clients.
+        - Add an ACL that allows {principal.name} the operation `Read` on its topics.
   group-read-missing:
     title: Consumer has no ACL for a group
     impact: outage
     message: "{principal.name} {has|have} an ACL to read topics, but none to read a consumer group."
     why: A consumer that joins a group without Read on it fails with GroupAuthorizationException.
     fix:
-      summary: Add an ACL that allows {principal.name} the operation Read on its group (group.id)
+      summary: >-
+        Add an ACL that allows {principal.name} the operation `Read` on its group (`group.id`)
       note: A consumer that assigns partitions manually and stores its offsets outside Kafka needs no group.
 ko:
   title: 컨슈머에 토픽이나 그룹 권한이 없습니다
@@ -44,14 +45,16 @@ ko:
       message: "{principal.name} 주체는 컨슈머 그룹은 읽을 수 있지만 토픽은 읽을 수 없습니다."
       fix:
         summary:
-          - "{principal.name}에 이미 ACL이 있는 토픽의 Read만 허용합니다(첫 ACL은 다른 클라이언트를 차단할 수 있음)."
-          - "{principal.name}에 해당 토픽의 Read를 허용하는 ACL을 추가합니다."
+          - >-
+            {principal.name}에 이미 ACL이 있는 토픽의 `Read`만 허용합니다. 첫 ACL은 다른
+            클라이언트를 차단할 수 있습니다.
+          - "{principal.name}에 해당 토픽의 `Read`를 허용하는 ACL을 추가합니다."
     group-read-missing:
       title: 컨슈머에 그룹 ACL이 없습니다
       message: "{principal.name} 주체에 토픽을 읽는 ACL은 있지만 컨슈머 그룹을 읽는 ACL은 없습니다."
       why: Read 권한이 없는 그룹에 참여하는 컨슈머는 GroupAuthorizationException으로 실패합니다.
       fix:
-        summary: "{principal.name}에 해당 그룹(group.id)의 Read를 허용하는 ACL을 추가합니다"
+        summary: "{principal.name}에 해당 그룹(`group.id`)의 `Read`를 허용하는 ACL을 추가합니다"
         note: 파티션을 직접 할당하고 오프셋을 Kafka 밖에 저장하는 컨슈머에는 그룹이 필요 없습니다.
 examples:
   - bad: snapshot.yaml

@@ -13,9 +13,9 @@ fix:
   summary:
     - when: cluster.may_allow_everyone
       text: >-
-        Change the principal to User:{acl.principal}, together with ACLs for the resource's other
-        clients (a first ACL can lock them out)
-    - Change the principal to User:{acl.principal}
+        Change the principal to `User:{acl.principal}`, together with ACLs for the resource's other
+        clients. A first ACL can lock them out
+    - Change the principal to `User:{acl.principal}`
   effect: now
 ko:
   title: ACL 주체에 유형이 없습니다
@@ -23,8 +23,10 @@ ko:
   why: Kafka는 인증서의 고유 이름을 포함해 유형 없는 이름의 ACL을 거부합니다.
   fix:
     summary:
-      - 주체를 User:{acl.principal} 형식으로 바꾸고 이 리소스의 다른 클라이언트에도 ACL을 함께 만듭니다(첫 ACL이 차단할 수 있음)
-      - 주체를 User:{acl.principal} 형식으로 바꿉니다
+      - >-
+        주체를 `User:{acl.principal}` 형식으로 바꾸고 이 리소스의 다른 클라이언트에도 ACL을 함께
+        만듭니다. 첫 ACL은 다른 클라이언트를 차단할 수 있습니다
+      - 주체를 `User:{acl.principal}` 형식으로 바꿉니다
 examples:
   - bad: main.tf
     name: a certificate's name

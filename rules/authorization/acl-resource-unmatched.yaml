@@ -15,25 +15,31 @@ fix:
     - when: cluster.may_allow_everyone
       text: >-
         Give all clients of these resources ACLs at once, because the first ACL locks out the others
-        if allow.everyone.if.no.acl.found is true. Write one {literal_type} ACL for each full name,
-        or a {prefix_type} ACL for each prefix
-    - Write one {literal_type} ACL for each full name, or a {prefix_type} ACL for each prefix
+        if `allow.everyone.if.no.acl.found` is `true`. Write one `{literal_type}` ACL for each full
+        name, or a `{prefix_type}` ACL for each prefix
+    - Write one `{literal_type}` ACL for each full name, or a `{prefix_type}` ACL for each prefix
   short:
     - when: new_name == "*" && cluster.may_allow_everyone
       text: >-
-        Use "*" with the pattern type {new_type} once the cluster denies by default (it can lock out
-        clients)
+        Use `*` with the pattern type `{new_type}` once the cluster denies by default. It can lock
+        out clients
     - when: size(new_name) > 0 && cluster.may_allow_everyone
       text: >-
-        Use "{new_name}" with the pattern type {new_type} (as a first ACL, it can lock out other
-        clients)
+        Use `{new_name}` with the pattern type `{new_type}`. As a first ACL, it can lock out other
+        clients
     - when: size(new_name) > 0
-      text: Use the name "{new_name}" with the pattern type {new_type}
+      text: Use the name `{new_name}` with the pattern type `{new_type}`
     - when: size(matching_topics) > 0 && cluster.may_allow_everyone
       text: >-
-        Write one {new_type} ACL each for {matching_topics} (a first ACL can lock out other clients)
+        Write one `{new_type}` ACL each for {matching_topics}. A first ACL can lock out other
+        clients
     - when: size(matching_topics) > 0
-      text: Write one {new_type} ACL each for {matching_topics}
+      text: Write one `{new_type}` ACL each for {matching_topics}
+    - when: cluster.may_allow_everyone
+      text: >-
+        Write one `{literal_type}` ACL for each full name, or a `{prefix_type}` ACL for each prefix.
+        A first ACL can lock out other clients
+    - Write one `{literal_type}` ACL for each full name, or a `{prefix_type}` ACL for each prefix
   note:
     - when: size(new_name) > 0
       text: Here, use the name "{new_name}" with the pattern type {new_type}.
@@ -48,9 +54,9 @@ problems:
       summary:
         - when: cluster.may_allow_everyone
           text: >-
-            Set the resource name to kafka-cluster, but only once the cluster denies by default.
-            Until then, a first ACL on it locks out the other clients and can stop the brokers.
-        - Set the resource name to kafka-cluster.
+            Use the name `kafka-cluster` only once the cluster denies by default. Until then, a
+            first ACL on it locks out clients and can stop the brokers.
+        - Set the resource name to `kafka-cluster`.
   wildcard-prefixed:
     title: ACL uses * as a prefix
     message: The ACL for {acl.resource_type} * has a prefix pattern type.
@@ -58,9 +64,9 @@ problems:
       summary:
         - when: cluster.may_allow_everyone
           text: >-
-            Use the pattern type {new_type}, but only once the cluster denies by default. Until
-            then, a first ACL on * locks out all clients without ACLs.
-        - Use the pattern type {new_type}.
+            Use the pattern type `{new_type}` only once the cluster denies by default. Until then, a
+            first ACL on `*` locks out all clients without ACLs.
+        - Use the pattern type `{new_type}`.
   wildcard-in-name:
     title: ACL uses * inside a resource name
     message: The ACL for {acl.resource_type} {acl.resource_name} uses * as part of a name.
@@ -77,15 +83,26 @@ ko:
   fix:
     summary:
       - >-
-        allow.everyone.if.no.acl.found가 true이면 첫 ACL이 다른 클라이언트를 차단하므로 이 리소스의 모든 클라이언트에 ACL을
-        한꺼번에 부여합니다. 전체 이름마다 {literal_type} ACL을, 또는 접두사마다 {prefix_type} ACL을 작성합니다
-      - 전체 이름마다 {literal_type} ACL을, 또는 접두사마다 {prefix_type} ACL을 작성합니다
+        `allow.everyone.if.no.acl.found`가 `true`이면 첫 ACL이 다른 클라이언트를 차단하므로 이
+        리소스의 모든 클라이언트에 ACL을 한꺼번에 부여합니다. 전체 이름마다 `{literal_type}` ACL을,
+        또는 접두사마다 `{prefix_type}` ACL을 작성합니다
+      - 전체 이름마다 `{literal_type}` ACL을, 또는 접두사마다 `{prefix_type}` ACL을 작성합니다
     short:
-      - 클러스터가 기본적으로 접근을 거부하게 된 뒤에 이름은 "*", 패턴 유형은 {new_type} 값을 사용합니다(다른 클라이언트를 차단할 수 있음)
-      - 이름은 "{new_name}", 패턴 유형은 {new_type} 값을 사용합니다(첫 ACL이면 다른 클라이언트를 차단할 수 있음)
-      - 이름은 "{new_name}", 패턴 유형은 {new_type} 값을 사용합니다
-      - "{matching_topics} 각각에 {new_type} ACL을 작성합니다(첫 ACL은 다른 클라이언트를 차단할 수 있음)"
-      - "{matching_topics} 각각에 {new_type} ACL을 작성합니다"
+      - >-
+        클러스터가 기본적으로 접근을 거부하게 된 뒤에 이름은 `*`, 패턴 유형은 `{new_type}` 값을
+        사용합니다. 다른 클라이언트를 차단할 수 있습니다
+      - >-
+        이름은 `{new_name}`, 패턴 유형은 `{new_type}` 값을 사용합니다. 첫 ACL이면 다른 클라이언트를
+        차단할 수 있습니다
+      - 이름은 `{new_name}`, 패턴 유형은 `{new_type}` 값을 사용합니다
+      - >-
+        {matching_topics} 각각에 `{new_type}` ACL을 작성합니다. 첫 ACL은 다른 클라이언트를 차단할 수
+        있습니다
+      - "{matching_topics} 각각에 `{new_type}` ACL을 작성합니다"
+      - >-
+        전체 이름마다 `{literal_type}` ACL을, 또는 접두사마다 `{prefix_type}` ACL을 작성합니다. 첫
+        ACL은 다른 클라이언트를 차단할 수 있습니다
+      - 전체 이름마다 `{literal_type}` ACL을, 또는 접두사마다 `{prefix_type}` ACL을 작성합니다
     note:
       - 여기서는 이름은 "{new_name}", 패턴 유형은 {new_type} 값을 사용합니다.
       - 선언된 토픽 중 이 이름에 해당하는 것은 {matching_topics}입니다.
@@ -97,18 +114,18 @@ ko:
       fix:
         summary:
           - >-
-            클러스터가 기본적으로 접근을 거부하게 된 뒤에 리소스 이름을 kafka-cluster로 설정합니다. 그 전에는 첫 ACL이 다른
-            클라이언트를 차단하고 브로커를 멈출 수 있습니다.
-          - 리소스 이름을 kafka-cluster로 설정합니다.
+            클러스터가 기본적으로 접근을 거부하게 된 뒤에 리소스 이름을 `kafka-cluster`로
+            설정합니다. 그 전에는 첫 ACL이 다른 클라이언트를 차단하고 브로커를 멈출 수 있습니다.
+          - 리소스 이름을 `kafka-cluster`로 설정합니다.
     wildcard-prefixed:
       title: ACL이 *를 접두사로 사용합니다
       message: "{acl.resource_type} * ACL의 패턴 유형이 접두사입니다."
       fix:
         summary:
           - >-
-            클러스터가 기본적으로 접근을 거부하게 된 뒤에 패턴 유형을 {new_type} 값으로 바꿉니다. 그 전에는 *의 첫 ACL이
-            ACL이 없는 모든 클라이언트를 차단합니다.
-          - 패턴 유형을 {new_type} 값으로 바꿉니다.
+            클러스터가 기본적으로 접근을 거부하게 된 뒤에 패턴 유형을 `{new_type}` 값으로 바꿉니다.
+            그 전에는 `*`의 첫 ACL이 ACL이 없는 모든 클라이언트를 차단합니다.
+          - 패턴 유형을 `{new_type}` 값으로 바꿉니다.
     wildcard-in-name:
       title: ACL의 리소스 이름 안에 *가 있습니다
       message: "{acl.resource_type} {acl.resource_name} ACL이 *를 이름의 일부로 사용합니다."

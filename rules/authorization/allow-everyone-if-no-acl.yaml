@@ -20,12 +20,12 @@ why: >-
   all other topics, including new ones.
 fix:
   summary: Add the missing ACLs, then deny access to resources without ACLs
-  new: Set allow.everyone.if.no.acl.found=false, and create ACLs
+  new: Set `allow.everyone.if.no.acl.found=false`, and create ACLs
   short:
     - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
-      text: Add credentials and ACLs, then {assignment}
+      text: Give clients credentials and ACLs, then set {assignment}
       set: {allow.everyone.if.no.acl.found: false}
-    - text: Add ACLs, then {assignment}
+    - text: Add ACLs, then set {assignment}
       set: {allow.everyone.if.no.acl.found: false}
   settings: allow.everyone.if.no.acl.found=false
   stages:
@@ -72,10 +72,10 @@ ko:
     삭제할 수 있습니다.
   fix:
     summary: 빠진 ACL을 추가한 다음 ACL이 없는 리소스에 대한 접근을 거부합니다
-    new: allow.everyone.if.no.acl.found=false로 설정하고 ACL을 만듭니다
+    new: "`allow.everyone.if.no.acl.found=false`로 설정하고 ACL을 만듭니다"
     short:
-      - 인증 정보와 ACL을 추가한 뒤 {assignment}
-      - ACL을 추가한 뒤 {assignment}
+      - 클라이언트에 인증 정보와 ACL을 부여한 뒤 {assignment} 설정을 적용합니다
+      - ACL을 추가한 뒤 {assignment} 설정을 적용합니다
     stages:
       - >-
         먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 인증 정보를 설정합니다. User:ANONYMOUS인 동안에는

@@ -16,8 +16,8 @@ why: >-
   Every client of a listener without authentication is User:ANONYMOUS. As a super user or with such
   ACLs, it can change topics, settings or permissions despite the authorizer.
 fix:
-  summary: Give the brokers credentials, then remove the permissions of User:ANONYMOUS
-  new: Give the brokers credentials, and User:ANONYMOUS no permissions
+  summary: Give the brokers credentials, then remove the permissions of `User:ANONYMOUS`
+  new: Give the brokers credentials, and `User:ANONYMOUS` no permissions
   stages:
     - >-
       Add listeners with authentication, and add the nodes' new principals to super.users on every
@@ -52,8 +52,8 @@ ko:
     인증이 없는 리스너의 클라이언트는 모두 User:ANONYMOUS입니다. 이 principal이 슈퍼 유저이거나 이런
     ACL을 가지면 인가자가 있어도 토픽, 설정, 권한을 바꿀 수 있습니다.
   fix:
-    summary: 브로커에 인증 정보를 설정한 뒤 User:ANONYMOUS의 권한을 회수합니다
-    new: 브로커에 인증 정보를 설정하고 User:ANONYMOUS에는 권한을 주지 않습니다
+    summary: 브로커에 인증 정보를 설정한 뒤 `User:ANONYMOUS`의 권한을 회수합니다
+    new: 브로커에 인증 정보를 설정하고 `User:ANONYMOUS`에는 권한을 주지 않습니다
     stages:
       - >-
         인증이 있는 리스너를 추가하고, 모든 컨트롤러와 브로커의 super.users에 노드의 새 principal을

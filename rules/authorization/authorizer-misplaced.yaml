@@ -14,7 +14,7 @@ why: >-
   its metadata mode.
 fix:
   summary: Use the authorizer for the node's version and mode
-  short: Use {node.suitable_authorizer}, with the nodes in super.users
+  short: Use `{node.suitable_authorizer}`, with the nodes in `super.users`
   set:
     authorizer.class.name: "{node.suitable_authorizer}"
   effect: restart
@@ -33,7 +33,9 @@ problems:
     message: An authorizer is set on {other.name}, but not on {node.name}.
     why: A node without an authorizer gives every client full access, whatever the ACLs allow.
     fix:
-      summary: Copy authorizer.class.name, super.users and allow.everyone.if.no.acl.found from {other.name}
+      summary: >-
+        Copy `authorizer.class.name`, `super.users` and `allow.everyone.if.no.acl.found` from
+        {other.name}
       effect: restart
       note: *brokers
   missing-beside-unknown:
@@ -51,7 +53,7 @@ ko:
   why: 인가자가 해당 Kafka 버전에 없거나 메타데이터 모드를 지원하지 않으면 노드가 시작되지 않습니다.
   fix:
     summary: 노드의 버전과 모드에 맞는 인가자를 사용합니다
-    short: 노드를 super.users에 넣고 {node.suitable_authorizer} 사용
+    short: 노드를 `super.users`에 넣고 `{node.suitable_authorizer}` 클래스를 사용합니다
     note: &ko-brokers 브로커의 주체가 super.users에 없으면 노드가 브로커를 거부합니다.
   problems:
     class-removed:
@@ -66,8 +68,8 @@ ko:
       why: 인가자가 없는 노드는 ACL과 관계없이 모든 클라이언트에 전체 권한을 줍니다.
       fix:
         summary: >-
-          {other.name}의 authorizer.class.name, super.users,
-          allow.everyone.if.no.acl.found를 복사합니다
+          {other.name}의 `authorizer.class.name`, `super.users`, `allow.everyone.if.no.acl.found`를
+          복사합니다
         note: *ko-brokers
     missing-beside-unknown:
       title: 노드에 인가자가 없습니다

@@ -22,8 +22,8 @@ fix:
   new: Authenticate nodes and clients, enable an authorizer, and create ACLs
   short:
     - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
-      text: Authenticate nodes and clients, then add an authorizer and ACLs
-    - Add an authorizer and super.users; allow everyone until ACLs exist
+      text: Give nodes and clients credentials, then add an authorizer and ACLs
+    - Add an authorizer and `super.users`; allow everyone until ACLs exist
   settings: "{cluster.authorizer_settings}"
   stages:
     - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
@@ -45,7 +45,8 @@ fix:
   platforms:
     strimzi:
       summary: Enable authorization in the Kafka resource
-      short: "spec.kafka.authorization.type: simple (denies clients without ACLs)"
+      short: >-
+        Set `spec.kafka.authorization.type: simple`. Kafka then denies clients that have no ACLs
       code: "{cluster.strimzi_target.authorization}"
       stages:
         - when: "!cluster.authenticates_clients"
@@ -79,8 +80,8 @@ ko:
     new: 노드와 클라이언트를 인증하고 인가자를 켠 뒤 ACL을 만듭니다
     summary: 인가자를 켜고 애플리케이션마다 ACL을 부여합니다
     short:
-      - 노드와 클라이언트를 인증한 뒤 인가자와 ACL을 추가합니다
-      - 인가자와 super.users를 설정하고, ACL을 만들 때까지는 모두 허용합니다
+      - 노드와 클라이언트에 인증 정보를 준 뒤 인가자와 ACL을 추가합니다
+      - 인가자와 `super.users`를 설정하고, ACL을 만들 때까지는 모두 허용합니다
     stages:
       - >-
         먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 인증 정보를 설정합니다. User:ANONYMOUS인 동안에는
@@ -100,7 +101,9 @@ ko:
     platforms:
       strimzi:
         summary: Kafka 리소스에서 인가를 켭니다
-        short: "spec.kafka.authorization.type: simple (ACL 없는 클라이언트는 거부됨)"
+        short: >-
+          `spec.kafka.authorization.type: simple` 설정을 적용합니다. 그러면 ACL이 없는 클라이언트는
+          거부됩니다
         stages:
           - 모든 클라이언트를 인증이 있는 리스너로 옮깁니다.
           - >-

@@ -21,7 +21,7 @@ problems:
       super.users on {node.name} does not include {item}, the principal of brokers on
       {listener.name:listener|listeners} {listener.name}.
     fix:
-      summary: Add {item} to super.users on every controller and broker
+      summary: Add `{item}` to `super.users` on every controller and broker
       set: {super.users: "{repaired}"}
       effect: rolling-restart
       unsafe: true
@@ -33,14 +33,14 @@ problems:
     fix:
       summary: >-
         Enable authentication on {listener.name:listener|listeners} {listener.name}, and add the
-        brokers' new principal to super.users
+        brokers' new principal to `super.users`
       effect: rolling-restart
       note: Never add User:ANONYMOUS, which makes every client without credentials a super user.
   no-super-users:
     title: Authorizer has no super users
     message: "{node.name} {has|have} an authorizer in KRaft mode, but no super.users."
     fix:
-      summary: List the principals of all nodes in super.users on every controller and broker
+      summary: List the principals of all nodes in `super.users` on every controller and broker
       effect: rolling-restart
       note: >-
         With mutual TLS, a principal is "User:" followed by the certificate's subject. Never add
@@ -49,7 +49,7 @@ problems:
     title: No super user matches a principal
     message: No entry of super.users on {node.name} matches a principal, so the nodes are rejected.
     fix:
-      summary: List the principals of all nodes in super.users, separated by semicolons
+      summary: List the principals of all nodes in `super.users`, separated by semicolons
       effect: rolling-restart
       note: Kafka does not split super.users at commas, and has no wildcards there.
   no-subject:
@@ -58,7 +58,9 @@ problems:
       Listener {listener.name} on {node.name} identifies nodes by certificate, but no entry of
       super.users has the form of a subject.
     fix:
-      summary: Add each node's subject to super.users, as in User:CN=kafka-1,O=Example (no space after a comma)
+      summary: >-
+        Add each node's certificate subject to `super.users`, as in `User:CN=kafka-1,O=Example`. Put
+        no space after a comma
       effect: rolling-restart
       note: "`openssl x509 -noout -subject -nameopt RFC2253 -in CERTIFICATE` prints a subject in this form."
   subject-quoted:
@@ -67,7 +69,7 @@ problems:
       super.users on {node.name} is in quotes, so its first and last entries match no certificate on
       listener {listener.name}.
     fix:
-      summary: Remove the quotes around super.users
+      summary: Remove the quotes around `super.users`
       effect: rolling-restart
   subject-rewritten:
     title: Mapping rules rewrite the nodes' subjects
@@ -75,7 +77,7 @@ problems:
       super.users on {node.name} lists full subjects, but ssl.principal.mapping.rules rewrites them
       on listener {listener.name}.
     fix:
-      summary: Replace the subjects in super.users with their mapped names ({names})
+      summary: Replace the subjects in `super.users` with their mapped names (`{names}`)
       effect: rolling-restart
   needs-acl:
     title: Inter-broker user is not a super user
@@ -85,7 +87,7 @@ problems:
       Brokers can replicate only if an ACL allows this user ClusterAction. A new cluster has no ACLs,
       so writes with acks=all fail.
     fix:
-      summary: Add {item} to super.users on every node, unless an ACL allows it ClusterAction
+      summary: Add `{item}` to `super.users` on every node, unless an ACL allows it `ClusterAction`
       effect: rolling-restart
   subject-malformed:
     title: Subject in super.users matches no certificate
@@ -96,7 +98,9 @@ problems:
     message: super.users on {node.name} has a subject in a form that matches no certificate.
     why: Kafka compares the exact text. A node with that certificate cannot join the quorum.
     fix:
-      summary: Write each subject as in User:CN=kafka-1,O=Example, without quotes or a space after a comma
+      summary: >-
+        Write each subject as in `User:CN=kafka-1,O=Example`, without quotes or a space after a
+        comma
       effect: rolling-restart
 ko:
   title: 인가자가 브로커 자신을 거부합니다
@@ -108,20 +112,21 @@ ko:
       title: 브로커 주체가 슈퍼 유저가 아닙니다
       message: "{node.name}의 super.users에 {listener.name} 리스너의 브로커 주체({item})가 없습니다."
       fix:
-        summary: 모든 컨트롤러와 브로커의 super.users에 {item} 주체를 추가합니다
+        summary: 모든 컨트롤러와 브로커의 `super.users`에 `{item}` 주체를 추가합니다
     anonymous:
       title: 인가자가 자격 증명 없는 브로커를 거부합니다
       message: >-
         {node.name}의 {listener.name} 리스너에서 브로커는 super.users에 없는
         User:ANONYMOUS로 식별됩니다.
       fix:
-        summary: "{listener.name} 리스너에 인증을 활성화하고 브로커의 새 주체를 super.users에 추가합니다"
+        summary: >-
+          {listener.name} 리스너에 인증을 활성화하고 브로커의 새 주체를 `super.users`에 추가합니다
         note: User:ANONYMOUS는 절대 추가하지 마십시오. 자격 증명 없는 모든 클라이언트가 슈퍼 유저가 됩니다.
     no-super-users:
       title: 인가자에 슈퍼 유저가 없습니다
       message: "{node.name}에 KRaft 모드의 인가자가 있지만 super.users가 없습니다."
       fix:
-        summary: 모든 컨트롤러와 브로커의 super.users에 모든 노드의 주체를 적습니다
+        summary: 모든 컨트롤러와 브로커의 `super.users`에 모든 노드의 주체를 적습니다
         note: >-
           상호 TLS에서 주체는 "User:" 뒤에 인증서의 subject를 붙인 값입니다. User:ANONYMOUS는 절대
           추가하지 마십시오.
@@ -129,32 +134,34 @@ ko:
       title: 어떤 주체와도 일치하는 슈퍼 유저가 없습니다
       message: "{node.name}의 super.users에 주체와 일치하는 항목이 없어 노드가 거부됩니다."
       fix:
-        summary: super.users에 모든 노드의 주체를 세미콜론으로 구분해 적습니다
+        summary: "`super.users`에 모든 노드의 주체를 세미콜론으로 구분해 적습니다"
         note: Kafka는 super.users를 쉼표로 나누지 않으며 와일드카드도 지원하지 않습니다.
     no-subject:
       title: 노드의 인증서와 일치할 수 있는 슈퍼 유저가 없습니다
       message: "{node.name}의 {listener.name} 리스너는 인증서로 노드를 식별하지만 super.users에 subject 형식의 항목이 없습니다."
       fix:
-        summary: 각 노드의 subject를 User:CN=kafka-1,O=Example처럼 쉼표 뒤 공백 없이 super.users에 추가합니다
+        summary: >-
+          각 노드의 인증서 subject를 `User:CN=kafka-1,O=Example`처럼 `super.users`에 추가합니다.
+          쉼표 뒤에는 공백을 넣지 않습니다
         note: "`openssl x509 -noout -subject -nameopt RFC2253 -in CERTIFICATE` 명령이 이 형식으로 출력합니다."
     subject-quoted:
       title: 따옴표가 슈퍼 유저 이름에 포함됩니다
       message: "{node.name}의 super.users가 따옴표로 묶여 있어 첫 항목과 마지막 항목이 {listener.name} 리스너의 인증서와 일치하지 않습니다."
-      fix: super.users를 묶은 따옴표를 제거합니다
+      fix: "`super.users`를 묶은 따옴표를 제거합니다"
     subject-rewritten:
       title: 매핑 규칙이 노드의 subject를 바꿉니다
       message: "{node.name}의 super.users에는 subject 전체가 있지만 {listener.name} 리스너에서 ssl.principal.mapping.rules가 이를 바꿉니다."
-      fix: super.users의 subject를 매핑된 이름({names})으로 바꿉니다
+      fix: "`super.users`의 subject를 매핑된 이름(`{names}`)으로 바꿉니다"
     needs-acl:
       title: 브로커 간 사용자가 슈퍼 유저가 아닙니다
       message: "{node.name}의 super.users에 브로커 간 사용자({item})가 없습니다."
       why: 이 사용자에게 ClusterAction을 허용하는 ACL이 있어야만 복제할 수 있습니다. 새 클러스터에는 ACL이 없어 acks=all 쓰기가 실패합니다.
-      fix: ClusterAction ACL이 없다면 모든 노드의 super.users에 {item} 주체를 추가합니다
+      fix: "`ClusterAction` ACL이 없다면 모든 노드의 `super.users`에 `{item}` 주체를 추가합니다"
     subject-malformed:
       title: super.users의 subject가 어떤 인증서와도 일치하지 않습니다
       message: "{node.name}의 super.users에 어떤 인증서와도 일치하지 않는 형식의 subject가 있습니다."
       why: Kafka는 문자열을 그대로 비교합니다. 그 인증서를 쓰는 노드는 쿼럼에 참여할 수 없습니다.
-      fix: 각 subject를 User:CN=kafka-1,O=Example처럼 따옴표와 쉼표 뒤 공백 없이 적습니다
+      fix: 각 subject를 `User:CN=kafka-1,O=Example`처럼 따옴표와 쉼표 뒤 공백 없이 적습니다
 examples:
   - bad: compose
     name: a controller listener without credentials

@@ -12,7 +12,7 @@ peers: [conduktor/AUTH-012, axonops/security.sasl.super_users]
 why: Super users bypass all ACLs. Anyone who can connect as one of them has full access to the cluster.
 fix:
   summary: List only brokers and administrators, as User:NAME entries separated by semicolons
-  short: List only brokers and administrators, as User:A;User:B (give the others ACLs first)
+  short: List only brokers and administrators, as `User:A;User:B`. Give the others ACLs first
   set: &corrected {super.users: "{node.corrected_super_users}"}
   unset: &emptied ['{node.corrected_super_users == "" ? "super.users" : ""}']
   effect: rolling-restart
@@ -23,7 +23,7 @@ fix:
       summary: >-
         List only administrators in spec.kafka.authorization.superUsers, without "User:" (CN=admin
         for a certificate, admin for a password)
-      short: List only administrators in superUsers, without "User:" (give the others ACLs first)
+      short: List only administrators in `superUsers`, without `User:`. Give the others ACLs first
 problems:
   type-missing:
     title: Super user has no principal type
@@ -46,10 +46,11 @@ problems:
       subjects.
     why: &no-match No client has this principal, and the intended users are not super users.
     fix:
-      summary: Use the full subject of the certificate, such as User:CN=admin,O=Example
+      summary: Use the full subject of the certificate, such as `User:CN=admin,O=Example`
       effect: rolling-restart
       platforms:
-        strimzi: Add CN= before the name in spec.kafka.authorization.superUsers, as in CN=admin
+        strimzi: >-
+          Add `CN=` before the name in `spec.kafka.authorization.superUsers`, as in `CN=admin`
   subject-rewritten:
     title: Mapping rules rewrite a super user's subject
     impact: broken
@@ -57,7 +58,7 @@ problems:
     message: super.users on {node.name} lists {entries}, which ssl.principal.mapping.rules rewrites.
     why: Kafka compares super.users with the mapped name, so the intended users are not super users.
     fix:
-      summary: Replace the subjects in super.users with their mapped names ({names})
+      summary: Replace the subjects in `super.users` with their mapped names (`{names}`)
       effect: rolling-restart
   anonymous:
     title: Clients without credentials are super users
@@ -68,8 +69,8 @@ problems:
     fix:
       summary: Remove User:ANONYMOUS from super.users
       short: >-
-        Give nodes and clients credentials and permissions, then remove User:ANONYMOUS from
-        super.users
+        Give nodes and clients credentials and permissions, then remove `User:ANONYMOUS` from
+        `super.users`
       set: *corrected
       unset: *emptied
       effect: rolling-restart
@@ -95,13 +96,13 @@ ko:
   why: 슈퍼 유저는 모든 ACL을 우회합니다. 그중 하나로 연결할 수 있으면 누구나 클러스터 전체 권한을 얻습니다.
   fix:
     summary: 브로커와 관리자만 User:NAME 형식으로 세미콜론으로 구분해 적습니다
-    short: 브로커와 관리자만 User:A;User:B 형식으로 나열합니다 (나머지는 먼저 ACL 부여)
+    short: 브로커와 관리자만 `User:A;User:B` 형식으로 나열합니다. 나머지에는 먼저 ACL을 부여합니다
     note: 클라이언트를 목록에서 빼기 전에 필요한 ACL을 부여하십시오.
     platforms: &ko-operator
       strimzi:
         summary: >-
           spec.kafka.authorization.superUsers에 관리자만 "User:" 없이 적습니다(인증서는 CN=admin, 비밀번호는 admin)
-        short: superUsers에 "User:" 없이 관리자만 나열합니다 (나머지는 먼저 ACL 부여)
+        short: "`superUsers`에 `User:` 없이 관리자만 나열합니다. 나머지에는 먼저 ACL을 부여합니다"
   problems:
     type-missing:
       title: 슈퍼 유저에 주체 유형이 없습니다
@@ -116,20 +117,23 @@ ko:
       message: "{node.name}의 super.users에 {entries} 항목이 있지만 SSL 리스너의 주체는 인증서의 subject입니다."
       why: &ko-no-match 이 주체를 가진 클라이언트가 없으므로 의도한 사용자가 슈퍼 유저가 되지 않습니다.
       fix:
-        summary: User:CN=admin,O=Example처럼 인증서의 subject 전체를 사용합니다
+        summary: "`User:CN=admin,O=Example`처럼 인증서의 subject 전체를 사용합니다"
         platforms:
-          strimzi: spec.kafka.authorization.superUsers의 이름 앞에 CN=admin처럼 CN=을 붙입니다
+          strimzi: >-
+            `spec.kafka.authorization.superUsers`의 이름 앞에 `CN=admin`처럼 `CN=`을 붙입니다
     subject-rewritten:
       title: 매핑 규칙이 슈퍼 유저의 subject를 바꿉니다
       message: "{node.name}의 super.users에 ssl.principal.mapping.rules가 바꾸는 항목({entries})이 있습니다."
       why: Kafka는 super.users를 매핑된 이름과 비교하므로 의도한 사용자가 슈퍼 유저가 되지 않습니다.
-      fix: super.users의 subject를 매핑된 이름({names})으로 바꿉니다
+      fix: "`super.users`의 subject를 매핑된 이름(`{names}`)으로 바꿉니다"
     anonymous:
       title: 자격 증명 없는 클라이언트가 슈퍼 유저입니다
       message: super.users에 User:ANONYMOUS가 있습니다.
       fix:
         summary: super.users에서 User:ANONYMOUS를 제거합니다
-        short: 노드와 클라이언트에 인증 정보와 권한을 준 뒤 super.users에서 User:ANONYMOUS를 제거합니다
+        short: >-
+          노드와 클라이언트에 인증 정보와 권한을 준 뒤 `super.users`에서 `User:ANONYMOUS`를
+          제거합니다
         stages:
           - 먼저 브로커에 자격 증명을 부여하고 슈퍼 유저로 지정합니다. 자격 증명이 없으면 브로커도 User:ANONYMOUS입니다.
           - User:ANONYMOUS를 제거하고 노드를 한 대씩 재시작합니다.

@@ -29,47 +29,50 @@ fix:
         the steps of `kafkalint plan`. Two new, empty controllers in controller.quorum.voters could
         elect a leader without your topics.
   platforms:
-    strimzi without-node-pools: Set spec.kafka.replicas to 3 in the Kafka resource
+    strimzi without-node-pools:
+      summary: "Set `spec.kafka.replicas: 3` in the Kafka resource"
+      # Without the key, because the location may be a value of the chart that renders the resource.
+      short: Raise the number of brokers to 3
     strimzi:
       summary: >-
         Run three brokers by adding a KafkaNodePool with only the broker role, and do not resize
         pools with the controller role
-      short: Run 3 brokers, by adding a KafkaNodePool with only the broker role
+      short: Run 3 brokers, by adding a KafkaNodePool with only the `broker` role
     cp-helm-charts:
-      short: "cp-kafka.brokers: 3, each in a different zone"
+      short: "Set `cp-kafka.brokers: 3`, and put each broker in a different zone"
       code: |
         cp-kafka:
           brokers: 3
     bitnami-kafka <24 zookeeper:
-      short: "replicaCount: 3, each in a different zone"
+      short: "Set `replicaCount: 3`, and put each broker in a different zone"
       code: |
         replicaCount: 3
     bitnami-kafka <24:
       summary: Run three brokers in a new release, because replicaCount also changes the controllers
-      short: "replicaCount: 3 (needs a new cluster)"
+      short: "Set `replicaCount: 3`. That needs a new cluster."
       code: |
         replicaCount: 3
     bitnami-kafka:
       summary: >-
         Run three brokers, without raising replicaCount of controllers that already have data
-      short: "broker.replicaCount: 3; keep the number of controllers"
+      short: "Set `broker.replicaCount: 3`, and keep the number of controllers"
       code: |
         broker:
           replicaCount: 3
     cfk:
       summary: Run three brokers in the Kafka resource
-      short: "spec.replicas: 3 in the Kafka resource"
+      short: Raise the number of brokers to 3
       code: |
         spec:
           replicas: 3
-    koperator: List three brokers under spec.brokers
+    koperator: List three brokers under `spec.brokers`
     msk terraform:
       summary: Raise the number of brokers to a multiple of the number of subnets, at least 3
       short: &msk-short
-        - text: "{assignment}, with 3 subnets (adding one needs a new cluster)"
+        - text: Set {assignment} and use 3 subnets. Adding a subnet needs a new cluster.
           argument: {number_of_broker_nodes: 3}
     msk cloudformation:
-      summary: Raise NumberOfBrokerNodes to a multiple of the number of subnets, at least 3
+      summary: Raise `NumberOfBrokerNodes` to a multiple of the number of subnets, at least 3
       short: *msk-short
     swarm:
       summary: &hosts >-
@@ -82,8 +85,14 @@ fix:
           text: Move from Compose to Amazon MSK, Strimzi on Kubernetes, or VMs in three zones
         - *hosts
       short:
-        - when: cluster.is_on_one_machine
-          text: Use Amazon MSK, Strimzi, or VMs in three zones
+        - when: cluster.is_on_one_machine && cluster.shown_broker_count == 1
+          text: >-
+            Move to Amazon MSK, Strimzi, or VMs in three zones. To stay in Compose, which cannot
+            meet `zones`, add 2 brokers.
+        - when: cluster.is_on_one_machine && cluster.shown_broker_count == 2
+          text: >-
+            Move to Amazon MSK, Strimzi, or VMs in three zones. To stay in Compose, which cannot
+            meet `zones`, add 1 broker.
         - *hosts-short
       note:
         - when: "!cluster.is_on_one_machine"
@@ -106,29 +115,33 @@ ko:
         쓰기가 실패하지 않도록 min.insync.replicas는 새 복제본이 동기화된 뒤에만 2로 높이십시오.
       - &ko-voters 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정하거나 `kafkalint plan`의 절차로 투표자에 추가합니다. controller.quorum.voters에 적은 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
     platforms:
-      strimzi without-node-pools: Kafka 리소스의 spec.kafka.replicas를 3으로 설정합니다
+      strimzi without-node-pools:
+        summary: "Kafka 리소스에 `spec.kafka.replicas: 3` 설정을 적용합니다"
+        short: 브로커 수를 3으로 높입니다
       strimzi:
         summary: >-
           controller 역할의 풀은 그대로 두고 broker 역할만 있는 KafkaNodePool을 추가해 브로커 세 대를 실행합니다
-        short: broker 역할만 가진 KafkaNodePool을 추가해 브로커 3대를 실행합니다
+        short: "`broker` 역할만 가진 KafkaNodePool을 추가해 브로커 3대를 실행합니다"
       bitnami-kafka <24 zookeeper:
-        short: "replicaCount: 3, 각각 다른 영역에 배치합니다"
+        short: "`replicaCount: 3` 설정을 적용하고 브로커를 서로 다른 영역에 배치합니다"
       bitnami-kafka <24:
         summary: replicaCount는 컨트롤러 수도 바꾸므로 새 릴리스에서 브로커 세 대를 실행합니다
-        short: "replicaCount: 3 (새 클러스터 필요)"
+        short: "`replicaCount: 3` 설정을 적용합니다. 새 클러스터가 필요합니다."
       bitnami-kafka:
         summary: 데이터가 있는 컨트롤러의 replicaCount는 높이지 말고 브로커 세 대를 실행합니다
-        short: "broker.replicaCount: 3, 컨트롤러 수는 유지합니다"
+        short: "`broker.replicaCount: 3` 설정을 적용하고 컨트롤러 수는 유지합니다"
       cfk:
         summary: Kafka 리소스에서 브로커 세 대를 실행합니다
-        short: "Kafka 리소스에 spec.replicas: 3"
-      koperator: spec.brokers에 브로커 세 대를 적습니다
+        short: 브로커 수를 3으로 높입니다
+      koperator: "`spec.brokers`에 브로커 세 대를 적습니다"
       msk terraform:
         summary: 브로커 수를 3 이상인 서브넷 수의 배수로 높입니다
         short: &ko-msk-short
-          - "{assignment}, 서브넷 3개 사용 (서브넷 변경은 새 클러스터 필요)"
+          - >-
+            {assignment} 설정을 적용하고 서브넷 3개를 사용합니다. 서브넷을 추가하려면 새 클러스터가
+            필요합니다.
       msk cloudformation:
-        summary: NumberOfBrokerNodes를 3 이상인 서브넷 수의 배수로 높입니다
+        summary: "`NumberOfBrokerNodes`를 3 이상인 서브넷 수의 배수로 높입니다"
         short: *ko-msk-short
       swarm:
         summary: &ko-hosts 브로커 세 대 이상을 서로 다른 호스트에서 각자의 ID, 광고 주소, 볼륨으로 실행합니다
@@ -138,14 +151,19 @@ ko:
           - Compose에서 Amazon MSK, Kubernetes의 Strimzi 또는 세 영역의 VM으로 이전합니다
           - *ko-hosts
         short:
-          - Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM을 사용합니다
+          - >-
+            Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM으로 이전합니다. Compose를 계속 쓰려면 브로커
+            2대를 추가하되, `zones`는 충족할 수 없습니다.
+          - >-
+            Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM으로 이전합니다. Compose를 계속 쓰려면 브로커
+            1대를 추가하되, `zones`는 충족할 수 없습니다.
           - *ko-hosts-short
         note:
           - *ko-replicas
           - *ko-voters
           - 이 프로젝트에 브로커를 추가해도 같은 호스트에서 실행되므로 `zones`를 충족할 수 없습니다.
       cp-helm-charts:
-        short: "cp-kafka.brokers: 3, 서로 다른 영역에 배치합니다"
+        short: "`cp-kafka.brokers: 3` 설정을 적용하고 브로커를 서로 다른 영역에 배치합니다"
 examples:
   - bad: compose
     name: one broker

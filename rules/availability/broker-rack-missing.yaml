@@ -22,17 +22,19 @@ why: >-
   Without racks, Kafka can place all replicas of a partition in one zone. If only some brokers have
   a rack, topic creation fails in ZooKeeper mode, and KRaft treats the others as one more rack.
 fix:
-  summary: On every broker, set broker.rack to its zone
+  summary: Set `broker.rack` on each broker to that broker's availability zone
   short:
     - when: cluster.platform in ["vm", "compose", "swarm"]
-      text: Give each broker its own zone as {assignment}
+      text: Set {assignment} on each broker, where `ZONE` is that broker's availability zone
       set: {broker.rack: ZONE}
   note:
     - Existing replicas stay where they are until you move them with kafka-reassign-partitions.
   platforms:
     strimzi:
       summary: Read each broker's rack from the zone label of its Kubernetes node
-      short: "spec.kafka.rack.topologyKey: topology.kubernetes.io/zone (all nodes need that label)"
+      short: >-
+        Set `spec.kafka.rack.topologyKey: topology.kubernetes.io/zone`. Every Kubernetes node must
+        have that label.
       code: "{cluster.strimzi_target.rack}"
       note:
         - >-
@@ -43,7 +45,8 @@ fix:
     cfk:
       summary: Read each broker's rack from the zone label of its Kubernetes node
       short: >-
-        spec.rackAssignment.nodeLabels: [topology.kubernetes.io/zone] (all nodes need that label)
+        Set `spec.rackAssignment.nodeLabels: [topology.kubernetes.io/zone]`. Every Kubernetes node
+        must have that label.
       code: |
         spec:
           rackAssignment:
@@ -51,23 +54,25 @@ fix:
               - topology.kubernetes.io/zone
     koperator:
       summary: Read each broker's rack from the zone label of its Kubernetes node
-      short: "spec.rackAwareness.labels: [topology.kubernetes.io/zone] (all nodes need that label)"
+      short: >-
+        Set `spec.rackAwareness.labels: [topology.kubernetes.io/zone]`. Every Kubernetes node must
+        have that label.
       code: |
         spec:
           rackAwareness:
             labels:
               - topology.kubernetes.io/zone
-    bitnami-kafka <19.1: Set broker.rack to each broker's zone
+    bitnami-kafka <19.1: Set `broker.rack` on each broker to that broker's availability zone
     bitnami-kafka <31.3:
       summary: Set broker.rack to each broker's zone, on AWS with brokerRackAssignment
-      short: Set broker.rack to each broker's zone
+      short: Set `broker.rack` on each broker to that broker's availability zone
     bitnami-kafka <32:
       summary: Set broker.rack to each broker's zone, on AWS and Azure with brokerRackAssignment
-      short: Set broker.rack to each broker's zone
+      short: Set `broker.rack` on each broker to that broker's availability zone
     bitnami-kafka:
       summary: >-
         Set broker.rack to each broker's zone, on AWS and Azure with brokerRackAwareness
-      short: Set broker.rack to each broker's zone
+      short: Set `broker.rack` on each broker to that broker's availability zone
     vm, compose, live:
       effect: rolling-restart
 ko:
@@ -79,15 +84,17 @@ ko:
     랙이 없으면 파티션의 모든 복제본이 한 영역에 놓일 수 있습니다. 일부 브로커에만 랙이 있으면 ZooKeeper 모드에서는
     토픽 생성이 실패하고 KRaft는 나머지를 별도의 랙으로 취급합니다.
   fix:
-    summary: 모든 브로커에서 broker.rack을 해당 영역으로 설정합니다
+    summary: 각 브로커의 `broker.rack` 값을 그 브로커의 가용 영역으로 설정합니다
     short:
-      - "브로커마다 자신의 영역을 지정합니다: {assignment}"
+      - 브로커마다 {assignment} 설정을 적용합니다. `ZONE`은 그 브로커의 가용 영역입니다.
     note:
       - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
     platforms:
       strimzi:
         summary: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
-        short: "spec.kafka.rack.topologyKey: topology.kubernetes.io/zone (모든 노드에 이 레이블 필요)"
+        short: >-
+          `spec.kafka.rack.topologyKey: topology.kubernetes.io/zone` 설정을 적용합니다. 모든
+          Kubernetes 노드에 이 레이블이 있어야 합니다.
         note:
           - >-
             먼저 `kubectl get nodes -L topology.kubernetes.io/zone`으로 레이블을
@@ -95,21 +102,25 @@ ko:
           - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
       cfk:
         summary: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
-        short: "spec.rackAssignment.nodeLabels: [topology.kubernetes.io/zone] (모든 노드에 이 레이블 필요)"
+        short: >-
+          `spec.rackAssignment.nodeLabels: [topology.kubernetes.io/zone]` 설정을 적용합니다. 모든
+          Kubernetes 노드에 이 레이블이 있어야 합니다.
       koperator:
         summary: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
-        short: "spec.rackAwareness.labels: [topology.kubernetes.io/zone] (모든 노드에 이 레이블 필요)"
-      bitnami-kafka <19.1: broker.rack을 각 브로커의 영역으로 설정합니다
+        short: >-
+          `spec.rackAwareness.labels: [topology.kubernetes.io/zone]` 설정을 적용합니다. 모든
+          Kubernetes 노드에 이 레이블이 있어야 합니다.
+      bitnami-kafka <19.1: 각 브로커의 `broker.rack` 값을 그 브로커의 가용 영역으로 설정합니다
       bitnami-kafka <31.3:
         summary: broker.rack을 각 브로커의 영역으로 설정합니다. AWS에서는 brokerRackAssignment를 사용합니다
-        short: broker.rack을 각 브로커의 영역으로 설정합니다
+        short: 각 브로커의 `broker.rack` 값을 그 브로커의 가용 영역으로 설정합니다
       bitnami-kafka <32:
         summary: broker.rack을 각 브로커의 영역으로 설정합니다. AWS와 Azure에서는 brokerRackAssignment를 사용합니다
-        short: broker.rack을 각 브로커의 영역으로 설정합니다
+        short: 각 브로커의 `broker.rack` 값을 그 브로커의 가용 영역으로 설정합니다
       bitnami-kafka:
         summary: >-
           broker.rack을 각 브로커의 영역으로 설정합니다. AWS와 Azure에서는 brokerRackAwareness를 사용합니다
-        short: broker.rack을 각 브로커의 영역으로 설정합니다
+        short: 각 브로커의 `broker.rack` 값을 그 브로커의 가용 영역으로 설정합니다
 examples:
   - bad: files
     name: two brokers without a rack

@@ -23,17 +23,18 @@ why: >-
   some partitions with one replica, and min.insync.replicas=2 blocks acks=all writes to them.
 fix:
   summary: Run the same number of brokers in each of three zones, and set broker.rack to the zone
-  short: Spread the brokers evenly over 3 zones, with the zone as broker.rack
+  short: Spread the brokers evenly over 3 zones, with the zone as `broker.rack`
   note:
     - Existing replicas stay where they are until you move them with kafka-reassign-partitions.
   platforms:
     confluent-cloud:
       summary:
         - when: is_known(cluster.managed.tier) && cluster.managed.tier == "basic"
-          text: Migrate to a new Standard cluster with availability {cluster.multi_zone_availability}
+          text: >-
+            Migrate to a new Standard cluster with availability `{cluster.multi_zone_availability}`
         - when: is_known(cluster.managed.tier) && cluster.managed.tier == "dedicated"
-          text: Migrate to a new cluster with availability MULTI_ZONE and at least 2 CKUs
-        - Migrate to a new cluster with availability {cluster.multi_zone_availability}
+          text: Migrate to a new cluster with availability `MULTI_ZONE` and at least 2 CKUs
+        - Migrate to a new cluster with availability `{cluster.multi_zone_availability}`
       note:
         - >-
           Add it as a second resource, copy the topics, and move the clients. Changing availability
@@ -43,7 +44,7 @@ fix:
       note:
         - Do not change the zones in place, which can replace the cluster and delete its data.
     strimzi: >-
-      Spread the pods over three zones with topologySpreadConstraints, and set spec.kafka.rack
+      Spread the pods over three zones with `topologySpreadConstraints`, and set `spec.kafka.rack`
 ko:
   title: 브로커가 세 개 미만의 영역에 있습니다
   message: 가용 영역이 {cluster.zone_count}곳{+defaults}뿐이며 3곳이 필요합니다.
@@ -52,15 +53,15 @@ ko:
     하나만 남아 min.insync.replicas=2에서 acks=all 쓰기가 멈춥니다.
   fix:
     summary: 세 영역에서 같은 수의 브로커를 실행하고 broker.rack을 해당 영역으로 설정합니다
-    short: 브로커를 가용 영역 3곳에 고르게 두고 broker.rack을 설정합니다
+    short: 브로커를 가용 영역 3곳에 고르게 두고 `broker.rack`을 설정합니다
     note:
       - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
     platforms:
       confluent-cloud:
         summary:
-          - availability가 {cluster.multi_zone_availability}인 새 Standard 클러스터로 이전합니다
-          - availability가 MULTI_ZONE이고 CKU가 2개 이상인 새 클러스터로 이전합니다
-          - availability가 {cluster.multi_zone_availability}인 새 클러스터로 이전합니다
+          - 가용성이 `{cluster.multi_zone_availability}`인 새 Standard 클러스터로 이전합니다
+          - 가용성이 `MULTI_ZONE`이고 CKU가 2개 이상인 새 클러스터로 이전합니다
+          - 가용성이 `{cluster.multi_zone_availability}`인 새 클러스터로 이전합니다
         note:
           - >-
             새 클러스터를 별도 리소스로 추가하고 토픽을 복사한 뒤 클라이언트를 옮깁니다. availability를 직접
@@ -69,7 +70,8 @@ ko:
         summary: 가용 영역 3곳에 새 클러스터를 만들고 데이터와 클라이언트를 옮깁니다
         note:
           - 기존 클러스터의 영역을 직접 바꾸지 마십시오. 클러스터가 교체되어 데이터가 삭제될 수 있습니다.
-      strimzi: topologySpreadConstraints로 파드를 세 영역에 분산하고 spec.kafka.rack을 설정합니다
+      strimzi: >-
+        `topologySpreadConstraints`로 파드를 세 영역에 분산하고 `spec.kafka.rack`을 설정합니다
 examples:
   - bad: files
     name: three brokers, two zones

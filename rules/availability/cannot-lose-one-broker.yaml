@@ -28,8 +28,9 @@ problems:
       summary: Give every topic three replicas and min.insync.replicas=2, on at least three brokers
       short:
         - when: cluster.proven_broker_count < 3
-          text: Run 3 brokers, give every topic 3 replicas, and only then set min.insync.replicas=2
-        - Give every topic 3 replicas, and only then set min.insync.replicas=2
+          text: >-
+            Run 3 brokers, give every topic 3 replicas, and only then set `min.insync.replicas=2`
+        - Give every topic 3 replicas, and only then set `min.insync.replicas=2`
       settings: |
         default.replication.factor=3
         min.insync.replicas=2
@@ -47,7 +48,7 @@ problems:
       platforms:
         live:
           summary: >-
-            With at least three brokers in sync, follow the steps from `kafkalint plan --out DIR`
+            With at least three brokers in sync, run the steps from `kafkalint plan --out DIR`
 ko:
   title: 브로커 한 대의 장애를 견디지 못합니다
   why: 업그레이드, 패치, 장애 때마다 브로커가 멈춥니다. 파티션은 남은 동기화 복제본이 min.insync.replicas 이상일 때만 acks=all 쓰기를 받습니다.
@@ -61,8 +62,10 @@ ko:
       fix:
         summary: 브로커 세 대 이상에서 모든 토픽에 복제본 세 개와 min.insync.replicas=2를 설정합니다
         short:
-          - 브로커 3대를 실행하고 모든 토픽에 복제본 3개를 둔 뒤 min.insync.replicas=2로 설정합니다
-          - 모든 토픽에 복제본 3개를 둔 뒤 min.insync.replicas=2로 설정합니다
+          - >-
+            브로커 3대를 실행하고 모든 토픽에 복제본 3개를 둔 뒤 `min.insync.replicas=2`로
+            설정합니다
+          - 모든 토픽에 복제본 3개를 둔 뒤 `min.insync.replicas=2`로 설정합니다
         note:
           - 다른 토픽도 영향을 받습니다.
           - >-

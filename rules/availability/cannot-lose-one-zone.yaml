@@ -26,7 +26,7 @@ problems:
       summary: >-
         Spread the brokers over three zones, and give every topic three replicas and
         min.insync.replicas=2
-      short: Use 3 zones, give every topic 3 replicas, and only then set min.insync.replicas=2
+      short: Use 3 zones, give every topic 3 replicas, and only then set `min.insync.replicas=2`
       note:
         - when: count > 1
           text: Other topics are affected as well.
@@ -39,7 +39,8 @@ problems:
             Give every topic two replicas in each zone and min.insync.replicas=2, or migrate to a
             new cluster in three zones
           short: >-
-            Use 3 zones (needs a new cluster), or 2 replicas in each zone with min.insync.replicas=2
+            Use 3 zones, or 2 replicas in each zone with `min.insync.replicas=2`. Adding a zone
+            needs a new cluster.
           note:
             - Do not change the zones in place, which can replace the cluster and delete its data.
         live:
@@ -65,7 +66,7 @@ problems:
       leader failed stay offline.
     fix:
       summary: Spread the voters evenly over three zones
-      short: Spread the voters over 3 zones (move one at a time, with its data)
+      short: Spread the voters over 3 zones. Move one voter at a time, with its data.
       note:
         - Move one voter at a time with its data, and wait until it has caught up.
 ko:
@@ -79,14 +80,17 @@ ko:
         {topic.min_isr}인 {topic.name}의 acks=all 쓰기가 중단됩니다.
       fix:
         summary: 브로커를 세 영역에 분산하고 모든 토픽에 복제본 세 개와 min.insync.replicas=2를 설정합니다
-        short: 영역 3개를 사용하고 모든 토픽에 복제본 3개를 둔 뒤 min.insync.replicas=2로 설정합니다
+        short: >-
+          영역 3개를 사용하고 모든 토픽에 복제본 3개를 둔 뒤 `min.insync.replicas=2`로 설정합니다
         note:
           - 다른 토픽도 영향을 받습니다.
           - 모든 토픽의 복제본이 영역마다 둘씩 있고 세 번째 영역에 투표자가 있으면 브로커는 두 영역으로도 충분합니다.
         platforms:
           msk:
             summary: 모든 토픽에 영역당 복제본 두 개와 min.insync.replicas=2를 설정하거나 세 영역의 새 클러스터로 옮깁니다
-            short: 영역 3개(새 클러스터 필요) 또는 영역마다 복제본 2개와 min.insync.replicas=2를 사용합니다
+            short: >-
+              영역 3개를 사용하거나, 영역마다 복제본 2개와 `min.insync.replicas=2`를 사용합니다.
+              영역을 추가하려면 새 클러스터가 필요합니다.
             note:
               - 기존 클러스터의 영역을 직접 바꾸지 마십시오. 클러스터가 교체되어 데이터가 삭제될 수 있습니다.
           live:
@@ -106,7 +110,7 @@ ko:
       why: 투표자의 과반수가 없으면 파티션 리더를 선출할 수 없어 리더를 잃은 파티션이 오프라인으로 남습니다.
       fix:
         summary: 투표자를 세 영역에 고르게 분산합니다
-        short: 투표자를 영역 3개에 분산합니다 (데이터와 함께 한 대씩 이동)
+        short: 투표자를 영역 3개에 분산합니다. 데이터와 함께 한 대씩 옮깁니다.
         note:
           - 투표자는 데이터와 함께 한 대씩 옮기고 동기화될 때까지 기다리십시오.
 examples:

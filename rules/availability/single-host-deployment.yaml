@@ -31,10 +31,10 @@ fix:
       not follow a node to another host. Move controllers and ZooKeeper servers one at a time,
       together with their data.
   platforms:
-    swarm: Pin each broker to a different node with deploy.placement.constraints
+    swarm: Pin each broker to a different node with `deploy.placement.constraints`
     compose:
       summary: Move from Compose to Amazon MSK, Strimzi on Kubernetes, or VMs in three zones
-      short: Use Amazon MSK, Strimzi, or VMs in three zones
+      short: Move to Amazon MSK, Strimzi, or VMs in three zones
       note:
         - >-
           A Compose project runs on one host, so it cannot meet `zones`, however many brokers and
@@ -43,7 +43,7 @@ fix:
           To move a running cluster, copy its topics and consumer offsets to the new one with
           MirrorMaker 2, and then switch the clients.
     kubernetes, helm, strimzi, cfk, koperator: >-
-      Schedule the brokers on different nodes, with pod anti-affinity on kubernetes.io/hostname
+      Schedule the brokers on different nodes, with pod anti-affinity on `kubernetes.io/hostname`
 ko:
   title: 모든 브로커가 한 호스트에서 실행됩니다
   message:
@@ -56,16 +56,16 @@ ko:
       - 운영 중인 클러스터에서는 새 브로커를 먼저 추가하고 kafka-reassign-partitions로 복제본을 옮긴 뒤, 비워진 기존 브로커만 제거합니다.
         로컬 볼륨은 노드를 따라 다른 호스트로 옮겨지지 않습니다. 컨트롤러와 ZooKeeper 서버는 데이터와 함께 한 대씩 옮깁니다.
     platforms:
-      swarm: deploy.placement.constraints로 각 브로커를 서로 다른 노드에 고정합니다
+      swarm: "`deploy.placement.constraints`로 각 브로커를 서로 다른 노드에 고정합니다"
       compose:
         summary: Compose에서 Amazon MSK, Kubernetes의 Strimzi 또는 세 영역의 VM으로 이전합니다
-        short: Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM을 사용합니다
+        short: Amazon MSK, Strimzi 또는 가용 영역 3곳의 VM으로 이전합니다
         note:
           - >-
             Compose 프로젝트는 한 호스트에서 실행되므로 브로커와 랙이 몇 개든 `zones`를 충족할 수 없습니다.
           - 운영 중인 클러스터는 MirrorMaker 2로 토픽과 컨슈머 오프셋을 새 클러스터에 복사한 뒤 클라이언트를 전환합니다.
       kubernetes, helm, strimzi, cfk, koperator: >-
-        kubernetes.io/hostname 기준 파드 안티 어피니티로 브로커를 서로 다른 노드에 배치합니다
+        `kubernetes.io/hostname` 기준 파드 안티 어피니티로 브로커를 서로 다른 노드에 배치합니다
 examples:
   - bad: compose
     name: three brokers on one Docker host

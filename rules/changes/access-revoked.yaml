@@ -16,13 +16,14 @@ problems:
     possible: "!is_proven"
     message: The authorizer is enabled before all clients have ACLs.
     outcome: denies clients without ACLs
-    fix: Declare ACLs for every client, or set allow.everyone.if.no.acl.found=true until they exist.
+    fix: >-
+      Declare ACLs for every client, or set `allow.everyone.if.no.acl.found=true` until they exist.
   default-access-removed:
     title: Access without ACLs is turned off
     possible: "!is_proven"
     message: Topics and groups without ACLs are no longer open to clients.
     outcome: denies clients without ACLs
-    fix: Create ACLs for every client before you turn off allow.everyone.if.no.acl.found.
+    fix: Create ACLs for every client before you turn off `allow.everyone.if.no.acl.found`.
   super-user-removed:
     title: Change removes a super user
     possible: "!is_proven"
@@ -75,12 +76,12 @@ ko:
       title: ACL 없이 인가자가 활성화됩니다
       message: 모든 클라이언트에 ACL이 생기기 전에 인가자가 활성화됩니다.
       outcome: ACL 없는 클라이언트 거부
-      fix: 모든 클라이언트의 ACL을 선언하거나, ACL을 만들 때까지 allow.everyone.if.no.acl.found=true로 설정합니다.
+      fix: 모든 클라이언트의 ACL을 선언하거나, ACL을 만들 때까지 `allow.everyone.if.no.acl.found=true`로 설정합니다.
     default-access-removed:
       title: ACL 없는 접근이 차단됩니다
       message: ACL이 없는 토픽과 그룹에 더 이상 클라이언트가 접근할 수 없습니다.
       outcome: ACL 없는 클라이언트 거부
-      fix: allow.everyone.if.no.acl.found를 끄기 전에 모든 클라이언트의 ACL을 만듭니다.
+      fix: "`allow.everyone.if.no.acl.found`를 끄기 전에 모든 클라이언트의 ACL을 만듭니다."
     super-user-removed:
       title: 변경으로 슈퍼 유저가 제거됩니다
       message: "{item} 사용자가 슈퍼 유저에서 제외됩니다."

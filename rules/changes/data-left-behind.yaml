@@ -11,7 +11,7 @@ references:
   - https://github.com/argoproj/argo-cd/issues/1640
 why: The node starts without its data. Records and metadata that no other node holds are lost.
 outcome: starts nodes without their data
-fix: Keep {before}, or move the data before you deploy this change.
+fix: Keep `{before}`, or move the data before you deploy this change.
 problems:
   storage-replaced:
     possible: is_possible
@@ -41,21 +41,21 @@ problems:
     title: Node is pinned to another host than its data
     possible: is_possible
     message: "{name} is no longer pinned to the host with {before}, but its data stays there."
-    fix: Keep {before}, or copy the data to the new host first.
+    fix: Keep `{before}`, or copy the data to the new host first.
   machine-removed:
     title: Change deletes a machine that holds data
     possible: is_possible
     message: "{name} is deleted, together with the data on its root volume."
     why: Records and metadata that no other node holds are lost.
     outcome: deletes machines with their data
-    fix: Reassign its partitions first, or add a moved block or an alias if you only renamed it.
+    fix: Reassign its partitions first, or add a `moved` block or an alias if you only renamed it.
   machine-detached:
     title: Change deletes a machine whose disk is kept
     possible: is_possible
     message: "{name} is deleted. Its disk is kept, but no node uses it any more."
     why: The cluster loses the records and metadata that no other node holds.
     outcome: takes machines and their disks out of the cluster
-    fix: Reassign its partitions first, or add a moved block or an alias if you only renamed it.
+    fix: Reassign its partitions first, or add a `moved` block or an alias if you only renamed it.
   argument-replaces:
     title: Changed argument replaces machines or volumes
     possible: is_possible
@@ -66,7 +66,9 @@ problems:
     title: Change deletes a volume of a node
     message: "{name} is deleted, together with its data."
     outcome: deletes volumes with their data
-    fix: Reassign the node's partitions first, or add a moved block or an alias if you only renamed the volume.
+    fix: >-
+      Reassign the node's partitions first, or add a `moved` block or an alias if you only renamed
+      the volume.
   protected:
     title: Change would delete a protected resource
     impact: outage
@@ -80,7 +82,7 @@ problems:
     title: Machine moves to another zone without its data
     possible: is_possible
     message: "{name} moves from {before} to {after}, so it is replaced by a new machine."
-    fix: Keep {before}, or replace one machine at a time and wait until it has caught up.
+    fix: Keep `{before}`, or replace one machine at a time and wait until it has caught up.
   machine-replaced:
     title: Plan replaces a machine that holds data
     possible: is_possible
@@ -113,7 +115,7 @@ problems:
     message: The cluster ID changes from {before} to {after}.
     why: *node-id-changed-why
     outcome: stops the nodes with a new cluster ID
-    fix: Keep the cluster ID {before}.
+    fix: Keep the cluster ID `{before}`.
   owner-pruned:
     title: Pruning can delete the cluster with its owner
     possible: is_possible
@@ -125,7 +127,7 @@ ko:
   title: 변경으로 클러스터가 기존 데이터와 분리됩니다
   why: 노드가 기존 데이터 없이 시작됩니다. 다른 노드에 없는 레코드와 메타데이터는 유실됩니다.
   outcome: 기존 데이터 없이 노드 시작
-  fix: 기존 값({before})을 유지하거나, 배포하기 전에 데이터를 옮깁니다.
+  fix: 기존 값(`{before}`)을 유지하거나, 배포하기 전에 데이터를 옮깁니다.
   problems:
     storage-replaced:
       message: "{name}의 스토리지가 기존 위치({before})에서 새 위치({after})로 바뀝니다."
@@ -149,19 +151,19 @@ ko:
     host-changed:
       title: 노드가 데이터가 없는 호스트에 고정됩니다
       message: "{name} 노드가 기존 호스트({before})에 더 이상 고정되지 않지만 데이터는 그 호스트에 남습니다."
-      fix: 기존 제약 조건({before})을 유지하거나, 먼저 데이터를 새 호스트에 복사합니다.
+      fix: 기존 제약 조건(`{before}`)을 유지하거나, 먼저 데이터를 새 호스트에 복사합니다.
     machine-removed:
       title: 데이터가 들어 있는 머신이 삭제됩니다
       message: "{name} 머신이 루트 볼륨의 데이터와 함께 삭제됩니다."
       why: 다른 노드에 없는 레코드와 메타데이터는 유실됩니다.
       outcome: 머신과 데이터 삭제
-      fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+      fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 `moved` 블록이나 alias를 추가합니다.
     machine-detached:
       title: 디스크가 보존되는 머신이 삭제됩니다
       message: "{name} 머신이 삭제됩니다. 디스크는 보존되지만 어떤 노드도 사용하지 않습니다."
       why: 다른 노드에 없는 레코드와 메타데이터가 클러스터에서 사라집니다.
       outcome: 머신과 디스크를 클러스터에서 제외
-      fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+      fix: 먼저 파티션을 재할당합니다. 이름만 바꾼 경우에는 `moved` 블록이나 alias를 추가합니다.
     argument-replaces:
       title: 인수 변경으로 머신이나 볼륨이 교체됩니다
       message: "{argument} 변경으로 {name} 리소스가 빈 리소스로 교체됩니다."
@@ -171,7 +173,7 @@ ko:
       title: 노드의 볼륨이 삭제됩니다
       message: "{name} 볼륨이 데이터와 함께 삭제됩니다."
       outcome: 볼륨과 데이터 삭제
-      fix: 먼저 노드의 파티션을 재할당합니다. 볼륨 이름만 바꾼 경우에는 moved 블록이나 alias를 추가합니다.
+      fix: 먼저 노드의 파티션을 재할당합니다. 볼륨 이름만 바꾼 경우에는 `moved` 블록이나 alias를 추가합니다.
     protected:
       title: 보호된 리소스의 삭제가 필요합니다
       message: 삭제가 방지된 {name} 리소스를 삭제해야 하는 변경입니다.
@@ -181,7 +183,7 @@ ko:
     machine-moved:
       title: 머신이 데이터 없이 다른 가용 영역으로 옮겨집니다
       message: "{name} 머신이 기존 영역({before})에서 새 영역({after})으로 옮겨져 새 머신으로 교체됩니다."
-      fix: 기존 영역({before})을 유지하거나, 머신을 한 대씩 교체하면서 복제가 따라잡을 때까지 기다립니다.
+      fix: 기존 영역(`{before}`)을 유지하거나, 머신을 한 대씩 교체하면서 복제가 따라잡을 때까지 기다립니다.
     machine-replaced:
       title: 플랜이 데이터가 들어 있는 머신을 교체합니다
       message: "{name} 머신이 루트 볼륨이 비어 있는 새 머신으로 교체됩니다."
@@ -206,7 +208,7 @@ ko:
       message: 클러스터 ID가 기존 값({before})에서 새 값({after})으로 바뀝니다.
       why: ID가 데이터 디렉터리의 meta.properties와 다르면 Kafka가 시작되지 않습니다.
       outcome: 클러스터 ID가 바뀐 노드 중단
-      fix: 기존 클러스터 ID({before})를 유지합니다.
+      fix: 기존 클러스터 ID(`{before}`)를 유지합니다.
     owner-pruned:
       title: prune으로 상위 객체와 함께 클러스터가 삭제될 수 있습니다
       message: "{tool}에서 {before} 객체를 더 이상 적용하지 않으므로 클러스터와 볼륨이 삭제될 수 있습니다."

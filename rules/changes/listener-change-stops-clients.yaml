@@ -52,7 +52,7 @@ problems:
     message: The listener {item} advertises {after} instead of {before}.
     why: Clients that cannot resolve or reach the new address fail.
     outcome: redirects clients to {after}
-    fix: Make sure that all clients can reach {after}, and keep their bootstrap address working.
+    fix: Make sure that all clients can reach `{after}`, and keep their bootstrap address working.
   type-changed:
     title: Listener type changes
     subject: listener {item}
@@ -86,7 +86,7 @@ problems:
     subject: listener {item}
     message: The listener {item} no longer accepts {names}.
     outcome: disables {names} on listener {item}
-    fix: First upgrade the clients that depend on {names}.
+    fix: First upgrade the clients that depend on `{names}`.
   peers-not-ready:
     title: Traffic between nodes switches in one step
     subject: listener {item}
@@ -130,7 +130,7 @@ ko:
       message: "{item} 리스너가 {before} 대신 {after} 주소를 알립니다."
       why: 새 주소에 접근할 수 없는 클라이언트는 실패합니다.
       outcome: 클라이언트를 {after} 주소로 안내
-      fix: 모든 클라이언트가 {after} 주소에 접근할 수 있는지 확인하고 기존 부트스트랩 주소를 유지합니다.
+      fix: 모든 클라이언트가 `{after}` 주소에 접근할 수 있는지 확인하고 기존 부트스트랩 주소를 유지합니다.
     type-changed:
       title: 리스너 유형이 바뀝니다
       message: "{item} 리스너의 유형이 {before}에서 {after} 유형으로 바뀌어 주소가 달라집니다."
@@ -156,7 +156,7 @@ ko:
       title: 변경으로 TLS 버전이나 암호 스위트가 제거됩니다
       message: "{item} 리스너가 더 이상 {names} 연결을 허용하지 않습니다."
       outcome: "{item} 리스너에서 {names} 비활성화"
-      fix: 먼저 {names}에 의존하는 클라이언트를 업그레이드합니다.
+      fix: 먼저 `{names}`에 의존하는 클라이언트를 업그레이드합니다.
     peers-not-ready:
       title: 노드 간 통신 방식이 한 번에 바뀝니다
       message: 노드 간 연결에 같은 변경에서 처음 추가되는 {needed} 설정을 사용합니다.

@@ -37,7 +37,8 @@ problems:
     message: The new kafka_versions replaces the MSK configuration, but its name stays the same.
     why: MSK neither deletes a configuration that a cluster uses, nor creates a second one with its name.
     outcome: fails to replace the configuration
-    fix: Give the configuration a new name, and set create_before_destroy in its lifecycle block.
+    fix: >-
+      Give the configuration a new name, and set `create_before_destroy` in its `lifecycle` block.
   access-closed:
     title: Change closes an endpoint that clients use
     effect: stops-clients
@@ -103,7 +104,7 @@ ko:
       message: kafka_versions 변경으로 MSK 구성이 교체되지만 이름은 그대로입니다.
       why: MSK는 클러스터가 사용 중인 구성을 삭제하지 않고, 같은 이름의 구성도 만들지 않습니다.
       outcome: 구성 교체 실패
-      fix: 구성에 새 이름을 붙이고 lifecycle 블록에 create_before_destroy를 설정합니다.
+      fix: 구성에 새 이름을 붙이고 `lifecycle` 블록에 `create_before_destroy`를 설정합니다.
     access-closed:
       title: 클라이언트가 쓰는 엔드포인트가 닫힙니다
       message: "{item} 값이 기존 값({before})에서 새 값({after})으로 바뀝니다."

@@ -28,7 +28,7 @@ problems:
     message: The ZooKeeper chroot changes from {before} to {after}.
     why: Brokers do not start if ZooKeeper lacks the metadata and the ID of their cluster.
     outcome: separates brokers from their metadata
-    fix: Keep the chroot {before}.
+    fix: Keep the chroot `{before}`.
   ensemble-changed:
     title: All ZooKeeper addresses change
     possible: "true"
@@ -88,7 +88,7 @@ ko:
       message: ZooKeeper chroot가 {before}에서 {after} 경로로 바뀝니다.
       why: ZooKeeper에 기존 클러스터의 메타데이터와 ID가 없으면 브로커가 시작되지 않습니다.
       outcome: 브로커와 메타데이터 분리
-      fix: 기존 chroot({before})를 유지합니다.
+      fix: 기존 chroot(`{before}`)를 유지합니다.
     ensemble-changed:
       title: 모든 ZooKeeper 주소가 바뀝니다
       message: zookeeper.connect에 기존 주소가 하나도 남지 않습니다.

@@ -21,10 +21,10 @@ problems:
     title: New resource address deletes the data
     message: The resource of {kind + ' ' + item} changes from {before} to {after}.
     fix:
-      summary: Keep the address {before}
+      summary: Keep the address `{before}`
       platforms:
         terraform:
-          summary: Add a `moved` block from {before} to {after}
+          summary: Add a `moved` block from `{before}` to `{after}`
           code: |
             moved {
               from = {before}
@@ -33,25 +33,25 @@ problems:
         pulumi:
           summary: Add the former name of the resource to its `aliases` option
         cloudformation:
-          summary: Keep the logical ID {before}, or rename it with a stack refactoring first
+          summary: Keep the logical ID `{before}`, or rename it with a stack refactoring first
   dependency-address:
     title: New address of a dependency replaces the cluster
     possible: is_possible
     message: Changing the address {before} to {after} replaces cluster {item}.
     fix: &move
-      summary: Keep the address {before}
+      summary: Keep the address `{before}`
       platforms:
         terraform:
           summary:
             - when: size(moves) > 1
-              text: Add `moved` blocks from {before} to {after}
-            - Add a `moved` block from {before} to {after}
+              text: Add `moved` blocks from `{before}` to `{after}`
+            - Add a `moved` block from `{before}` to `{after}`
           code: |
             {join(moves.map(move, 'moved {\n  from = ' + move[0] + '\n  to   = ' + move[1] + '\n}'), '\n')}
         pulumi:
-          summary: Add the former name {before} to the `aliases` option of {after}
+          summary: Add the former name `{before}` to the `aliases` option of `{after}`
         cloudformation:
-          summary: Keep the logical ID {before}, or rename it with a stack refactoring first
+          summary: Keep the logical ID `{before}`, or rename it with a stack refactoring first
   dependency-address-refused:
     title: New address of a dependency fails the deployment
     impact: outage
@@ -69,7 +69,7 @@ problems:
     possible: "true"
     message: The change to {arguments} can replace cluster {item}, depending on the resulting value.
     outcome: can replace cluster {item} by changing {arguments}
-    fix: &check-plan Run {command}, and check that it replaces nothing.
+    fix: &check-plan Run `{command}`, and check that it replaces nothing.
   may-be-refused:
     title: Changed argument can replace a protected resource
     impact: outage
@@ -95,7 +95,7 @@ problems:
     message: The change edits a value of {arguments} that the checked variables do not select.
     why: A deployment whose variables are set elsewhere, such as production, may select it.
     outcome: changes {arguments} for other variables, which is unchecked
-    fix: Run {command} for each environment, or pass its variables with --var-file.
+    fix: Run `{command}` for each environment, or pass its variables with `--var-file`.
   planned:
     message: The plan replaces {address}.
   retained:
@@ -131,10 +131,10 @@ problems:
     subject: ACL {item}
     outcome: recreates ACL {item}
     fix:
-      summary: Keep the address {before}
+      summary: Keep the address `{before}`
       platforms:
         terraform:
-          summary: Add a `moved` block from {before} to {after}
+          summary: Add a `moved` block from `{before}` to `{after}`
           code: |
             moved {
               from = {before}
@@ -143,7 +143,7 @@ problems:
         pulumi:
           summary: Add the former name of the resource to its `aliases` option
         cloudformation:
-          summary: Keep the logical ID {before}, or rename it with a stack refactoring first
+          summary: Keep the logical ID `{before}`, or rename it with a stack refactoring first
 ko:
   title: 데이터가 있는 리소스가 교체됩니다
   why: 프로비저닝 도구가 리소스와 모든 레코드를 삭제하고 빈 리소스를 만듭니다.
@@ -156,28 +156,28 @@ ko:
       title: 리소스 주소 변경으로 데이터가 삭제됩니다
       message: "{kind + ' ' + item}의 리소스가 기존 주소({before})에서 새 주소({after})로 바뀝니다."
       fix:
-        summary: 기존 주소({before})를 유지합니다
+        summary: 기존 주소(`{before}`)를 유지합니다
         platforms:
           terraform:
-            summary: 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 추가합니다
+            summary: 기존 주소(`{before}`)에서 새 주소(`{after}`)로의 `moved` 블록을 추가합니다
           pulumi:
             summary: 리소스의 이전 이름을 `aliases` 옵션에 추가합니다
           cloudformation:
-            summary: 논리적 ID({before})를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+            summary: 논리적 ID(`{before}`)를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
     dependency-address:
       title: 참조하는 리소스의 주소 변경으로 클러스터가 교체됩니다
       message: 기존 주소({before})가 새 주소({after})로 바뀌어 {item} 클러스터가 교체됩니다.
       fix: &move-ko
-        summary: 기존 주소({before})를 유지합니다
+        summary: 기존 주소(`{before}`)를 유지합니다
         platforms:
           terraform:
             summary:
-              - 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 각각 추가합니다
-              - 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 추가합니다
+              - 기존 주소(`{before}`)에서 새 주소(`{after}`)로의 `moved` 블록을 각각 추가합니다
+              - 기존 주소(`{before}`)에서 새 주소(`{after}`)로의 `moved` 블록을 추가합니다
           pulumi:
-            summary: 이전 이름({before})을 {after} 리소스의 `aliases` 옵션에 추가합니다
+            summary: 이전 이름(`{before}`)을 `{after}` 리소스의 `aliases` 옵션에 추가합니다
           cloudformation:
-            summary: 논리적 ID({before})를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+            summary: 논리적 ID(`{before}`)를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
     dependency-address-refused:
       title: 참조하는 리소스의 주소 변경으로 배포가 실패합니다
       message: 기존 주소({before})가 새 주소({after})로 바뀌어 {item} 클러스터를 교체해야 하지만 프로비저닝 도구가 이를 거부합니다.
@@ -191,7 +191,7 @@ ko:
       title: 인수 변경으로 클러스터가 교체될 수 있습니다
       message: "{arguments} 변경의 결과 값에 따라 {item} 클러스터가 교체될 수 있습니다."
       outcome: "{arguments} 변경으로 {item} 클러스터 교체 가능"
-      fix: &check-plan-ko "{command} 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
+      fix: &check-plan-ko "`{command}` 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
     may-be-refused:
       title: 인수 변경으로 보호된 리소스의 교체가 필요할 수 있습니다
       message: "{arguments} 변경으로 삭제가 방지된 {address} 리소스를 교체해야 할 수 있습니다."
@@ -209,7 +209,7 @@ ko:
       message: 검사한 변수로는 선택되지 않는 {arguments} 값을 수정합니다.
       why: 프로덕션처럼 변수를 다른 곳에서 설정하는 배포가 이 값을 선택할 수 있습니다.
       outcome: 다른 변수에서 적용되는 {arguments} 변경, 검사되지 않음
-      fix: 환경마다 {command} 명령을 실행하거나 --var-file로 해당 변수를 전달합니다.
+      fix: 환경마다 `{command}` 명령을 실행하거나 `--var-file`로 해당 변수를 전달합니다.
     planned:
       message: 플랜이 {address} 리소스를 교체합니다.
     retained:
@@ -233,14 +233,14 @@ ko:
       why: Kafka에서 두 리소스는 같은 ACL입니다. 삭제가 나중에 실행되면 ACL이 사라집니다.
       outcome: ACL {item} 재생성
       fix:
-        summary: 기존 주소({before})를 유지합니다
+        summary: 기존 주소(`{before}`)를 유지합니다
         platforms:
           terraform:
-            summary: 기존 주소({before})에서 새 주소({after})로의 `moved` 블록을 추가합니다
+            summary: 기존 주소(`{before}`)에서 새 주소(`{after}`)로의 `moved` 블록을 추가합니다
           pulumi:
             summary: 리소스의 이전 이름을 `aliases` 옵션에 추가합니다
           cloudformation:
-            summary: 논리적 ID({before})를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+            summary: 논리적 ID(`{before}`)를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
 examples:
   - bad: main.tf
     name: a name that becomes an unresolved expression

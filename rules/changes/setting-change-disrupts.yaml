@@ -49,7 +49,7 @@ problems:
       summary: >-
         Keep remote.storage.enable=true. Since Kafka 3.9, a topic can stop uploading and keep its
         remote segments (KIP-950).
-      short: Keep remote.storage.enable=true
+      short: Keep `remote.storage.enable=true`
   remote-storage-required:
     impact: broken
     severity: {production: high, test: medium, development: "off"}
@@ -62,7 +62,7 @@ problems:
       summary: >-
         Keep remote.storage.enable=true. Since Kafka 3.9, a topic can stop uploading and keep its
         remote segments (KIP-950).
-      short: Keep remote.storage.enable=true
+      short: Keep `remote.storage.enable=true`
   min-isr-reaches-replicas:
     impact: outage
     severity: {production: high, test: medium, development: "off"}
@@ -139,7 +139,8 @@ problems:
         Once all topics have more than {after} {replica|replicas}, also set {key} with
         `kafka-configs.sh --alter --entity-type brokers --entity-default`.
       short: >-
-        Once all topics have more than {after} {replica|replicas}, also set it with kafka-configs.sh
+        Once all topics have more than {after} {replica|replicas}, set it with
+        `kafka-configs.sh` too
 ko:
   title: 설정 변경이 기존 레코드나 클라이언트에 영향을 줍니다
   why: 새 값은 기존 레코드에도 적용되며, 값을 되돌려도 레코드는 복구되지 않습니다.
@@ -176,7 +177,7 @@ ko:
       fix:
         summary: >-
           remote.storage.enable=true를 유지합니다. Kafka 3.9부터는 원격 세그먼트를 유지한 채 업로드만 중단할 수 있습니다(KIP-950).
-        short: remote.storage.enable=true를 유지합니다
+        short: "`remote.storage.enable=true`를 유지합니다"
     remote-storage-required:
       title: 이 방법으로는 계층형 스토리지를 끌 수 없습니다
       message: "{target}의 {key} 값이 바뀝니다({before} → {after})."
@@ -185,7 +186,7 @@ ko:
       fix:
         summary: >-
           remote.storage.enable=true를 유지합니다. Kafka 3.9부터는 원격 세그먼트를 유지한 채 업로드만 중단할 수 있습니다(KIP-950).
-        short: remote.storage.enable=true를 유지합니다
+        short: "`remote.storage.enable=true`를 유지합니다"
     min-isr-reaches-replicas:
       title: 변경 후 여유 복제본이 없습니다
       message: 변경 후 {target}의 min.insync.replicas 값은 {after}, 기존 파티션의 복제 계수는 {replicas}입니다.
@@ -233,7 +234,7 @@ ko:
         summary: >-
           모든 토픽의 복제본이 {after}개보다 많아진 뒤 `kafka-configs.sh --alter --entity-type brokers
           --entity-default` 명령으로도 {key} 값을 설정합니다.
-        short: 모든 토픽의 복제본이 {after}개보다 많아지면 kafka-configs.sh로도 설정합니다
+        short: 모든 토픽의 복제본이 {after}개보다 많아지면 `kafka-configs.sh`로도 설정합니다
 examples:
   - bad: server.properties
     name: a shorter default retention

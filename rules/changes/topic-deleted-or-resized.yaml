@@ -68,7 +68,7 @@ problems:
     message: Topic {item} grows from {before} to {after} {partition|partitions}.
     why: Kafka cannot remove partitions, and keys map to different partitions afterwards.
     outcome: adds partitions to topic {item}
-    fix: If consumers rely on the order of each key, pause the producers until the consumers have caught up.
+    fix: If consumers rely on the order of each key, stop the producers until the consumers have caught up.
 ko:
   title: 변경으로 토픽이 삭제되거나 크기가 바뀝니다
   why: 토픽을 삭제하면 레코드와 컨슈머 오프셋도 삭제됩니다.

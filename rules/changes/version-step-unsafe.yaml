@@ -65,7 +65,7 @@ problems:
     message: The migration to KRaft is finalized.
     why: The cluster can no longer return to ZooKeeper.
     outcome: finalizes the migration to KRaft
-    fix: First verify that all brokers work in KRaft mode.
+    fix: First check that all brokers work in KRaft mode.
   old-clients:
     title: Upgrade drops support for old clients
     effect: stops-clients
@@ -73,14 +73,14 @@ problems:
     message: Kafka 4 no longer supports clients older than Kafka 2.1.
     why: Requests in the removed protocol versions fail.
     outcome: rejects clients older than Kafka 2.1
-    fix: Check the DeprecatedRequestsPerSec metric, and upgrade those clients first.
+    fix: Check the `DeprecatedRequestsPerSec` metric, and upgrade those clients first.
   setting-removed:
     title: Upgrade disables a setting
     subject: setting {item}
     message: Kafka {version} no longer has the setting {item}.
     why: The setting stops working without an error.
     outcome: ignores {item}
-    fix: Replace or remove {item} before you upgrade.
+    fix: Replace or remove `{item}` before you upgrade.
   kraft-too-old:
     title: KRaft cluster is too old for Kafka 4
     message: Kafka {after} needs a cluster whose release and metadata version are at least 3.3.
@@ -108,13 +108,13 @@ problems:
         On Strimzi 0.49 to 0.51, convert the manifests, the stored resources and the CRDs to v1.
         Then upgrade the operator.
       short: >-
-        On Strimzi 0.49 to 0.51, convert all resources and CRDs to v1, then upgrade the operator
+        On Strimzi 0.49 to 0.51, convert all resources and CRDs to `v1`, then upgrade the operator
   image-discontinued:
     title: ZooKeeper image does not exist in this version
     message: There is no cp-zookeeper image of version {after}.
     why: Confluent Platform 8 has no ZooKeeper, so the image cannot be pulled.
     outcome: fails to pull cp-zookeeper {after}
-    fix: Keep cp-zookeeper on 7.9 until the migration to KRaft is finalized, and then remove it.
+    fix: Keep `cp-zookeeper` on 7.9 until the migration to KRaft is finalized, and then remove it.
   static-quorum-lost:
     title: Chart drops the static controller quorum
     effect: stops-clients
@@ -122,7 +122,7 @@ problems:
     message: Chart {after} configures a dynamic quorum, but the cluster was formatted with static voters.
     why: Without controller.quorum.voters, the controllers elect no leader and the brokers do not start.
     outcome: drops the static quorum
-    fix: Use chart 32.3.0 or later, and set kraftVersion to 0.
+    fix: Use chart 32.3.0 or later, and set `kraftVersion` to 0.
   msk-migration-order:
     title: MSK migrates to KRaft only on Kafka 3.9
     message: The ZooKeeper cluster changes from {before} to the KRaft version {after}.
@@ -132,13 +132,13 @@ problems:
       summary: >-
         In separate changes, upgrade to 3.9.x, migrate to 3.9.x.kraft, and upgrade to Kafka 4. None
         of these steps can be undone.
-      short: In separate, irreversible changes, move to 3.9.x, to 3.9.x.kraft, and to Kafka 4
+      short: In separate, irreversible changes, move to `3.9.x`, to `3.9.x.kraft`, and to Kafka 4
   msk-kraft-final:
     title: MSK cluster cannot return to ZooKeeper
     message: The KRaft cluster changes from {before} to the ZooKeeper version {after}.
     why: MSK does not support this step on an existing cluster, so the deployment fails.
     outcome: fails to return to ZooKeeper
-    fix: Choose a version that ends in .kraft.
+    fix: Choose a version that ends in `.kraft`.
   configuration-in-use:
     title: Module cannot replace the MSK configuration
     message: Version {after} of the module replaces the cluster's configuration when kafka_version changes.
@@ -156,7 +156,8 @@ problems:
         Set security_group_description to the group's current description, move the group with
         terraform state mv, and verify that the plan keeps the cluster.
       short: >-
-        Keep the group with security_group_description and `terraform state mv`, then check the plan
+        Keep the group with `security_group_description` and `terraform state mv`, then check the
+        plan
   unchecked:
     title: Major version step is not checked
     severity: {production: low, test: low, development: low}
@@ -229,13 +230,13 @@ ko:
       message: Kafka 4는 Kafka 2.1보다 오래된 클라이언트를 지원하지 않습니다.
       why: 제거된 프로토콜 버전의 요청은 실패합니다.
       outcome: Kafka 2.1 이전 클라이언트 거부
-      fix: DeprecatedRequestsPerSec 메트릭을 확인하고 해당 클라이언트를 먼저 업그레이드합니다.
+      fix: "`DeprecatedRequestsPerSec` 메트릭을 확인하고 해당 클라이언트를 먼저 업그레이드합니다."
     setting-removed:
       title: 업그레이드로 설정이 무효가 됩니다
       message: Kafka {version}에는 {item} 설정이 없습니다.
       why: 설정이 오류 없이 무시됩니다.
       outcome: "{item} 설정 무시"
-      fix: 업그레이드하기 전에 {item} 설정을 대체하거나 제거합니다.
+      fix: 업그레이드하기 전에 `{item}` 설정을 대체하거나 제거합니다.
     kraft-too-old:
       title: KRaft 클러스터가 Kafka 4로 올리기에는 너무 오래되었습니다
       message: Kafka {after} 버전은 클러스터의 릴리스와 메타데이터 버전이 3.3 이상이어야 합니다.
@@ -258,19 +259,19 @@ ko:
       outcome: v1beta2 리소스 적용 실패
       fix:
         summary: Strimzi 0.49~0.51에서 매니페스트, 저장된 리소스, CRD를 v1으로 변환한 뒤 오퍼레이터를 업그레이드합니다.
-        short: Strimzi 0.49~0.51에서 모든 리소스와 CRD를 v1로 변환한 뒤 오퍼레이터를 업그레이드합니다
+        short: Strimzi 0.49~0.51에서 모든 리소스와 CRD를 `v1`로 변환한 뒤 오퍼레이터를 업그레이드합니다
     image-discontinued:
       title: 이 버전의 ZooKeeper 이미지는 없습니다
       message: cp-zookeeper 이미지에는 {after} 버전이 없습니다.
       why: Confluent Platform 8에는 ZooKeeper가 없어 이미지를 받을 수 없습니다.
       outcome: cp-zookeeper {after} 받기 실패
-      fix: KRaft 마이그레이션을 확정할 때까지 cp-zookeeper를 7.9로 유지한 뒤 제거합니다.
+      fix: KRaft 마이그레이션을 확정할 때까지 `cp-zookeeper`를 7.9로 유지한 뒤 제거합니다.
     static-quorum-lost:
       title: 차트가 정적 컨트롤러 쿼럼을 제거합니다
       message: 차트 {after} 버전은 동적 쿼럼을 설정하지만 클러스터는 정적 쿼럼으로 포맷되었습니다.
       why: controller.quorum.voters가 없으면 컨트롤러가 리더를 선출하지 못해 브로커가 시작되지 않습니다.
       outcome: 정적 쿼럼 제거
-      fix: 차트 32.3.0 이상을 사용하고 kraftVersion을 0으로 설정합니다.
+      fix: 차트 32.3.0 이상을 사용하고 `kraftVersion`을 0으로 설정합니다.
     msk-migration-order:
       title: MSK는 Kafka 3.9에서만 KRaft로 마이그레이션합니다
       message: ZooKeeper 클러스터가 {before}에서 KRaft용 {after} 버전으로 바뀝니다.
@@ -278,13 +279,13 @@ ko:
       outcome: "{after} 업그레이드 실패"
       fix:
         summary: 3.9.x 업그레이드, 3.9.x.kraft 마이그레이션, Kafka 4 업그레이드를 차례로 나누어 적용합니다. 어느 단계도 되돌릴 수 없습니다.
-        short: 3.9.x, 3.9.x.kraft, Kafka 4 순서로 따로 변경합니다 (되돌릴 수 없음)
+        short: "`3.9.x`, `3.9.x.kraft`, Kafka 4 순서로 따로 변경합니다. 각 변경은 되돌릴 수 없습니다"
     msk-kraft-final:
       title: MSK 클러스터는 ZooKeeper로 돌아갈 수 없습니다
       message: KRaft 클러스터가 {before}에서 ZooKeeper용 {after} 버전으로 바뀝니다.
       why: MSK가 기존 클러스터에서 이 변경을 지원하지 않아 배포가 실패합니다.
       outcome: ZooKeeper 복귀 실패
-      fix: .kraft로 끝나는 버전을 선택합니다.
+      fix: "`.kraft`로 끝나는 버전을 선택합니다."
     configuration-in-use:
       title: 모듈이 MSK 구성을 교체할 수 없습니다
       message: 모듈 {after} 버전은 kafka_version이 바뀌면 클러스터의 구성을 교체합니다.
@@ -300,7 +301,7 @@ ko:
         summary: >-
           security_group_description을 그룹의 현재 설명으로 설정하고 terraform state mv로 그룹을 옮긴 뒤 플랜이 클러스터를 유지하는지
           확인합니다.
-        short: security_group_description과 `terraform state mv`로 그룹을 유지하고 플랜을 확인합니다
+        short: "`security_group_description`과 `terraform state mv`로 그룹을 유지하고 플랜을 확인합니다"
     unchecked:
       title: 메이저 버전 변경을 검사하지 못했습니다
       message: "{item} 버전이 {before}에서 {after} 버전으로 바뀌지만 kafkalint에는 이 변경의 기록이 없습니다({notes} 참고)."

@@ -33,7 +33,7 @@ problems:
     message: Multi-zone Dedicated cluster {cluster.name} has {count} CKU.
     why: Confluent Cloud rejects a multi-zone Dedicated cluster with fewer than 2 CKUs.
     fix:
-      summary: Set cku to 2
+      summary: Set `cku` to 2
       argument:
         dedicated.cku: 2
       unsafe: true
@@ -53,7 +53,7 @@ ko:
       message: 다중 영역 Dedicated 클러스터 {cluster.name}의 CKU가 {count}개입니다.
       why: Confluent Cloud는 CKU가 2개 미만인 다중 영역 Dedicated 클러스터를 거부합니다.
       fix:
-        summary: cku를 2로 설정합니다
+        summary: "`cku`를 2로 설정합니다"
         note: CKU마다 요금이 부과됩니다.
 examples:
   - bad: main.tf

@@ -17,7 +17,7 @@ why: >-
   Each image has its own naming rules for variables and silently ignores other names. The setting
   appears to be applied, but the server runs without it.
 fix:
-  summary: Rename the variable to {variable.correct_name}
+  summary: Rename the variable to `{variable.correct_name}`
   service:
     variables:
       "{variable.name}": "{variable.name_to_take}"
@@ -34,7 +34,7 @@ problems:
     message: >-
       {variable.name} on {variable.node.name} has no effect and no equivalent in {image}.
     fix:
-      summary: Remove {variable.name}
+      summary: Remove `{variable.name}`
       effect: restart
       note:
         - when: variable.name == "KAFKA_CREATE_TOPICS"
@@ -61,7 +61,7 @@ problems:
     message: >-
       {variable.correct_name} on {variable.node.name} has a colon instead of = before its value.
     fix:
-      summary: Replace the colon after {variable.correct_name} with an equals sign
+      summary: Replace the colon after `{variable.correct_name}` with an equals sign
       effect: restart
       note: Check the value first, because Kafka has not used it so far.
   file-takes-precedence:
@@ -72,7 +72,7 @@ problems:
     why: >-
       With a mounted file or a custom command, the image does not convert variables to settings.
     fix:
-      summary: Set {key} in the configuration file, and remove {variable.name}
+      summary: Set `{key}` in the configuration file, and remove `{variable.name}`
       effect: restart
       note: Check the value first, because Kafka has not used it so far.
 ko:
@@ -80,7 +80,7 @@ ko:
   why: >-
     이미지마다 변수 이름 규칙이 다르며 규칙에 맞지 않는 변수는 경고 없이 무시됩니다. 설정이 적용된 것처럼 보이지만 서버는 그 설정 없이 실행됩니다.
   fix:
-    summary: 변수 이름을 {variable.correct_name} 형태로 바꿉니다
+    summary: 변수 이름을 `{variable.correct_name}` 형태로 바꿉니다
     note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
   problems:
     ignored:
@@ -90,7 +90,7 @@ ko:
       title: 이미지에 이 설정을 위한 변수가 없습니다
       message: "{variable.node.name}의 {variable.name} 변수는 {image}에서 효과가 없고 대응하는 변수도 없습니다."
       fix:
-        summary: "{variable.name} 변수를 제거합니다"
+        summary: "`{variable.name}` 변수를 제거합니다"
         note:
           - 토픽은 별도 컨테이너에서 kafka-topics --create로 만듭니다.
           - 필요한 설정이고 이 버전이 지원한다면 서버의 설정 파일에 적습니다.
@@ -108,14 +108,14 @@ ko:
       title: 변수에 등호 대신 콜론이 있습니다
       message: "{variable.node.name}의 {variable.correct_name} 값 앞에 = 대신 콜론이 있습니다."
       fix:
-        summary: "{variable.correct_name} 뒤의 콜론을 등호로 바꿉니다"
+        summary: "`{variable.correct_name}` 뒤의 콜론을 등호로 바꿉니다"
         note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
     file-takes-precedence:
       title: 설정 파일이 변수를 대체합니다
       message: Kafka가 설정 파일을 읽으므로 {variable.node.name}의 {variable.name} 변수는 효과가 없습니다.
       why: 파일을 마운트하거나 명령을 직접 지정하면 이미지가 변수를 설정으로 변환하지 않습니다.
       fix:
-        summary: 설정 파일에 {key} 값을 적고 {variable.name} 변수를 제거합니다
+        summary: 설정 파일에 `{key}` 값을 적고 `{variable.name}` 변수를 제거합니다
         note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
 examples:
   - bad: compose

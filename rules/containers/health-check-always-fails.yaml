@@ -17,13 +17,13 @@ problems:
     about-removal: true
     message: The health check of {node.name} runs {item}, which the image does not contain.
     fix:
-      summary: Replace {item} with a tool that the image contains
+      summary: Replace `{item}` with a tool that the image contains
       effect: restart
   tool-path-wrong:
     title: Health check uses the wrong path of a Kafka tool
     message: The health check of {node.name} runs {item}, but the image has only {path}.
     fix:
-      summary: Replace {item} with {path}
+      summary: Replace `{item}` with `{path}`
       effect: restart
   port-in-use:
     title: Health check opens a port that the broker uses
@@ -31,14 +31,14 @@ problems:
       The health check of {node.name} inherits {item} and opens port {port}, which the broker
       already uses.
     fix:
-      summary: Unset {item} in the health check command
+      summary: Unset `{item}` in the health check command
       effect: restart
   command-not-allowed:
     title: ZooKeeper does not allow the health check command
     message: >-
       The health check of {node.name} sends {item}, which is not in 4lw.commands.whitelist.
     fix:
-      summary: Add {item} to 4lw.commands.whitelist, and keep srvr in the list
+      summary: Add `{item}` to `4lw.commands.whitelist`, and keep `srvr` in the list
       effect: restart
   http-to-kafka:
     title: Health check sends HTTP to a Kafka listener
@@ -58,7 +58,7 @@ problems:
       The health check of {node.name} connects to {item}, but {listener.name} listens only on
       {listener.host}.
     fix:
-      summary: Connect to {listener.host}:{listener.port} in the health check
+      summary: Connect to `{listener.host}:{listener.port}` in the health check
       effect: restart
   redirected:
     title: Health check is redirected to a closed port
@@ -76,7 +76,9 @@ problems:
     why: >-
       A broker listener responds only after a majority of the voters has elected a controller, and
       Compose never starts that majority.
-    fix: Replace the condition service_healthy with service_started, so that the voters start together
+    fix: >-
+      Replace the condition `service_healthy` with `service_started`, so that the voters start
+      together
 ko:
   title: 헬스 체크가 성공할 수 없습니다
   why: 컨테이너가 정상 상태가 되지 않습니다. 이를 기다리는 서비스는 시작되지 않고 오케스트레이터는 컨테이너를 계속 교체합니다.
@@ -84,19 +86,19 @@ ko:
     program-missing:
       title: 헬스 체크가 없는 프로그램을 실행합니다
       message: "{node.name}의 헬스 체크가 이미지에 없는 {item} 프로그램을 실행합니다."
-      fix: "{item} 대신 이미지에 있는 도구를 사용합니다"
+      fix: "`{item}` 대신 이미지에 있는 도구를 사용합니다"
     tool-path-wrong:
       title: 헬스 체크의 Kafka 도구 경로가 잘못되었습니다
       message: "{node.name}의 헬스 체크가 {item} 명령을 실행하지만 이미지에는 {path}만 있습니다."
-      fix: "{item} 대신 {path} 명령을 사용합니다"
+      fix: "`{item}` 대신 `{path}` 명령을 사용합니다"
     port-in-use:
       title: 헬스 체크가 브로커가 사용 중인 포트를 엽니다
       message: "{node.name}의 헬스 체크가 {item} 변수를 상속해 브로커가 사용 중인 {port} 포트를 엽니다."
-      fix: 헬스 체크 명령에서 {item} 변수를 해제합니다
+      fix: 헬스 체크 명령에서 `{item}` 변수를 해제합니다
     command-not-allowed:
       title: ZooKeeper가 헬스 체크 명령을 허용하지 않습니다
       message: "{node.name}의 헬스 체크가 4lw.commands.whitelist에 없는 {item} 명령을 보냅니다."
-      fix: 4lw.commands.whitelist에 srvr을 유지한 채 {item} 명령을 추가합니다
+      fix: "`4lw.commands.whitelist`에 `srvr`을 유지한 채 `{item}` 명령을 추가합니다"
     http-to-kafka:
       title: 헬스 체크가 Kafka 리스너에 HTTP를 보냅니다
       message: "{node.name}의 헬스 체크가 Kafka 포트 {item}에 HTTP 요청을 보냅니다."
@@ -109,7 +111,7 @@ ko:
       title: 검사 대상 리스너가 localhost에 바인딩되지 않았습니다
       message: >-
         {node.name}의 헬스 체크가 {item}에 연결하지만 {listener.name} 리스너는 {listener.host}에서만 수신합니다.
-      fix: 헬스 체크에서 {listener.host}:{listener.port}에 연결합니다
+      fix: 헬스 체크에서 `{listener.host}:{listener.port}`에 연결합니다
     redirected:
       title: 헬스 체크가 닫힌 포트로 안내됩니다
       message: >-
@@ -120,7 +122,7 @@ ko:
       title: 투표자가 자신의 투표가 필요한 헬스 체크를 기다립니다
       message: "{node.name}의 헬스 체크에는 선출된 컨트롤러가 필요하지만 {waiting} 노드는 이 헬스 체크가 성공한 뒤에만 시작됩니다."
       why: 브로커 리스너는 투표자 과반수가 컨트롤러를 선출한 뒤에만 응답하는데 Compose가 그 과반수를 시작하지 않습니다.
-      fix: 투표자가 함께 시작되도록 service_healthy 조건을 service_started로 바꿉니다
+      fix: 투표자가 함께 시작되도록 `service_healthy` 조건을 `service_started`로 바꿉니다
 examples:
   - bad: compose
     name: the name of another image's program

@@ -23,7 +23,7 @@ problems:
     message: >-
       {second.name} and the AdminServer of {first.name} both need port {item} of the host.
     fix:
-      summary: Set admin.enableServer=false, or choose another port with admin.serverPort
+      summary: Set `admin.enableServer=false`, or choose another port with `admin.serverPort`
   shared-by-replicas:
     title: Replicas need the same host port
     message: All {count} replicas of {service.name} need port {item} of the host.
@@ -42,7 +42,7 @@ ko:
     admin-server:
       title: ZooKeeper AdminServer의 포트가 다른 서비스와 겹칩니다
       message: "{second.name} 서비스와 {first.name}의 AdminServer가 모두 호스트의 {item} 포트를 사용합니다."
-      fix: admin.enableServer=false를 설정하거나 admin.serverPort로 다른 포트를 지정합니다
+      fix: "`admin.enableServer=false`를 설정하거나 `admin.serverPort`로 다른 포트를 지정합니다"
     shared-by-replicas:
       title: 레플리카들이 같은 호스트 포트를 사용합니다
       message: "{service.name}의 레플리카 {count}개가 모두 호스트의 {item} 포트를 사용합니다."

@@ -14,7 +14,9 @@ why: >-
   The apache/kafka image discards its whole default configuration as soon as one variable or a
   mounted file supplies a setting. Kafka fails to start without roles, a node ID and a quorum.
 fix:
-  summary: Set {node.missing_essentials}; on a controller, listeners must include the controller listener
+  summary: >-
+    Set `{node.missing_essentials}`. On a controller, `listeners` must include the controller
+    listener
   set:
     process.roles: >-
       {environment != "production" && node.is_missing_all ? "broker,controller" : ""}
@@ -38,7 +40,7 @@ ko:
     apache/kafka 이미지는 변수나 마운트된 파일로 설정을 하나라도 지정하면 기본 설정 전체를 버립니다. 역할, 노드 ID, 쿼럼이 없으면 Kafka가 시작되지
     않습니다.
   fix:
-    summary: "{node.missing_essentials} 설정을 추가합니다. 컨트롤러의 listeners에는 컨트롤러 리스너가 있어야 합니다"
+    summary: "`{node.missing_essentials}` 설정을 추가합니다. 컨트롤러의 `listeners`에는 컨트롤러 리스너가 있어야 합니다"
     note: 이미지 기본값을 쓰려면 설정에 해당하는 KAFKA_ 변수와 마운트된 server.properties를 모두 제거합니다.
 examples:
   - bad: compose

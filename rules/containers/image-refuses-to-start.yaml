@@ -17,7 +17,7 @@ problems:
     title: Required variable is not set
     message: "{node.name} {does|do} not set {names}, which {node.name:its|their} image requires."
     fix:
-      summary: Set {names} in the environment of the container
+      summary: Set `{names}` in the container's environment
       set:
         node.id: "{node.missing_node_id}"
         controller.listener.names: "{node.missing_controller_names}"
@@ -43,8 +43,8 @@ problems:
       summary:
         - when: can_rename
           text: >-
-            Rename each listener whose name ends in SSL and set the stores with
-            KAFKA_SSL_*STORE_LOCATION, or convert them to PKCS12
+            Rename each listener whose name ends in `SSL` and set the stores with
+            `KAFKA_SSL_*STORE_LOCATION`, or convert them to PKCS12
         - Convert the stores to PKCS12
       effect: restart
       note:
@@ -60,7 +60,7 @@ problems:
       {node.name} {is|are} configured for ZooKeeper, but {its|their} image runs Kafka 4 and requires
       {names}.
     fix:
-      summary: Use {node.image_with_zookeeper}, the last release with ZooKeeper mode
+      summary: Use `{node.image_with_zookeeper}`, the last release with ZooKeeper mode
       service:
         image: "{node.image_with_zookeeper}"
       effect: restart
@@ -69,7 +69,7 @@ problems:
     title: Image rejects advertised listeners on a controller
     message: "{node.name} {sets|set} {item}, which is not supported on a KRaft controller."
     fix:
-      summary: Remove {item} from the controller
+      summary: Remove `{item}` from the controller
       effect: restart
   mode-conflict:
     title: Both KRaft and ZooKeeper are configured
@@ -83,14 +83,15 @@ problems:
       {node.name} {is|are} configured for ZooKeeper, but KAFKA_ENABLE_KRAFT defaults to yes in
       {its|their} image.
     fix:
-      summary: Set KAFKA_ENABLE_KRAFT to "no"
+      summary: Set `KAFKA_ENABLE_KRAFT` to `"no"`
       effect: restart
   controller-listener-missing:
     title: Controller listener is not defined
     message: Controller listener {item} of {node.name} is not in KAFKA_CFG_LISTENERS.
     fix:
       summary: >-
-        Add {item} to KAFKA_CFG_LISTENERS, on a separate port that matches controller.quorum.voters
+        Add listener {item} to `KAFKA_CFG_LISTENERS`, on a separate port that matches
+        `controller.quorum.voters`
       set:
         node.id: "{node.missing_node_id}"
         controller.listener.names: "{node.missing_controller_names}"
@@ -102,7 +103,7 @@ problems:
     title: Image rejects plaintext connections
     message: "{item} on {node.name} is not secured, and ALLOW_PLAINTEXT_LISTENER is not yes."
     fix:
-      summary: Use SASL_SSL in {item}, or set ALLOW_PLAINTEXT_LISTENER=yes outside production
+      summary: Use `SASL_SSL` in `{item}`, or set `ALLOW_PLAINTEXT_LISTENER=yes` outside production
       service:
         environment:
           ALLOW_PLAINTEXT_LISTENER: '{environment != "production" ? "yes" : ""}'
@@ -112,7 +113,8 @@ problems:
     message: "{node.name} {sets|set} neither ZOO_ENABLE_AUTH nor ALLOW_ANONYMOUS_LOGIN."
     fix:
       summary: >-
-        Set ZOO_ENABLE_AUTH=yes with credentials, or ALLOW_ANONYMOUS_LOGIN=yes outside production
+        Set `ZOO_ENABLE_AUTH=yes` with credentials, or `ALLOW_ANONYMOUS_LOGIN=yes` outside
+        production
       service:
         environment:
           ALLOW_ANONYMOUS_LOGIN: '{environment != "production" ? "yes" : ""}'
@@ -122,8 +124,7 @@ problems:
     message: >-
       The JAAS file of {node.name} has no Client section, and ZOOKEEPER_SASL_ENABLED is not false.
     fix:
-      summary: >-
-        Set ZOOKEEPER_SASL_ENABLED=false, or add a Client section if ZooKeeper uses SASL
+      summary: Set `ZOOKEEPER_SASL_ENABLED=false`, or add a `Client` section if ZooKeeper uses SASL
       service:
         environment:
           ZOOKEEPER_SASL_ENABLED: "false"
@@ -133,7 +134,7 @@ problems:
     message: Entry {entry} in ZOO_SERVERS of {node.name} has no server.N= prefix.
     why: ZooKeeper cannot parse its server list and fails to start.
     fix:
-      summary: Begin each entry with server.N=, where N is the ID of that server
+      summary: Begin each entry with `server.N=`, where `N` is the ID of that server
       effect: restart
   myid-misplaced:
     title: Image writes myid outside dataDir
@@ -141,20 +142,20 @@ problems:
       The image of {node.name} writes {item} to {directory}/myid, but dataDir is {data_dir}.
     why: A member of an ensemble fails to start without a myid file in dataDir.
     fix:
-      summary: Set dataDir to {directory}, and mount the existing data there
+      summary: Set `dataDir` to `{directory}`, and mount the existing data there
       effect: restart
   variable-forbidden:
     title: Image rejects a deprecated variable
     message: "{node.name} {sets|set} {item}, which {node.name:its|their} image rejects."
     fix:
-      summary: Remove {item}, and set the host and port in the listener variables
+      summary: Remove `{item}`, and set the host and port in the listener variables
       effect: restart
   service-link-conflict:
     title: Kubernetes injects a variable that the image rejects
     message: Kubernetes sets {item} in {node.name} for a Service, and the image rejects it.
     fix:
       summary: Disable service links in the pod spec
-      short: "enableServiceLinks: false in the pod spec"
+      short: "Set `enableServiceLinks: false` in the pod spec"
       code: "enableServiceLinks: false"
       effect: restart
   jvm-options-quoted:
@@ -163,7 +164,7 @@ problems:
     why: >-
       Java treats an argument that does not begin with a dash as the main class, and exits.
     fix:
-      summary: Remove the quotes from the value of {item}
+      summary: Remove the quotes from the value of `{item}`
       effect: restart
   jvm-option-without-dash:
     title: JVM option has no leading dash
@@ -171,14 +172,14 @@ problems:
     why: >-
       Java treats an argument that does not begin with a dash as the main class, and exits.
     fix:
-      summary: Begin each option in {item} with a dash, as in -Xmx2g
+      summary: Begin each option in `{item}` with a dash, as in `-Xmx2g`
       effect: restart
   heap-size-invalid:
     title: Heap size is invalid
     message: "{node.name} {has|have} the invalid heap size {item}."
     why: The JVM exits on an invalid option, before the server starts.
     fix:
-      summary: Write an integer followed by k, m or g, as in -Xmx2g
+      summary: Write an integer followed by `k`, `m` or `g`, as in `-Xmx2g`
       effect: restart
   heap-exceeds-limit:
     title: Initial heap is larger than the maximum
@@ -187,7 +188,7 @@ problems:
       ({maximum}).
     why: The JVM exits on an invalid option, before the server starts.
     fix:
-      summary: Set -Xms and -Xmx to the same size, in KAFKA_HEAP_OPTS only
+      summary: Set `-Xms` and `-Xmx` to the same size, in `KAFKA_HEAP_OPTS` only
       effect: restart
   jvm-option-removed:
     title: JVM option no longer exists
@@ -196,7 +197,7 @@ problems:
       support.
     why: The JVM exits on an invalid option, before the server starts.
     fix:
-      summary: Remove {item} from the JVM options
+      summary: Remove `{item}` from the JVM options
       effect: restart
   file-not-replaceable:
     title: Start script cannot replace a mounted file
@@ -210,14 +211,14 @@ problems:
     message: >-
       The start script of {node.name} cannot write {item}, which is mounted read-only.
     fix:
-      summary: Remove the mount at {item}, and pass its settings as environment variables
+      summary: Remove the mount at `{item}`, and pass its settings as environment variables
       effect: restart
   filesystem-read-only:
     title: Start script needs a writable directory
     message: >-
       The start script of {node.name} cannot write to {item} in a read-only file system.
     fix:
-      summary: Mount a writable volume at {item}
+      summary: Mount a writable volume at `{item}`
       effect: restart
   store-not-mounted:
     title: Keystore or truststore is not mounted
@@ -225,14 +226,14 @@ problems:
       {node.name} {has|have} no {item} in {directory}, where {node.name:its|their} image requires
       it.
     fix:
-      summary: Mount the file at {directory}/{item}
+      summary: Mount the file at `{directory}/{item}`
       effect: restart
   secret-file-missing:
     title: Variable does not refer to a secret file
     message: "{item} on {node.name} is not the name of a file in /etc/kafka/secrets."
     fix:
       summary: >-
-        Put the store or password in a file in /etc/kafka/secrets, and set {item} to the file
+        Put the store or password in a file in `/etc/kafka/secrets`, and set `{item}` to the file
         name
       effect: restart
   dynamic-quorum:
@@ -244,7 +245,9 @@ problems:
       The start script formats without --standalone or --initial-controllers. That fails at every
       start, even if the storage is already formatted.
     fix:
-      summary: For a new cluster, set controller.quorum.voters instead; otherwise use your own start command
+      summary: >-
+        For a new cluster, set `controller.quorum.voters` instead; otherwise use your own start
+        command
       effect: restart
       note: >-
         To keep a dynamic quorum, mount a complete server.properties, and run kafka-server-start.sh
@@ -257,7 +260,7 @@ ko:
       title: 필수 변수가 설정되지 않았습니다
       message: "{node.name}에 이미지가 요구하는 {names} 변수가 없습니다."
       fix:
-        summary: 컨테이너 환경에 {names} 변수를 설정합니다
+        summary: 컨테이너 환경에 `{names}` 변수를 설정합니다
         note:
           - >-
             모든 노드에 같은 CLUSTER_ID를 사용합니다. 데이터가 있으면 meta.properties의 값을 쓰고, 없으면 kafka-storage random-uuid로
@@ -269,9 +272,7 @@ ko:
       message: "{node.name}의 이미지는 PEM {item}에 비밀번호를 요구하지만 Kafka는 이를 거부합니다."
       fix:
         summary:
-          - >-
-            이름이 SSL로 끝나는 리스너의 이름을 바꾸고 KAFKA_SSL_*STORE_LOCATION으로 스토어를 지정하거나,
-            스토어를 PKCS12로 변환합니다
+          - 이름이 `SSL`로 끝나는 리스너의 이름을 바꾸고 `KAFKA_SSL_*STORE_LOCATION`으로 스토어를 지정하거나, 스토어를 PKCS12로 변환합니다
           - 스토어를 PKCS12로 변환합니다
         note:
           - >-
@@ -282,12 +283,12 @@ ko:
       title: 이미지에 ZooKeeper 모드가 없습니다
       message: "{node.name} 노드는 ZooKeeper용으로 설정되었지만 이미지는 Kafka 4이며 {names} 변수를 요구합니다."
       fix:
-        summary: ZooKeeper 모드를 지원하는 마지막 릴리스({node.image_with_zookeeper})를 사용합니다
+        summary: ZooKeeper 모드를 지원하는 마지막 릴리스(`{node.image_with_zookeeper}`)를 사용합니다
         note: 업그레이드하기 전에 그 릴리스에서 KRaft로 마이그레이션합니다.
     controller-advertises:
       title: 이미지가 컨트롤러의 광고 리스너를 거부합니다
       message: "{node.name}에 KRaft 컨트롤러에서 지원되지 않는 {item} 변수가 있습니다."
-      fix: 컨트롤러에서 {item} 변수를 제거합니다
+      fix: 컨트롤러에서 `{item}` 변수를 제거합니다
     mode-conflict:
       title: KRaft와 ZooKeeper가 모두 설정되어 있습니다
       message: "{node.name}에 process.roles와 zookeeper.connect가 모두 있습니다."
@@ -295,69 +296,69 @@ ko:
     kraft-by-default:
       title: ZooKeeper 설정에도 이미지가 KRaft 모드로 시작합니다
       message: "{node.name} 노드는 ZooKeeper용으로 설정되었지만 이미지의 KAFKA_ENABLE_KRAFT 기본값은 yes입니다."
-      fix: KAFKA_ENABLE_KRAFT를 "no"로 설정합니다
+      fix: >-
+        `KAFKA_ENABLE_KRAFT`를 `"no"`로 설정합니다
     controller-listener-missing:
       title: 컨트롤러 리스너가 정의되지 않았습니다
       message: "{node.name}의 KAFKA_CFG_LISTENERS에 {item} 컨트롤러 리스너가 없습니다."
-      fix: controller.quorum.voters와 일치하는 별도 포트로 KAFKA_CFG_LISTENERS에 {item} 리스너를 추가합니다
+      fix: "`controller.quorum.voters`와 일치하는 별도 포트로 `KAFKA_CFG_LISTENERS`에 {item} 리스너를 추가합니다"
     plaintext-not-allowed:
       title: 이미지가 평문 연결을 거부합니다
       message: "{node.name}의 {item} 값에 보안이 적용되지 않았고 ALLOW_PLAINTEXT_LISTENER도 yes가 아닙니다."
-      fix: "{item}에 SASL_SSL을 사용하거나 운영 환경이 아니면 ALLOW_PLAINTEXT_LISTENER=yes를 설정합니다"
+      fix: "`{item}`에 `SASL_SSL`을 사용하거나 운영 환경이 아니면 `ALLOW_PLAINTEXT_LISTENER=yes`를 설정합니다"
     anonymous-not-allowed:
       title: 이미지가 인증 없는 ZooKeeper를 거부합니다
       message: "{node.name}에 ZOO_ENABLE_AUTH도 ALLOW_ANONYMOUS_LOGIN도 없습니다."
-      fix: >-
-        자격 증명과 함께 ZOO_ENABLE_AUTH=yes를 설정하거나 운영 환경이 아니면 ALLOW_ANONYMOUS_LOGIN=yes를 설정합니다
+      fix: 자격 증명과 함께 `ZOO_ENABLE_AUTH=yes`를 설정하거나 운영 환경이 아니면 `ALLOW_ANONYMOUS_LOGIN=yes`를 설정합니다
     zookeeper-jaas-missing:
       title: 이미지의 ZooKeeper 검사에 자격 증명이 없습니다
       message: "{node.name}의 JAAS 파일에 Client 섹션이 없고 ZOOKEEPER_SASL_ENABLED도 false가 아닙니다."
-      fix: ZOOKEEPER_SASL_ENABLED=false를 설정하거나 ZooKeeper가 SASL을 쓴다면 Client 섹션을 추가합니다
+      fix: "`ZOOKEEPER_SASL_ENABLED=false`를 설정하거나 ZooKeeper가 SASL을 쓴다면 `Client` 섹션을 추가합니다"
     server-prefix-missing:
       title: ZooKeeper 서버 항목에 ID가 없습니다
       message: "{node.name}의 ZOO_SERVERS에서 {entry} 항목 앞에 server.N=이 없습니다."
       why: ZooKeeper가 서버 목록을 해석하지 못해 시작되지 않습니다.
-      fix: 각 항목을 server.N=(N은 서버 ID)으로 시작합니다
+      fix: 각 항목을 `server.N=`(`N`은 서버 ID)으로 시작합니다
     myid-misplaced:
       title: 이미지가 myid를 dataDir 밖에 기록합니다
       message: "{node.name}의 이미지는 {item} 값을 {directory}/myid에 쓰지만 dataDir은 {data_dir}입니다."
       why: dataDir에 myid 파일이 없으면 앙상블의 서버가 시작되지 않습니다.
-      fix: dataDir을 {directory} 경로로 설정하고 기존 데이터를 그곳에 마운트합니다
+      fix: "`dataDir`을 `{directory}` 경로로 설정하고 기존 데이터를 그곳에 마운트합니다"
     variable-forbidden:
       title: 이미지가 폐기된 변수를 거부합니다
       message: "{node.name}에 이미지가 거부하는 {item} 변수가 있습니다."
-      fix: "{item} 변수를 제거하고 호스트와 포트는 리스너 변수에 설정합니다"
+      fix: "`{item}` 변수를 제거하고 호스트와 포트는 리스너 변수에 설정합니다"
     service-link-conflict:
       title: 이미지가 거부하는 변수를 Kubernetes가 주입합니다
       message: Kubernetes가 Service 때문에 {node.name}에 설정하는 {item} 변수를 이미지가 거부합니다.
       fix:
         summary: 파드 spec에서 서비스 링크를 끕니다
-        short: "파드 spec에 enableServiceLinks: false"
+        short: "파드 spec에 `enableServiceLinks: false` 설정을 추가합니다"
     jvm-options-quoted:
       title: JVM 옵션에 따옴표가 들어 있습니다
       message: "{node.name}의 {item} 값에 따옴표가 그대로 포함됩니다."
       why: Java는 대시로 시작하지 않는 인수를 메인 클래스로 간주하고 종료합니다.
-      fix: "{item} 값에서 따옴표를 제거합니다"
+      fix: "`{item}` 값에서 따옴표를 제거합니다"
     jvm-option-without-dash:
       title: JVM 옵션 앞에 대시가 없습니다
       message: "{node.name}의 {item} 값이 대시로 시작하지 않습니다."
       why: Java는 대시로 시작하지 않는 인수를 메인 클래스로 간주하고 종료합니다.
-      fix: "{item}의 각 옵션을 -Xmx2g처럼 대시로 시작합니다"
+      fix: "`{item}`의 각 옵션을 `-Xmx2g`처럼 대시로 시작합니다"
     heap-size-invalid:
       title: 힙 크기가 잘못되었습니다
       message: "{node.name}의 힙 크기({item})가 잘못되었습니다."
       why: 옵션이 잘못되면 서버가 시작되기 전에 JVM이 종료됩니다.
-      fix: -Xmx2g처럼 정수 뒤에 k, m, g를 붙입니다
+      fix: "`-Xmx2g`처럼 정수 뒤에 `k`, `m`, `g`를 붙입니다"
     heap-exceeds-limit:
       title: 초기 힙이 최대 힙보다 큽니다
       message: "{node.name}의 초기 힙({initial})이 최대 힙({maximum})보다 큽니다."
       why: 옵션이 잘못되면 서버가 시작되기 전에 JVM이 종료됩니다.
-      fix: KAFKA_HEAP_OPTS에서만 -Xms와 -Xmx를 같은 크기로 설정합니다
+      fix: "`KAFKA_HEAP_OPTS`에서만 `-Xms`와 `-Xmx`를 같은 크기로 설정합니다"
     jvm-option-removed:
       title: 제거된 JVM 옵션입니다
       message: "{node.name}의 {item} 옵션은 이미지의 Java {java}에서 지원되지 않습니다."
       why: 옵션이 잘못되면 서버가 시작되기 전에 JVM이 종료됩니다.
-      fix: JVM 옵션에서 {item} 항목을 제거합니다
+      fix: JVM 옵션에서 `{item}` 항목을 제거합니다
     file-not-replaceable:
       title: 시작 스크립트가 마운트된 파일을 교체할 수 없습니다
       message: "{node.name}의 시작 스크립트가 단일 파일로 마운트된 {item} 파일을 교체할 수 없습니다."
@@ -365,25 +366,25 @@ ko:
     mount-read-only:
       title: 시작 스크립트가 읽기 전용 마운트에 쓸 수 없습니다
       message: "{node.name}의 시작 스크립트가 읽기 전용으로 마운트된 {item}에 쓸 수 없습니다."
-      fix: "{item} 마운트를 제거하고 설정은 환경 변수로 전달합니다"
+      fix: "`{item}` 마운트를 제거하고 설정은 환경 변수로 전달합니다"
     filesystem-read-only:
       title: 시작 스크립트에 쓰기 가능한 디렉터리가 필요합니다
       message: "{node.name}의 시작 스크립트가 읽기 전용 파일 시스템의 {item}에 쓸 수 없습니다."
-      fix: "{item}에 쓰기 가능한 볼륨을 마운트합니다"
+      fix: "`{item}`에 쓰기 가능한 볼륨을 마운트합니다"
     store-not-mounted:
       title: 키스토어나 트러스트스토어가 마운트되지 않았습니다
       message: "{node.name}의 이미지가 요구하는 {directory} 경로에 {item} 파일이 없습니다."
-      fix: 파일을 {directory}/{item}에 마운트합니다
+      fix: 파일을 `{directory}/{item}`에 마운트합니다
     secret-file-missing:
       title: 변수가 시크릿 파일을 가리키지 않습니다
       message: "{node.name}의 {item} 값은 /etc/kafka/secrets에 있는 파일 이름이 아닙니다."
-      fix: 스토어나 비밀번호를 /etc/kafka/secrets의 파일에 두고 {item}에 파일 이름을 지정합니다
+      fix: 스토어나 비밀번호를 `/etc/kafka/secrets`의 파일에 두고 `{item}`에 파일 이름을 지정합니다
     dynamic-quorum:
       title: 이미지가 동적 쿼럼의 컨트롤러를 시작할 수 없습니다
       message: "{node.name}에 controller.quorum.voters가 없지만 이미지는 동적 쿼럼의 스토리지를 포맷할 수 없습니다."
       why: 시작 스크립트가 --standalone이나 --initial-controllers 없이 포맷합니다. 스토리지가 이미 포맷되어 있어도 시작할 때마다 실패합니다.
       fix:
-        summary: 새 클러스터라면 대신 controller.quorum.voters를 설정하고, 아니면 별도의 시작 명령을 사용합니다
+        summary: 새 클러스터라면 대신 `controller.quorum.voters`를 설정하고, 아니면 별도의 시작 명령을 사용합니다
         note: >-
           동적 쿼럼을 유지하려면 완전한 server.properties를 마운트하고 컨테이너 명령으로 kafka-server-start.sh를
           실행하십시오. 새 스토리지는 먼저 kafka-storage.sh로 포맷합니다.

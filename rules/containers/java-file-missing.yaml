@@ -15,14 +15,14 @@ problems:
     title: File in the JVM options is not mounted
     message: "{variable} on {node.name} refers to {item}, which is not mounted."
     fix:
-      summary: Mount the file at {item}, or remove the option from {variable}
+      summary: Mount the file at `{item}`, or remove the option from `{variable}`
       effect: restart
   class-missing:
     title: Image does not contain the metrics reporter
     message: >-
       metric.reporters on {node.name} lists {item}, which the image does not contain.
     fix:
-      summary: Remove {item} from metric.reporters, or add its JAR to the class path
+      summary: Remove `{item}` from `metric.reporters`, or add its JAR to the class path
       effect: restart
 ko:
   title: Java가 컨테이너에서 파일이나 클래스를 찾지 못합니다
@@ -31,11 +31,11 @@ ko:
     file-not-mounted:
       title: JVM 옵션의 파일이 마운트되지 않았습니다
       message: "{node.name}의 {variable} 변수가 마운트되지 않은 {item} 파일을 가리킵니다."
-      fix: 파일을 {item}에 마운트하거나 {variable}에서 옵션을 제거합니다
+      fix: 파일을 `{item}`에 마운트하거나 `{variable}`에서 옵션을 제거합니다
     class-missing:
       title: 이미지에 메트릭 리포터가 없습니다
       message: "{node.name}의 metric.reporters에 이미지에 없는 {item} 클래스가 있습니다."
-      fix: metric.reporters에서 {item} 클래스를 제거하거나 JAR를 클래스 경로에 추가합니다
+      fix: "`metric.reporters`에서 `{item}` 클래스를 제거하거나 JAR를 클래스 경로에 추가합니다"
 examples:
   - bad: compose
     name: a class that only Confluent Server has

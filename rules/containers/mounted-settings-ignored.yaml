@@ -24,7 +24,7 @@ problems:
     title: Configuration file is mounted at the wrong path
     message: "{mount.name} {mounts|mount} {mount.target_path}, which {image} does not read."
     fix:
-      summary: Mount the file at {path}
+      summary: Mount the file at `{path}`
       effect: restart
       note: >-
         Review the settings first, especially data directories and IDs, because the server has
@@ -38,7 +38,7 @@ problems:
       summary: >-
         Set KAFKA_LOG4J_ROOT_LOGLEVEL and KAFKA_LOG4J_LOGGERS, or mount the file elsewhere and
         refer to it in KAFKA_LOG4J_OPTS
-      short: Mount the file elsewhere, and refer to it in KAFKA_LOG4J_OPTS
+      short: Mount the file elsewhere, and refer to it in `KAFKA_LOG4J_OPTS`
       effect: restart
 ko:
   title: 이미지가 마운트된 설정 파일을 무시합니다
@@ -54,7 +54,7 @@ ko:
       title: 설정 파일이 잘못된 경로에 마운트되었습니다
       message: "{mount.name}에 마운트된 {mount.target_path} 파일은 {image}에서 읽지 않습니다."
       fix:
-        summary: 파일을 {path}에 마운트합니다
+        summary: 파일을 `{path}`에 마운트합니다
         note: 지금까지 서버가 사용하지 않던 설정이므로 데이터 디렉터리와 ID를 비롯한 값을 먼저 검토합니다.
     logging-overwritten:
       title: 이미지가 Log4j 설정을 덮어씁니다
@@ -63,7 +63,7 @@ ko:
         summary: >-
           KAFKA_LOG4J_ROOT_LOGLEVEL과 KAFKA_LOG4J_LOGGERS를 설정하거나 파일을 다른 곳에 마운트해 KAFKA_LOG4J_OPTS에
           지정합니다
-        short: 파일을 다른 경로에 마운트하고 KAFKA_LOG4J_OPTS에서 참조합니다
+        short: 파일을 다른 경로에 마운트하고 `KAFKA_LOG4J_OPTS`에서 참조합니다
 examples:
   - bad: compose
     name: an image that only reads variables

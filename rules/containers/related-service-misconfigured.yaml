@@ -18,7 +18,7 @@ problems:
       {related_service.name:listens|listen} on port 8083.
     why: Kafka Connect 3.0 removed rest.port, so requests to the configured port fail.
     fix:
-      summary: Replace CONNECT_REST_PORT with CONNECT_LISTENERS=http://0.0.0.0:{port}
+      summary: Replace `CONNECT_REST_PORT` with `CONNECT_LISTENERS=http://0.0.0.0:{port}`
       effect: restart
       note: Update any clients that use port 8083 today.
   client-prefix-missing:
@@ -30,7 +30,7 @@ problems:
     why: >-
       The producers and consumers of connectors inherit only prefixed worker settings.
     fix:
-      summary: Set {client}.{item} as well
+      summary: Set `{client}.{item}` as well
       effect: restart
   group-id-shared:
     title: Connect clusters share a group ID
@@ -38,7 +38,7 @@ problems:
     why: The workers form one cluster and are assigned each other's connectors.
     fix:
       summary: >-
-        Give each Connect cluster its own group.id and its own config, offset and status topics
+        Give each Connect cluster its own `group.id` and its own config, offset and status topics
       effect: restart
       note: Copy the offsets of source connectors first, or they lose their position.
   namespace-missing:
@@ -47,7 +47,7 @@ problems:
       {related_service.name} {connects|connect} to {item}, which resolves only in namespace
       {qualifier}.
     fix:
-      summary: Connect to {item}.{qualifier}.svc
+      summary: Connect to `{item}.{qualifier}.svc`
       effect: restart
   port-without-listener:
     title: Bootstrap port has no internal listener
@@ -55,7 +55,7 @@ problems:
       {related_service.name} {connects|connect} to {item}:{port}, where there is no internal
       listener.
     fix:
-      summary: Use the port of a listener of type internal
+      summary: Use the port of a listener of type `internal`
       effect: restart
       note:
         - when: size(ports) > 0
@@ -77,29 +77,29 @@ ko:
       message: "{related_service.name} 서비스는 CONNECT_REST_PORT={port} 설정에도 8083 포트에서 수신합니다."
       why: Kafka Connect 3.0에서 rest.port가 제거되어 설정한 포트로 보낸 요청이 실패합니다.
       fix:
-        summary: CONNECT_REST_PORT 대신 CONNECT_LISTENERS=http://0.0.0.0:{port} 설정을 사용합니다
+        summary: "`CONNECT_REST_PORT` 대신 `CONNECT_LISTENERS=http://0.0.0.0:{port}` 설정을 사용합니다"
         note: 현재 8083 포트를 사용하는 클라이언트도 함께 변경합니다.
     client-prefix-missing:
       title: 워커 설정이 커넥터에 전달되지 않습니다
       message: "{related_service.name}에 {item} 설정이 있지만 커넥터는 {client}.{item} 설정을 읽습니다."
       why: 커넥터의 프로듀서와 컨슈머는 접두사가 붙은 워커 설정만 상속합니다.
-      fix: "{client}.{item} 설정도 추가합니다"
+      fix: "`{client}.{item}` 설정도 추가합니다"
     group-id-shared:
       title: Connect 클러스터들의 그룹 ID가 같습니다
       message: "{related_service.name}의 group.id={group} 설정이 {item} 클러스터와 같습니다."
       why: 워커들이 하나의 클러스터를 이루어 서로의 커넥터를 할당받습니다.
       fix:
-        summary: Connect 클러스터마다 group.id와 설정, 오프셋, 상태 토픽을 따로 지정합니다
+        summary: Connect 클러스터마다 `group.id`와 설정, 오프셋, 상태 토픽을 따로 지정합니다
         note: 소스 커넥터가 읽던 위치를 잃지 않도록 먼저 오프셋을 복사합니다.
     namespace-missing:
       title: 부트스트랩 주소에 네임스페이스가 없습니다
       message: "{related_service.name}에서 사용하는 {item} 이름은 {qualifier} 네임스페이스에서만 해석됩니다."
-      fix: "{item}.{qualifier}.svc에 연결합니다"
+      fix: "`{item}.{qualifier}.svc`에 연결합니다"
     port-without-listener:
       title: 부트스트랩 포트에 내부 리스너가 없습니다
       message: "{related_service.name}에서 연결하는 {item}:{port}에 내부 리스너가 없습니다."
       fix:
-        summary: internal 유형 리스너의 포트를 사용합니다
+        summary: "`internal` 유형 리스너의 포트를 사용합니다"
         note:
           - "내부 포트: {ports}."
     security-missing:

@@ -17,7 +17,7 @@ problems:
       Connect needs its configuration records in order, and fails to start unless the topic has
       one partition.
     fix:
-      summary: Set config.storage.topic to a compacted topic with one partition
+      summary: Set `config.storage.topic` to a compacted topic with one partition
       effect: restart
       note: >-
         An existing topic cannot lose partitions. Save the connector configurations, and register
@@ -28,7 +28,7 @@ problems:
     why: >-
       The start script exits immediately, and systemd then stops all processes of the unit.
     fix:
-      summary: Remove -daemon from ExecStart
+      summary: Remove `-daemon` from `ExecStart`
       effect: restart
   foreground-in-forking-unit:
     title: systemd waits for a server that never forks
@@ -36,7 +36,7 @@ problems:
       {related_service.name} {has|have} Type=forking but {starts|start} the server without -daemon.
     why: systemd stops the server when the start timeout expires.
     fix:
-      summary: Set Type=simple
+      summary: Set `Type=simple`
       effect: restart
 ko:
   title: 관련 서비스가 시작되지 않습니다
@@ -48,18 +48,18 @@ ko:
         {related_service.name}의 config.storage.topic({topic.name})에 파티션이 {topic.partitions}개 있습니다.
       why: Connect는 설정 레코드의 순서가 보장되어야 하므로 파티션이 하나가 아니면 시작되지 않습니다.
       fix:
-        summary: config.storage.topic을 파티션이 하나인 컴팩션 토픽으로 설정합니다
+        summary: "`config.storage.topic`을 파티션이 하나인 컴팩션 토픽으로 설정합니다"
         note: 기존 토픽의 파티션은 줄일 수 없습니다. 커넥터 설정을 보관한 뒤 새 토픽으로 다시 등록합니다.
     daemon-in-simple-unit:
       title: 데몬으로 실행된 서버를 systemd가 중지합니다
       message: "{related_service.name}에서 Type={kind} 설정과 -daemon을 함께 사용합니다."
       why: 시작 스크립트가 곧바로 끝나면 systemd가 유닛의 모든 프로세스를 중지합니다.
-      fix: ExecStart에서 -daemon을 제거합니다
+      fix: "`ExecStart`에서 `-daemon`을 제거합니다"
     foreground-in-forking-unit:
       title: 포크하지 않는 서버를 systemd가 기다립니다
       message: "{related_service.name} 유닛은 Type=forking인데 -daemon 없이 서버를 시작합니다."
       why: 시작 제한 시간이 지나면 systemd가 서버를 중지합니다.
-      fix: Type=simple로 설정합니다
+      fix: "`Type=simple`로 설정합니다"
 examples:
   - bad: server.properties
     name: a systemd unit that puts Kafka into the background

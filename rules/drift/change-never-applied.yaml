@@ -20,7 +20,7 @@ fix:
     - when: difference.is_kept && has(difference.written)
       text: >-
         Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
-        gets {difference.written}
+        gets `{difference.written}`
     - when: difference.is_kept
       text: >-
         Write the cluster's value into the files. This cluster keeps that value, but a rebuilt one
@@ -78,7 +78,7 @@ ko:
   why: 브로커는 시작할 때만 설정 파일을 읽습니다. 재시작하지 않은 변경은 지금 적용되지 않으며, 다음에 재시작할 때 예기치 않게 적용됩니다.
   fix:
     summary:
-      - "파일의 값을 고칩니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 파일의 값({difference.written})이 적용됩니다"
+      - 파일의 값을 고칩니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 파일의 값(`{difference.written}`)이 적용됩니다
       - "파일에 값을 적습니다. 이 클러스터는 현재 값을 유지하지만, 다시 만든 클러스터에는 기본값이 적용됩니다"
       - "스크립트에 현재 값을 적습니다. 그러지 않으면 다시 만든 클러스터의 내구성이 낮아집니다"
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"

@@ -21,7 +21,7 @@ fix:
   short:
     - when: environment in ["production", "large-scale"] && cluster.broker_count < 3
       text: Add brokers, or outside production lower the replication factor to their number
-    - "{assignment}"
+    - Set {assignment}
   set:
     "{auxiliary_topic.key}": "{cluster.broker_count}"
   effect: restart
@@ -39,7 +39,7 @@ ko:
     summary: 복제 계수를 브로커 수에 맞게 낮춥니다
     short:
       - 브로커를 추가하거나, 운영 환경이 아니면 복제 계수를 브로커 수로 낮춥니다
-      - "{assignment}"
+      - "{assignment} 설정을 적용합니다"
     note:
       - 운영 환경에서는 대신 브로커를 세 대 실행하십시오.
 examples:

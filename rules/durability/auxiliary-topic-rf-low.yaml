@@ -16,8 +16,9 @@ why: >-
   failure can stop them, and a lost disk can lose that state.
 fix:
   summary: >-
-    Set {auxiliary_topic.key} to {auxiliary_topic.advised_replicas}, with at least as many brokers
-  short: "{assignment}, and reassign existing topics"
+    Set `{auxiliary_topic.key}` to {auxiliary_topic.advised_replicas} once
+    {auxiliary_topic.advised_replicas} brokers run
+  short: Set {assignment}, and add replicas to existing topics with `kafka-reassign-partitions`
   set:
     "{auxiliary_topic.key}": >-
       {is_known(cluster.broker_count) && cluster.broker_count < auxiliary_topic.advised_replicas ? "" : auxiliary_topic.advised_replicas}
@@ -57,8 +58,11 @@ ko:
     Kafka Connect, Schema Registry 등은 상태를 토픽에 보관합니다. 브로커 한 대의 장애로 멈출 수 있고
     디스크 장애 시 상태도 잃을 수 있습니다.
   fix:
-    summary: "{auxiliary_topic.key} 값을 {auxiliary_topic.advised_replicas}까지 높이고 브로커도 그 수 이상 실행합니다"
-    short: "{assignment}, 기존 토픽은 재할당합니다"
+    summary: >-
+      브로커 {auxiliary_topic.advised_replicas}대를 실행한 뒤 `{auxiliary_topic.key}` 값을
+      {auxiliary_topic.advised_replicas}까지 높입니다
+    short: >-
+      {assignment} 설정을 적용하고, 기존 토픽에는 `kafka-reassign-partitions`로 복제본을 추가합니다
     note:
       - >-
         운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 늘립니다. 복제본이

@@ -32,12 +32,14 @@ problems:
         text: Kafka creates {topic.name} with {replicas} {replica|replicas} on first use.
       - "{topic.name} {has|have} {replicas} {replica|replicas}."
     fix:
-      summary: Use replication factor 3 for {topic.name}, on at least three brokers
+      summary: Use 3 replicas for {topic.name} once 3 brokers run
       short:
         - when: cluster.proven_broker_count < 3
-          text: "{assignment}, once 3 brokers run"
+          text: Set {assignment} once 3 brokers run, and reassign existing topics
           set: {replication.factor: 3}
-        - text: "{assignment}, and reassign the topic if it exists"
+        - text: >-
+            Set {assignment}. If the topic already exists, add replicas with
+            `kafka-reassign-partitions`.
           set: {replication.factor: 3}
       set:
         "{topic.replication_keys}": "{topic.durable_replicas}"
@@ -59,7 +61,7 @@ problems:
         live:
           summary:
             - when: "!topic.is_placed"
-              text: Set {topic.replication_key}=3 on every broker, with at least 3 brokers
+              text: Set `{topic.replication_key}=3` on every broker, with at least 3 brokers
             - Raise the replication factor to 3 with the steps from `kafkalint plan --out DIR`
   min-isr-low:
     waits-for:
@@ -69,9 +71,9 @@ problems:
     title: Internal topic acknowledges writes on one replica
     message: "{topic.min_isr_key} is {min_isr} for {topic.name}."
     fix:
-      summary: Set {topic.min_isr_key}=2 for {topic.name}, with three replicas
+      summary: Set `{topic.min_isr_key}=2` for {topic.name}, with three replicas
       short:
-        - text: "{assignment}, once the topic has 3 replicas in sync"
+        - text: Set {assignment} once the topic has 3 in-sync replicas
           set: {min.insync.replicas: 2}
       set:
         "{topic.replication_keys}": "{topic.durable_replicas}"
@@ -93,10 +95,12 @@ ko:
         - "{topic.name} 토픽은 처음 사용할 때 복제본 {replicas}개로 생성됩니다."
         - "{topic.name}의 복제본이 {replicas}개입니다."
       fix:
-        summary: 브로커 세 대 이상에서 {topic.name}의 복제 계수를 3으로 설정합니다
+        summary: 브로커 3대를 실행한 뒤 {topic.name}의 복제 계수를 3으로 설정합니다
         short:
-          - 브로커 3대를 실행한 뒤 {assignment}
-          - "{assignment}, 토픽이 이미 있으면 재할당합니다"
+          - 브로커 3대를 실행한 뒤 {assignment} 설정을 적용하고 기존 토픽을 재할당합니다
+          - >-
+            {assignment} 설정을 적용합니다. 토픽이 이미 있으면 `kafka-reassign-partitions`로
+            복제본을 추가합니다.
         note:
           - "브로커 세 대가 실행 중일 때 다음과 같이 설정합니다:"
           - >-
@@ -106,16 +110,16 @@ ko:
         platforms:
           live:
             summary:
-              - 브로커가 3대 이상일 때 모든 브로커에 {topic.replication_key}=3을 설정합니다
+              - 브로커가 3대 이상일 때 모든 브로커에 `{topic.replication_key}=3`을 설정합니다
               - >-
                 `kafkalint plan --out DIR`의 절차에 따라 복제 계수를 3으로 높입니다
     min-isr-low:
       title: 내부 토픽이 복제본 하나만으로 쓰기를 승인합니다
       message: "{topic.name}의 {topic.min_isr_key} 값이 {min_isr}입니다."
       fix:
-        summary: "{topic.name}에 복제본 세 개와 {topic.min_isr_key}=2를 설정합니다"
+        summary: "{topic.name}에 복제본 세 개와 `{topic.min_isr_key}=2`를 설정합니다"
         short:
-          - 토픽의 복제본 3개가 동기화된 뒤 {assignment}
+          - 토픽의 복제본 3개가 동기화된 뒤 {assignment} 설정을 적용합니다
         note:
           - 토픽이 이미 있으면 복제본 세 개가 동기화된 뒤 kafka-configs로 토픽에 min.insync.replicas=2를 설정합니다.
 examples:

@@ -23,17 +23,17 @@ why: >-
 fix:
   summary: >-
     Use replication factor {topic.possible_replicas} and
-    min.insync.replicas={topic.possible_min_isr} for {topic.name}
+    `min.insync.replicas={topic.possible_min_isr}` for {topic.name}
   short: &short
     - when: >-
         environment in ["production", "large-scale"] && is_known(cluster.broker_count) &&
         cluster.broker_count < 3
-      text: Run 3 brokers, and use replication factor 3 with min.insync.replicas=2
+      text: Run 3 brokers, and use replication factor 3 with `min.insync.replicas=2`
     - when: cluster.is_running && topic.possible_replicas > topic.replication_factor
       text: Raise the replication factor with the steps from `kafkalint plan --out DIR`
     - when: topic.possible_replicas > topic.replication_factor
-      text: "{assignment}, and reassign existing topics"
-    - "{assignment}"
+      text: Set {assignment}, and add replicas to existing topics with `kafka-reassign-partitions`
+    - Set {assignment}
   set:
     replication.factor: "{topic.possible_replicas}"
     min.insync.replicas: "{topic.possible_min_isr}"
@@ -46,20 +46,20 @@ fix:
   platforms:
     aiven, confluent-cloud:
       summary: Use replication factor 3 and min ISR 2 for {topic.name}
-      short: "{assignment}"
+      short: Set {assignment}
       set:
         replication.factor: 3
         min.insync.replicas: 2
       note: []
     msk-serverless:
-      summary: Use replication factor 3, and leave min.insync.replicas to MSK Serverless
+      summary: Use replication factor 3, and leave `min.insync.replicas` to MSK Serverless
       set:
         replication.factor: 3
       unset: [min.insync.replicas]
       note: []
     production:
       summary: >-
-        Give {topic.name} more replicas than min.insync.replicas, which must be at least 2. That
+        Give {topic.name} more replicas than `min.insync.replicas`, which must be at least 2. That
         needs three brokers.
       short: *short
       set:
@@ -84,23 +84,27 @@ ko:
   fix:
     summary: >-
       {topic.name}에 복제 계수 {topic.possible_replicas},
-      min.insync.replicas={topic.possible_min_isr} 설정을 사용합니다
+      `min.insync.replicas={topic.possible_min_isr}` 설정을 사용합니다
     short: &ko-short
-      - 브로커 3대를 실행하고 복제 계수 3과 min.insync.replicas=2를 사용합니다
+      - 브로커 3대를 실행하고 복제 계수 3과 `min.insync.replicas=2`를 사용합니다
       - "`kafkalint plan --out DIR`의 절차에 따라 복제 계수를 높입니다"
-      - "{assignment}, 기존 토픽은 재할당합니다"
-      - "{assignment}"
+      - >-
+        {assignment} 설정을 적용하고, 기존 토픽에는 `kafka-reassign-partitions`로 복제본을
+        추가합니다
+      - "{assignment} 설정을 적용합니다"
     note:
       - 기존 토픽의 복제본은 kafka-reassign-partitions로 늘립니다.
       - 안전한 순서의 절차는 `kafkalint plan --out DIR`로 만듭니다.
     platforms:
       aiven, confluent-cloud:
         summary: "{topic.name}에 복제 계수 3과 최소 ISR 2를 사용합니다"
-        short: "{assignment}"
+        short: "{assignment} 설정을 적용합니다"
       msk-serverless:
-        summary: 복제 계수 3을 사용하고 min.insync.replicas는 MSK Serverless에 맡깁니다
+        summary: 복제 계수 3을 사용하고 `min.insync.replicas`는 MSK Serverless에 맡깁니다
       production:
-        summary: "{topic.name}의 min.insync.replicas를 2 이상으로, 복제본은 그보다 많게 설정합니다. 브로커 세 대가 필요합니다."
+        summary: >-
+          {topic.name}의 `min.insync.replicas`를 2 이상으로, 복제본은 그보다 많게 설정합니다. 브로커
+          세 대가 필요합니다.
         short: *ko-short
   problems:
     no-spare-replica:

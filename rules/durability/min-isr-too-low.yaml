@@ -35,9 +35,9 @@ why: >-
 fix:
   summary: Set min.insync.replicas to 2
   short:
-    - text: "{assignment}, once 3 replicas are in sync"
+    - text: Set {assignment} once the topics have 3 in-sync replicas
       set: {min.insync.replicas: 2}
-    - Set min.insync.replicas to 2, once the topics have 3 in-sync replicas
+    - Set `min.insync.replicas` to 2 once the topics have 3 in-sync replicas
   set:
     min.insync.replicas: "{topic.durable_min_isr}"
   effect: rolling-restart
@@ -62,12 +62,12 @@ fix:
         min.insync.replicas=2 stops acks=all writes whenever a broker restarts.
   platforms:
     confluent-cloud:
-      summary: Set min.insync.replicas to 2 on the topic
-      short: "{assignment}"
+      summary: Set `min.insync.replicas` to 2 on the topic
+      short: Set {assignment}
       stages: []
       note: []
     msk-serverless:
-      summary: Remove min.insync.replicas from the topic, because MSK Serverless always uses 2
+      summary: Remove `min.insync.replicas` from the topic, because MSK Serverless always uses 2
       set: {}
       unset: [min.insync.replicas]
       stages: []
@@ -75,9 +75,9 @@ fix:
     aiven:
       summary: Set min_insync_replicas to 2
       short:
-        - text: "{assignment}, once 3 replicas are in sync"
+        - text: Set {assignment} once the topics have 3 in-sync replicas
           set: {min.insync.replicas: 2}
-        - Set min_insync_replicas to 2, once the topics have 3 in-sync replicas
+        - Set `min_insync_replicas` to 2 once the topics have 3 in-sync replicas
       stages:
         - when: size(topic.topics_to_copy_first) > 0
           text: >-
@@ -91,8 +91,7 @@ fix:
             On a running cluster, first set replication to 3 on existing topics, and wait until the
             replicas are in sync. With fewer, acks=all writes stop whenever a broker restarts.
     live:
-      summary: >-
-        Set min.insync.replicas to 2 with the steps from `kafkalint plan --out DIR`
+      summary: Set `min.insync.replicas` to 2 with the steps from `kafkalint plan --out DIR`
 ko:
   title: 복제본 하나만으로 쓰기가 승인됩니다
   message:
@@ -102,8 +101,8 @@ ko:
   fix:
     summary: min.insync.replicas를 2로 설정합니다
     short:
-      - 복제본 3개가 동기화된 뒤 {assignment}
-      - 토픽의 복제본 3개가 동기화된 뒤 min.insync.replicas를 2로 설정합니다
+      - 토픽의 복제본 3개가 동기화된 뒤 {assignment} 설정을 적용합니다
+      - 토픽의 복제본 3개가 동기화된 뒤 `min.insync.replicas`를 2로 설정합니다
     stages:
       - >-
         {topic.topics_to_copy_first} 등 복제본이 부족한 모든 토픽의 복제 계수를 설정과
@@ -118,15 +117,15 @@ ko:
         acks=all 쓰기가 멈춥니다.
     platforms:
       confluent-cloud:
-        summary: 토픽의 min.insync.replicas를 2로 설정합니다
-        short: "{assignment}"
+        summary: 토픽의 `min.insync.replicas`를 2로 설정합니다
+        short: "{assignment} 설정을 적용합니다"
       msk-serverless:
-        summary: MSK Serverless는 항상 2를 사용하므로 토픽에서 min.insync.replicas를 삭제합니다
+        summary: MSK Serverless는 항상 2를 사용하므로 토픽에서 `min.insync.replicas`를 삭제합니다
       aiven:
         summary: min_insync_replicas를 2로 설정합니다
         short:
-          - 복제본 3개가 동기화된 뒤 {assignment}
-          - 토픽의 복제본 3개가 동기화된 뒤 min_insync_replicas를 2로 설정합니다
+          - 토픽의 복제본 3개가 동기화된 뒤 {assignment} 설정을 적용합니다
+          - 토픽의 복제본 3개가 동기화된 뒤 `min_insync_replicas`를 2로 설정합니다
         stages:
           - >-
             {topic.topics_to_copy_first} 등 복제본이 부족한 모든 토픽의 replication을 3으로 설정합니다.
@@ -137,8 +136,7 @@ ko:
             운영 중인 클러스터에서는 먼저 기존 토픽의 replication을 3으로 설정하고 동기화를 기다립니다.
             복제본이 더 적으면 브로커를 재시작할 때마다 acks=all 쓰기가 멈춥니다.
       live:
-        summary: >-
-          `kafkalint plan --out DIR`의 절차에 따라 min.insync.replicas를 2로 설정합니다
+        summary: "`kafkalint plan --out DIR`의 절차에 따라 `min.insync.replicas`를 2로 설정합니다"
 examples:
   - bad: server.properties
     name: Kafka defaults to 1

@@ -29,18 +29,18 @@ fix:
   summary: Use replication factor 3 and min.insync.replicas=2, on at least three brokers
   short:
     - when: topic.kind == "declared" && cluster.proven_broker_count < 3
-      text: "{assignment} (needs 3 brokers; reassign existing partitions first)"
+      text: Reassign the topic's partitions once 3 brokers run, then set {assignment}
       set: {replication.factor: 3}
     - when: topic.kind == "declared"
-      text: "{assignment} (reassign existing partitions first)"
+      text: Reassign the topic's partitions, then set {assignment}
       set: {replication.factor: 3}
     - when: cluster.proven_broker_count < 3
-      text: "{assignment}, once 3 brokers run"
+      text: Set {assignment} once 3 brokers run, and reassign existing topics
       set: {replication.factor: 3}
-    - text: "{assignment}, and reassign existing topics"
+    - text: Set {assignment}, and add replicas to existing topics with `kafka-reassign-partitions`
       set: {replication.factor: 3}
     - when: cluster.proven_broker_count < 3
-      text: Run 3 brokers, use replication factor 3, and reassign existing topics
+      text: Run 3 brokers, set the replication factor to 3, and add replicas to existing topics
     - Use replication factor 3, and reassign existing topics
   set:
     "{topic.replication_keys}": "{topic.durable_replicas}"
@@ -67,8 +67,8 @@ fix:
       summary: Set replication to 3 on the topic, and min_insync_replicas to 2
       short:
         - when: topic.kind == "default"
-          text: default_replication_factor = 3, and raise the replication of existing topics
-        - replication = 3, and min_insync_replicas = 2 once the replicas are in sync
+          text: Set `default_replication_factor = 3`, and raise the replication of existing topics
+        - Set `replication = 3`. Once the replicas are in sync, set `min_insync_replicas = 2`.
       effect: now
       note:
         - >-
@@ -77,7 +77,7 @@ fix:
     confluent-cloud, msk-serverless:
       summary: Set the replication factor to 3, the only one that {cluster.platform_title} accepts
       short:
-        - text: "{assignment}"
+        - text: Set {assignment}
           set: {replication.factor: 3}
       note: []
     live:
@@ -95,11 +95,13 @@ ko:
   fix:
     summary: 브로커 세 대 이상에서 복제 계수 3과 min.insync.replicas=2를 사용합니다
     short:
-      - "{assignment} (브로커 3대 필요, 기존 파티션은 먼저 재할당)"
-      - "{assignment} (기존 파티션은 먼저 재할당)"
-      - 브로커 3대를 실행한 뒤 {assignment}
-      - "{assignment}, 기존 토픽은 재할당합니다"
-      - 브로커 3대를 실행하고 복제 계수 3을 사용하며 기존 토픽을 재할당합니다
+      - 브로커 3대를 실행한 뒤 토픽의 파티션을 재할당하고, 그다음 {assignment} 설정을 적용합니다
+      - 토픽의 파티션을 재할당한 뒤 {assignment} 설정을 적용합니다
+      - 브로커 3대를 실행한 뒤 {assignment} 설정을 적용하고 기존 토픽을 재할당합니다
+      - >-
+        {assignment} 설정을 적용하고, 기존 토픽에는 `kafka-reassign-partitions`로 복제본을
+        추가합니다
+      - 브로커 3대를 실행하고 복제 계수를 3으로 설정한 뒤 기존 토픽에 복제본을 추가합니다
       - 복제 계수 3을 사용하고 기존 토픽을 재할당합니다
     note:
       - "브로커 세 대 이상에서 다음과 같이 설정합니다:"
@@ -112,14 +114,16 @@ ko:
       aiven:
         summary: 토픽의 replication을 3으로, min_insync_replicas를 2로 설정합니다
         short:
-          - default_replication_factor = 3, 기존 토픽의 복제 계수도 올립니다
-          - replication = 3, 복제본이 동기화된 뒤 min_insync_replicas = 2
+          - "`default_replication_factor = 3` 설정을 적용하고 기존 토픽의 복제 계수도 올립니다"
+          - >-
+            `replication = 3` 설정을 적용합니다. 복제본이 동기화된 뒤 `min_insync_replicas = 2`
+            설정을 적용합니다.
         note:
           - 기존 토픽에서는 복사 중 acks=all 쓰기가 실패하지 않도록 새 복제본이 동기화될 때까지 min_insync_replicas를 1로 두십시오.
       confluent-cloud, msk-serverless:
         summary: 복제 계수를 {cluster.platform_title}에서 유일하게 허용하는 3으로 설정합니다
         short:
-          - "{assignment}"
+          - "{assignment} 설정을 적용합니다"
       live:
         summary: >-
           `kafkalint plan --out DIR`의 절차에 따라 복제 계수를 3으로 높입니다

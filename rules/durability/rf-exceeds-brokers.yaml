@@ -13,7 +13,7 @@ why: >-
   transactions without __transaction_state.
 fix:
   summary: Lower the replication factor to the number of brokers
-  short: "{assignment}"
+  short: Set {assignment}
   set:
     replication.factor: "{topic.possible_replicas}"
     min.insync.replicas: "{topic.possible_min_isr}"
@@ -26,9 +26,9 @@ fix:
       summary: Run at least three brokers, and use no more replicas than brokers
       short:
         - when: cluster.broker_count < 3
-          text: Run 3 brokers; outside production, {assignment}
+          text: Run 3 brokers. Outside production, set {assignment} instead.
           set: {replication.factor: "{topic.possible_replicas}"}
-        - "{assignment}"
+        - Set {assignment}
       set:
         replication.factor: "{topic.durable_replicas}"
         min.insync.replicas: "{topic.durable_min_isr}"
@@ -59,14 +59,15 @@ ko:
     __transaction_state가 없으면 트랜잭션이 동작하지 않습니다.
   fix:
     summary: 복제 계수를 브로커 수에 맞게 낮춥니다
+    short: "{assignment} 설정을 적용합니다"
     note:
       - 운영 환경에서는 대신 브로커를 세 대 실행하십시오.
     platforms:
       production:
         summary: 브로커를 세 대 이상 실행하고 복제 계수를 브로커 수 이하로 유지합니다
         short:
-          - 브로커 3대를 실행합니다. 운영 환경이 아니면 {assignment}
-          - "{assignment}"
+          - 브로커 3대를 실행합니다. 운영 환경이 아니면 대신 {assignment} 설정을 적용합니다.
+          - "{assignment} 설정을 적용합니다"
         note:
           - 운영 환경이 아니면 대신 복제 계수를 브로커 수로 낮춥니다.
   problems:

@@ -18,7 +18,7 @@ why: >-
   lacks are lost without an error, even if they were acknowledged.
 fix:
   summary: Disable unclean leader election
-  short: "{assignment}"
+  short: Set {assignment}
   set:
     unclean.leader.election.enable: false
 ko:
@@ -27,7 +27,9 @@ ko:
     - 언클린 리더 선출이 기본으로 켜져 있습니다.
     - "{topic.name}에 언클린 리더 선출이 켜져 있습니다."
   why: 동기화된 복제본이 모두 멈추면 Kafka가 뒤처진 복제본을 리더로 선출합니다. 그 복제본에 없는 레코드는 승인되었더라도 오류 없이 유실됩니다.
-  fix: 언클린 리더 선출을 끕니다
+  fix:
+    summary: 언클린 리더 선출을 끕니다
+    short: "{assignment} 설정을 적용합니다"
 examples:
   - bad: server.properties
     text: |

@@ -32,19 +32,29 @@ why: >-
   Without TLS, anyone on the network path can read and modify records, or impersonate the broker.
 fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
-  new: Use SASL_SSL or mutual TLS for the new listener, or do not add it
+  new: Use `SASL_SSL` or mutual TLS for the new listener, or do not add it
   short:
     - when: >-
         environment == "development" && cluster.platform == "compose"
         && is_known(listener.exposure) && listener.exposure == "public"
-      text: Publish the port on 127.0.0.1 if only this machine connects; otherwise use TLS and credentials
+      text: >-
+        Publish the port on `127.0.0.1` if only this machine connects; otherwise use TLS and
+        credentials
     - when: "!cluster.can_use_scram && !listener.node.encrypts_replication"
-      text: Move clients and brokers to a new mutual TLS listener, then remove each plaintext one
+      text: >-
+        Add a mutual TLS listener, move clients and brokers to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
     - when: "!cluster.can_use_scram"
-      text: Move clients to a new mutual TLS listener, then remove each plaintext one
+      text: >-
+        Add a mutual TLS listener, move clients to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
     - when: "!listener.node.encrypts_replication"
-      text: Move clients and brokers to a new SASL_SSL listener, then remove each plaintext one
-    - Move clients to a new SASL_SSL listener, then remove each plaintext one
+      text: >-
+        Add a `SASL_SSL` listener, move clients and brokers to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
+    - >-
+      Add a `SASL_SSL` listener, move clients to it, then remove
+      {listener.shown_name:listener|listeners} {listener.shown_name}
   settings: "{listener.node.secured_settings}"
   code: "{listener.node.certificate_mount}"
   stages:
@@ -68,7 +78,7 @@ fix:
         and lists what you must supply.
   platforms:
     development local-clients:
-      summary: "Publish the port only on this machine: {listener.loopback_ports}"
+      summary: "Publish the port only on this machine: `{listener.loopback_ports}`"
       settings: ""
       stages: []
       note: >-
@@ -78,7 +88,8 @@ fix:
     bitnami-kafka with-secure-listener, cfk with-secure-listener:
       summary: >-
         Move the clients to listener {listener.secure_alternative.shown_name}, then give
-        {listener.shown_name} the same TLS and authentication settings
+        {listener.shown_name:listener|listeners} {listener.shown_name} the same TLS and
+        authentication settings
       settings: ""
       stages: []
       note: []
@@ -87,11 +98,13 @@ fix:
         - when: listener.is_inter_broker
           text: >-
             Move the clients and the brokers to listener {listener.secure_alternative.shown_name},
-            then remove {listener.shown_name}
+            then remove {listener.shown_name:listener|listeners} {listener.shown_name}
         - >-
           Move the clients to listener {listener.secure_alternative.shown_name}, then remove
-          {listener.shown_name}
-      new: Let the clients use {listener.secure_alternative.shown_name} instead of a new listener
+          {listener.shown_name:listener|listeners} {listener.shown_name}
+      new: >-
+        Let the clients use listener {listener.secure_alternative.shown_name} instead of a new
+        listener
       settings: ""
       stages:
         - >-
@@ -108,9 +121,9 @@ fix:
       summary: &msk-summary Turn off unauthenticated access and accept only TLS
       new: &msk-new Accept only TLS from clients
       short: &msk-short
-        - text: "{assignment} (move the clients first)"
+        - text: Move clients to TLS, then set {assignment}
           argument: {encryption_info.encryption_in_transit.client_broker: TLS}
-        - Accept only TLS (move the clients first)
+        - Move clients to TLS, then accept only TLS
       code: "{cluster.msk_target.client_access}"
       stages: &msk-stages
         - when: "!cluster.has_authentication"
@@ -163,8 +176,8 @@ fix:
     strimzi:
       summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
       short: >-
-        Move clients to a new listener with tls: true and authentication, then remove each plaintext
-        one
+        Add a listener with `tls: true` and authentication, move clients to it, then remove
+        {listener.shown_name:listener|listeners} {listener.shown_name}
       code: "{cluster.strimzi_target.listener}"
       stages:
         - >-
@@ -182,11 +195,11 @@ fix:
       note: []
     bitnami-kafka <15.1:
       summary: >-
-        Upgrade the chart to 15.1, then set auth.{listener.chart_protocol} to sasl_tls, with a
-        Secret of certificates for each broker in auth.tls.existingSecrets
+        Upgrade the chart to 15.1, then set `auth.{listener.chart_protocol}` to `sasl_tls`, with
+        each broker's certificate Secret in `auth.tls.existingSecrets`
       short: >-
-        Upgrade the chart to 15.1, then set auth.{listener.chart_protocol} to sasl_tls
-        (disconnects its clients)
+        Upgrade the chart to 15.1, then set `auth.{listener.chart_protocol}` to `sasl_tls`. That
+        disconnects the listener's clients
       code: |
         auth:
           {listener.chart_protocol}: sasl_tls
@@ -196,11 +209,11 @@ fix:
         certificate. To avoid that, add a second listener and move them to it first.
     bitnami-kafka <24:
       summary: >-
-        Set auth.{listener.chart_protocol} to sasl_tls, with a Secret of certificates for
-        each broker in auth.tls.existingSecrets
+        Set `auth.{listener.chart_protocol}` to `sasl_tls`, with a Secret of certificates for each
+        broker in `auth.tls.existingSecrets`
       short: >-
-        Set auth.{listener.chart_protocol} to sasl_tls, with auth.tls.existingSecrets
-        (disconnects its clients)
+        Set `auth.{listener.chart_protocol}` to `sasl_tls`, with `auth.tls.existingSecrets`. That
+        disconnects the listener's clients
       code: |
         auth:
           {listener.chart_protocol}: sasl_tls
@@ -208,10 +221,11 @@ fix:
       note: *interruption
     bitnami-kafka:
       summary: >-
-        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+        Use `SASL_SSL` for the listener in the chart's values, with certificates in
+        `tls.existingSecret`
       short: >-
-        Use SASL_SSL for {listener.shown_name}, with tls.existingSecret (move its clients to a
-        second listener first)
+        Move clients to a second listener, then switch {listener.shown_name:listener|listeners}
+        {listener.shown_name} to `SASL_SSL`, with certificates in `tls.existingSecret`
       code: |
         listeners:
           {listener.name == "EXTERNAL" ? "external" : "client"}:
@@ -219,10 +233,10 @@ fix:
       stages: []
       note: *interruption
     cfk:
-      summary: Enable TLS for the listener in the Kafka resource, with certificates under spec.tls
+      summary: Enable TLS for the listener in the Kafka resource, with certificates under `spec.tls`
       short: >-
-        tls.enabled: true and authentication on the listener (move its clients to a second one
-        first)
+        Move clients to a second listener, then set `tls.enabled: true` and authentication on
+        {listener.shown_name:listener|listeners} {listener.shown_name}
       code: |
         spec:
           listeners:
@@ -232,11 +246,15 @@ fix:
       stages: []
       note: *interruption
     koperator:
-      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      summary: "Set `type: ssl` on the listener under `spec.listenersConfig`"
       short:
         - when: listener.is_inter_broker
-          text: "type: ssl on the listener (move its clients and the brokers to a second one first)"
-        - "type: ssl on the listener (move its clients to a second listener first)"
+          text: >-
+            Move clients and brokers to a second listener, then set `type: ssl` on
+            {listener.shown_name:listener|listeners} {listener.shown_name}
+        - >-
+          Move clients to a second listener, then set `type: ssl` on
+          {listener.shown_name:listener|listeners} {listener.shown_name}
       stages: []
       note: *interruption
 ko:
@@ -247,13 +265,18 @@ ko:
   why: TLS가 없으면 네트워크 경로에 있는 누구나 메시지를 읽고 변조하거나 브로커를 사칭할 수 있습니다.
   fix:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
-    new: 새 리스너에 SASL_SSL 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
+    new: 새 리스너에 `SASL_SSL` 또는 상호 TLS를 사용하거나 리스너를 추가하지 않습니다
     short:
-      - 이 머신에서만 접속한다면 포트를 127.0.0.1에 공개하고, 아니면 TLS와 인증을 사용합니다
-      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
-      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
-      - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
-      - SASL_SSL 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다
+      - 이 머신에서만 접속한다면 포트를 `127.0.0.1`에 공개하고, 아니면 TLS와 인증을 사용합니다
+      - >-
+        상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.shown_name} 리스너를
+        제거합니다
+      - 상호 TLS 리스너를 추가하고 클라이언트를 옮긴 뒤 {listener.shown_name} 리스너를 제거합니다
+      - >-
+        `SASL_SSL` 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.shown_name} 리스너를
+        제거합니다
+      - >-
+        `SASL_SSL` 리스너를 추가하고 클라이언트를 옮긴 뒤 {listener.shown_name} 리스너를 제거합니다
     stages:
       - >-
         보안 리스너를 새 이름과 포트로 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
@@ -274,7 +297,7 @@ ko:
         작성하고 직접 준비할 항목을 알려 줍니다.
     platforms:
       development local-clients:
-        summary: "포트를 이 머신에만 공개합니다: {listener.loopback_ports}"
+        summary: 포트를 `{listener.loopback_ports}` 형식으로 이 머신에만 공개합니다
         note: >-
           클라이언트가 localhost나 컨테이너 이름을 사용하므로 계속 동작합니다. 컨테이너를 다시 만들면 볼륨에 없는 데이터는 삭제됩니다.
       bitnami-kafka with-secure-listener, cfk with-secure-listener:
@@ -302,8 +325,8 @@ ko:
         summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
         new: &ko-msk-new 클라이언트에 TLS만 허용합니다
         short: &ko-msk-short
-          - "{assignment} (먼저 클라이언트 이전)"
-          - TLS만 허용합니다 (먼저 클라이언트 이전)
+          - 클라이언트를 TLS로 옮긴 뒤 {assignment} 설정을 적용합니다
+          - 클라이언트를 TLS로 옮긴 뒤 TLS만 허용합니다
         stages: &ko-msk-stages
           - >-
             인증 없는 접근을 둔 채 IAM을 켜고 보안 그룹에서 9098 포트를 엽니다. IAM에는 TLS가 필요하므로
@@ -327,7 +350,9 @@ ko:
         stages: *ko-msk-stages
       strimzi:
         summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
-        short: "tls: true와 인증을 설정한 리스너를 추가하고 클라이언트를 옮긴 뒤 평문 리스너를 모두 제거합니다"
+        short: >-
+          `tls: true`와 인증을 설정한 리스너를 추가하고 클라이언트를 옮긴 뒤 {listener.shown_name}
+          리스너를 제거합니다
         stages:
           - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
           - >-
@@ -338,36 +363,44 @@ ko:
             옮긴 뒤 기존 리스너를 제거합니다.
       bitnami-kafka <15.1:
         summary: >-
-          차트를 15.1로 업그레이드한 뒤 auth.{listener.chart_protocol} 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          차트를 15.1로 업그레이드한 뒤 `auth.{listener.chart_protocol}` 값을 `sasl_tls`로 설정하고,
+          브로커별 인증서 Secret을 `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          차트를 15.1로 업그레이드한 뒤 auth.{listener.chart_protocol}: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (클라이언트 연결 끊김)
+          차트를 15.1로 업그레이드한 뒤 `auth.{listener.chart_protocol}: sasl_tls`와
+          `auth.tls.existingSecrets`를 설정합니다. 이 리스너의 클라이언트는 연결이 끊깁니다
         note: &ko-interruption >-
           이 리스너의 클라이언트는 인증 정보와 CA 인증서를 설정할 때까지 연결이 끊깁니다. 이를 피하려면 먼저 리스너를
           하나 더 추가해 클라이언트를 옮기십시오.
       bitnami-kafka <24:
         summary: >-
-          auth.{listener.chart_protocol} 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          `auth.{listener.chart_protocol}` 값을 `sasl_tls`로 설정하고, 브로커별 인증서 Secret을
+          `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          auth.{listener.chart_protocol}: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (클라이언트 연결 끊김)
+          `auth.{listener.chart_protocol}: sasl_tls`와 `auth.tls.existingSecrets`를 설정합니다. 이
+          리스너의 클라이언트는 연결이 끊깁니다
         note: *ko-interruption
       bitnami-kafka:
         summary: >-
-          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
-        short: "{listener.shown_name}에 SASL_SSL과 tls.existingSecret을 사용합니다 (먼저 클라이언트를 다른 리스너로 이전)"
+          차트 values에서 리스너에 `SASL_SSL`을 사용하고 인증서는 `tls.existingSecret`에 지정합니다
+        short: >-
+          클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너를 `SASL_SSL`로 전환하고
+          인증서는 `tls.existingSecret`에 지정합니다
         note: *ko-interruption
       cfk:
-        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 spec.tls에 지정합니다
-        short: "리스너에 tls.enabled: true와 인증 설정 (먼저 클라이언트를 다른 리스너로 이전)"
+        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 `spec.tls`에 지정합니다
+        short: >-
+          클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `tls.enabled: true` 및
+          인증 설정을 적용합니다
         note: *ko-interruption
       koperator:
-        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        summary: "`spec.listenersConfig`의 리스너에 `type: ssl` 설정을 지정합니다"
         short:
-          - "리스너에 type: ssl (먼저 클라이언트와 브로커를 다른 리스너로 이전)"
-          - "리스너에 type: ssl (먼저 클라이언트를 다른 리스너로 이전)"
+          - >-
+            클라이언트와 브로커를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `type: ssl`
+            설정을 적용합니다
+          - >-
+            클라이언트를 다른 리스너로 옮긴 뒤 {listener.shown_name} 리스너에 `type: ssl` 설정을
+            적용합니다
         note: *ko-interruption
 examples:
   - bad: compose

@@ -23,7 +23,9 @@ why: >-
 fix:
   summary: Move the controllers to a listener with mutual TLS
   new: Use mutual TLS for the controller listener
-  short: Move nodes to a new mutual TLS listener, then remove each plaintext one
+  short: >-
+    Add a mutual TLS listener, move the nodes to it, then remove {listener.name:listener|listeners}
+    {listener.name}
   settings: "{listener.node.secured_settings}"
   code: "{listener.node.certificate_mount}"
   stages:
@@ -43,18 +45,18 @@ fix:
         and lists what you must supply.
   platforms:
     strimzi:
-      summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
-      short: Remove the annotation strimzi.io/internal-cluster-security (needs downtime)
+      summary: Remove the annotation `strimzi.io/internal-cluster-security` from the Kafka resource
+      short: Remove the annotation `strimzi.io/internal-cluster-security`. That needs downtime
       stages: []
       note: &downtime >-
         Plan downtime, because nodes with different protocols cannot connect to each other.
     bitnami-kafka <24:
       summary: >-
-        Set auth.controllerProtocol to sasl_tls, with a Secret of certificates for
-        each broker in auth.tls.existingSecrets
+        Set `auth.controllerProtocol` to `sasl_tls`, with a Secret of certificates for each broker
+        in `auth.tls.existingSecrets`
       short: >-
-        Set auth.controllerProtocol to sasl_tls, with auth.tls.existingSecrets
-        (needs downtime)
+        Set `auth.controllerProtocol` to `sasl_tls`, with `auth.tls.existingSecrets`. That needs
+        downtime
       code: |
         auth:
           controllerProtocol: sasl_tls
@@ -62,8 +64,11 @@ fix:
       note: *downtime
     bitnami-kafka:
       summary: >-
-        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
-      short: Use SASL_SSL for {listener.name}, with tls.existingSecret (needs downtime)
+        Use `SASL_SSL` for the listener in the chart's values, with certificates in
+        `tls.existingSecret`
+      short: >-
+        Switch {listener.name:listener|listeners} {listener.name} to `SASL_SSL`, with certificates
+        in `tls.existingSecret`. The switch needs downtime
       code: |
         listeners:
           controller:
@@ -72,9 +77,11 @@ fix:
       note: *downtime
     cfk:
       summary: >-
-        Enable TLS in the KRaftController resource, and under spec.dependencies of the Kafka
+        Enable TLS in the KRaftController resource, and under `spec.dependencies` of the Kafka
         resource
-      short: "tls.enabled: true on the listener (needs downtime)"
+      short: >-
+        Set `tls.enabled: true` on {listener.name:listener|listeners} {listener.name}. That needs
+        downtime
       code: |
         spec:
           listeners:
@@ -84,8 +91,9 @@ fix:
       stages: []
       note: *downtime
     koperator:
-      summary: "Set type: ssl on the listener under spec.listenersConfig"
-      short: "type: ssl on the listener (needs downtime)"
+      summary: "Set `type: ssl` on the listener under `spec.listenersConfig`"
+      short: >-
+        Set `type: ssl` on {listener.name:listener|listeners} {listener.name}. That needs downtime
       stages: []
       note: *downtime
 ko:
@@ -97,7 +105,7 @@ ko:
   fix:
     summary: 컨트롤러를 상호 TLS를 사용하는 리스너로 옮깁니다
     new: 컨트롤러 리스너에 상호 TLS를 사용합니다
-    short: 상호 TLS 리스너를 추가하고 모든 노드를 옮긴 뒤 평문 리스너를 모두 제거합니다
+    short: 상호 TLS 리스너를 추가하고 모든 노드를 옮긴 뒤 {listener.name} 리스너를 제거합니다
     stages:
       - >-
         보안 리스너를 새 이름과 포트로 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
@@ -115,31 +123,33 @@ ko:
         작성하고 직접 준비할 항목을 알려 줍니다.
     platforms:
       strimzi:
-        summary: >-
-          Kafka 리소스에서 strimzi.io/internal-cluster-security 애너테이션을 제거합니다
-        short: strimzi.io/internal-cluster-security 어노테이션을 제거합니다 (중단 시간 필요)
+        summary: Kafka 리소스에서 `strimzi.io/internal-cluster-security` 애너테이션을 제거합니다
+        short: >-
+          `strimzi.io/internal-cluster-security` 어노테이션을 제거합니다. 중단 시간이 필요합니다
         note: &ko-downtime 프로토콜이 다른 노드끼리는 연결할 수 없으므로 중단 시간을 계획하십시오.
       bitnami-kafka <24:
         summary: >-
-          auth.controllerProtocol 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          `auth.controllerProtocol` 값을 `sasl_tls`로 설정하고, 브로커별 인증서 Secret을
+          `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          auth.controllerProtocol: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (중단 시간 필요)
+          `auth.controllerProtocol: sasl_tls`와 `auth.tls.existingSecrets`를 설정합니다. 중단 시간이
+          필요합니다
         note: *ko-downtime
       bitnami-kafka:
         summary: >-
-          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
-        short: "{listener.name}에 SASL_SSL과 tls.existingSecret을 사용합니다 (중단 시간 필요)"
+          차트 values에서 리스너에 `SASL_SSL`을 사용하고 인증서는 `tls.existingSecret`에 지정합니다
+        short: >-
+          {listener.name} 리스너를 `SASL_SSL`로 전환하고 인증서는 `tls.existingSecret`에 지정합니다.
+          중단 시간이 필요합니다
         note: *ko-downtime
       cfk:
-        summary: >-
-          KRaftController 리소스와 Kafka 리소스의 spec.dependencies에서 TLS를 켭니다
-        short: "리스너에 tls.enabled: true (중단 시간 필요)"
+        summary: KRaftController 리소스와 Kafka 리소스의 `spec.dependencies`에서 TLS를 켭니다
+        short: >-
+          {listener.name} 리스너에 `tls.enabled: true` 설정을 적용합니다. 중단 시간이 필요합니다
         note: *ko-downtime
       koperator:
-        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
-        short: "리스너에 type: ssl (중단 시간 필요)"
+        summary: "`spec.listenersConfig`의 리스너에 `type: ssl` 설정을 지정합니다"
+        short: "{listener.name} 리스너에 `type: ssl` 설정을 적용합니다. 중단 시간이 필요합니다"
         note: *ko-downtime
 examples:
   - bad: compose

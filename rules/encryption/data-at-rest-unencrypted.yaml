@@ -25,11 +25,13 @@ fix:
   note: Setting a key on an existing cluster would replace it and delete its data.
   platforms:
     terraform:
-      summary: Set encryption_at_rest_kms_key_arn to a customer managed key when you next replace the cluster
+      summary: >-
+        Set `encryption_at_rest_kms_key_arn` to a customer managed key when you next replace the
+        cluster
     cloudformation:
       summary: >-
-        Set EncryptionAtRest.DataVolumeKMSKeyId to a customer managed key when you next replace the
-        cluster
+        Set `EncryptionAtRest.DataVolumeKMSKeyId` to a customer managed key when you next replace
+        the cluster
 ko:
   title: 저장 데이터가 AWS 관리형 키로 암호화됩니다
   message: 클러스터 {cluster.name}의 디스크가 고객 관리형 KMS 키가 아닌 AWS 관리형 키로 암호화됩니다.
@@ -38,8 +40,11 @@ ko:
     summary: 다음에 클러스터를 교체할 때 암호화 키에 고객 관리형 키를 지정합니다
     note: 기존 클러스터에 키를 지정하면 클러스터가 교체되고 데이터가 삭제됩니다.
     platforms:
-      terraform: 다음에 클러스터를 교체할 때 encryption_at_rest_kms_key_arn에 고객 관리형 키를 지정합니다
-      cloudformation: 다음에 클러스터를 교체할 때 EncryptionAtRest.DataVolumeKMSKeyId에 고객 관리형 키를 지정합니다
+      terraform: >-
+        다음에 클러스터를 교체할 때 `encryption_at_rest_kms_key_arn`에 고객 관리형 키를 지정합니다
+      cloudformation: >-
+        다음에 클러스터를 교체할 때 `EncryptionAtRest.DataVolumeKMSKeyId`에 고객 관리형 키를
+        지정합니다
 examples:
   - bad: main.tf
     text: |

@@ -26,15 +26,19 @@ why: >-
   TLS.
 fix:
   summary: Move clients and brokers to SASL_SSL or mutual TLS
-  new: Use SASL_SSL or mutual TLS for the inter-broker listener
+  new: Use `SASL_SSL` or mutual TLS for the inter-broker listener
   short:
     - when: "!cluster.can_use_scram && listener.is_client"
-      text: Move clients and brokers to a new mutual TLS listener, then remove each plaintext one
+      text: >-
+        Add a mutual TLS listener, move clients and brokers to it, then remove
+        {listener.name:listener|listeners} {listener.name}
     - when: "!cluster.can_use_scram"
       text: Add a mutual TLS listener, then switch the brokers to it
     - when: listener.is_client
-      text: Move clients and brokers to a new SASL_SSL listener, then remove each plaintext one
-    - Add a SASL_SSL or mutual TLS listener, then switch the brokers to it
+      text: >-
+        Add a `SASL_SSL` listener, move clients and brokers to it, then remove
+        {listener.name:listener|listeners} {listener.name}
+    - Add a `SASL_SSL` or mutual TLS listener, then switch the brokers to it
   settings: "{listener.node.secured_settings}"
   code: "{listener.node.certificate_mount}"
   stages:
@@ -62,7 +66,7 @@ fix:
         Create a new cluster with encryption between brokers, mirror the data, and move the clients
       new: &msk-new Enable encryption between brokers, which MSK cannot do later
       short: &msk-short
-        - text: "{assignment} (needs a new cluster)"
+        - text: Set {assignment}. That needs a new cluster
           argument: {encryption_info.encryption_in_transit.in_cluster: true}
       code: "{cluster.msk_target.broker_encryption}"
       stages: []
@@ -86,8 +90,8 @@ fix:
       stages: []
       note: *replacement
     strimzi:
-      summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
-      short: Remove the annotation strimzi.io/internal-cluster-security (needs downtime)
+      summary: Remove the annotation `strimzi.io/internal-cluster-security` from the Kafka resource
+      short: Remove the annotation `strimzi.io/internal-cluster-security`. That needs downtime
       stages: []
       note: &downtime >-
         Plan downtime, because nodes with different protocols cannot connect to each other.
@@ -95,11 +99,11 @@ fix:
       note: []
     bitnami-kafka <15.1:
       summary: >-
-        Upgrade the chart to 15.1, then set auth.interBrokerProtocol to sasl_tls, with a
-        Secret of certificates for each broker in auth.tls.existingSecrets
+        Upgrade the chart to 15.1, then set `auth.interBrokerProtocol` to `sasl_tls`, with a
+        Secret per broker in `auth.tls.existingSecrets`
       short: >-
-        Upgrade the chart to 15.1, then set auth.interBrokerProtocol to sasl_tls
-        (needs downtime)
+        Upgrade the chart to 15.1, then set `auth.interBrokerProtocol` to `sasl_tls`. That needs
+        downtime
       code: |
         auth:
           interBrokerProtocol: sasl_tls
@@ -107,11 +111,11 @@ fix:
       note: *downtime
     bitnami-kafka <24:
       summary: >-
-        Set auth.interBrokerProtocol to sasl_tls, with a Secret of certificates for
-        each broker in auth.tls.existingSecrets
+        Set `auth.interBrokerProtocol` to `sasl_tls`, with a Secret of certificates for each broker
+        in `auth.tls.existingSecrets`
       short: >-
-        Set auth.interBrokerProtocol to sasl_tls, with auth.tls.existingSecrets
-        (needs downtime)
+        Set `auth.interBrokerProtocol` to `sasl_tls`, with `auth.tls.existingSecrets`. That needs
+        downtime
       code: |
         auth:
           interBrokerProtocol: sasl_tls
@@ -119,8 +123,11 @@ fix:
       note: *downtime
     bitnami-kafka:
       summary: >-
-        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
-      short: Use SASL_SSL for {listener.name}, with tls.existingSecret (needs downtime)
+        Use `SASL_SSL` for the listener in the chart's values, with certificates in
+        `tls.existingSecret`
+      short: >-
+        Switch {listener.name:listener|listeners} {listener.name} to `SASL_SSL`, with certificates
+        in `tls.existingSecret`. The switch needs downtime
       code: |
         listeners:
           interbroker:
@@ -128,11 +135,15 @@ fix:
       stages: []
       note: *downtime
     cfk:
-      summary: Enable TLS for the listener in the Kafka resource, with certificates under spec.tls
+      summary: Enable TLS for the listener in the Kafka resource, with certificates under `spec.tls`
       short:
         - when: "!listener.can_authenticate"
-          text: "tls.enabled: true and authentication on the listener (needs downtime)"
-        - "tls.enabled: true on the listener (needs downtime)"
+          text: >-
+            Set `tls.enabled: true` and authentication on {listener.name:listener|listeners}
+            {listener.name}. That needs downtime
+        - >-
+          Set `tls.enabled: true` on {listener.name:listener|listeners} {listener.name}. That needs
+          downtime
       code: |
         spec:
           listeners:
@@ -142,8 +153,9 @@ fix:
       stages: []
       note: *downtime
     koperator:
-      summary: "Set type: ssl on the listener under spec.listenersConfig"
-      short: "type: ssl on the listener (needs downtime)"
+      summary: "Set `type: ssl` on the listener under `spec.listenersConfig`"
+      short: >-
+        Set `type: ssl` on {listener.name:listener|listeners} {listener.name}. That needs downtime
       stages: []
       note: *downtime
 problems:
@@ -166,12 +178,14 @@ ko:
   why: 브로커가 둘 이상이면 클라이언트가 TLS를 사용하더라도 복제되는 메시지가 네트워크에 평문으로 흐릅니다.
   fix:
     summary: 클라이언트와 브로커를 SASL_SSL 또는 상호 TLS로 옮깁니다
-    new: 브로커 간 리스너에 SASL_SSL 또는 상호 TLS를 사용합니다
+    new: 브로커 간 리스너에 `SASL_SSL` 또는 상호 TLS를 사용합니다
     short:
-      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
+      - 상호 TLS 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.name} 리스너를 제거합니다
       - 상호 TLS 리스너를 추가한 뒤 브로커 간 통신을 옮깁니다
-      - SASL_SSL 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 평문 리스너를 모두 제거합니다
-      - SASL_SSL 또는 상호 TLS 리스너를 추가한 뒤 브로커 간 통신을 옮깁니다
+      - >-
+        `SASL_SSL` 리스너를 추가하고 클라이언트와 브로커를 옮긴 뒤 {listener.name} 리스너를
+        제거합니다
+      - "`SASL_SSL` 또는 상호 TLS 리스너를 추가한 뒤 브로커 간 통신을 옮깁니다"
     stages:
       - >-
         보안 리스너를 새 이름과 포트로 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
@@ -196,7 +210,7 @@ ko:
           브로커 간 암호화를 켠 새 클러스터를 만들고 데이터를 미러링한 뒤 클라이언트를 옮깁니다
         new: &ko-msk-new 브로커 간 암호화를 켭니다. MSK에서는 나중에 켤 수 없습니다
         short: &ko-msk-short
-          - "{assignment} (새 클러스터 필요)"
+          - "{assignment} 설정을 적용합니다. 새 클러스터가 필요합니다"
         note: &ko-replacement >-
           MSK에서는 나중에 켤 수 없습니다. 기존 리소스에서 변경하면 클러스터가 교체되고 데이터가 삭제됩니다.
       msk cloudformation:
@@ -210,40 +224,44 @@ ko:
         short: *ko-msk-short
         note: *ko-replacement
       strimzi:
-        summary: >-
-          Kafka 리소스에서 strimzi.io/internal-cluster-security 애너테이션을 제거합니다
-        short: strimzi.io/internal-cluster-security 어노테이션을 제거합니다 (중단 시간 필요)
+        summary: Kafka 리소스에서 `strimzi.io/internal-cluster-security` 애너테이션을 제거합니다
+        short: >-
+          `strimzi.io/internal-cluster-security` 어노테이션을 제거합니다. 중단 시간이 필요합니다
         note: &ko-downtime 프로토콜이 다른 노드끼리는 연결할 수 없으므로 중단 시간을 계획하십시오.
       bitnami-kafka <15.1:
         summary: >-
-          차트를 15.1로 업그레이드한 뒤 auth.interBrokerProtocol 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          차트를 15.1로 업그레이드한 뒤 `auth.interBrokerProtocol` 값을 `sasl_tls`로 설정하고,
+          브로커별 인증서 Secret을 `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          차트를 15.1로 업그레이드한 뒤 auth.interBrokerProtocol: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (중단 시간 필요)
+          차트를 15.1로 업그레이드한 뒤 `auth.interBrokerProtocol: sasl_tls`와
+          `auth.tls.existingSecrets`를 설정합니다. 중단 시간이 필요합니다
         note: *ko-downtime
       bitnami-kafka <24:
         summary: >-
-          auth.interBrokerProtocol 값을 sasl_tls로 설정하고, 브로커별 인증서 Secret을
-          auth.tls.existingSecrets에 지정합니다
+          `auth.interBrokerProtocol` 값을 `sasl_tls`로 설정하고, 브로커별 인증서 Secret을
+          `auth.tls.existingSecrets`에 지정합니다
         short: >-
-          auth.interBrokerProtocol: sasl_tls와 auth.tls.existingSecrets를 설정합니다
-          (중단 시간 필요)
+          `auth.interBrokerProtocol: sasl_tls`와 `auth.tls.existingSecrets`를 설정합니다. 중단
+          시간이 필요합니다
         note: *ko-downtime
       bitnami-kafka:
         summary: >-
-          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
-        short: "{listener.name}에 SASL_SSL과 tls.existingSecret을 사용합니다 (중단 시간 필요)"
+          차트 values에서 리스너에 `SASL_SSL`을 사용하고 인증서는 `tls.existingSecret`에 지정합니다
+        short: >-
+          {listener.name} 리스너를 `SASL_SSL`로 전환하고 인증서는 `tls.existingSecret`에 지정합니다.
+          중단 시간이 필요합니다
         note: *ko-downtime
       cfk:
-        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 spec.tls에 지정합니다
+        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 `spec.tls`에 지정합니다
         short:
-          - "리스너에 tls.enabled: true와 인증 설정 (중단 시간 필요)"
-          - "리스너에 tls.enabled: true (중단 시간 필요)"
+          - >-
+            {listener.name} 리스너에 `tls.enabled: true` 및 인증 설정을 적용합니다. 중단 시간이
+            필요합니다
+          - "{listener.name} 리스너에 `tls.enabled: true` 설정을 적용합니다. 중단 시간이 필요합니다"
         note: *ko-downtime
       koperator:
-        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
-        short: "리스너에 type: ssl (중단 시간 필요)"
+        summary: "`spec.listenersConfig`의 리스너에 `type: ssl` 설정을 지정합니다"
+        short: "{listener.name} 리스너에 `type: ssl` 설정을 적용합니다. 중단 시간이 필요합니다"
         note: *ko-downtime
   problems:
     unencrypted:

@@ -19,7 +19,7 @@ fix:
   summary: >-
     Check that the certificates contain the advertised host names, then restore
     ssl.endpoint.identification.algorithm to https
-  short: Restore the value https, once the certificates contain the advertised host names
+  short: Restore the value `https`, once the certificates contain the advertised host names
   set:
     ssl.endpoint.identification.algorithm: "{node.disabled_host_check == '' ? 'https' : ''}"
   unset: ["{node.disabled_host_check}"]
@@ -34,7 +34,7 @@ ko:
     summary: >-
       인증서에 광고된 호스트 이름이 있는지 확인한 뒤 ssl.endpoint.identification.algorithm을
       https로 되돌립니다
-    short: 인증서에 광고된 호스트 이름이 있는지 확인한 뒤 값을 https로 되돌립니다
+    short: 인증서에 광고된 호스트 이름이 있는지 확인한 뒤 값을 `https`로 되돌립니다
     note: 인증서에 이름이 없으면 노드끼리 연결할 수 없습니다.
 examples:
   - bad: compose

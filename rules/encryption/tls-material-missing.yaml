@@ -23,7 +23,7 @@ problems:
       summary: >-
         Set ssl.keystore.location and ssl.keystore.password for a keystore with the node's private
         key and certificate
-      short: Set ssl.keystore.location and ssl.keystore.password
+      short: Set `ssl.keystore.location` and `ssl.keystore.password`
       effect: restart
   keystore-not-mounted:
     title: Keystore is not mounted
@@ -31,7 +31,7 @@ problems:
       No volume provides the keystore {path} for {listener.name:listener|listeners} {listener.name}
       on {listener.node.name}.
     fix:
-      summary: Mount the keystore at {path}
+      summary: Mount the keystore at `{path}`
       effect: restart
   keystore-password-missing:
     title: Keystore has no password
@@ -39,7 +39,7 @@ problems:
       ssl.keystore.password is not set for {listener.name:listener|listeners} {listener.name} on
       {listener.node.name}.
     fix:
-      summary: Set ssl.keystore.password from a secret
+      summary: Set `ssl.keystore.password` from a secret
       effect: restart
   store-type-wrong:
     title: Store type does not match the file
@@ -47,7 +47,7 @@ problems:
       {file} is a {actual} file, but {item}.type of {listener.name:listener|listeners}
       {listener.name} on {listener.node.name} is {configured}.
     fix:
-      summary: Set {item}.type to {actual}
+      summary: Set `{item}.type` to `{actual}`
       effect: restart
       note:
         - when: actual == "PEM"
@@ -61,9 +61,9 @@ problems:
       summary:
         - when: is_set_by_image
           text: >-
-            Convert the store to PKCS12, or rename each listener whose name ends in SSL and set the
-            stores with KAFKA_SSL_*STORE_LOCATION
-        - Remove {item}.password, or convert the store to PKCS12
+            Convert the store to PKCS12, or rename each listener whose name ends in `SSL` and set
+            the stores with `KAFKA_SSL_*STORE_LOCATION`
+        - Remove `{item}.password`, or convert the store to PKCS12
       effect: restart
   truststore-ignored:
     title: Image ignores the truststore
@@ -77,7 +77,7 @@ problems:
       summary: >-
         Set KAFKA_SSL_TRUSTSTORE_LOCATION and KAFKA_SSL_TRUSTSTORE_PASSWORD, or set
         KAFKA_SSL_CLIENT_AUTH to requested
-      short: Set KAFKA_SSL_TRUSTSTORE_LOCATION and KAFKA_SSL_TRUSTSTORE_PASSWORD
+      short: Set `KAFKA_SSL_TRUSTSTORE_LOCATION` and `KAFKA_SSL_TRUSTSTORE_PASSWORD`
       effect: restart
   truststore-missing:
     title: Listener requires certificates but has no truststore
@@ -88,7 +88,7 @@ problems:
       {listener.node.name}, but ssl.truststore.location is not set.
     why: *public-only
     fix:
-      summary: Set ssl.truststore.location to a truststore with the CA of the clients
+      summary: Set `ssl.truststore.location` to a truststore with the CA of the clients
       effect: restart
   key-usage-missing:
     title: Certificate lacks a required key usage
@@ -98,37 +98,40 @@ problems:
     why: >-
       Java rejects a certificate that is used for another purpose. With mutual TLS, nodes also present
       their certificate to each other as clients.
-    fix: Issue the certificate again with the extended key usages serverAuth and clientAuth.
+    fix: Issue the certificate again with the extended key usages `serverAuth` and `clientAuth`.
   value-quoted:
     title: Quotes are part of a TLS setting
     message: "{item} on {listener.node.name} has quotes, which are part of its value."
     why: &rejected Java rejects the value, so the node fails to start or its TLS handshakes fail.
     fix:
-      summary: Remove the quotes from the value of {item}
+      summary: Remove the quotes from the value of `{item}`
       short:
         - when: item.endsWith("identification.algorithm")
-          text: Write https without quotes (an empty value turns off the verification of host names)
-        - text: Remove the quotes from the value of {item}
+          text: >-
+            Write `https` without quotes. An empty value turns off the verification of host names
+        - text: Remove the quotes from the value of `{item}`
       effect: restart
   value-commented:
     title: Comment is part of a TLS setting
     message: "{item} on {listener.node.name} has a comment, which is part of its value."
     why: *rejected
     fix:
-      summary: Move the comment after {item} to its own line
+      summary: Move the comment after `{item}` to its own line
       effect: restart
   name-misspelt:
     title: Java does not know a name in a TLS setting
     message: "{item} on {listener.node.name} has a name that Java does not know."
     why: *rejected
     fix:
-      summary: Use Java's spelling, as in {example}
+      summary: Use Java's spelling, as in `{example}`
       effect: restart
   path-instead-of-pem:
     title: Setting needs PEM text instead of a path
     message: "{item} on {listener.node.name} is a path, but Kafka expects the PEM text itself."
     fix:
-      summary: Use ssl.keystore.location (one file with key and chain) or ssl.truststore.location instead
+      summary: >-
+        Use `ssl.keystore.location` (one file with key and chain) or `ssl.truststore.location`
+        instead
       effect: restart
 ko:
   title: TLS 리스너의 스토어나 설정을 사용할 수 없습니다
@@ -143,24 +146,24 @@ ko:
         summary: >-
           노드의 개인 키와 인증서가 든 키스토어를 ssl.keystore.location과
           ssl.keystore.password에 설정합니다
-        short: ssl.keystore.location과 ssl.keystore.password를 설정합니다
+        short: "`ssl.keystore.location`과 `ssl.keystore.password`를 설정합니다"
     keystore-not-mounted:
       title: 키스토어가 마운트되지 않았습니다
       message: "{listener.node.name}의 {listener.name} 리스너의 키스토어({path})를 제공하는 볼륨이 없습니다."
       fix:
-        summary: 키스토어를 {path} 경로에 마운트합니다
+        summary: 키스토어를 `{path}` 경로에 마운트합니다
     keystore-password-missing:
       title: 키스토어 비밀번호가 없습니다
       message: "{listener.node.name}의 {listener.name} 리스너에 ssl.keystore.password가 없습니다."
       fix:
-        summary: ssl.keystore.password를 시크릿에서 가져와 설정합니다
+        summary: "`ssl.keystore.password`를 시크릿에서 가져와 설정합니다"
     store-type-wrong:
       title: 스토어 유형이 파일과 다릅니다
       message: >-
         {file} 파일은 {actual} 형식이지만 {listener.node.name}의 {listener.name} 리스너의
         {item}.type은 {configured}입니다.
       fix:
-        summary: "{item}.type={actual} 설정을 사용합니다"
+        summary: "`{item}.type={actual}` 설정을 사용합니다"
         note:
           - PEM 스토어에는 {item}.password가 없어야 합니다.
     pem-with-password:
@@ -171,9 +174,9 @@ ko:
       fix:
         summary:
           - >-
-            스토어를 PKCS12로 변환하거나, 이름이 SSL로 끝나는 리스너의 이름을 바꾸고
-            KAFKA_SSL_*STORE_LOCATION으로 스토어를 지정합니다
-          - "{item}.password를 제거하거나 스토어를 PKCS12로 변환합니다"
+            스토어를 PKCS12로 변환하거나, 이름이 `SSL`로 끝나는 리스너의 이름을 바꾸고
+            `KAFKA_SSL_*STORE_LOCATION`으로 스토어를 지정합니다
+          - "`{item}.password`를 제거하거나 스토어를 PKCS12로 변환합니다"
     truststore-ignored:
       title: 이미지가 트러스트스토어를 무시합니다
       message: >-
@@ -184,7 +187,7 @@ ko:
         summary: >-
           KAFKA_SSL_TRUSTSTORE_LOCATION과 KAFKA_SSL_TRUSTSTORE_PASSWORD를
           설정하거나 KAFKA_SSL_CLIENT_AUTH를 requested로 설정합니다
-        short: KAFKA_SSL_TRUSTSTORE_LOCATION과 KAFKA_SSL_TRUSTSTORE_PASSWORD를 설정합니다
+        short: "`KAFKA_SSL_TRUSTSTORE_LOCATION`과 `KAFKA_SSL_TRUSTSTORE_PASSWORD`를 설정합니다"
     truststore-missing:
       title: 리스너가 인증서를 요구하지만 트러스트스토어가 없습니다
       message: >-
@@ -192,35 +195,37 @@ ko:
         ssl.truststore.location이 없습니다.
       why: *ko-public-only
       fix:
-        summary: 클라이언트의 CA가 든 트러스트스토어를 ssl.truststore.location에 설정합니다
+        summary: 클라이언트의 CA가 든 트러스트스토어를 `ssl.truststore.location`에 설정합니다
     key-usage-missing:
       title: 인증서에 필요한 키 용도가 없습니다
       message: "{listener.node.name}의 {listener.name} 리스너 인증서에 확장 키 용도({item})가 없습니다."
       why: Java는 용도가 다른 인증서를 거부합니다. 상호 TLS에서는 노드끼리도 클라이언트로서 인증서를 제시합니다.
-      fix: 확장 키 용도에 serverAuth와 clientAuth를 넣어 인증서를 다시 발급합니다.
+      fix: 확장 키 용도에 `serverAuth`와 `clientAuth`를 넣어 인증서를 다시 발급합니다.
     value-quoted:
       title: 따옴표가 TLS 설정 값에 포함됩니다
       message: "{listener.node.name}의 {item} 설정에서 따옴표가 값에 포함됩니다."
       why: &ko-rejected Java가 이 값을 거부하므로 노드가 시작되지 않거나 TLS 핸드셰이크가 실패합니다.
       fix:
-        summary: "{item} 값에서 따옴표를 제거합니다"
+        summary: "`{item}` 값에서 따옴표를 제거합니다"
         short:
-          - 따옴표 없이 https로 적습니다(빈 값은 호스트 이름 검증을 끕니다)
-          - "{item} 값에서 따옴표를 제거합니다"
+          - 따옴표 없이 `https`로 적습니다. 빈 값은 호스트 이름 검증을 끕니다
+          - "`{item}` 값에서 따옴표를 제거합니다"
     value-commented:
       title: 주석이 TLS 설정 값에 포함됩니다
       message: "{listener.node.name}의 {item} 설정에서 주석이 값에 포함됩니다."
       why: *ko-rejected
-      fix: "{item} 뒤의 주석을 별도의 줄로 옮깁니다"
+      fix: "`{item}` 뒤의 주석을 별도의 줄로 옮깁니다"
     name-misspelt:
       title: TLS 설정에 Java가 모르는 이름이 있습니다
       message: "{listener.node.name}의 {item} 설정에 Java가 모르는 이름이 있습니다."
       why: *ko-rejected
-      fix: "{example}처럼 Java의 표기를 사용합니다"
+      fix: "`{example}`처럼 Java의 표기를 사용합니다"
     path-instead-of-pem:
       title: 경로가 아닌 PEM 텍스트가 필요한 설정입니다
       message: "{listener.node.name}의 {item} 값은 경로이지만 Kafka에는 PEM 텍스트 자체가 필요합니다."
-      fix: 대신 ssl.keystore.location(키와 체인을 합친 파일)이나 ssl.truststore.location을 사용합니다
+      fix: >-
+        대신 `ssl.keystore.location`(키와 체인을 합친 파일)이나 `ssl.truststore.location`을
+        사용합니다
 examples:
   - bad: server.properties
     name: certificates in PEM, which is not the default

@@ -15,7 +15,9 @@ problems:
   unreachable:
     title: Canary cannot reach a broker
     message: "Broker {item} leads a partition of {name} but is unreachable from this machine: {error}."
-    fix: "Check that broker {item} responds, and that clients can reach its address in advertised.listeners"
+    fix: >-
+      Check that broker {item} responds, and that clients can reach its address in
+      `advertised.listeners`
   handshake:
     title: Canary fails TLS or authentication on a broker
     message: "The TLS or SASL handshake with broker {item} failed: {error}."
@@ -25,7 +27,7 @@ problems:
     impact: upkeep
     message: "Broker {item} denied the canary access to topic {name}."
     why: The canary cannot test the brokers without these permissions.
-    fix: "Grant the user Write and Read on topic {name}"
+    fix: Grant the user `Write` and `Read` on topic {name}
   no-leader:
     title: Canary partition has no leader
     message: "The canary could not write to a partition of {name} that has no leader."
@@ -33,7 +35,7 @@ problems:
   not-enough-replicas:
     title: Canary write lacks in-sync replicas
     message: "Broker {item} rejected an acks=all write to {name} because too few replicas are in sync."
-    fix: "Bring at least min.insync.replicas replicas of {name} in sync"
+    fix: Bring at least `min.insync.replicas` replicas of {name} in sync
   not-written:
     title: Canary write is not acknowledged
     message: "Broker {item} did not acknowledge a write to {name}: {error}."
@@ -48,7 +50,7 @@ ko:
     unreachable:
       title: 카나리가 브로커에 연결할 수 없습니다
       message: "{name} 토픽의 파티션 리더인 {item}번 브로커에 이 서버에서 연결할 수 없습니다: {error}."
-      fix: "{item}번 브로커가 응답하는지, 클라이언트가 advertised.listeners의 주소에 연결할 수 있는지 확인합니다"
+      fix: "{item}번 브로커가 응답하는지, 클라이언트가 `advertised.listeners`의 주소에 연결할 수 있는지 확인합니다"
     handshake:
       title: 카나리의 TLS 연결 또는 인증이 실패합니다
       message: "{item}번 브로커와의 TLS 또는 SASL 핸드셰이크가 실패했습니다: {error}."
@@ -57,7 +59,7 @@ ko:
       title: 카나리에 토픽 권한이 없습니다
       message: "{item}번 브로커가 카나리의 {name} 토픽 접근을 거부했습니다."
       why: 이 권한이 없으면 카나리가 브로커를 테스트할 수 없습니다.
-      fix: "사용자에게 {name} 토픽의 Write와 Read 권한을 부여합니다"
+      fix: 사용자에게 {name} 토픽의 `Write`와 `Read` 권한을 부여합니다
     no-leader:
       title: 카나리 파티션에 리더가 없습니다
       message: "카나리가 {name} 토픽의 리더 없는 파티션에 쓰지 못했습니다."
@@ -65,7 +67,7 @@ ko:
     not-enough-replicas:
       title: 카나리 쓰기에 필요한 동기화 복제본이 부족합니다
       message: "동기화된 복제본이 부족해 {item}번 브로커가 {name} 토픽의 acks=all 쓰기를 거부했습니다."
-      fix: "{name} 토픽의 복제본을 min.insync.replicas개 이상 동기화합니다"
+      fix: "{name} 토픽의 복제본을 `min.insync.replicas`개 이상 동기화합니다"
     not-written:
       title: 카나리 쓰기가 확인되지 않았습니다
       message: "{item}번 브로커가 {name} 토픽 쓰기를 확인하지 않았습니다: {error}."

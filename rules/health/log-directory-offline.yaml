@@ -19,7 +19,7 @@ why: |
   without another replica are offline.
 fix:
   summary: >-
-    Look for KafkaStorageException in the broker's log, repair or replace the disk, and restart
+    Look for `KafkaStorageException` in the broker's log, repair or replace the disk, and restart
     the broker
   note:
     - when: size(directory.affected_topics) > 0
@@ -34,7 +34,7 @@ ko:
     I/O 오류가 나면 브로커는 해당 로그 디렉터리만 사용을 멈추고 나머지로 계속 동작하므로 겉으로는 정상으로 보입니다. 이 디렉터리에 복제본이 있는 파티션은
     복제본이 하나 부족하고, 다른 복제본이 없는 파티션은 오프라인입니다.
   fix:
-    summary: 브로커 로그에서 KafkaStorageException을 확인하고 디스크를 수리하거나 교체한 뒤 브로커를 재시작합니다
+    summary: 브로커 로그에서 `KafkaStorageException`을 확인하고 디스크를 수리하거나 교체한 뒤 브로커를 재시작합니다
     note:
       - 오프라인 복제본이 가장 많은 토픽은 {directory.affected_topics}입니다.
       - 디렉터리는 재시작해야만 온라인이 됩니다. 빈 디렉터리는 다른 복제본이 있으면 그 데이터로 다시 채워집니다.

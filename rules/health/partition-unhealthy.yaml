@@ -48,7 +48,7 @@ problems:
       Kafka caps min.insync.replicas at the number of assigned replicas. New replicas raise that cap
       immediately, but are in sync only when the copy is complete.
     fix:
-      summary: Lower min.insync.replicas on these topics until the reassignment is complete
+      summary: Lower `min.insync.replicas` on these topics until the reassignment is complete
       note: >-
         Use the number of replicas that are in sync: min.insync.replicas=1 if there was one replica.
         Restore the value when `kafka-reassign-partitions.sh --list` no longer shows the topic.
@@ -103,7 +103,7 @@ ko:
       message: 진행 중인 재할당으로 {topics} 등 파티션 {count}개의 ISR이 min.insync.replicas보다 적습니다.
       why: Kafka는 min.insync.replicas를 할당된 복제본 수로 제한합니다. 새 복제본은 이 상한을 바로 높이지만 복사가 끝나야 동기화됩니다.
       fix:
-        summary: 재할당이 끝날 때까지 해당 토픽의 min.insync.replicas를 낮춥니다
+        summary: 재할당이 끝날 때까지 해당 토픽의 `min.insync.replicas`를 낮춥니다
         note: >-
           동기화된 복제본 수에 맞추십시오. 복제본이 하나였다면 min.insync.replicas=1입니다.
           `kafka-reassign-partitions.sh --list`에 토픽이 더 이상 없으면 값을 되돌리십시오.

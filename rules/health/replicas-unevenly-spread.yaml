@@ -14,7 +14,7 @@ why: |
   Kafka does not move existing replicas by itself. A new broker stays empty, and the others keep
   their load and their full disks.
 fix:
-  summary: Move replicas with kafka-reassign-partitions.sh or Cruise Control
+  summary: Move replicas with `kafka-reassign-partitions.sh` or Cruise Control
   note: >-
     Limit the rate with --throttle, because replication competes with clients for disk and
     network.
@@ -34,13 +34,15 @@ problems:
       The leader handles every write to a partition. A leader election alone does not help, because
       it chooses the first broker of each replica list.
     fix:
-      summary: Reorder the replica lists with kafka-reassign-partitions.sh, then elect the preferred leaders
+      summary: >-
+        Reorder the replica lists with `kafka-reassign-partitions.sh`, then elect the preferred
+        leaders
       note: Put every broker first equally often. Changing only the order copies no data.
 ko:
   title: 복제본이나 리더가 고르게 분산되어 있지 않습니다
   why: Kafka는 이미 배치한 복제본을 스스로 옮기지 않습니다. 새 브로커는 비어 있고, 기존 브로커의 부하와 디스크 사용량은 줄지 않습니다.
   fix:
-    summary: kafka-reassign-partitions.sh나 Cruise Control로 복제본을 옮깁니다
+    summary: "`kafka-reassign-partitions.sh`나 Cruise Control로 복제본을 옮깁니다"
     note: 복제가 클라이언트와 디스크 및 네트워크를 함께 쓰므로 --throttle로 속도를 제한하십시오.
   problems:
     replicas:
@@ -51,7 +53,7 @@ ko:
       message: 선호 리더가 {broker.name}인 파티션은 {count}개이고 평균은 {mean}개입니다.
       why: 파티션의 모든 쓰기는 리더가 처리합니다. 리더 선출은 복제본 목록의 첫 브로커를 고르므로 선출만으로는 해결되지 않습니다.
       fix:
-        summary: kafka-reassign-partitions.sh로 복제본 순서를 바꾼 뒤 선호 리더 선출을 실행합니다
+        summary: "`kafka-reassign-partitions.sh`로 복제본 순서를 바꾼 뒤 선호 리더 선출을 실행합니다"
         note: 모든 브로커가 고르게 맨 앞에 오도록 하십시오. 순서만 바꾸면 데이터는 복사되지 않습니다.
 examples:
   - bad: snapshot.yaml

@@ -19,7 +19,7 @@ problems:
     message: >-
       Partition data on {broker.name} can grow to {needed}, but the disks hold only {disk}.
     fix:
-      summary: Enlarge the disks, add brokers, or lower retention.bytes of the largest topics
+      summary: Enlarge the disks, add brokers, or lower `retention.bytes` of the largest topics
       note:
         - >-
           For compacted topics, lower segment.bytes (offsets.topic.segment.bytes for __consumer_offsets).
@@ -33,7 +33,7 @@ problems:
       fill up if writes exceed {rate}/s.
     fix:
       summary: >-
-        Enlarge the disks, add brokers, or limit the size of each partition with retention.bytes
+        Enlarge the disks, add brokers, or limit the size of each partition with `retention.bytes`
       note: >-
         Kafka deletes the oldest records beyond retention.bytes within about five minutes.
 ko:
@@ -46,7 +46,7 @@ ko:
       title: 파티션이 디스크보다 커질 수 있습니다
       message: "{broker.name}의 파티션 데이터는 {needed}까지 커질 수 있지만 디스크는 {disk}뿐입니다."
       fix:
-        summary: 디스크나 브로커를 늘리거나 큰 토픽의 retention.bytes를 낮춥니다
+        summary: 디스크나 브로커를 늘리거나 큰 토픽의 `retention.bytes`를 낮춥니다
         note:
           - 컴팩션 토픽은 segment.bytes(__consumer_offsets는 offsets.topic.segment.bytes)를 낮추십시오.
           - retention.bytes를 넘는 오래된 레코드는 약 5분 안에 삭제됩니다.
@@ -55,7 +55,7 @@ ko:
       message: >-
         크기 제한 없이 {hours}시간 동안 보존하므로 쓰기가 {rate}/s를 넘으면 {broker.name}의 디스크({disk})가 가득 찹니다.
       fix:
-        summary: 디스크나 브로커를 늘리거나 retention.bytes로 파티션 크기를 제한합니다
+        summary: 디스크나 브로커를 늘리거나 `retention.bytes`로 파티션 크기를 제한합니다
         note: retention.bytes를 넘는 오래된 레코드는 약 5분 안에 삭제됩니다.
 examples:
   - bad: manifest.yaml

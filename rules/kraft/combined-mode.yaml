@@ -13,8 +13,8 @@ why: >-
   elections. Kafka's documentation advises against combined mode for critical deployments.
 fix:
   summary: >-
-    Run three dedicated controllers with process.roles=controller, and brokers with
-    process.roles=broker
+    Run three dedicated controllers with `process.roles=controller`, and brokers with
+    `process.roles=broker`
   stages:
     - text: >-
         Check that no controller advertises localhost, because a dynamic quorum stores that
@@ -80,7 +80,8 @@ ko:
   message: "{controller.name}에서 브로커와 컨트롤러 역할이 한 프로세스를 공유합니다."
   why: 컨트롤러가 힙, 디스크, 재시작을 브로커와 공유하므로 클라이언트 부하가 리더 선출을 지연시킬 수 있습니다. Kafka 문서는 중요한 환경에서 결합 모드를 권장하지 않습니다.
   fix:
-    summary: 전용 컨트롤러 3대는 process.roles=controller로, 브로커는 process.roles=broker로 실행합니다
+    summary: >-
+      전용 컨트롤러 3대는 `process.roles=controller`로, 브로커는 `process.roles=broker`로 실행합니다
     stages:
       - >-
         동적 쿼럼은 주소를 저장하므로 localhost를 광고하는 컨트롤러가 없어야 합니다. 그다음 kraft.version을 확인합니다:

@@ -19,7 +19,7 @@ problems:
     message: >-
       {node.name} {sets|set} both controller.quorum.voters and controller.quorum.bootstrap.servers.
     fix:
-      summary: Remove controller.quorum.bootstrap.servers from a static quorum
+      summary: Remove `controller.quorum.bootstrap.servers` from a static quorum
       unset:
         - controller.quorum.bootstrap.servers
       effect: rolling-restart
@@ -35,7 +35,7 @@ ko:
       title: 투표자와 부트스트랩 서버가 모두 설정되었습니다
       message: "{node.name}에 controller.quorum.voters와 controller.quorum.bootstrap.servers가 모두 설정되어 있습니다."
       fix:
-        summary: 정적 쿼럼에서는 controller.quorum.bootstrap.servers를 제거합니다
+        summary: 정적 쿼럼에서는 `controller.quorum.bootstrap.servers`를 제거합니다
         note: kraft.version이 1이면 동적 쿼럼이므로 대신 controller.quorum.voters를 제거합니다.
 examples:
   - bad: server.properties

@@ -14,12 +14,12 @@ problems:
   variable-undefined:
     title: Variable is used before it is defined
     message: "{item} of {node.name} refers to {reference}, which is not defined before it."
-    fix: Define {variable} above {item} in env.
+    fix: Define `{variable}` above `{item}` in `env`.
   shell-variable:
     title: Variable reference uses shell syntax
     message: "{item} of {node.name} refers to {reference}, but Kubernetes only expands $({variable})."
     fix:
-      summary: Write $({variable}), and define {variable} above {item} in env
+      summary: Write `$({variable})`, and define `{variable}` above `{item}` in `env`
       note:
         - when: variable == "HOSTNAME"
           text: "Take the pod's name from the downward API:"
@@ -35,7 +35,7 @@ problems:
       summary: >-
         Export {item} in the container's command, or define these variables above it and use
         $(POD_NAME) or $(POD_INDEX)
-      short: Export {item} in the container's command
+      short: Export `{item}` in the container's `command`
       code: |
         - name: POD_NAME
           valueFrom:
@@ -52,12 +52,12 @@ ko:
     variable-undefined:
       title: 변수를 정의하기 전에 사용합니다
       message: "{node.name}의 {item}에 앞서 정의되지 않은 {reference} 참조가 있습니다."
-      fix: env에서 {variable} 변수를 {item}보다 위에 정의합니다.
+      fix: "`env`에서 `{variable}` 변수를 `{item}`보다 위에 정의합니다."
     shell-variable:
       title: 변수 참조에 셸 문법을 사용합니다
       message: "{node.name}의 {item}에 {reference} 참조가 있지만 Kubernetes는 $({variable}) 형식만 치환합니다."
       fix:
-        summary: $({variable}) 형식으로 쓰고 env에서 {variable} 변수를 {item}보다 위에 정의합니다
+        summary: "`$({variable})` 형식으로 쓰고 `env`에서 `{variable}` 변수를 `{item}`보다 위에 정의합니다"
         note:
           - "파드 이름은 downward API에서 가져옵니다:"
     shell-expression:
@@ -66,7 +66,7 @@ ko:
       fix:
         summary: >-
           컨테이너의 command에서 {item} 변수를 export하거나, 그 위에 다음 변수를 정의하고 $(POD_NAME) 또는 $(POD_INDEX)를 사용합니다
-        short: 컨테이너의 command에서 {item} 변수를 export합니다
+        short: 컨테이너의 `command`에서 `{item}` 변수를 export합니다
 examples:
   - bad: kubernetes
     name: the definition comes too late

@@ -15,7 +15,7 @@ problems:
     title: Value is outside the key of its chart
     message: Chart {resource.name} does not read {item}, which is outside {parent}.
     fix:
-      summary: Move {item} under {parent}, the name of the dependency in Chart.yaml
+      summary: Move `{item}` under `{parent}`, the name of the dependency in `Chart.yaml`
       note: >-
         The value then takes effect. Compare the output of helm template before you upgrade a
         running release.
@@ -24,14 +24,14 @@ problems:
     about-removal: true
     message: Chart {resource.name} does not read {item}.
     fix:
-      summary: Replace {item} with {replacement}
+      summary: Replace `{item}` with `{replacement}`
       note: >-
         The value then takes effect. Compare the output of helm template before you upgrade a
         running release.
   value-too-new:
     title: Value needs a newer chart version
     message: Chart {resource.name} does not read {item}, which was added in {version}.
-    fix: Remove {item}, or follow the chart's upgrade notes to upgrade to {version} or later.
+    fix: Remove `{item}`, or follow the chart's upgrade notes to upgrade to {version} or later.
   value-removed:
     title: Value was removed from the chart
     about-removal: true
@@ -40,7 +40,7 @@ problems:
       summary: >-
         Remove {item}. If a running release depends on it, keep that release's chart version until
         you have migrated.
-      short: Remove {item}, or keep the older chart if a running release depends on it
+      short: Remove `{item}`, or keep the older chart if a running release depends on it
 ko:
   title: Helm 차트가 값을 무시합니다
   why: Helm은 차트가 읽지 않는 값에 오류를 내지 않습니다. 클러스터는 설정한 복제 수, 리스너, 자격 증명, 스토리지 대신 차트 기본값으로 실행됩니다.
@@ -49,24 +49,24 @@ ko:
       title: 값이 차트의 키 밖에 있습니다
       message: "{resource.name} 차트는 {parent} 밖에 있는 {item} 값을 읽지 않습니다."
       fix:
-        summary: "{item} 값을 Chart.yaml의 의존성 이름인 {parent} 아래로 옮깁니다"
+        summary: "`{item}` 값을 `Chart.yaml`의 의존성 이름인 `{parent}` 아래로 옮깁니다"
         note: 그러면 이 값이 실제로 적용됩니다. 운영 중인 릴리스를 업그레이드하기 전에 helm template 출력을 비교하십시오.
     value-moved:
       title: 이 차트 버전에서는 값의 이름이 다릅니다
       message: "{resource.name} 차트는 {item} 값을 읽지 않습니다."
       fix:
-        summary: "{item} 대신 {replacement} 값을 사용합니다"
+        summary: "`{item}` 대신 `{replacement}` 값을 사용합니다"
         note: 그러면 이 값이 실제로 적용됩니다. 운영 중인 릴리스를 업그레이드하기 전에 helm template 출력을 비교하십시오.
     value-too-new:
       title: 더 새로운 차트 버전이 필요한 값입니다
       message: "{resource.name} 차트는 {version}에서 추가된 {item} 값을 읽지 않습니다."
-      fix: "{item} 값을 제거하거나 차트의 업그레이드 안내에 따라 {version} 이상으로 업그레이드합니다."
+      fix: "`{item}` 값을 제거하거나 차트의 업그레이드 안내에 따라 {version} 이상으로 업그레이드합니다."
     value-removed:
       title: 차트에서 제거된 값입니다
       message: "{resource.name} 차트는 더 이상 {item} 값을 읽지 않습니다."
       fix:
         summary: "{item} 값을 제거합니다. 운영 중인 릴리스가 이 값에 의존하면 마이그레이션을 마칠 때까지 기존 차트 버전을 유지합니다."
-        short: "{item} 값을 제거하되, 운영 중인 릴리스에 필요하면 이전 차트를 유지합니다"
+        short: "`{item}` 값을 제거하되, 운영 중인 릴리스에 필요하면 이전 차트를 유지합니다"
 examples:
   - bad: values.yaml
     name: values beside the key of the chart that they are for

@@ -27,7 +27,7 @@ problems:
       Each server needs an ID, an address and a volume that outlive its pod. Without them, a
       replaced pod loses its identity and its data.
     fix:
-      summary: Run the pods as a StatefulSet with volumeClaimTemplates and a headless Service
+      summary: Run the pods as a StatefulSet with `volumeClaimTemplates` and a headless Service
       note: The new volumes are empty. Keep the old pods until their data is replicated to the new ones.
   volume-in-use:
     title: Rolling update waits for the old pod's volume
@@ -42,7 +42,7 @@ ko:
       message: "{kind} 리소스가 {node.name}의 파드 {node.pod_count}개를 고정된 이름과 볼륨 없이 실행합니다."
       why: 서버마다 파드보다 오래 유지되는 ID, 주소, 볼륨이 필요합니다. 그렇지 않으면 교체된 파드는 ID와 데이터를 잃습니다.
       fix:
-        summary: volumeClaimTemplates와 헤드리스 Service를 갖춘 StatefulSet으로 파드를 실행합니다
+        summary: "`volumeClaimTemplates`와 헤드리스 Service를 갖춘 StatefulSet으로 파드를 실행합니다"
         note: 새 볼륨은 비어 있습니다. 데이터가 새 파드로 복제될 때까지 기존 파드를 유지하십시오.
     volume-in-use:
       title: 롤링 업데이트가 기존 파드의 볼륨을 기다립니다

@@ -21,7 +21,7 @@ problems:
       OrderedReady starts a pod only after the previous one is ready.
     fix:
       summary: Start all pods of the StatefulSet at once
-      short: "podManagementPolicy: Parallel (needs a new StatefulSet)"
+      short: "Set `podManagementPolicy: Parallel`. Changing this field needs a new StatefulSet"
       code: |
         spec:
           podManagementPolicy: Parallel
@@ -35,7 +35,7 @@ problems:
       set publishNotReadyAddresses to true.
     fix:
       summary: Make Service {item} publish the addresses of pods that are not ready
-      short: "publishNotReadyAddresses: true in the Service"
+      short: "Set `publishNotReadyAddresses: true` in Service {item}"
       code: |
         spec:
           publishNotReadyAddresses: true
@@ -66,7 +66,7 @@ ko:
         OrderedReady는 앞 파드가 준비된 뒤에만 다음 파드를 시작합니다.
       fix:
         summary: StatefulSet의 모든 파드를 동시에 시작합니다
-        short: "podManagementPolicy: Parallel (새 StatefulSet 필요)"
+        short: "`podManagementPolicy: Parallel` 설정을 적용합니다. 이 필드를 바꾸려면 새 StatefulSet이 필요합니다"
         note: 이 필드는 변경할 수 없습니다. 파드와 볼륨이 유지되도록 --cascade=orphan으로 StatefulSet을 삭제한 뒤 다시 적용하십시오.
     addresses-not-published:
       title: Service가 준비되지 않은 컨트롤러를 숨깁니다
@@ -75,7 +75,7 @@ ko:
         publishNotReadyAddresses가 true가 아닙니다.
       fix:
         summary: Service {item}에서 준비되지 않은 파드의 주소도 게시합니다
-        short: "Service에 publishNotReadyAddresses: true"
+        short: "Service {item}에 `publishNotReadyAddresses: true` 설정을 추가합니다"
     names-not-published:
       title: Swarm이 정상 상태가 아닌 투표자를 숨깁니다
       message: "{node.name}의 헬스 체크에는 선출된 컨트롤러가 필요하지만 Swarm은 헬스 체크가 성공한 뒤에만 투표자 이름을 조회해 줍니다."
@@ -84,7 +84,7 @@ ko:
         정상 상태가 되지 못합니다.
       fix:
         summary: 선출 전에 열리는 컨트롤러 리스너에 연결하도록 헬스 체크를 바꿉니다
-        short: 헬스 체크에서 컨트롤러 리스너의 포트 확인
+        short: 헬스 체크에서 컨트롤러 리스너의 포트를 확인합니다
         note: 이 경우 정상 상태인 태스크도 복제를 따라잡지 못했을 수 있습니다. 다음 노드는 복제 부족 파티션이 없어진 뒤에 재시작하십시오.
 examples:
   - bad: swarm

@@ -22,7 +22,7 @@ problems:
       summary: >-
         Allow 20 minutes for recovery with a startupProbe on the broker's port (periodSeconds: 10,
         failureThreshold: 120)
-      short: Add a startupProbe that allows 20 minutes for recovery
+      short: Add a `startupProbe` that allows 20 minutes for recovery
       platforms:
         bitnami-kafka <15:
           summary: Allow 20 minutes for recovery in the liveness probe
@@ -53,7 +53,7 @@ ko:
       fix:
         summary: >-
           브로커 포트에 대한 startupProbe(periodSeconds: 10, failureThreshold: 120)로 복구 시간을 20분 허용합니다
-        short: 복구에 20분을 허용하는 startupProbe를 추가합니다
+        short: 복구에 20분을 허용하는 `startupProbe`를 추가합니다
         platforms:
           bitnami-kafka <15: 활성 프로브에서 복구 시간을 20분까지 허용합니다
 examples:

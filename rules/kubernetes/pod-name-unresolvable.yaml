@@ -16,7 +16,7 @@ problems:
     title: serviceName is not the headless Service of the pods
     message: The serviceName of {node.name} is {service}, but the headless Service is named {headless}.
     fix:
-      summary: Set serviceName to {headless}, and use that name in the addresses of the pods
+      summary: Set `serviceName` to `{headless}`, and use that name in the addresses of the pods
       effect: restart
       note: >-
         This field is immutable. To change it, delete the StatefulSet with --cascade=orphan, which
@@ -31,7 +31,7 @@ ko:
       title: serviceName이 파드의 헤드리스 Service가 아닙니다
       message: "{node.name}의 serviceName({service})이 헤드리스 Service의 이름({headless})과 다릅니다."
       fix:
-        summary: "serviceName: {headless} 설정을 적용하고 파드 주소에도 그 이름을 사용합니다"
+        summary: "`serviceName: {headless}` 설정을 적용하고 파드 주소에도 그 이름을 사용합니다"
         note: 이 필드는 변경할 수 없습니다. 파드와 볼륨이 유지되도록 --cascade=orphan으로 StatefulSet을 삭제한 뒤 다시 적용하십시오.
 examples:
   - bad: kubernetes

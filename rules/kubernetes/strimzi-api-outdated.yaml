@@ -19,7 +19,7 @@ problems:
       summary: >-
         While you run Strimzi 0.49 to 0.51, convert all Strimzi resources to v1 with
         `v1-api-conversion.sh convert-file`
-      short: On Strimzi 0.49 to 0.51, convert all resources to v1 with v1-api-conversion.sh
+      short: On Strimzi 0.49 to 0.51, convert all resources to `v1` with `v1-api-conversion.sh`
       note: >-
         The tool is a separate download on Strimzi's release page. Convert older versions to v1beta2
         with Strimzi 0.22 first.
@@ -34,7 +34,7 @@ ko:
         summary: >-
           Strimzi 0.49~0.51을 사용하는 동안 `v1-api-conversion.sh
           convert-file`로 모든 Strimzi 리소스를 v1로 변환합니다
-        short: Strimzi 0.49~0.51에서 v1-api-conversion.sh로 모든 리소스를 v1로 변환합니다
+        short: Strimzi 0.49~0.51에서 `v1-api-conversion.sh`로 모든 리소스를 `v1`로 변환합니다
         note: 이 도구는 Strimzi 릴리스 페이지에서 따로 내려받습니다. 더 오래된 버전은 먼저 Strimzi 0.22에서 v1beta2로 변환하십시오.
 examples:
   - bad: strimzi

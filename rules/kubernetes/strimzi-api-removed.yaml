@@ -18,8 +18,8 @@ problems:
       {resource.name} {uses|use} apiVersion {version}, which Strimzi {release} and later reject.
     fix:
       summary: >-
-        Convert the resource to the API version of your operator: v1beta2 up to Strimzi 0.48, and v1
-        from 0.49
+        Convert the resource to the API version of your operator: `v1beta2` up to Strimzi 0.48, and
+        `v1` from 0.49
       note: >-
         Use `api-conversion.sh convert-file` of Strimzi 0.22 for v1beta2, then `v1-api-conversion.sh
         convert-file` for v1. Both are on Strimzi's release page.
@@ -32,7 +32,7 @@ problems:
         severity: {production: high, test: high, development: high}
     message: "{resource.name} {sets|set} {item}, which the v1 API does not have."
     fix:
-      summary: Convert {item} to the v1 API
+      summary: Convert `{item}` to the `v1` API
       note:
         - when: replacement != ""
           text: Replace it with {replacement}.
@@ -49,14 +49,15 @@ problems:
     severity: {production: medium, test: medium, development: medium}
     escalate: *under-flux
     message: "{resource.name} {sets|set} {item}, which Strimzi {releases} does not have."
-    fix: Install a Strimzi release that supports {item} together with its CRDs, or remove the field.
+    fix: >-
+      Install a Strimzi release that supports `{item}` together with its CRDs, or remove the field.
   value-removed:
     title: Value does not exist in the v1 API
     about-removal: true
     message: "{resource.name} {sets|set} {item}, which the v1 API does not allow."
     why: Kubernetes rejects the resource, so the operator never sees it.
     fix:
-      summary: Convert {item} to the v1 API
+      summary: Convert `{item}` to the `v1` API
       note:
         - when: replacement != ""
           text: Replace it with {replacement}.
@@ -66,7 +67,8 @@ problems:
     title: Installed operator does not support a value
     message: "{resource.name} {sets|set} {item}, which Strimzi {releases} does not allow."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Install a Strimzi release that supports {item} together with its CRDs, or use another value.
+    fix: >-
+      Install a Strimzi release that supports `{item}` together with its CRDs, or use another value.
 ko:
   title: Strimzi에서 제거된 API 버전이나 필드입니다
   why: Kubernetes는 오퍼레이터의 CRD가 제공하지 않는 API 버전을 거부합니다. 제거된 필드도 거부하며, 클라이언트가 엄격히 검증하지 않으면 알리지 않고 버립니다.
@@ -75,7 +77,7 @@ ko:
       title: Strimzi가 이 API 버전을 더 이상 제공하지 않습니다
       message: "{resource.name}의 apiVersion({version})은 Strimzi {release}부터 거부됩니다."
       fix:
-        summary: 리소스를 오퍼레이터의 API 버전(Strimzi 0.48까지 v1beta2, 0.49부터 v1)으로 변환합니다
+        summary: 리소스를 오퍼레이터의 API 버전(Strimzi 0.48까지 `v1beta2`, 0.49부터 `v1`)으로 변환합니다
         note: >-
           v1beta2에는 Strimzi 0.22의 `api-conversion.sh convert-file`을, 이어서
           v1에는 `v1-api-conversion.sh convert-file`을 사용하십시오. 둘 다 Strimzi
@@ -84,7 +86,7 @@ ko:
       title: v1 API에 없는 필드입니다
       message: "{resource.name}에 v1 API에는 없는 {item} 필드가 있습니다."
       fix:
-        summary: "{item} 필드를 v1 API에 맞게 변환합니다"
+        summary: "`{item}` 필드를 `v1` API에 맞게 변환합니다"
         note:
           - 대신 {replacement} 필드를 사용하십시오.
           - 대체 필드가 있다면 Strimzi 0.51의 v1beta2 API 레퍼런스에 나와 있습니다.
@@ -95,13 +97,13 @@ ko:
     field-not-in-operator:
       title: 설치된 오퍼레이터가 지원하지 않는 필드입니다
       message: "{resource.name}에 Strimzi {releases}에는 없는 {item} 필드가 있습니다."
-      fix: "{item} 필드를 지원하는 Strimzi 릴리스를 CRD와 함께 설치하거나 필드를 제거합니다."
+      fix: "`{item}` 필드를 지원하는 Strimzi 릴리스를 CRD와 함께 설치하거나 필드를 제거합니다."
     value-removed:
       title: v1 API에 없는 값입니다
       message: "{resource.name}의 {item} 값은 v1 API에서 허용되지 않습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
       fix:
-        summary: "{item} 값을 v1 API에 맞게 변환합니다"
+        summary: "`{item}` 값을 `v1` API에 맞게 변환합니다"
         note:
           - 대신 {replacement} 설정을 사용하십시오.
           - 대체할 값이 있다면 Strimzi 0.51의 v1beta2 API 레퍼런스에 나와 있습니다.
@@ -109,7 +111,7 @@ ko:
       title: 설치된 오퍼레이터가 지원하지 않는 값입니다
       message: "{resource.name}의 {item} 값은 Strimzi {releases}에서 허용되지 않습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "{item} 값을 지원하는 Strimzi 릴리스를 CRD와 함께 설치하거나 다른 값을 사용합니다."
+      fix: "`{item}` 값을 지원하는 Strimzi 릴리스를 CRD와 함께 설치하거나 다른 값을 사용합니다."
 examples:
   - bad: strimzi
     name: brokers in the Kafka resource itself

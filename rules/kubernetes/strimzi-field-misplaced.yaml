@@ -19,20 +19,21 @@ problems:
   field-misplaced:
     title: Strimzi resource has a field at the wrong level
     message: "{resource.name} {sets|set} {item}, which is not a field at that level."
-    fix: Move {item} to {target}.
+    fix: Move `{item}` to `{target}`.
   field-misspelt:
     title: Strimzi resource has a misspelt field
     message: "{resource.name} {sets|set} {item}, but the field is called {similar}."
-    fix: Rename {item} to {similar}. Review its value first, because it has had no effect so far.
+    fix: >-
+      Rename `{item}` to `{similar}`. Review its value first, because it has had no effect so far.
   field-of-kubernetes:
     title: Strimzi resource has a field of Kubernetes
     message: "{resource.name} {sets|set} {item}, for which Strimzi has {target}."
-    fix: Use {target} instead. Review the value first, because it has had no effect so far.
+    fix: Use `{target}` instead. Review the value first, because it has had no effect so far.
   field-unknown:
     impact: upkeep
     severity: {production: medium, test: medium, development: low}
     message: "{resource.name} {sets|set} {item}, which Strimzi's CRD does not define."
-    fix: Remove {item}, or look up the intended field with `kubectl explain`.
+    fix: Remove `{item}`, or look up the intended field with `kubectl explain`.
 ko:
   title: Strimzi 리소스에 알 수 없는 필드가 있습니다
   why: 알 수 없는 필드가 있으면 kubectl은 오류를 내고 Flux는 Kustomization 전체의 적용을 중단합니다. Helm과 Argo CD는 나머지를 적용하므로 클러스터가 기본값으로 실행됩니다.
@@ -40,18 +41,18 @@ ko:
     field-misplaced:
       title: Strimzi 리소스의 필드가 잘못된 위치에 있습니다
       message: "{resource.name}의 {item} 필드는 그 위치에 올 수 없습니다."
-      fix: "{item} 필드를 {target} 위치로 옮깁니다."
+      fix: "`{item}` 필드를 `{target}` 위치로 옮깁니다."
     field-misspelt:
       title: Strimzi 리소스의 필드 이름에 오타가 있습니다
       message: "{resource.name}에 있는 {item} 필드의 올바른 이름은 {similar}입니다."
-      fix: "{item} 필드를 {similar} 필드로 바꿉니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
+      fix: "`{item}` 필드를 `{similar}` 필드로 바꿉니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
     field-of-kubernetes:
       title: Strimzi 리소스에 Kubernetes의 필드가 있습니다
       message: "{resource.name}의 {item} 필드 대신 Strimzi에서는 {target} 필드를 씁니다."
-      fix: "대신 {target} 필드를 사용합니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
+      fix: 대신 `{target}` 필드를 사용합니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다.
     field-unknown:
       message: "{resource.name}에 Strimzi CRD에 정의되지 않은 {item} 필드가 있습니다."
-      fix: "{item} 필드를 제거하거나 `kubectl explain`으로 의도한 필드를 찾습니다."
+      fix: "`{item}` 필드를 제거하거나 `kubectl explain`으로 의도한 필드를 찾습니다."
 examples:
   - bad: strimzi
     name: settings and storage one level too high

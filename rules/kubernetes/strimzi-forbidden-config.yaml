@@ -15,11 +15,11 @@ problems:
   setting-has-field:
     title: Strimzi takes this setting from another field
     message: The operator ignores {item} in spec.kafka.config of {resource.name}.
-    fix: Remove {item}, and use {replacement} instead.
+    fix: Remove `{item}`, and use `{replacement}` instead.
   setting-managed:
     title: Strimzi manages this setting itself
     message: The operator ignores {item} in spec.kafka.config of {resource.name}.
-    fix: Remove {item} from spec.kafka.config.
+    fix: Remove `{item}` from `spec.kafka.config`.
 ko:
   title: Strimzi가 spec.kafka.config의 설정을 무시합니다
   why: 오퍼레이터는 설정을 버리고 로그에 경고만 남깁니다. 매니페스트에서는 안전해 보이는 클러스터가 실제로는 보호되지 않을 수 있습니다.
@@ -27,11 +27,11 @@ ko:
     setting-has-field:
       title: Strimzi는 이 설정을 다른 필드에서 가져옵니다
       message: 오퍼레이터는 {resource.name}의 spec.kafka.config에 있는 {item} 설정을 무시합니다.
-      fix: "{item} 설정을 제거하고 대신 {replacement} 필드를 사용합니다."
+      fix: "`{item}` 설정을 제거하고 대신 `{replacement}` 필드를 사용합니다."
     setting-managed:
       title: Strimzi가 직접 관리하는 설정입니다
       message: 오퍼레이터는 {resource.name}의 spec.kafka.config에 있는 {item} 설정을 무시합니다.
-      fix: spec.kafka.config에서 {item} 설정을 제거합니다.
+      fix: "`spec.kafka.config`에서 `{item}` 설정을 제거합니다."
 examples:
   - bad: strimzi
     name: an authorizer that is never turned on

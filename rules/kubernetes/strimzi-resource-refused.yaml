@@ -17,7 +17,7 @@ problems:
     message: The name of {resource.name} contains uppercase letters, underscores or spaces.
     why: Kubernetes rejects the resource, so the operator never sees it.
     fix:
-      summary: Use only lowercase letters, digits, hyphens and dots in metadata.name
+      summary: Use only lowercase letters, digits, hyphens and dots in `metadata.name`
       note:
         - when: kind == "KafkaTopic"
           text: Keep the topic's Kafka name in spec.topicName.
@@ -36,20 +36,20 @@ problems:
   listener-needs-tls:
     title: Listener option requires TLS
     message: "Listener {item} of {resource.name} sets tls: false, but needs TLS for {options}."
-    fix: "Set tls: true on listener {item}. Its clients must then connect with TLS."
+    fix: "Set `tls: true` on listener {item}. Its clients must then connect with TLS."
   listener-option-unsupported:
     title: Listener type does not support an option
     message: Listener {listener} of {resource.name} sets {option}, which type {kind} does not support.
-    fix: "Remove {option}, or use a listener type that supports it: {kinds}."
+    fix: "Remove `{option}`, or use one of the listener types that support it: `{kinds}`."
   listener-option-missing:
     title: Listener lacks an option that its type requires
     message: Listener {item} of {resource.name} has type {kind}, but does not set {options}.
-    fix: Set {options} in the configuration of listener {item}.
+    fix: Set `{options}` in the `configuration` of listener {item}.
   listener-hosts-missing:
     title: Listener has fewer hosts than brokers
     message: Listener {item} of {resource.name} has a host for {hosts} of {brokers} brokers.
     fix:
-      summary: Add a host for each broker's node ID to configuration.brokers of listener {item}
+      summary: Add a host for each broker's node ID to `configuration.brokers` of listener {item}
       note: Strimzi 0.44 and later can derive the hosts from configuration.hostTemplate instead.
   version-not-in-operator:
     title: Installed operator does not support the Kafka version
@@ -65,16 +65,18 @@ problems:
         Use a Kafka version and an apiVersion that the installed operator supports. Upgrade a
         running cluster one minor version at a time.
       short: >-
-        Use a Kafka version and apiVersion that the operator supports (upgrade one minor version at
-        a time)
+        Use a Kafka version and `apiVersion` that the operator supports. Upgrade one minor version
+        at a time
   metadata-version-too-old:
     title: Metadata version is too old
     message: "{resource.name} {has|have} metadataVersion {version}, which is older than 3.3-IV3."
-    fix: Remove metadataVersion, or set it to status.kafkaMetadataVersion if the cluster is running.
+    fix: >-
+      Remove `metadataVersion`, or set it to `status.kafkaMetadataVersion` if the cluster is
+      running.
   metadata-version-unknown:
     title: Metadata version does not exist
     message: "{resource.name} {has|have} metadataVersion {version}, which Kafka does not define."
-    fix: Use {newest}, or status.kafkaMetadataVersion if the cluster is running.
+    fix: Use `{newest}`, or `status.kafkaMetadataVersion` if the cluster is running.
   version-without-patch:
     title: Kafka version lacks its patch number
     message: "{resource.name} {sets|set} version {version}, but Strimzi needs an exact release."
@@ -97,7 +99,8 @@ problems:
       upgrades Strimzi to 0.46 or later.
     why: Strimzi 0.46 and later neither create nor manage clusters that use ZooKeeper.
     fix:
-      summary: Set the Subscription's channel to strimzi-0.45.x until the cluster is migrated to KRaft
+      summary: >-
+        Set the Subscription's `channel` to `strimzi-0.45.x` until the cluster is migrated to KRaft
       note: >-
         OLM does not downgrade an operator. If you reinstall it, keep its CRDs, because deleting them
         deletes every Kafka cluster.
@@ -109,7 +112,8 @@ problems:
     fix:
       summary: Enable KRaft and node pools on the Kafka resource
       short: >-
-        For a new cluster, set the annotations strimzi.io/kraft and strimzi.io/node-pools to enabled
+        For a new cluster, set the annotations `strimzi.io/kraft` and `strimzi.io/node-pools` to
+        `enabled`
       code: |
         metadata:
           annotations:
@@ -126,12 +130,12 @@ problems:
       With the annotation strimzi.io/node-pools, and always since Strimzi 0.46, only node pools
       define brokers and controllers. Without one, no node starts.
     fix: >-
-      Move replicas and storage to KafkaNodePool resources with the role broker, and in KRaft mode
-      controller.
+      Move `replicas` and `storage` to KafkaNodePool resources with the role `broker`, and in KRaft
+      mode `controller`.
   pool-without-roles:
     title: Node pool has no roles
     message: In {resource.name}, {item} has no roles.
-    fix: Set spec.roles to [broker], [controller] or [broker, controller].
+    fix: Set `spec.roles` to `[broker]`, `[controller]` or `[broker, controller]`.
   controller-with-zookeeper:
     title: ZooKeeper cluster has a controller pool
     message: "{resource.name} {uses|use} ZooKeeper, but {item} has the role controller."
@@ -139,11 +143,11 @@ problems:
       summary: >-
         Remove the role controller. To migrate to KRaft instead, use a dedicated controller pool and
         the annotation strimzi.io/kraft: migration.
-      short: Remove the role controller, or migrate to KRaft with a dedicated controller pool
+      short: Remove the role `controller`, or migrate to KRaft with a dedicated controller pool
   role-without-nodes:
     title: Cluster has no brokers or no controllers
     message: No KafkaNodePool of {resource.name} has a node with the role {item}.
-    fix: Define a KafkaNodePool with the role {item} and at least one replica.
+    fix: Define a KafkaNodePool with the role `{item}` and at least one replica.
   storage-field-missing:
     title: Storage lacks a required field
     message: The storage of {owner} in {resource.name} has no {key}.
@@ -151,12 +155,12 @@ problems:
       summary: >-
         Set {key}. JBOD storage needs volumes with a unique id each, and a persistent-claim needs a
         size such as 100Gi.
-      short: Set {key} in the storage configuration
+      short: Set `{key}` in the storage configuration
   value-invalid:
     title: Strimzi does not allow this value
     message: "{resource.name} {sets|set} {item}, which Strimzi's CRD does not allow."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: "Use one of these case-sensitive values: {allowed}."
+    fix: Use one of the case-sensitive values `{allowed}`.
   type-invalid:
     title: Field has the wrong type
     message: >-
@@ -168,22 +172,22 @@ problems:
     title: Required field is missing
     message: "{resource.name} {does|do} not set {item}, which Strimzi's CRD requires."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Set {item}.
+    fix: Set `{item}`.
   fields-exclusive:
     title: Exactly one of two fields is required
     message: "{resource.name} {sets|set} both or neither of {fields} in {item}."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Set exactly one of {fields}.
+    fix: Set exactly one of `{fields}`.
   format-invalid:
     title: Value has the wrong format
     message: "{resource.name} {sets|set} {item}, which is not in the format that Strimzi's CRD requires."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Use a value that matches {pattern}.
+    fix: Use a value that matches `{pattern}`.
   heap-size-invalid:
     title: Heap size is not in the JVM's units
     message: "{resource.name} {sets|set} {item}, which is not a heap size that Strimzi's CRD allows."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Write a whole number with the unit m or g, such as 512m or 4g.
+    fix: Write a whole number with the unit `m` or `g`, such as `512m` or `4g`.
   value-out-of-range:
     title: Value is out of range
     message: "{resource.name} {sets|set} {item}, but the {bound} in Strimzi's CRD is {limit}."
@@ -193,14 +197,14 @@ problems:
     title: List must not be empty
     message: "{resource.name} {sets|set} {item} to an empty list, which Strimzi's CRD does not allow."
     why: Kubernetes rejects the resource, so the operator never sees it.
-    fix: Add an entry to {item}.
+    fix: Add an entry to `{item}`.
   setting-null:
     title: Setting has no value
     message: "{resource.name} {sets|set} {key} to null in {field}."
     why: >-
       The operator rejects a null. Client-side `kubectl apply` drops the key, but `kubectl create`
       and server-side apply, which Flux uses, pass it on.
-    fix: Remove {key}, or give it a value. Write an empty value as "".
+    fix: Remove `{key}`, or give it a value. Write an empty value as `""`.
   setting-not-scalar:
     title: Setting is a list or a mapping
     message: "{resource.name} {sets|set} {key} to a list or a mapping in {field}."
@@ -208,43 +212,46 @@ problems:
   request-exceeds-limit:
     title: Resource request exceeds its limit
     message: "{resource.name} {sets|set} {item} to {request}, above the limit of {limit}."
-    fix: Raise the limit to at least {request}, or lower the request.
+    fix: Raise the limit to at least `{request}`, or lower the request.
   quantity-invalid:
     title: Value is not a Kubernetes quantity
     message: "{resource.name} {sets|set} {item}, which is not a Kubernetes quantity."
-    fix: Use a unit such as Mi, Gi or Ti for sizes (200Gi), and m or no unit for CPU.
+    fix: Use a unit such as `Mi`, `Gi` or `Ti` for sizes (`200Gi`), and `m` or no unit for CPU.
   min-isr-exceeds-brokers:
     title: Transaction log needs more brokers than exist
     message: >-
       {resource.name} {sets|set} transaction.state.log.min.isr to {min_isr}, but
       {resource.name:its|their} broker count is {brokers}.
-    fix: Run at least {min_isr} {min_isr:broker|brokers}, or lower transaction.state.log.min.isr to their number.
+    fix: >-
+      Run at least {min_isr} {broker|brokers}, or lower `transaction.state.log.min.isr` to their
+      number.
   replicas-exceed-brokers:
     title: Transaction log has more replicas than brokers
     message: >-
       {resource.name} {sets|set} transaction.state.log.replication.factor to {replicas}, but
       {resource.name:its|their} broker count is {brokers}.
-    fix: Add brokers, or set transaction.state.log.replication.factor to {brokers} or less.
+    fix: Add brokers, or set `transaction.state.log.replication.factor` to {brokers} or less.
   cruise-control-single-broker:
     title: Cruise Control needs at least two brokers
     message: "{resource.name} {enables|enable} Cruise Control with fewer than two brokers."
-    fix: Add brokers, or remove spec.cruiseControl.
+    fix: Add brokers, or remove `spec.cruiseControl`.
   storage-quotas-conflict:
     title: Storage quotas are mutually exclusive
     message: >-
       {resource.name} {sets|set} both minAvailableBytesPerVolume and minAvailableRatioPerVolume.
-    fix: Remove one of the two from spec.kafka.quotas.
+    fix: >-
+      Remove `minAvailableBytesPerVolume` or `minAvailableRatioPerVolume` from `spec.kafka.quotas`.
   metrics-key-missing:
     title: Metrics ConfigMap lacks the referenced key
     message: >-
       The metricsConfig of {resource.name} refers to key {key}, which ConfigMap {config_map} does
       not have.
-    fix: Set configMapKeyRef.key to a key in the data of ConfigMap {config_map}.
+    fix: Set `configMapKeyRef.key` to a key in the `data` of ConfigMap {config_map}.
   connect-cluster-unknown:
     title: connectCluster is not a defined alias
     message: >-
       {resource.name} {sets|set} connectCluster to {alias}, which is not an alias in spec.clusters.
-    fix: Set connectCluster to the alias of the cluster that the mirrors write to.
+    fix: Set `connectCluster` to the alias of the cluster that the mirrors write to.
 ko:
   title: Strimzi가 리소스를 거부합니다
   why: 리소스가 거부되며, 흔히 status의 NotReady로만 드러납니다. 새 클러스터는 생성되지 않고 기존 클러스터에는 이후의 변경이 적용되지 않습니다.
@@ -254,7 +261,7 @@ ko:
       message: "{resource.name}의 이름에 대문자, 밑줄 또는 공백이 있습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
       fix:
-        summary: metadata.name에는 소문자, 숫자, 하이픈, 점만 사용합니다
+        summary: "`metadata.name`에는 소문자, 숫자, 하이픈, 점만 사용합니다"
         note:
           - Kafka의 토픽 이름은 spec.topicName에 유지하십시오.
     listener-duplicate:
@@ -272,20 +279,20 @@ ko:
     listener-needs-tls:
       title: TLS가 필요한 리스너 옵션입니다
       message: "{resource.name}의 {item} 리스너는 tls: false이지만 {options} 옵션에는 TLS가 필요합니다."
-      fix: "{item} 리스너에 tls: true를 설정합니다. 이후 클라이언트는 TLS로 연결해야 합니다."
+      fix: "{item} 리스너에 `tls: true`를 설정합니다. 이후 클라이언트는 TLS로 연결해야 합니다."
     listener-option-unsupported:
       title: 리스너 유형이 지원하지 않는 옵션입니다
       message: "{resource.name}의 {listener} 리스너에 {kind} 유형이 지원하지 않는 {option} 옵션이 있습니다."
-      fix: "{option} 옵션을 제거하거나 이를 지원하는 리스너 유형({kinds})을 사용합니다."
+      fix: "`{option}` 옵션을 제거하거나 이를 지원하는 리스너 유형(`{kinds}`)을 사용합니다."
     listener-option-missing:
       title: 리스너 유형에 필요한 옵션이 없습니다
       message: "{resource.name}의 {item} 리스너는 {kind} 유형이지만 {options} 옵션이 없습니다."
-      fix: "{item} 리스너의 configuration에 {options} 옵션을 설정합니다."
+      fix: "{item} 리스너의 `configuration`에 `{options}` 옵션을 설정합니다."
     listener-hosts-missing:
       title: 리스너의 호스트가 브로커보다 적습니다
       message: "{resource.name}의 {item} 리스너에는 브로커 {brokers}대 중 {hosts}대의 호스트만 있습니다."
       fix:
-        summary: "{item} 리스너의 configuration.brokers에 브로커의 노드 ID마다 호스트를 추가합니다"
+        summary: "{item} 리스너의 `configuration.brokers`에 브로커의 노드 ID마다 호스트를 추가합니다"
         note: Strimzi 0.44부터는 configuration.hostTemplate으로 호스트를 만들 수도 있습니다.
     version-not-in-operator:
       title: 설치된 오퍼레이터가 Kafka 버전을 지원하지 않습니다
@@ -296,15 +303,15 @@ ko:
       message: "{resource.name}의 Kafka {version} 버전을 지원하면서 {api} API를 제공하는 Strimzi 릴리스는 없습니다."
       fix:
         summary: 설치된 오퍼레이터가 지원하는 Kafka 버전과 apiVersion을 사용합니다. 운영 중인 클러스터는 마이너 버전을 한 단계씩 올립니다.
-        short: 오퍼레이터가 지원하는 Kafka 버전과 apiVersion을 사용합니다 (마이너 버전 하나씩 업그레이드)
+        short: 오퍼레이터가 지원하는 Kafka 버전과 `apiVersion`을 사용합니다. 마이너 버전을 한 단계씩 올립니다
     metadata-version-too-old:
       title: 메타데이터 버전이 너무 낮습니다
       message: "{resource.name}의 metadataVersion({version})이 3.3-IV3보다 낮습니다."
-      fix: metadataVersion을 제거하거나, 운영 중인 클러스터라면 status.kafkaMetadataVersion 값으로 설정합니다.
+      fix: "`metadataVersion`을 제거하거나, 운영 중인 클러스터라면 `status.kafkaMetadataVersion` 값으로 설정합니다."
     metadata-version-unknown:
       title: 존재하지 않는 메타데이터 버전입니다
       message: "{resource.name}의 metadataVersion({version})은 Kafka에 정의되어 있지 않습니다."
-      fix: "{newest} 버전을 사용하거나, 운영 중인 클러스터라면 status.kafkaMetadataVersion 값을 사용합니다."
+      fix: "`{newest}` 버전을 사용하거나, 운영 중인 클러스터라면 `status.kafkaMetadataVersion` 값을 사용합니다."
     version-without-patch:
       title: Kafka 버전에 패치 번호가 없습니다
       message: "{resource.name}의 version은 {version}이지만 Strimzi에는 정확한 릴리스가 필요합니다."
@@ -322,24 +329,26 @@ ko:
       message: "{resource.name} 리소스는 ZooKeeper를 쓰지만 Subscription의 stable 채널이 Strimzi를 0.46 이상으로 업그레이드합니다."
       why: Strimzi 0.46부터는 ZooKeeper를 쓰는 클러스터를 생성하거나 관리하지 않습니다.
       fix:
-        summary: KRaft로 마이그레이션할 때까지 Subscription의 channel을 strimzi-0.45.x로 설정합니다
+        summary: KRaft로 마이그레이션할 때까지 Subscription의 `channel`을 `strimzi-0.45.x`로 설정합니다
         note: OLM은 오퍼레이터를 다운그레이드하지 않습니다. CRD를 삭제하면 모든 Kafka 클러스터가 삭제되므로 재설치할 때 CRD를 유지하십시오.
     kraft-not-enabled:
       title: 클러스터에 ZooKeeper도 KRaft도 없습니다
       message: "{resource.name} 리소스는 ZooKeeper 없이 Kafka {version} 버전을 쓰지만 {annotations} 어노테이션이 켜져 있지 않습니다."
       fix:
         summary: Kafka 리소스에서 KRaft와 노드 풀을 활성화합니다
-        short: 새 클러스터라면 strimzi.io/kraft와 strimzi.io/node-pools 어노테이션을 enabled로 설정합니다
+        short: 새 클러스터라면 `strimzi.io/kraft`와 `strimzi.io/node-pools` 어노테이션을 `enabled`로 설정합니다
         note: 이미 ZooKeeper로 운영 중인 클러스터라면 대신 spec.zookeeper를 복원하고 마이그레이션하십시오.
     node-pools-missing:
       title: 클러스터에 노드 풀이 없습니다
       message: "{resource.name}에 KafkaNodePool이 없으며 Strimzi {release}에서는 spec.kafka.replicas가 무시됩니다."
       why: strimzi.io/node-pools 어노테이션이 있거나 Strimzi 0.46 이상이면 노드 풀만 브로커와 컨트롤러를 정의하므로 어떤 노드도 시작되지 않습니다.
-      fix: replicas와 storage를 broker 역할(KRaft 모드에서는 controller 역할도)의 KafkaNodePool 리소스로 옮깁니다.
+      fix: >-
+        `replicas`와 `storage`를 `broker` 역할(KRaft 모드에서는 `controller` 역할도)의
+        KafkaNodePool 리소스로 옮깁니다.
     pool-without-roles:
       title: 노드 풀에 역할이 없습니다
       message: "{resource.name}의 {item}에 roles가 없습니다."
-      fix: spec.roles를 [broker], [controller], [broker, controller] 중 하나로 설정합니다.
+      fix: "`spec.roles`를 `[broker]`, `[controller]`, `[broker, controller]` 중 하나로 설정합니다."
     controller-with-zookeeper:
       title: ZooKeeper 클러스터에 컨트롤러 풀이 있습니다
       message: "{resource.name} 리소스는 ZooKeeper를 쓰지만 {item}에 controller 역할이 있습니다."
@@ -347,23 +356,23 @@ ko:
         summary: >-
           controller 역할을 제거합니다. KRaft로 마이그레이션하려면 전용 컨트롤러 풀과 strimzi.io/kraft: migration 어노테이션을
           사용합니다.
-        short: controller 역할을 제거하거나 전용 컨트롤러 풀로 KRaft 마이그레이션을 진행합니다
+        short: "`controller` 역할을 제거하거나 전용 컨트롤러 풀로 KRaft 마이그레이션을 진행합니다"
     role-without-nodes:
       title: 클러스터에 브로커나 컨트롤러가 없습니다
       message: "{resource.name}의 어느 KafkaNodePool에도 {item} 역할의 노드가 없습니다."
-      fix: 역할이 {item}이고 replicas가 1 이상인 KafkaNodePool을 정의합니다.
+      fix: 역할이 `{item}`이고 `replicas`가 1 이상인 KafkaNodePool을 정의합니다.
     storage-field-missing:
       title: 스토리지에 필수 필드가 없습니다
       message: "{resource.name}의 {owner} 스토리지에 {key} 필드가 없습니다."
       fix:
         summary: >-
           {key} 필드를 설정합니다. JBOD 스토리지에는 고유한 id를 가진 volumes가, persistent-claim에는 100Gi 같은 size가 필요합니다.
-        short: 스토리지 설정에 {key} 필드를 지정합니다
+        short: 스토리지 설정에 `{key}` 필드를 지정합니다
     value-invalid:
       title: Strimzi가 허용하지 않는 값입니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD에서 허용되지 않습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "대소문자를 구분하여 다음 값 중 하나를 사용합니다: {allowed}."
+      fix: "대소문자를 구분하여 `{allowed}` 중 하나를 사용합니다."
     type-invalid:
       title: 필드의 타입이 올바르지 않습니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD가 허용하지 않는 {actual} 타입입니다."
@@ -373,22 +382,22 @@ ko:
       title: 필수 필드가 없습니다
       message: "{resource.name}에 Strimzi CRD가 요구하는 {item} 필드가 없습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "{item} 필드를 설정합니다."
+      fix: "`{item}` 필드를 설정합니다."
     fields-exclusive:
       title: 두 필드 중 하나만 설정해야 합니다
       message: "{resource.name}의 {item}에 {fields} 필드가 모두 있거나 모두 없습니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "{fields} 중 하나만 설정합니다."
+      fix: "`{fields}` 중 하나만 설정합니다."
     format-invalid:
       title: 값의 형식이 올바르지 않습니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD가 요구하는 형식이 아닙니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "{pattern} 패턴에 맞는 값을 사용합니다."
+      fix: "`{pattern}` 패턴에 맞는 값을 사용합니다."
     heap-size-invalid:
       title: 힙 크기가 JVM 단위가 아닙니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD가 허용하는 힙 크기가 아닙니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: 512m, 4g처럼 정수와 m 또는 g 단위로 씁니다.
+      fix: "`512m`, `4g`처럼 정수와 `m` 또는 `g` 단위로 씁니다."
     value-out-of-range:
       title: 값이 허용 범위를 벗어났습니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD의 {bound}({limit})을 벗어납니다."
@@ -398,14 +407,15 @@ ko:
       title: 목록이 비어 있으면 안 됩니다
       message: "{resource.name}의 {item} 값은 Strimzi CRD가 허용하지 않는 빈 목록입니다."
       why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
-      fix: "{item}에 항목을 추가합니다."
+      fix: "`{item}`에 항목을 추가합니다."
     setting-null:
       title: 설정에 값이 없습니다
       message: "{resource.name}의 {field}에서 {key} 값이 null입니다."
       why: >-
         오퍼레이터는 null을 거부합니다. 클라이언트 측 `kubectl apply`는 이 키를 제거하지만 `kubectl create`와 Flux가
         사용하는 서버 측 적용은 그대로 전달합니다.
-      fix: '{key} 설정을 제거하거나 값을 지정합니다. 빈 값은 ""로 씁니다.'
+      fix: >-
+        `{key}` 설정을 제거하거나 값을 지정합니다. 빈 값은 `""`로 씁니다.
     setting-not-scalar:
       title: 설정 값이 목록이나 매핑입니다
       message: "{resource.name}의 {field}에서 {key} 값이 목록이나 매핑입니다."
@@ -413,35 +423,37 @@ ko:
     request-exceeds-limit:
       title: 리소스 요청이 제한보다 큽니다
       message: "{resource.name}의 {item} 값({request})이 제한({limit})보다 큽니다."
-      fix: 제한을 {request} 이상으로 올리거나 요청을 낮춥니다.
+      fix: 제한을 `{request}` 이상으로 올리거나 요청을 낮춥니다.
     quantity-invalid:
       title: Kubernetes 수량 형식이 아닌 값입니다
       message: "{resource.name}의 {item} 값은 Kubernetes 수량 형식이 아닙니다."
-      fix: 크기는 200Gi처럼 Mi, Gi, Ti 단위로 쓰고 CPU는 m 단위나 단위 없이 씁니다.
+      fix: 크기는 `200Gi`처럼 `Mi`, `Gi`, `Ti` 단위로 쓰고 CPU는 `m` 단위나 단위 없이 씁니다.
     min-isr-exceeds-brokers:
       title: 트랜잭션 로그에 필요한 브로커가 부족합니다
       message: "{resource.name}의 transaction.state.log.min.isr은 {min_isr}이지만 브로커는 {brokers}대입니다."
-      fix: 브로커를 {min_isr}대 이상 실행하거나 transaction.state.log.min.isr을 브로커 수까지 낮춥니다.
+      fix: 브로커를 {min_isr}대 이상 실행하거나 `transaction.state.log.min.isr`을 브로커 수까지 낮춥니다.
     replicas-exceed-brokers:
       title: 트랜잭션 로그의 복제본이 브로커보다 많습니다
       message: "{resource.name}의 transaction.state.log.replication.factor는 {replicas}이지만 브로커는 {brokers}대입니다."
-      fix: 브로커를 추가하거나 transaction.state.log.replication.factor를 {brokers} 이하로 설정합니다.
+      fix: 브로커를 추가하거나 `transaction.state.log.replication.factor`를 {brokers} 이하로 설정합니다.
     cruise-control-single-broker:
       title: Cruise Control에는 브로커가 두 대 이상 필요합니다
       message: "{resource.name}에서 브로커 두 대 미만으로 Cruise Control을 사용합니다."
-      fix: 브로커를 추가하거나 spec.cruiseControl을 제거합니다.
+      fix: 브로커를 추가하거나 `spec.cruiseControl`을 제거합니다.
     storage-quotas-conflict:
       title: 함께 쓸 수 없는 스토리지 쿼터입니다
       message: "{resource.name}에 minAvailableBytesPerVolume과 minAvailableRatioPerVolume이 모두 설정되어 있습니다."
-      fix: spec.kafka.quotas에서 둘 중 하나를 제거합니다.
+      fix: >-
+        `spec.kafka.quotas`에서 `minAvailableBytesPerVolume` 또는
+        `minAvailableRatioPerVolume` 필드를 제거합니다.
     metrics-key-missing:
       title: 메트릭 ConfigMap에 참조한 키가 없습니다
       message: "{resource.name}의 metricsConfig가 ConfigMap {config_map}에 없는 {key} 키를 참조합니다."
-      fix: configMapKeyRef.key를 ConfigMap {config_map}의 data에 있는 키로 설정합니다.
+      fix: "`configMapKeyRef.key`를 ConfigMap {config_map}의 `data`에 있는 키로 설정합니다."
     connect-cluster-unknown:
       title: connectCluster가 정의된 별칭이 아닙니다
       message: "{resource.name}의 connectCluster({alias})가 spec.clusters의 별칭에 없습니다."
-      fix: connectCluster를 미러가 기록하는 클러스터의 별칭으로 설정합니다.
+      fix: "`connectCluster`를 미러가 기록하는 클러스터의 별칭으로 설정합니다."
 examples:
   - bad: strimzi
     name: client certificates on a listener without TLS

@@ -14,7 +14,7 @@ problems:
   cluster-label-missing:
     title: Resource has no cluster label
     message: "{resource.name} {has|have} no label strimzi.io/cluster."
-    fix: "Set the label strimzi.io/cluster: {expected}."
+    fix: "Set the label `strimzi.io/cluster: {expected}`."
   cluster-label-unknown:
     title: Cluster label matches no cluster
     severity: {production: medium, test: medium, development: medium}
@@ -24,7 +24,7 @@ problems:
         severity: {production: high, test: high}
     message: >-
       {resource.name} {has|have} the label strimzi.io/cluster: {label}, but no {kind} has that name.
-    fix: "Set the label strimzi.io/cluster: {expected}."
+    fix: "Set the label `strimzi.io/cluster: {expected}`."
   namespace-not-watched:
     title: Resource is in another namespace than its cluster
     severity: {production: medium, test: medium, development: medium}
@@ -52,7 +52,7 @@ problems:
     message: "{resource.name} {needs|need} authentication of type {kind}, which no listener has."
     why: Clients cannot authenticate with this user's credentials.
     fix: >-
-      Add a listener with authentication of type {kind}, or give the user the type of an existing
+      Add a listener with authentication of type `{kind}`, or give the user the type of an existing
       listener.
   authorization-disabled:
     title: User has ACLs, but authorization is disabled
@@ -75,13 +75,13 @@ problems:
     severity: {production: medium, test: medium, development: medium}
     message: The operator turns User:{item} in superUsers of Kafka {cluster.name} into User:User:{item}.
     why: No client has that principal, so the intended user is not a super user.
-    fix: Write {item} without the prefix.
+    fix: Write `{item}` without the prefix.
   super-user-mismatch:
     title: Super user does not match the user's principal
     severity: {production: medium, test: medium, development: medium}
     message: superUsers lists {item}, but the principal of {resource.name} is {principal}.
     why: A TLS user is CN=NAME and a SCRAM user is NAME, so this user is not a super user.
-    fix: Replace {item} with {principal} in spec.kafka.authorization.superUsers.
+    fix: Replace `{item}` with `{principal}` in `spec.kafka.authorization.superUsers`.
   connector-resources-disabled:
     title: KafkaConnect ignores KafkaConnector resources
     message: >-
@@ -90,8 +90,8 @@ problems:
     fix:
       summary: Annotate KafkaConnect {worker}
       short: >-
-        Add the annotation strimzi.io/use-connector-resources: "true" (deletes
-        undeclared connectors)
+        Add the annotation `strimzi.io/use-connector-resources: "true"` to KafkaConnect {worker}.
+        The operator then deletes undeclared connectors
       code: |
         metadata:
           annotations:
@@ -105,7 +105,7 @@ problems:
       {resource.name} {uses|use} {plugin}, which is not in the image of KafkaConnect {worker}.
     why: Strimzi's image contains only Kafka's own connectors, so Connect cannot create this one.
     fix: >-
-      Add the plugin to spec.build of KafkaConnect {worker}, or set spec.image to an image that
+      Add the plugin to `spec.build` of KafkaConnect {worker}, or set `spec.image` to an image that
       contains it.
   config-provider-missing:
     title: Connector uses an undefined config provider
@@ -117,7 +117,7 @@ problems:
       summary: >-
         In spec.config of KafkaConnect {worker}, add {item} to config.providers and set
         config.providers.{item}.class.
-      short: Add {item} and its class to config.providers of KafkaConnect {worker}
+      short: Add `{item}` and its class to `config.providers` of KafkaConnect {worker}
   mirror-target-mismatch:
     title: MirrorMaker 2 does not run on its target cluster
     message: >-
@@ -125,20 +125,20 @@ problems:
     why: >-
       Workers write only to connectCluster, so nothing is copied to the target. Strimzi 0.49 and
       later reject the resource.
-    fix: Set connectCluster to the alias of the cluster that the mirrors write to.
+    fix: Set `connectCluster` to the alias of the cluster that the mirrors write to.
   bootstrap-unresolvable:
     title: Bootstrap Service is in another namespace
     message: >-
       {resource.name} in namespace {actual} cannot resolve {host}, which is in namespace {expected}.
     why: The pods of the resource cannot connect to the cluster and transfer no records.
-    fix: Use the host {host}.{expected}.svc in bootstrapServers.
+    fix: Use the host `{host}.{expected}.svc` in `bootstrapServers`.
   bootstrap-port-unknown:
     title: Bootstrap Service does not have this port
     message: >-
       {resource.name} {connects|connect} to {address}, but no internal listener has that port.
     why: The pods of the resource cannot connect to the cluster and transfer no records.
     fix:
-      summary: Use the port of a listener of type internal in bootstrapServers
+      summary: Use the port of a listener of type `internal` in `bootstrapServers`
       note:
         - when: size(ports) > 0
           text: "Ports of internal listeners: {ports}."
@@ -147,7 +147,7 @@ problems:
     message: >-
       {resource.name} {does|do} not set {item}, but listener "{listener}" has {item}: {value}.
     why: The pods of the resource cannot connect to the cluster and transfer no records.
-    fix: Set {item} next to bootstrapServers to match the listener.
+    fix: Set `{item}` next to `bootstrapServers` to match the listener.
   storage-topics-exceed-brokers:
     title: Connect's internal topics need more brokers
     message: >-
@@ -157,7 +157,7 @@ problems:
     fix:
       summary: Set {keys} to -1 in its config to use the brokers' default.
       short: >-
-        Set the replication factors of its storage topics to -1, which uses the brokers' default
+        Set the replication factors of its storage topics to `-1`, which uses the brokers' default
 ko:
   title: Strimzi 리소스가 효과가 없습니다
   why: Kubernetes는 리소스를 저장하지만 어떤 오퍼레이터도 적용하지 않습니다. 노드, 토픽, 사용자, 커넥터가 생성되지 않습니다.
@@ -165,11 +165,11 @@ ko:
     cluster-label-missing:
       title: 리소스에 클러스터 레이블이 없습니다
       message: "{resource.name}에 strimzi.io/cluster 레이블이 없습니다."
-      fix: "strimzi.io/cluster: {expected} 레이블을 설정합니다."
+      fix: "`strimzi.io/cluster: {expected}` 레이블을 설정합니다."
     cluster-label-unknown:
       title: 클러스터 레이블과 일치하는 클러스터가 없습니다
       message: "{resource.name}에 strimzi.io/cluster: {label} 레이블이 있지만 그 이름의 {kind} 리소스가 없습니다."
-      fix: "strimzi.io/cluster: {expected} 레이블을 설정합니다."
+      fix: "`strimzi.io/cluster: {expected}` 레이블을 설정합니다."
     namespace-not-watched:
       title: 리소스가 클러스터와 다른 네임스페이스에 있습니다
       message: "{resource.name} 리소스는 {actual} 네임스페이스에, Kafka {cluster.name} 리소스는 {expected}에 있습니다."
@@ -185,7 +185,7 @@ ko:
       title: 사용자의 인증 유형을 받는 리스너가 없습니다
       message: "{resource.name}에 필요한 {kind} 유형의 인증을 쓰는 리스너가 없습니다."
       why: 클라이언트가 이 사용자의 자격 증명으로 인증할 수 없습니다.
-      fix: "{kind} 유형으로 인증하는 리스너를 추가하거나 사용자에게 기존 리스너의 유형을 지정합니다."
+      fix: "`{kind}` 유형으로 인증하는 리스너를 추가하거나 사용자에게 기존 리스너의 유형을 지정합니다."
     authorization-disabled:
       title: 사용자에게 ACL이 있지만 인가가 꺼져 있습니다
       message: "{resource.name}에 ACL이 있지만 Kafka {cluster.name}에 spec.kafka.authorization이 없습니다."
@@ -198,12 +198,12 @@ ko:
       title: 슈퍼 유저의 접두사가 중복됩니다
       message: 오퍼레이터가 Kafka {cluster.name}의 superUsers에 있는 User:{item} 항목을 User:User:{item} 형태로 바꿉니다.
       why: 그런 principal을 가진 클라이언트는 없으므로 의도한 사용자가 슈퍼 유저가 되지 못합니다.
-      fix: 접두사 없이 {item}만 적습니다.
+      fix: 접두사 없이 `{item}`만 적습니다.
     super-user-mismatch:
       title: 슈퍼 유저가 사용자의 principal과 다릅니다
       message: superUsers에는 {item} 항목이 있지만 {resource.name}의 principal은 {principal}입니다.
       why: TLS 사용자는 CN=NAME, SCRAM 사용자는 NAME이므로 이 사용자는 슈퍼 유저가 되지 못합니다.
-      fix: spec.kafka.authorization.superUsers의 {item} 항목을 {principal} 값으로 바꿉니다.
+      fix: "`spec.kafka.authorization.superUsers`의 `{item}` 항목을 `{principal}` 값으로 바꿉니다."
     connector-resources-disabled:
       title: KafkaConnect가 KafkaConnector 리소스를 무시합니다
       message: >-
@@ -212,13 +212,14 @@ ko:
       fix:
         summary: KafkaConnect {worker}에 어노테이션을 추가합니다
         short: >-
-          KafkaConnect에 strimzi.io/use-connector-resources: "true" 어노테이션 추가 (선언되지 않은 커넥터는 삭제됨)
+          KafkaConnect {worker}에 `strimzi.io/use-connector-resources: "true"`
+          어노테이션을 추가합니다. 그러면 오퍼레이터가 선언되지 않은 커넥터를 삭제합니다
         note: 그러면 오퍼레이터가 KafkaConnector가 없는 커넥터를 삭제합니다. 기존 커넥터를 먼저 선언하십시오.
     plugin-missing:
       title: Connect 이미지에 커넥터 클래스가 없습니다
       message: "{resource.name}의 {plugin} 클래스가 KafkaConnect {worker}의 이미지에 없습니다."
       why: Strimzi 이미지에는 Kafka 자체 커넥터만 있으므로 Connect가 이 커넥터를 만들 수 없습니다.
-      fix: KafkaConnect {worker}의 spec.build에 플러그인을 추가하거나 spec.image를 플러그인이 있는 이미지로 설정합니다.
+      fix: KafkaConnect {worker}의 `spec.build`에 플러그인을 추가하거나 `spec.image`를 플러그인이 있는 이미지로 설정합니다.
     config-provider-missing:
       title: 커넥터가 정의되지 않은 설정 공급자를 사용합니다
       message: "{resource.name}에서 쓰는 {item} 설정 공급자가 KafkaConnect {worker}에 정의되어 있지 않습니다."
@@ -227,37 +228,37 @@ ko:
         summary: >-
           KafkaConnect {worker}의 spec.config에서 config.providers에 {item} 항목을 추가하고
           config.providers.{item}.class를 설정합니다.
-        short: KafkaConnect {worker}의 config.providers에 {item} 및 해당 클래스를 추가합니다
+        short: KafkaConnect {worker}의 `config.providers`에 `{item}` 및 해당 클래스를 추가합니다
     mirror-target-mismatch:
       title: MirrorMaker 2가 대상 클러스터에서 실행되지 않습니다
       message: "{resource.name}의 connectCluster({alias})가 미러의 targetCluster({item})와 다릅니다."
       why: 워커는 connectCluster에만 기록하므로 대상에는 아무것도 복사되지 않습니다. Strimzi 0.49부터는 리소스가 거부됩니다.
-      fix: connectCluster를 미러가 기록하는 클러스터의 별칭으로 설정합니다.
+      fix: "`connectCluster`를 미러가 기록하는 클러스터의 별칭으로 설정합니다."
     bootstrap-unresolvable:
       title: 부트스트랩 Service가 다른 네임스페이스에 있습니다
       message: "{actual} 네임스페이스의 {resource.name}에서는 {expected} 네임스페이스의 {host} 이름을 찾을 수 없습니다."
       why: 이 리소스의 파드는 클러스터에 연결할 수 없어 레코드를 전송하지 못합니다.
-      fix: bootstrapServers의 호스트로 {host}.{expected}.svc를 사용합니다.
+      fix: "`bootstrapServers`에 `{host}.{expected}.svc` 호스트를 사용합니다."
     bootstrap-port-unknown:
       title: 부트스트랩 Service에 없는 포트입니다
       message: "{resource.name}에서 {address}에 연결하지만 그 포트의 내부 리스너가 없습니다."
       why: 이 리소스의 파드는 클러스터에 연결할 수 없어 레코드를 전송하지 못합니다.
       fix:
-        summary: bootstrapServers에 internal 유형 리스너의 포트를 사용합니다
+        summary: "`bootstrapServers`에 `internal` 유형 리스너의 포트를 사용합니다"
         note:
           - "내부 리스너의 포트: {ports}."
     client-security-missing:
       title: 리스너에 필요한 TLS나 인증이 클라이언트에 없습니다
       message: "{resource.name}에 {item} 설정이 없지만 {listener} 리스너는 {item}: {value}입니다."
       why: 이 리소스의 파드는 클러스터에 연결할 수 없어 레코드를 전송하지 못합니다.
-      fix: bootstrapServers 옆에 리스너에 맞는 {item} 설정을 추가합니다.
+      fix: "`bootstrapServers` 옆에 리스너에 맞는 `{item}` 설정을 추가합니다."
     storage-topics-exceed-brokers:
       title: Connect 내부 토픽에 필요한 브로커가 부족합니다
       message: "{resource.name}의 내부 토픽은 기본 복제 계수가 3이지만 브로커는 {brokers}대입니다."
       why: 워커가 이 토픽을 만들지 못해 시작에 실패합니다.
       fix:
         summary: config에서 {keys} 값을 -1로 설정하여 브로커 기본값을 사용합니다.
-        short: 저장 토픽의 복제 계수를 -1로 설정해 브로커 기본값을 사용합니다
+        short: 저장 토픽의 복제 계수를 `-1`로 설정해 브로커 기본값을 사용합니다
 examples:
   - bad: strimzi
     name: a mirror that runs beside its source

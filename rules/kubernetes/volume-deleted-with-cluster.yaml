@@ -13,14 +13,15 @@ why: >-
   All data is lost if the resource is deleted by accident, for example when Argo CD or Flux prunes a
   file that was moved.
 fix:
-  summary: Set deleteClaim to false, and delete volumes manually when you no longer need their data
+  summary: >-
+    Set `deleteClaim` to `false`, and delete volumes manually when you no longer need their data
   argument:
     deleteClaim: false
 ko:
   title: Strimzi 리소스를 삭제하면 볼륨도 삭제됩니다
   message: "{directory.node.name}의 스토리지에서 deleteClaim이 true입니다."
   why: Argo CD나 Flux가 옮겨진 파일을 정리하는 경우처럼 리소스가 실수로 삭제되면 모든 데이터가 사라집니다.
-  fix: deleteClaim을 false로 설정하고, 데이터가 필요 없어진 볼륨은 직접 삭제합니다
+  fix: "`deleteClaim`을 `false`로 설정하고, 데이터가 필요 없어진 볼륨은 직접 삭제합니다"
 examples:
   - bad: strimzi
     name: volumes that go with the node pool

@@ -15,7 +15,8 @@ why: >-
   Clients use the bootstrap address only to fetch metadata, and then connect to the advertised
   addresses. If those are wrong, the first connection succeeds, but producing and consuming fail.
 fix:
-  summary: Set the address of {item} in advertised.listeners to one that its clients can reach
+  summary: >-
+    Set the address of listener {item} in `advertised.listeners` to one that its clients can reach
   set: &set
     advertised.listeners: "{new_advertised}"
     listeners: "{new_listeners}"
@@ -30,7 +31,8 @@ fix:
       note: &note >-
         Clients in containers and clients outside Docker need separate listeners, each with its own
         port.
-    kubernetes: Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+    kubernetes: >-
+      Advertise the DNS name of the pod in its headless Service (`POD.SERVICE.NAMESPACE.svc`)
 problems:
   local-only:
     title: Advertised address works only on the same machine
@@ -61,7 +63,7 @@ problems:
           text: The address is the default of a variable. Set this variable where you deploy the broker.
       platforms:
         kubernetes: >-
-          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+          Advertise the DNS name of the pod in its headless Service (`POD.SERVICE.NAMESPACE.svc`)
   localhost-for-brokers:
     title: Brokers advertise localhost to each other
     message: >-
@@ -72,14 +74,14 @@ problems:
       its peers, and partitions are not replicated.
     fix: &localhost-for-brokers-fix
       summary: >-
-        Advertise the broker's service name to containers, and keep localhost on a second listener
+        Advertise the broker's service name to containers, and keep `localhost` on a second listener
       set: *set
       service: *service
       effect: rolling-restart
       unsafe: true
       platforms:
         helm, kubernetes: >-
-          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+          Advertise the DNS name of the pod in its headless Service (`POD.SERVICE.NAMESPACE.svc`)
         vm: Advertise a name or IP address of this machine that containers can reach
   localhost-for-containers:
     title: Broker advertises localhost to other containers
@@ -124,12 +126,12 @@ problems:
       summary: Define one service per broker, each with its own advertised address
       platforms:
         helm, kubernetes: >-
-          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+          Advertise the DNS name of the pod in its headless Service (`POD.SERVICE.NAMESPACE.svc`)
   advertised-address-shared:
     title: Several brokers advertise the same address
     message: Listener {item} of {resource.name} advertises several brokers as {host} at the same port.
     why: *address-shared-why
-    fix: Give each broker its own advertisedHost or advertisedPort that routes to it.
+    fix: Give each broker its own `advertisedHost` or `advertisedPort` that routes to it.
   port-not-bound:
     title: Broker does not listen on its advertised port
     message: >-
@@ -187,8 +189,8 @@ problems:
       {bound}.
     fix:
       summary: >-
-        Publish the port on {listener.advertised_host}, or advertise localhost if all clients run on
-        the host
+        Publish the port on `{listener.advertised_host}`, or advertise `localhost` if all clients
+        run on the host
       effect: rolling-restart
   bound-to-loopback:
     title: Advertised listener is bound to loopback
@@ -196,7 +198,7 @@ problems:
       Listener {item} on {broker.name} advertises {listener.advertised_host}, but listens only on
       {listener.host}.
     fix:
-      summary: Replace {listener.host} in listeners with an address that clients can reach
+      summary: Replace `{listener.host}` in `listeners` with an address that clients can reach
       effect: rolling-restart
   service-unreachable:
     title: Advertised Service does not lead to the broker
@@ -232,17 +234,17 @@ problems:
       advertised.listeners.
     why: Clients of this listener receive no broker addresses, so no partition has a leader for them.
     fix:
-      summary: Add {item}://HOST:{listener.port} to advertised.listeners, or remove the listener
+      summary: Add `{item}://HOST:{listener.port}` to `advertised.listeners`, or remove the listener
       effect: rolling-restart
 ko:
   title: 브로커가 클라이언트에서 쓸 수 없는 주소를 광고합니다
   why: 클라이언트는 부트스트랩 주소로 메타데이터만 가져온 뒤 광고된 주소로 연결합니다. 이 주소가 잘못되면 첫 연결은 성공하지만 레코드를 보내거나 읽을 수 없습니다.
   fix:
-    summary: advertised.listeners에서 {item}의 주소를 클라이언트가 접근할 수 있는 주소로 설정합니다
+    summary: "`advertised.listeners`에서 {item}의 주소를 클라이언트가 접근할 수 있는 주소로 설정합니다"
     platforms:
       compose:
         note: &ko-note 컨테이너 안의 클라이언트와 Docker 밖의 클라이언트에는 포트가 서로 다른 별도의 리스너가 필요합니다.
-      kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+      kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(`POD.SERVICE.NAMESPACE.svc`)을 광고합니다
   problems:
     local-only:
       title: 광고된 주소가 같은 서버에서만 동작합니다
@@ -254,15 +256,15 @@ ko:
           - 리스너를 다른 서버에 열기 전에 TLS와 인증을 활성화하십시오.
           - 이 주소는 변수의 기본값입니다. 브로커를 배포하는 환경에서 이 변수를 설정합니다.
         platforms:
-          kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+          kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(`POD.SERVICE.NAMESPACE.svc`)을 광고합니다
     localhost-for-brokers:
       title: 브로커가 서로에게 localhost를 광고합니다
       message: "{broker.name}의 {item} 리스너가 다른 컨테이너의 브로커에 {listener.advertised_host} 주소를 광고합니다."
       why: 컨테이너에서 localhost는 컨테이너 자신입니다. 각 브로커가 다른 브로커 대신 자신에게 연결하므로 파티션이 복제되지 않습니다.
       fix: &ko-localhost-for-brokers-fix
-        summary: 컨테이너에는 브로커의 서비스 이름을 광고하고, localhost는 두 번째 리스너에 둡니다
+        summary: 컨테이너에는 브로커의 서비스 이름을 광고하고, `localhost`는 두 번째 리스너에 둡니다
         platforms:
-          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(`POD.SERVICE.NAMESPACE.svc`)을 광고합니다
           vm: 컨테이너에서 접근할 수 있는 이 서버의 이름이나 IP 주소를 광고합니다
     localhost-for-containers:
       title: 브로커가 다른 컨테이너에 localhost를 광고합니다
@@ -296,12 +298,12 @@ ko:
       fix:
         summary: 브로커마다 서비스를 따로 정의하고 고유한 주소를 광고합니다
         platforms:
-          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(`POD.SERVICE.NAMESPACE.svc`)을 광고합니다
     advertised-address-shared:
       title: 여러 브로커가 같은 주소를 광고합니다
       message: "{resource.name}의 {item} 리스너가 여러 브로커를 {host}의 같은 포트로 광고합니다."
       why: 클라이언트가 파티션 리더 대신 임의의 브로커에 연결되어 요청이 실패합니다.
-      fix: 브로커마다 그 브로커로 연결되는 고유한 advertisedHost나 advertisedPort를 지정합니다.
+      fix: 브로커마다 그 브로커로 연결되는 고유한 `advertisedHost`나 `advertisedPort`를 지정합니다.
     port-not-bound:
       title: 브로커가 광고한 포트에서 수신하지 않습니다
       message: >-
@@ -343,11 +345,11 @@ ko:
         {broker.name}의 {item} 리스너가
         {listener.advertised_host}:{listener.advertised_port} 주소를 광고하지만 이
         포트는 {bound}에만 게시됩니다.
-      fix: 포트를 {listener.advertised_host}에 게시하거나, 모든 클라이언트가 호스트에 있으면 localhost를 광고합니다
+      fix: 포트를 `{listener.advertised_host}`에 게시하거나, 모든 클라이언트가 호스트에 있으면 `localhost`를 광고합니다
     bound-to-loopback:
       title: 광고된 리스너가 루프백에 바인딩됩니다
       message: "{broker.name}의 {item} 리스너가 {listener.advertised_host} 주소를 광고하지만 {listener.host}에서만 수신합니다."
-      fix: listeners의 {listener.host} 부분을 클라이언트가 접근할 수 있는 주소로 바꿉니다
+      fix: "`listeners`의 `{listener.host}` 부분을 클라이언트가 접근할 수 있는 주소로 바꿉니다"
     service-unreachable:
       title: 광고된 Service가 브로커로 연결되지 않습니다
       message: >-
@@ -372,7 +374,7 @@ ko:
       title: 클라이언트 리스너가 광고되지 않습니다
       message: "{broker.name}의 {item} 리스너가 {listener.port} 포트에서 수신하지만 advertised.listeners에 없습니다."
       why: 이 리스너의 클라이언트는 브로커 주소를 받지 못하므로 어떤 파티션의 리더도 찾을 수 없습니다.
-      fix: advertised.listeners에 {item}://HOST:{listener.port} 항목을 추가하거나 리스너를 제거합니다
+      fix: "`advertised.listeners`에 `{item}://HOST:{listener.port}` 항목을 추가하거나 리스너를 제거합니다"
 examples:
   - bad: compose
     name: the image advertises the port that Docker picks

@@ -11,7 +11,8 @@ why: >-
   The client fails at startup or retries forever. Its configured address, and any address that a
   broker advertises in reply, must work from inside its own container.
 fix:
-  summary: 'Use an address that containers can reach{working == "" ? "" : " (" + working + ")"}'
+  summary: >-
+    Use an address that containers can reach{working == "" ? "" : " (`" + working + "`)"}
   service:
     environment:
       "{variable}": "{repaired}"
@@ -59,7 +60,8 @@ problems:
       {related_service.name} cannot connect to Kafka at {address} because this is the address of
       ZooKeeper.
     fix:
-      summary: 'Use the address of Kafka{working == "" ? "" : " (" + working + ")"}'
+      summary: >-
+        Use the address of Kafka{working == "" ? "" : " (`" + working + "`)"}
       service:
         environment:
           "{variable}": "{repaired}"
@@ -82,8 +84,8 @@ problems:
       {host} does not resolve on the host network.
     fix:
       summary: >-
-        Remove network_mode, or use a listener that advertises an address of the host{working == ""
-        ? "" : " (" + working + ")"}
+        Remove `network_mode`, or use a listener that advertises an address of the
+        host{working == "" ? "" : " (`" + working + "`)"}
       service:
         environment:
           "{variable}": "{repaired}"
@@ -93,13 +95,13 @@ problems:
     message: >-
       {related_service.name} cannot connect to Kafka at {address} because the Service is in
       another namespace ({qualified}).
-    fix: Use {qualified} as the host, and include the namespace in the advertised listeners too.
+    fix: Use `{qualified}` as the host, and include the namespace in the advertised listeners too.
   service-without-pods:
     title: Client uses a Service that selects no pods
     message: >-
       {related_service.name} cannot connect to Kafka at {address} because the Service selects
       none of the pods.
-    fix: Set the selector of the Service to the labels of the brokers' pods.
+    fix: Set the `selector` of the Service to the labels of the brokers' pods.
   service-port-missing:
     title: Client uses a port that the Service does not have
     message: >-
@@ -115,8 +117,8 @@ problems:
     why: &protocol-mismatch-why The client cannot complete the TLS or SASL handshake, so it never reaches a topic.
     fix:
       summary: >-
-        Configure the client for {listener.protocol}, or use a {used} listener{working == "" ? "" :
-        " (" + working + ")"}
+        Configure the client for `{listener.protocol}`, or use a `{used}`
+        listener{working == "" ? "" : " (`" + working + "`)"}
       service:
         environment:
           "{variable}": "{repaired}"
@@ -137,7 +139,8 @@ problems:
       {listener.name} on {listener.node.name} has no user with this name and password.
     why: *protocol-mismatch-why
     fix:
-      summary: Use the name and password of a user_NAME option in the listener's JAAS configuration
+      summary: >-
+        Use the name and password of a `user_NAME` option in the listener's JAAS configuration
       effect: restart
   jaas-malformed:
     title: JAAS configuration of a client is malformed
@@ -145,7 +148,7 @@ problems:
     why: *protocol-mismatch-why
     fix:
       summary: >-
-        Write the login module class, a flag such as required, the options and one final semicolon
+        Write the login module class, a flag such as `required`, the options and one final semicolon
       effect: restart
   store-not-mounted:
     title: Keystore or truststore of a client is not mounted
@@ -154,7 +157,7 @@ problems:
       {related_service.name:its|their} container.
     why: *protocol-mismatch-why
     fix:
-      summary: Mount the file at {item}
+      summary: Mount the file at `{item}`
       effect: restart
   connectors-unsecured:
     title: Connectors lack the worker's security settings
@@ -163,7 +166,8 @@ problems:
       {related_service.name:its|their} connectors.
     why: Connectors do not inherit these settings. They connect with PLAINTEXT and transfer no records.
     fix:
-      summary: Repeat security.protocol and the TLS and SASL settings under producer.* and consumer.*
+      summary: >-
+        Repeat `security.protocol` and the TLS and SASL settings under `producer.*` and `consumer.*`
       effect: restart
   provider-tls:
     title: TLS setting of the provider does not match the port
@@ -171,14 +175,14 @@ problems:
       The connection of {related_service.name} to {address} has tls_enabled = {tls}, but this port
       needs {required}.
     why: *protocol-mismatch-why
-    fix: Set tls_enabled = {required}, or use a port that matches the setting.
+    fix: Set `tls_enabled = {required}`, or use a port that matches the setting.
   provider-mechanism:
     title: SASL mechanism of the provider does not match the port
     message: >-
       The sasl_mechanism of {related_service.name} does not match the Amazon MSK port of {address}.
     why: *protocol-mismatch-why
     fix:
-      summary: Use port 9096 for scram-sha512, 9098 for aws-iam, and 9094 without SASL
+      summary: Use port 9096 for `scram-sha512`, 9098 for `aws-iam`, and 9094 without SASL
       note:
         - when: required != ""
           text: To keep this port, set sasl_mechanism = "{required}".
@@ -186,7 +190,8 @@ ko:
   title: 클라이언트가 Kafka에 연결할 수 없습니다
   why: 클라이언트가 시작에 실패하거나 끝없이 재시도합니다. 설정된 주소와 브로커가 응답으로 광고하는 주소 모두 클라이언트의 컨테이너 안에서 동작해야 합니다.
   fix:
-    summary: '컨테이너에서 접근할 수 있는 주소{working == "" ? "" : " (" + working + ")"}를 사용합니다'
+    summary: >-
+      컨테이너에서 접근할 수 있는 주소{working == "" ? "" : " (`" + working + "`)"}를 사용합니다
     note:
       - 브로커에 서비스 이름을 광고하는 리스너를 추가하고 그 리스너에 연결합니다.
       - 브로커가 광고하는 이름을 사용합니다. 컨테이너에서 Docker 호스트의 이름은 host.docker.internal입니다.
@@ -216,7 +221,8 @@ ko:
     wrong-service:
       title: 클라이언트가 ZooKeeper의 주소를 사용합니다
       message: "ZooKeeper의 주소이므로 {related_service.name}에서 Kafka({address})에 연결할 수 없습니다."
-      fix: 'Kafka의 주소{working == "" ? "" : " (" + working + ")"}를 사용합니다'
+      fix: >-
+        Kafka의 주소{working == "" ? "" : " (`" + working + "`)"}를 사용합니다
     other-network:
       title: 클라이언트와 브로커가 같은 네트워크에 있지 않습니다
       message: >-
@@ -228,17 +234,19 @@ ko:
       message: >-
         호스트 네트워크에서는 컨테이너 이름({host})을 찾을 수 없으므로 {related_service.name}에서
         Kafka({address})에 연결할 수 없습니다.
-      fix: 'network_mode를 제거하거나 호스트의 주소{working == "" ? "" : " (" + working + ")"}를 광고하는 리스너를 사용합니다'
+      fix: >-
+        `network_mode`를 제거하거나 호스트의
+        주소{working == "" ? "" : " (`" + working + "`)"}를 광고하는 리스너를 사용합니다
     service-in-other-namespace:
       title: 클라이언트가 다른 네임스페이스의 Service를 사용합니다
       message: >-
         Service가 다른 네임스페이스({qualified})에 있으므로 {related_service.name}에서
         Kafka({address})에 연결할 수 없습니다.
-      fix: 호스트를 {qualified} 값으로 바꾸고 광고 리스너에도 네임스페이스를 포함합니다.
+      fix: 호스트를 `{qualified}` 값으로 바꾸고 광고 리스너에도 네임스페이스를 포함합니다.
     service-without-pods:
       title: 클라이언트가 파드를 선택하지 않는 Service를 사용합니다
       message: Service가 선택하는 파드가 없으므로 {related_service.name}에서 Kafka({address})에 연결할 수 없습니다.
-      fix: Service의 selector를 브로커 파드의 레이블로 설정합니다.
+      fix: Service의 `selector`를 브로커 파드의 레이블로 설정합니다.
     service-port-missing:
       title: 클라이언트가 Service에 없는 포트를 사용합니다
       message: Service에 이 포트가 없으므로 {related_service.name}에서 Kafka({address})에 연결할 수 없습니다.
@@ -251,8 +259,8 @@ ko:
         Kafka({address})에 연결할 수 없습니다.
       why: &ko-protocol-mismatch-why 클라이언트가 TLS 또는 SASL 핸드셰이크를 완료하지 못하므로 토픽에 접근할 수 없습니다.
       fix: >-
-        클라이언트를 {listener.protocol}에 맞게 설정하거나 {used} 리스너{working == "" ? "" :
-        " (" + working + ")"}를 사용합니다
+        클라이언트를 `{listener.protocol}`에 맞게 설정하거나 `{used}`
+        리스너{working == "" ? "" : " (`" + working + "`)"}를 사용합니다
     mechanism-mismatch:
       title: 리스너가 클라이언트의 SASL 메커니즘을 제공하지 않습니다
       message: >-
@@ -266,35 +274,35 @@ ko:
         {related_service.name}에서 {user} 사용자로 인증하지만 {listener.node.name}의
         {listener.name} 리스너에는 이름과 비밀번호가 일치하는 사용자가 없습니다.
       why: *ko-protocol-mismatch-why
-      fix: 리스너 JAAS 설정의 user_NAME 옵션에 있는 이름과 비밀번호를 사용합니다
+      fix: 리스너 JAAS 설정의 `user_NAME` 옵션에 있는 이름과 비밀번호를 사용합니다
     jaas-malformed:
       title: 클라이언트의 JAAS 설정 형식이 잘못되었습니다
       message: "{related_service.name}의 {item} 값은 올바른 JAAS 설정이 아닙니다."
       why: *ko-protocol-mismatch-why
-      fix: 로그인 모듈 클래스, required 같은 플래그, 옵션을 적고 세미콜론 하나로 끝냅니다
+      fix: 로그인 모듈 클래스, `required` 같은 플래그, 옵션을 적고 세미콜론 하나로 끝냅니다
     store-not-mounted:
       title: 클라이언트의 키스토어나 트러스트스토어가 마운트되지 않았습니다
       message: "{related_service.name}에서 사용하는 {item} 파일이 컨테이너에 마운트되어 있지 않습니다."
       why: *ko-protocol-mismatch-why
-      fix: 파일을 {item}에 마운트합니다
+      fix: 파일을 `{item}`에 마운트합니다
     connectors-unsecured:
       title: 커넥터에 워커의 보안 설정이 없습니다
       message: "{related_service.name}의 security.protocol={protocol} 설정이 워커에만 있고 커넥터에는 없습니다."
       why: 커넥터는 이 설정을 상속하지 않습니다. PLAINTEXT로 연결하므로 레코드를 전송하지 못합니다.
-      fix: security.protocol과 TLS, SASL 설정을 producer.*와 consumer.*에도 적습니다
+      fix: "`security.protocol`과 TLS, SASL 설정을 `producer.*`와 `consumer.*`에도 적습니다"
     provider-tls:
       title: 프로바이더의 TLS 설정이 포트와 맞지 않습니다
       message: >-
         {related_service.name}의 {address} 연결은 tls_enabled = {tls} 상태이지만 이
         포트에는 {required} 값이 필요합니다.
       why: *ko-protocol-mismatch-why
-      fix: tls_enabled = {required} 값을 설정하거나 설정에 맞는 포트를 사용합니다.
+      fix: "`tls_enabled = {required}` 값을 설정하거나 설정에 맞는 포트를 사용합니다."
     provider-mechanism:
       title: 프로바이더의 SASL 메커니즘이 포트와 맞지 않습니다
       message: "{related_service.name}의 sasl_mechanism이 {address}의 Amazon MSK 포트와 맞지 않습니다."
       why: *ko-protocol-mismatch-why
       fix:
-        summary: scram-sha512에는 9096, aws-iam에는 9098, SASL이 없으면 9094 포트를 사용합니다
+        summary: "`scram-sha512`에는 9096, `aws-iam`에는 9098, SASL이 없으면 9094 포트를 사용합니다"
         note:
           - 이 포트를 유지하려면 sasl_mechanism = "{required}" 값을 설정합니다.
 examples:

@@ -14,7 +14,7 @@ why: >-
   Administrative interfaces require no authentication by default. Anyone who reaches one can change
   the cluster and bypass the brokers' ACLs.
 fix:
-  summary: Bind the port to 127.0.0.1, or to a private address if other machines need it
+  summary: Bind the port to `127.0.0.1`, or to a private address if other machines must connect
   service:
     ports:
       "{port.published}": "{cluster.platform == 'compose' ? port.address_to_bind : ''}"
@@ -37,7 +37,7 @@ fix:
         Swarm ignores the host address of a published port. Services on the same overlay network do
         not need one.
     helm, kubernetes, strimzi, cfk, koperator:
-      summary: Use a Service of type ClusterIP, without hostPort or hostNetwork
+      summary: Use a Service of type `ClusterIP`, without `hostPort` or `hostNetwork`
       note: Administrators can reach the port with `kubectl port-forward`.
 problems:
   zookeeper-client:
@@ -84,7 +84,7 @@ ko:
   title: 관리용 포트에 다른 서버에서 접근할 수 있습니다
   why: 관리 인터페이스는 기본적으로 인증을 요구하지 않습니다. 접근할 수 있으면 누구나 브로커의 ACL을 우회해 클러스터를 변경할 수 있습니다.
   fix:
-    summary: 포트를 127.0.0.1에 바인딩하고, 다른 서버에서 필요하면 사설 주소에 바인딩합니다
+    summary: 포트를 `127.0.0.1`에 바인딩하고, 다른 서버에서 연결해야 하면 사설 주소에 바인딩합니다
     note:
       - "다른 서버가 이 포트를 사용할 수 있습니다. 그 서버들이 사용하는 사설 주소에 게시합니다:"
       - 호스트 네트워크에서는 listeners에 주소를 지정하거나 방화벽으로 포트를 제한합니다.
@@ -94,7 +94,7 @@ ko:
         summary: 포트 게시를 중단하거나 모든 Swarm 노드 앞의 방화벽으로 포트를 제한합니다
         note: Swarm은 게시된 포트의 호스트 주소를 무시합니다. 같은 오버레이 네트워크의 서비스에는 포트 게시가 필요 없습니다.
       helm, kubernetes, strimzi, cfk, koperator:
-        summary: hostPort나 hostNetwork 없이 ClusterIP 유형의 Service를 사용합니다
+        summary: "`hostPort`나 `hostNetwork` 없이 `ClusterIP` 유형의 Service를 사용합니다"
         note: 관리자는 `kubectl port-forward`로 포트에 접근할 수 있습니다.
   problems:
     zookeeper-client:

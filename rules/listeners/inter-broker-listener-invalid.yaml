@@ -14,9 +14,9 @@ why: >-
   select exactly one advertised listener with a security protocol.
 fix:
   summary: >-
-    Set inter.broker.listener.name to a broker listener that is advertised and has a security
+    Set `inter.broker.listener.name` to a broker listener that is advertised and has a security
     protocol
-  short: "{assignment}"
+  short: Set {assignment}
   set:
     inter.broker.listener.name: "{new_name}"
     advertised.listeners: "{new_advertised}"
@@ -33,7 +33,7 @@ problems:
       Kafka cannot start on {node.name} because inter.broker.listener.name and
       security.inter.broker.protocol are both set.
     fix:
-      summary: Remove security.inter.broker.protocol
+      summary: Remove `security.inter.broker.protocol`
       unset:
         - security.inter.broker.protocol
       effect: restart
@@ -68,7 +68,7 @@ problems:
       Without inter.broker.listener.name, brokers use security.inter.broker.protocol as both the
       listener name and the protocol. The handshake fails, and no partition is replicated.
     fix:
-      summary: Select the listener with inter.broker.listener.name={name}, not by its protocol
+      summary: Select the listener with `inter.broker.listener.name={name}`, not by its protocol
       set:
         inter.broker.listener.name: "{name}"
       unset:
@@ -80,7 +80,7 @@ problems:
     message: "{source} replicates through listener {item}, which is missing on {target}."
     why: These brokers cannot replicate from each other, so writes with acks=all can fail.
     fix:
-      summary: Give all brokers listener {item} first, then the same inter.broker.listener.name
+      summary: Give all brokers listener {item} first, then the same `inter.broker.listener.name`
       effect: restart
   peer-protocol-differs:
     title: Nodes use different protocols for a listener
@@ -88,14 +88,16 @@ problems:
     message: Listener {item} uses {protocol} on {node.name}, but {expected} on {peer}.
     why: A node connects to its peers with its own protocol for the listener, so every handshake fails.
     fix:
-      summary: Give {item} the same protocol in listener.security.protocol.map on all nodes
+      summary: >-
+        Give listener {item} the same protocol in `listener.security.protocol.map` on all nodes
       effect: restart
       note: To change the protocol of a running cluster, add a second listener to all nodes first.
 ko:
   title: 브로커 간 리스너가 올바르지 않습니다
   why: 브로커는 브로커 간 리스너로 복제합니다. 보안 프로토콜이 있는 광고된 리스너 하나가 정확히 지정되지 않으면 Kafka가 시작 중에 종료됩니다.
   fix:
-    summary: inter.broker.listener.name을 보안 프로토콜이 있고 광고되는 브로커 리스너로 설정합니다
+    summary: "`inter.broker.listener.name`을 보안 프로토콜이 있고 광고되는 브로커 리스너로 설정합니다"
+    short: "{assignment} 설정을 적용합니다"
     note:
       - 전용 컨트롤러에서는 대신 이 설정을 제거합니다.
   problems:
@@ -104,7 +106,7 @@ ko:
       message: >-
         inter.broker.listener.name과 security.inter.broker.protocol이 모두 설정되어
         {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: security.inter.broker.protocol을 제거합니다
+      fix: "`security.inter.broker.protocol`을 제거합니다"
     name-missing:
       title: 기본 브로커 간 리스너가 없습니다
       message: inter.broker.listener.name의 기본값({name})이 {key}에 없어 {node.name}에서 Kafka가 시작되지 않습니다.
@@ -128,18 +130,18 @@ ko:
       why: >-
         inter.broker.listener.name이 없으면 브로커는 security.inter.broker.protocol을
         리스너 이름이자 프로토콜로 사용합니다. 핸드셰이크가 실패하여 파티션이 복제되지 않습니다.
-      fix: 프로토콜 대신 inter.broker.listener.name={name} 설정으로 리스너를 지정합니다
+      fix: 프로토콜 대신 `inter.broker.listener.name={name}` 설정으로 리스너를 지정합니다
     peer-listener-missing:
       title: 다른 브로커가 사용하는 리스너가 없습니다
       message: "{source}에서 복제에 사용하는 {item} 리스너가 {target}에 없습니다."
       why: 이 브로커들은 서로 복제할 수 없어 acks=all 쓰기가 실패할 수 있습니다.
-      fix: 먼저 모든 브로커에 {item} 리스너를 추가한 뒤 inter.broker.listener.name을 같게 설정합니다
+      fix: 먼저 모든 브로커에 {item} 리스너를 추가한 뒤 `inter.broker.listener.name`을 같게 설정합니다
     peer-protocol-differs:
       title: 노드마다 리스너의 프로토콜이 다릅니다
       message: "{item} 리스너의 프로토콜이 {node.name}에서는 {protocol}, {peer}에서는 {expected}입니다."
       why: 노드는 자신에게 설정된 리스너 프로토콜로 다른 노드에 연결하므로 모든 핸드셰이크가 실패합니다.
       fix:
-        summary: 모든 노드의 listener.security.protocol.map에서 {item}의 프로토콜을 같게 설정합니다
+        summary: 모든 노드의 `listener.security.protocol.map`에서 {item}의 프로토콜을 같게 설정합니다
         note: 운영 중인 클러스터의 프로토콜을 바꾸려면 먼저 모든 노드에 두 번째 리스너를 추가하십시오.
 examples:
   - bad: server.properties

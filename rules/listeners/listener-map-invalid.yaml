@@ -18,7 +18,7 @@ problems:
     title: Listener setting is empty
     message: Kafka cannot start on {node.name} because {item} is empty.
     fix:
-      summary: List at least one listener in {item}
+      summary: List at least one listener in `{item}`
       set: &set
         listeners: "{node.repaired_listeners}"
         listener.security.protocol.map: "{node.repaired_protocol_map}"
@@ -28,7 +28,7 @@ problems:
     title: Listener setting has an empty entry
     message: Kafka cannot start on {node.name} because {item} has an empty entry.
     fix:
-      summary: Remove the extra comma from {item}
+      summary: Remove the extra comma from `{item}`
       effect: restart
   endpoint-malformed:
     title: Listener address is malformed
@@ -36,19 +36,20 @@ problems:
       Kafka cannot start on {node.name} because {entries} in {item} {entries:is|are} not
       NAME://host:port.
     fix:
-      summary: Write each entry of {item} as NAME://host:port, separated by commas
+      summary: Write each entry of `{item}` as `NAME://host:port`, separated by commas
       effect: restart
   name-duplicate:
     title: Listeners have the same name
     message: Kafka cannot start on {node.name} because {key} has {count} listeners called {item}.
     fix:
-      summary: Give each listener its own name, and add the new names to listener.security.protocol.map
+      summary: >-
+        Give each listener its own name, and add the new names to `listener.security.protocol.map`
       effect: restart
   port-duplicate:
     title: Listeners use the same port
     message: Kafka cannot start on {node.name} because listeners {names} use the same port {item}.
     fix:
-      summary: Give each listener its own port in listeners
+      summary: Give each listener its own port in `listeners`
       effect: restart
   map-malformed:
     title: Security protocol map is malformed
@@ -56,7 +57,7 @@ problems:
       Kafka cannot start on {node.name} because {entries} in listener.security.protocol.map
       {entries:is|are} not NAME:PROTOCOL.
     fix:
-      summary: Write each entry as NAME:PROTOCOL, separated by commas
+      summary: Write each entry as `NAME:PROTOCOL`, separated by commas
       effect: restart
   protocol-invalid:
     title: Listener has an unknown security protocol
@@ -65,7 +66,8 @@ problems:
       {protocol}, which is not a security protocol.
     fix: &protocol-invalid-fix
       summary: >-
-        Map {item} to PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL in listener.security.protocol.map
+        Map listener {item} to `PLAINTEXT`, `SSL`, `SASL_PLAINTEXT` or `SASL_SSL` in
+        `listener.security.protocol.map`
       set: *set
       effect: restart
   protocol-missing:
@@ -80,20 +82,20 @@ problems:
       Kafka cannot start on {node.name} because listener {item} binds {host}, which is not an
       address of the container.
     fix: &address-not-local-fix
-      summary: Remove the host from {item} in listeners, as in {item}://:PORT
+      summary: Remove the host from {item} in `listeners`, as in `{item}://:PORT`
       set: *set
       effect: restart
   listener-not-opened:
     title: Setting refers to a listener that does not exist
     message: Kafka cannot start on {node.name} because {item} is in {key}, but not in listeners.
     fix:
-      summary: Add {item} to listeners, or remove it from {key}
+      summary: Add listener {item} to `listeners`, or remove it from `{key}`
       effect: restart
   broker-listener-missing:
     title: Broker has only controller listeners
     message: Kafka cannot start on {node.name} because {key} contains only controller listeners.
     fix:
-      summary: Add a listener for clients and brokers to {key}
+      summary: Add a listener for clients and brokers to `{key}`
       effect: restart
   broker-listener-on-controller:
     title: Dedicated controller opens a broker listener
@@ -101,7 +103,7 @@ problems:
       Kafka cannot start on {node.name} because this dedicated controller opens {item}, which is not
       in controller.listener.names.
     fix:
-      summary: Remove {item} from listeners
+      summary: Remove listener {item} from `listeners`
       effect: restart
   controller-listener-on-broker:
     title: Dedicated broker opens a controller listener
@@ -109,7 +111,7 @@ problems:
       Kafka cannot start on {node.name} because this dedicated broker opens controller listener
       {item}.
     fix:
-      summary: Remove {item} from listeners
+      summary: Remove listener {item} from `listeners`
       set: *set
       effect: restart
   controller-listener-missing:
@@ -118,7 +120,7 @@ problems:
       Kafka cannot start on {node.name} because {item} is in controller.listener.names, but not in
       listeners.
     fix:
-      summary: Add {item} to listeners, on the port that the quorum uses for this node
+      summary: Add listener {item} to `listeners`, on the port that the quorum uses for this node
       set: *set
       effect: restart
   controller-names-missing:
@@ -127,8 +129,8 @@ problems:
       Kafka cannot start on {node.name} because controller.listener.names is not set, but KRaft
       requires it.
     fix:
-      summary: Set controller.listener.names to the name of the controllers' listener
-      short: "{assignment}"
+      summary: Set `controller.listener.names` to the name of the controllers' listener
+      short: Set {assignment}
       set: *set
       effect: restart
   controller-name-misspelt:
@@ -137,7 +139,7 @@ problems:
       Kafka cannot start on {node.name} because controller.listener.names contains "{written}", but
       the listener is called {item}.
     fix:
-      summary: Write {item} in upper case and without spaces
+      summary: Write `{item}` in upper case and without spaces
       effect: restart
   controller-names-with-zookeeper:
     title: Controller listener is set in ZooKeeper mode
@@ -145,7 +147,7 @@ problems:
       Kafka cannot start on {node.name} because controller.listener.names is not allowed in
       ZooKeeper mode.
     fix:
-      summary: Remove controller.listener.names
+      summary: Remove `controller.listener.names`
       effect: restart
   controller-listener-advertised:
     title: Controller listener is advertised before Kafka 3.9
@@ -153,7 +155,7 @@ problems:
       Kafka cannot start on {node.name} because advertised.listeners contains controller listener
       {item}, which needs Kafka 3.9.
     fix:
-      summary: Remove {item} from advertised.listeners
+      summary: Remove listener {item} from `advertised.listeners`
       effect: restart
   controller-advertises:
     title: Controller sets advertised.listeners before Kafka 3.9
@@ -161,13 +163,13 @@ problems:
       Kafka cannot start on {node.name} because advertised.listeners on a dedicated controller needs
       Kafka 3.9.
     fix:
-      summary: Remove advertised.listeners
+      summary: Remove `advertised.listeners`
       effect: restart
   controller-advertises-wildcard:
     title: Controller advertises 0.0.0.0
     message: Kafka cannot start on {node.name} because listener {item} advertises 0.0.0.0.
     fix:
-      summary: Replace 0.0.0.0 in advertised.listeners with the node's host name
+      summary: Replace `0.0.0.0` in `advertised.listeners` with the node's host name
       effect: restart
   controller-binds-wildcard:
     title: Kafka 3.9.0 rejects a controller listener on 0.0.0.0
@@ -181,7 +183,7 @@ problems:
       Kafka cannot start on {node.name} because control.plane.listener.name is not allowed in KRaft
       mode.
     fix:
-      summary: Remove control.plane.listener.name
+      summary: Remove `control.plane.listener.name`
       effect: restart
   control-plane-invalid:
     title: Control plane has no listener of its own
@@ -190,7 +192,7 @@ problems:
       a separate advertised listener.
     fix:
       summary: >-
-        Set control.plane.listener.name to an advertised listener other than the inter-broker
+        Set `control.plane.listener.name` to an advertised listener other than the inter-broker
         listener
       effect: restart
 ko:
@@ -200,37 +202,37 @@ ko:
     list-empty:
       title: 리스너 설정이 비어 있습니다
       message: "{item} 값이 비어 있어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: "{item}에 리스너를 하나 이상 적습니다"
+      fix: "`{item}`에 리스너를 하나 이상 적습니다"
     entry-empty:
       title: 리스너 설정에 빈 항목이 있습니다
       message: "{item}에 빈 항목이 있어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: "{item}에서 불필요한 쉼표를 제거합니다"
+      fix: "`{item}`에서 불필요한 쉼표를 제거합니다"
     endpoint-malformed:
       title: 리스너 주소 형식이 잘못되었습니다
       message: "{item}의 {entries} 항목이 NAME://host:port 형식이 아니어서 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: "{item}의 각 항목을 NAME://host:port 형식으로 적고 쉼표로 구분합니다"
+      fix: "`{item}`의 각 항목을 `NAME://host:port` 형식으로 적고 쉼표로 구분합니다"
     name-duplicate:
       title: 여러 리스너의 이름이 같습니다
       message: "{key}에 {item} 리스너가 {count}개 있어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: 리스너마다 고유한 이름을 지정하고 새 이름을 listener.security.protocol.map에 추가합니다
+      fix: 리스너마다 고유한 이름을 지정하고 새 이름을 `listener.security.protocol.map`에 추가합니다
     port-duplicate:
       title: 여러 리스너의 포트가 같습니다
       message: "{names} 리스너가 같은 포트({item})를 사용하여 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: listeners에서 리스너마다 고유한 포트를 지정합니다
+      fix: "`listeners`에서 리스너마다 고유한 포트를 지정합니다"
     map-malformed:
       title: 보안 프로토콜 맵 형식이 잘못되었습니다
       message: >-
         listener.security.protocol.map의 {entries} 항목이 NAME:PROTOCOL 형식이 아니어서
         {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: 각 항목을 NAME:PROTOCOL 형식으로 적고 쉼표로 구분합니다
+      fix: 각 항목을 `NAME:PROTOCOL` 형식으로 적고 쉼표로 구분합니다
     protocol-invalid:
       title: 리스너의 보안 프로토콜을 알 수 없습니다
       message: >-
         listener.security.protocol.map에서 {item}의 값({protocol})이 보안 프로토콜이
         아니어서 {node.name}에서 Kafka가 시작되지 않습니다.
       fix: &ko-protocol-invalid-fix >-
-        listener.security.protocol.map에서 {item} 리스너를 PLAINTEXT, SSL,
-        SASL_PLAINTEXT, SASL_SSL 중 하나에 매핑합니다
+        `listener.security.protocol.map`에서 {item} 리스너를 `PLAINTEXT`, `SSL`,
+        `SASL_PLAINTEXT`, `SASL_SSL` 중 하나에 매핑합니다
     protocol-missing:
       title: 리스너에 보안 프로토콜이 없습니다
       message: listener.security.protocol.map에 {item} 리스너의 보안 프로토콜이 없어 {node.name}에서 Kafka가 시작되지 않습니다.
@@ -238,55 +240,57 @@ ko:
     address-not-local:
       title: 리스너가 주소에 바인딩할 수 없습니다
       message: "{item} 리스너가 컨테이너의 주소가 아닌 {host}에 바인딩하여 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: &ko-address-not-local-fix listeners의 {item} 항목에서 호스트를 지워 {item}://:PORT 형식으로 적습니다
+      fix: &ko-address-not-local-fix "`listeners`의 {item} 항목에서 호스트를 지워 `{item}://:PORT` 형식으로 적습니다"
     listener-not-opened:
       title: 설정이 존재하지 않는 리스너를 가리킵니다
       message: "{item} 리스너가 {key}에는 있지만 listeners에 없어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: "{item} 항목을 listeners에 추가하거나 {key}에서 제거합니다"
+      fix: "{item} 항목을 `listeners`에 추가하거나 `{key}`에서 제거합니다"
     broker-listener-missing:
       title: 브로커에 컨트롤러 리스너만 있습니다
       message: "{key}에 컨트롤러 리스너만 있어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: "{key}에 클라이언트와 브로커용 리스너를 추가합니다"
+      fix: "`{key}`에 클라이언트와 브로커용 리스너를 추가합니다"
     broker-listener-on-controller:
       title: 전용 컨트롤러가 브로커 리스너를 엽니다
       message: 전용 컨트롤러가 controller.listener.names에 없는 {item} 리스너를 열어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: listeners에서 {item} 항목을 제거합니다
+      fix: "`listeners`에서 {item} 항목을 제거합니다"
     controller-listener-on-broker:
       title: 전용 브로커가 컨트롤러 리스너를 엽니다
       message: 전용 브로커가 컨트롤러 리스너({item})를 열어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: listeners에서 {item} 항목을 제거합니다
+      fix: "`listeners`에서 {item} 항목을 제거합니다"
     controller-listener-missing:
       title: 컨트롤러가 컨트롤러 리스너를 열지 않습니다
       message: "{item} 리스너가 controller.listener.names에는 있지만 listeners에 없어 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: 쿼럼이 이 노드에 사용하는 포트로 {item} 항목을 listeners에 추가합니다
+      fix: 쿼럼이 이 노드에 사용하는 포트로 {item} 항목을 `listeners`에 추가합니다
     controller-names-missing:
       title: controller.listener.names가 설정되지 않았습니다
       message: KRaft에 필요한 controller.listener.names가 없어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: controller.listener.names를 컨트롤러의 리스너 이름으로 설정합니다
+      fix:
+        summary: "`controller.listener.names`를 컨트롤러의 리스너 이름으로 설정합니다"
+        short: "{assignment} 설정을 적용합니다"
     controller-name-misspelt:
       title: 컨트롤러 리스너 이름에 공백이나 소문자가 있습니다
       message: >-
         controller.listener.names의 "{written}" 항목이 리스너 이름({item})과 달라
         {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: "{item} 이름을 공백 없이 대문자로 적습니다"
+      fix: "`{item}` 이름을 공백 없이 대문자로 적습니다"
     controller-names-with-zookeeper:
       title: ZooKeeper 모드에 컨트롤러 리스너가 설정되었습니다
       message: ZooKeeper 모드에서는 controller.listener.names를 쓸 수 없어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: controller.listener.names를 제거합니다
+      fix: "`controller.listener.names`를 제거합니다"
     controller-listener-advertised:
       title: Kafka 3.9 이전에서 컨트롤러 리스너를 광고합니다
       message: >-
         Kafka 3.9부터 허용되는 컨트롤러 리스너({item})가 advertised.listeners에 있어
         {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: advertised.listeners에서 {item} 항목을 제거합니다
+      fix: "`advertised.listeners`에서 {item} 항목을 제거합니다"
     controller-advertises:
       title: Kafka 3.9 이전의 컨트롤러에 advertised.listeners가 있습니다
       message: 전용 컨트롤러의 advertised.listeners는 Kafka 3.9부터 허용되어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: advertised.listeners를 제거합니다
+      fix: "`advertised.listeners`를 제거합니다"
     controller-advertises-wildcard:
       title: 컨트롤러가 0.0.0.0을 광고합니다
       message: "{item} 리스너가 0.0.0.0을 광고하여 {node.name}에서 Kafka가 시작되지 않습니다."
-      fix: advertised.listeners의 0.0.0.0을 노드의 호스트 이름으로 바꿉니다
+      fix: "`advertised.listeners`의 `0.0.0.0`을 노드의 호스트 이름으로 바꿉니다"
     controller-binds-wildcard:
       title: Kafka 3.9.0은 0.0.0.0의 컨트롤러 리스너를 거부합니다
       message: 3.9.0 버전은 컨트롤러 리스너({item})의 호스트로 0.0.0.0을 거부하여 {node.name}에서 Kafka가 시작되지 않습니다.
@@ -294,13 +298,13 @@ ko:
     control-plane-in-kraft:
       title: KRaft 모드에 컨트롤 플레인 리스너가 설정되었습니다
       message: KRaft 모드에서는 control.plane.listener.name을 쓸 수 없어 {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: control.plane.listener.name을 제거합니다
+      fix: "`control.plane.listener.name`을 제거합니다"
     control-plane-invalid:
       title: 컨트롤 플레인 전용 리스너가 없습니다
       message: >-
         control.plane.listener.name의 값({item})이 별도로 광고되는 리스너가 아니어서
         {node.name}에서 Kafka가 시작되지 않습니다.
-      fix: control.plane.listener.name을 브로커 간 리스너가 아닌 광고된 리스너로 설정합니다
+      fix: "`control.plane.listener.name`을 브로커 간 리스너가 아닌 광고된 리스너로 설정합니다"
 examples:
   - bad: compose
     name: a listener on the address of the Docker host

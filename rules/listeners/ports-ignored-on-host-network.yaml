@@ -15,14 +15,14 @@ problems:
   redundant:
     title: Published ports have no effect
     message: "{host_container.name} {publishes|publish} ports, but {is|are} on the host network."
-    fix: Remove ports, or remove network_mode so that Docker publishes them.
+    fix: Remove `ports`, or remove `network_mode` so that Docker publishes them.
   remapped:
     title: Remapped port is closed on the host network
     severity: {production: medium, test: medium, development: medium}
     message: >-
       {host_container.name} {is|are} on the host network, where nothing listens on {its|their}
       published {ports:port|ports} {ports}.
-    fix: Remove network_mode, or remove ports and point clients at the container's own port.
+    fix: Remove `network_mode`, or remove `ports` and point clients at the container's own port.
 ko:
   title: 호스트 네트워크에서는 게시된 포트가 무시됩니다
   why: >-
@@ -32,11 +32,11 @@ ko:
     redundant:
       title: 게시된 포트가 효과가 없습니다
       message: "{host_container.name} 서비스가 포트를 게시하지만 호스트 네트워크를 사용합니다."
-      fix: ports를 제거하거나, Docker가 포트를 게시하도록 network_mode를 제거합니다.
+      fix: "`ports`를 제거하거나, Docker가 포트를 게시하도록 `network_mode`를 제거합니다."
     remapped:
       title: 호스트 네트워크에서는 다른 번호로 매핑한 포트가 열리지 않습니다
       message: "{host_container.name} 서비스가 호스트 네트워크를 사용하므로 게시된 {ports} 포트가 열리지 않습니다."
-      fix: network_mode를 제거하거나, ports를 제거하고 클라이언트가 컨테이너의 원래 포트를 사용하게 합니다.
+      fix: "`network_mode`를 제거하거나, `ports`를 제거하고 클라이언트가 컨테이너의 원래 포트를 사용하게 합니다."
 examples:
   - bad: compose
     text: |

@@ -25,7 +25,7 @@ problems:
       effect: restart
       platforms:
         helm, kubernetes:
-          summary: Set targetPort of the Service to a port that the container listens on
+          summary: Set `targetPort` of the Service to a port that the container listens on
           effect: now
   advertised-port-closed:
     title: Advertised port leads to no listener
@@ -44,7 +44,7 @@ problems:
       listens only on {port.listener.host} inside the container.
     fix:
       summary: >-
-        Remove {port.listener.host} from this entry of listeners to bind all addresses of the
+        Remove `{port.listener.host}` from this entry of `listeners` to bind all addresses of the
         container
       set:
         listeners: '{port.is_reachable_from_network && !port.is_secured ? "" : port.opened_listeners}'
@@ -64,7 +64,7 @@ ko:
       fix: &remap-ko
         summary: 게시된 포트를 컨테이너가 수신하는 포트에 매핑하거나 제거합니다
         platforms:
-          helm, kubernetes: Service의 targetPort를 컨테이너가 수신하는 포트로 설정합니다
+          helm, kubernetes: Service의 `targetPort`를 컨테이너가 수신하는 포트로 설정합니다
     advertised-port-closed:
       title: 광고된 포트에 리스너가 없습니다
       message: "{port.service}에서 광고한 포트가 수신하는 프로세스가 없는 컨테이너의 {port.target} 포트에 매핑됩니다."
@@ -75,7 +75,7 @@ ko:
         {port.service}에서 {port.target} 포트를 게시하지만 {port.listener.name} 리스너는
         컨테이너 안의 {port.listener.host}에서만 수신합니다.
       fix:
-        summary: 컨테이너의 모든 주소에 바인딩하도록 listeners의 이 항목에서 {port.listener.host} 부분을 제거합니다
+        summary: 컨테이너의 모든 주소에 바인딩하도록 `listeners`의 이 항목에서 `{port.listener.host}` 부분을 제거합니다
         note:
           - 이후 다른 서버도 리스너를 사용할 수 있습니다. 먼저 게시된 포트를 제한하거나 TLS와 인증을 활성화하십시오.
 examples:

@@ -12,7 +12,7 @@ why: >-
   Clients use the published port only to fetch metadata, and then connect to the advertised address.
   Outside the container network, they fail with UnknownHostException or a timeout.
 fix:
-  summary: Publish a separate listener that advertises an address of the host
+  summary: Add a listener that advertises the host's address, and publish that listener's port
   set:
     advertised.listeners: '{environment == "production" ? "" : broker.split_advertised}'
     listeners: '{environment == "production" ? "" : broker.split_listeners}'
@@ -61,7 +61,7 @@ ko:
   title: 컨테이너 네트워크 밖의 클라이언트가 연결할 수 없습니다
   why: 클라이언트는 게시된 포트로 메타데이터만 가져온 뒤 광고된 주소로 연결합니다. 컨테이너 네트워크 밖에서는 UnknownHostException이나 시간 초과로 실패합니다.
   fix:
-    summary: 호스트의 주소를 광고하는 별도의 리스너를 게시합니다
+    summary: 호스트의 주소를 광고하는 리스너를 추가하고 그 리스너의 포트를 게시합니다
     note:
       - "{unpublished} 포트의 리스너는 다른 주소를 광고하지만 게시되어 있지 않습니다."
       - 모든 클라이언트가 컨테이너에서 실행된다면 대신 포트 게시를 중단합니다.

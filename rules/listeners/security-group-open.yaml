@@ -18,7 +18,7 @@ why: >-
   transit gateways. If ports 2181 or 2182 are included, ZooKeeper by default accepts changes without
   authentication.
 fix:
-  summary: Replace {ingress.range} with the clients' address range or security group
+  summary: Replace `{ingress.range}` with the clients' address range or security group
   effect: now
   note: >-
     Allow the clients and the other nodes before you remove the open rule, so that none is
@@ -30,7 +30,7 @@ ko:
     프라이빗 클러스터라도 피어링, VPN, 전송 게이트웨이로 연결된 모든 네트워크에서 접근할 수 있습니다. 2181이나 2182
     포트가 포함되면 ZooKeeper는 기본적으로 인증 없이 변경을 허용합니다.
   fix:
-    summary: "{ingress.range} 대신 클라이언트의 주소 범위나 보안 그룹을 지정합니다"
+    summary: "`{ingress.range}` 대신 클라이언트의 주소 범위나 보안 그룹을 지정합니다"
     note: 연결이 끊기지 않도록, 열린 규칙을 제거하기 전에 클라이언트와 다른 노드를 먼저 허용하십시오.
 examples:
   - bad: main.tf

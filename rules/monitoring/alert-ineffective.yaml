@@ -21,13 +21,13 @@ problems:
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {tests|test} for {comparison}, but {call}() is never
       negative.
-    fix: Use delta() or deriv() to detect a falling gauge.
+    fix: Use `delta()` or `deriv()` to detect a falling gauge.
   count-never-zero:
     title: Alert waits for count() to return 0
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {tests|test} for {comparison}, but count() returns
       nothing if no series match.
-    fix: Use absent() to detect that no series match.
+    fix: Use `absent()` to detect that no series match.
   condition-unreachable:
     title: Alert condition contradicts its query
     message: >-
@@ -62,7 +62,7 @@ problems:
       {alert.name:Alert|Alerts} {alert.name} {tests|test} for {alert.metric} {comparison}, which is
       true on a healthy cluster.
     fix:
-      summary: Fire only when {alert.metric} differs from its healthy value {healthy}
+      summary: Fire only when `{alert.metric}` differs from its healthy value {healthy}
       note: *proposal
   threshold-unreachable:
     title: Alert threshold can never be reached
@@ -70,7 +70,7 @@ problems:
       {alert.name:Alert|Alerts} {alert.name} {tests|test} for {alert.metric} {comparison}, but the
       metric is 0 or 1 for each partition.
     fix: &above-zero
-      summary: Fire when {alert.metric} is greater than 0
+      summary: Fire when `{alert.metric}` is greater than 0
       note: *proposal
   offline-threshold-high:
     title: Alert ignores a single offline partition
@@ -118,7 +118,7 @@ problems:
       {alert.name:Alert|Alerts} {alert.name} {treats|treat} missing data of {alert.metric} as
       notBreaching.
     why: A cluster that is down reports no data, and the alert stays silent.
-    fix: Treat missing data as breaching.
+    fix: Treat missing data as `breaching`.
 ko:
   title: 알람이 문제를 놓치거나 계속 발생합니다
   why: 장애 중에도 조용한 알람은 잘못된 안심을 주고, 항상 발생하는 알람은 곧 무시됩니다.
@@ -126,11 +126,11 @@ ko:
     never-negative:
       title: 알람이 음수 값을 기다립니다
       message: "{alert.name} 알람의 조건은 {comparison}이지만 {call}() 결과는 음수가 될 수 없습니다."
-      fix: 게이지의 감소는 delta()나 deriv()로 감지합니다.
+      fix: 게이지의 감소는 `delta()`나 `deriv()`로 감지합니다.
     count-never-zero:
       title: 알람이 count()가 0이 되기를 기다립니다
       message: "{alert.name} 알람의 조건은 {comparison}이지만 시계열이 없으면 count()는 아무것도 반환하지 않습니다."
-      fix: 시계열이 없는 상황은 absent()로 감지합니다.
+      fix: 시계열이 없는 상황은 `absent()`로 감지합니다.
     condition-unreachable:
       title: 알람 조건이 쿼리와 모순됩니다
       message: "{alert.name} 알람에는 {condition} 값이 필요하지만 쿼리는 {comparison} 값만 반환합니다."
@@ -153,7 +153,7 @@ ko:
       title: 정상 클러스터에서 알람이 발생합니다
       message: "{alert.name} 알람의 조건({alert.metric} {comparison})은 정상 클러스터에서도 참입니다."
       fix:
-        summary: "{alert.metric} 메트릭이 정상 값({healthy})과 다를 때만 알람이 발생하게 합니다"
+        summary: "`{alert.metric}` 메트릭이 정상 값({healthy})과 다를 때만 알람이 발생하게 합니다"
         note: *ko-proposal
     threshold-unreachable:
       title: 알람 임계값에 도달할 수 없습니다
@@ -161,7 +161,7 @@ ko:
         {alert.name} 알람의 조건은 {alert.metric} {comparison}이지만 이 메트릭은 파티션마다 0 또는
         1입니다.
       fix: &ko-above-zero
-        summary: "{alert.metric} 메트릭이 0보다 클 때 알람이 발생하게 합니다"
+        summary: "`{alert.metric}` 메트릭이 0보다 클 때 알람이 발생하게 합니다"
         note: *ko-proposal
     offline-threshold-high:
       title: 알람이 오프라인 파티션 하나를 무시합니다
@@ -204,7 +204,7 @@ ko:
       title: 알람이 누락된 데이터를 정상으로 처리합니다
       message: "{alert.name} 알람이 {alert.metric} 메트릭의 누락을 notBreaching으로 처리합니다."
       why: 중단된 클러스터는 데이터를 보고하지 않으므로 알람이 발생하지 않습니다.
-      fix: 누락된 데이터를 breaching으로 처리합니다.
+      fix: 누락된 데이터를 `breaching`으로 처리합니다.
 examples:
   - bad: main.tf
     name: the alert ignores a single offline partition

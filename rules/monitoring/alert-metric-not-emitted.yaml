@@ -20,7 +20,7 @@ problems:
     message: >-
       {alert.name:Alarm|Alarms} {alert.name} {uses|use} the namespace {actual}, but MSK reports to
       {expected}.
-    fix: Set the namespace to {expected}.
+    fix: Set the namespace to `{expected}`.
   metric-unavailable:
     title: Metric is not available for this type of cluster
     message: >-
@@ -42,7 +42,7 @@ problems:
       {alert.metric} of {alert.name:alarm|alarms} {alert.name} needs the monitoring level {needed},
       but the cluster has {level}.
     fix:
-      summary: Set the cluster's enhanced monitoring to {needed}
+      summary: Set the cluster's enhanced monitoring to `{needed}`
       note: CloudWatch charges for the additional metrics.
   dimensions-wrong:
     title: Alarm dimensions do not match the metric
@@ -55,7 +55,9 @@ problems:
       - >-
         {alert.name:Alarm|Alarms} {alert.name} {has|have} the dimensions [{join(actual, ", ")}], but
         {alert.metric} has [{join(expected, ", ")}].
-    fix: 'Use exactly these dimensions, including the spaces: {join(expected, ", ")}.'
+    fix: >-
+      Give each alarm exactly the dimensions of its metric, including the spaces:
+      {"`" + alert.metric + "` (`" + join(expected, "`, `") + "`)"}.
   cluster-name-is-arn:
     title: Alarm has the cluster's ARN in place of its name
     message: >-
@@ -70,7 +72,7 @@ problems:
       {alert.name:Alert|Alerts} {alert.name} {selects|select} the label {label}, which
       {alert.metric} does not have.
     fix:
-      summary: Replace {label} with a label of this exporter
+      summary: Replace `{label}` with a label of this exporter
       note:
         - when: size(alert.proposed_query) > 0
           text: "This rule detects the problem:"
@@ -82,13 +84,13 @@ problems:
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {uses|use} {alert.metric}, but the rules of the JMX
       exporter name it {alert.reported_as}.
-    fix: Use {alert.reported_as} in the alert.
+    fix: Use `{alert.reported_as}` in the alert.
   exporter-not-scraped:
     title: Metric comes from an exporter that is not scraped
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {uses|use} {alert.metric} from {exporter}, which
       Prometheus does not scrape.
-    fix: Run {exporter} and add it to scrape_configs, or use a metric that is already collected.
+    fix: Run `{exporter}` and add it to `scrape_configs`, or use a metric that is already collected.
   jmx-exporter-missing:
     title: Metric needs the JMX exporter
     message: >-
@@ -100,13 +102,13 @@ problems:
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {uses|use} {alert.metric} from {exporter}, which cannot
       connect to Kafka.
-    fix: Give {exporter} the address of a listener that it can reach.
+    fix: Give `{exporter}` the address of a listener that it can reach.
   pods-not-selected:
     title: No monitor scrapes the pods that report the metric
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {uses|use} {alert.metric}, but no monitor in these
       files scrapes the pods of {cluster.name}.
-    fix: Select the namespace, the labels and the port tcp-prometheus of the pods in a PodMonitor.
+    fix: Select the namespace, the labels and the port `tcp-prometheus` of the pods in a PodMonitor.
   controllers-omitted:
     title: Metric comes from controllers that are not scraped
     message: >-
@@ -119,7 +121,7 @@ problems:
     message: >-
       {alert.name:Alert|Alerts} {alert.name} {uses|use} {alert.metric}, which the allowList of
       {cluster.name} omits.
-    fix: Add {alert.metric} to metricsConfig.values.allowList.
+    fix: Add `{alert.metric}` to `metricsConfig.values.allowList`.
   resource-not-selected:
     title: Prometheus does not select a monitor or rule
     message: >-
@@ -138,7 +140,7 @@ ko:
     namespace-wrong:
       title: 알람의 네임스페이스가 잘못되었습니다
       message: "{alert.name} 알람의 네임스페이스는 {actual}이지만 MSK는 {expected}에 보고합니다."
-      fix: "{expected} 네임스페이스를 사용합니다."
+      fix: "`{expected}` 네임스페이스를 사용합니다."
     metric-unavailable:
       title: 이 유형의 클러스터에는 없는 메트릭입니다
       message: "{alert.name} 알람이 {platform}에서 보고하지 않는 {alert.metric} 메트릭을 사용합니다."
@@ -156,7 +158,7 @@ ko:
         {alert.name} 알람의 {alert.metric} 메트릭에는 {needed} 모니터링 수준이 필요하지만 클러스터는
         {level}입니다.
       fix:
-        summary: 클러스터의 향상된 모니터링을 {needed} 수준으로 설정합니다
+        summary: 클러스터의 향상된 모니터링을 `{needed}` 수준으로 설정합니다
         note: 추가 메트릭에는 CloudWatch 요금이 부과됩니다.
     dimensions-wrong:
       title: 알람의 차원이 메트릭과 다릅니다
@@ -165,7 +167,9 @@ ko:
         - >-
           {alert.name} 알람의 차원은 [{join(actual, ", ")}]이지만 {alert.metric} 메트릭의
           차원은 [{join(expected, ", ")}]입니다.
-      fix: '공백까지 정확히 다음 차원을 사용합니다: {join(expected, ", ")}.'
+      fix: >-
+        각 알람에 해당 메트릭의 차원을 공백까지 정확히 지정합니다. 메트릭별 차원은
+        {"`" + alert.metric + "` (`" + join(expected, "`, `") + "`)"}입니다.
     cluster-name-is-arn:
       title: 알람에 클러스터 이름 대신 ARN이 있습니다
       message: "{alert.name} 알람은 ARN으로 클러스터를 선택하지만 MSK는 이름으로 메트릭을 보고합니다."
@@ -176,7 +180,7 @@ ko:
       title: 알람이 메트릭에 없는 레이블을 사용합니다
       message: "{alert.name} 알람이 {alert.metric} 메트릭에 없는 {label} 레이블을 사용합니다."
       fix:
-        summary: "{label} 레이블을 이 익스포터의 레이블로 바꿉니다"
+        summary: "`{label}` 레이블을 이 익스포터의 레이블로 바꿉니다"
         note:
           - 다음 규칙으로 문제를 감지할 수 있습니다.
     metric-renamed:
@@ -184,13 +188,13 @@ ko:
       message: >-
         {alert.name} 알람은 {alert.metric} 메트릭을 사용하지만 JMX 익스포터 규칙에 따른 이름은
         {alert.reported_as}입니다.
-      fix: 알람에 {alert.reported_as} 메트릭을 사용합니다.
+      fix: 알람에 `{alert.reported_as}` 메트릭을 사용합니다.
     exporter-not-scraped:
       title: 수집하지 않는 익스포터의 메트릭입니다
       message: >-
         {alert.name} 알람이 Prometheus가 수집하지 않는 {exporter}의 {alert.metric} 메트릭을
         사용합니다.
-      fix: "{exporter} 익스포터를 실행해 scrape_configs에 추가하거나 이미 수집 중인 메트릭을 사용합니다."
+      fix: "`{exporter}` 익스포터를 실행해 `scrape_configs`에 추가하거나 이미 수집 중인 메트릭을 사용합니다."
     jmx-exporter-missing:
       title: 메트릭에 JMX 익스포터가 필요합니다
       message: "{alert.name} 알람이 JMX 익스포터의 {alert.metric} 메트릭을 사용하지만 브로커에 이 익스포터가 없습니다."
@@ -198,13 +202,13 @@ ko:
     exporter-disconnected:
       title: 브로커에 연결하지 못하는 익스포터의 메트릭입니다
       message: "{alert.name} 알람이 Kafka에 연결할 수 없는 {exporter}의 {alert.metric} 메트릭을 사용합니다."
-      fix: "{exporter}에 연결할 수 있는 리스너의 주소를 지정합니다."
+      fix: "`{exporter}`에 연결할 수 있는 리스너의 주소를 지정합니다."
     pods-not-selected:
       title: 메트릭을 보고하는 파드를 수집하는 모니터가 없습니다
       message: >-
         {alert.name} 알람이 {alert.metric} 메트릭을 사용하지만 {cluster.name}의 파드를 수집하는 모니터가
         이 파일들에 없습니다.
-      fix: PodMonitor에서 파드의 네임스페이스, 레이블, tcp-prometheus 포트를 선택합니다.
+      fix: PodMonitor에서 파드의 네임스페이스, 레이블, `tcp-prometheus` 포트를 선택합니다.
     controllers-omitted:
       title: 수집하지 않는 컨트롤러의 메트릭입니다
       message: "{alert.name} 알람이 {alert.metric} 메트릭을 사용하지만 Prometheus는 브로커만 수집합니다."
@@ -213,7 +217,7 @@ ko:
     metric-filtered:
       title: 리포터의 허용 목록에 없는 메트릭입니다
       message: "{alert.name} 알람이 {cluster.name}의 allowList에 없는 {alert.metric} 메트릭을 사용합니다."
-      fix: metricsConfig.values.allowList에 {alert.metric} 메트릭을 추가합니다.
+      fix: "`metricsConfig.values.allowList`에 `{alert.metric}` 메트릭을 추가합니다."
     resource-not-selected:
       title: Prometheus가 모니터 또는 규칙을 선택하지 않습니다
       message: "{alert.name} 알람에 필요한 {kind} 리소스를 선택하는 Prometheus가 이 파일들에 없습니다."

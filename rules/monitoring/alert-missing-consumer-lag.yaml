@@ -18,23 +18,26 @@ why: >-
   has not read.
 fix:
   summary: Add an alert on the lag of each consumer group (kafka_consumergroup_lag of kafka-exporter)
-  short: Add an alert on kafka-exporter's kafka_consumergroup_lag
+  short: Add an alert on `kafka_consumergroup_lag` of `kafka-exporter`
   alert: consumer lag
   note: Choose the threshold by the delay that each consumer can tolerate.
   platforms:
-    msk: Add an alarm on MaxOffsetLag with the dimensions Cluster Name, Consumer Group and Topic
-    confluent-cloud: Add an alert on confluent_kafka_server_consumer_lag_offsets of the Metrics API
+    msk: >-
+      Add an alarm on `MaxOffsetLag` with the dimensions `Cluster Name`, `Consumer Group` and
+      `Topic`
+    confluent-cloud: >-
+      Add an alert on `confluent_kafka_server_consumer_lag_offsets` of the Metrics API
 ko:
   title: 컨슈머 지연 알람이 없습니다
   message: "클러스터에 컨슈머 지연 알람이 없습니다."
   why: 멈춘 컨슈머는 오류를 내지 않습니다. 랙이 계속 늘어나면 읽지 않은 레코드가 보존 정책에 따라 삭제됩니다.
   fix:
     summary: 컨슈머 그룹별 지연(kafka-exporter의 kafka_consumergroup_lag)에 알람을 추가합니다
-    short: kafka-exporter의 kafka_consumergroup_lag에 알람을 추가합니다
+    short: "`kafka-exporter`의 `kafka_consumergroup_lag`에 알람을 추가합니다"
     note: 임계값은 각 컨슈머가 허용할 수 있는 지연에 맞춰 정합니다.
     platforms:
-      msk: Cluster Name, Consumer Group, Topic 차원으로 MaxOffsetLag 알람을 추가합니다
-      confluent-cloud: Metrics API의 confluent_kafka_server_consumer_lag_offsets에 알람을 추가합니다
+      msk: "`Cluster Name`, `Consumer Group`, `Topic` 차원으로 `MaxOffsetLag` 알람을 추가합니다"
+      confluent-cloud: Metrics API의 `confluent_kafka_server_consumer_lag_offsets`에 알람을 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify

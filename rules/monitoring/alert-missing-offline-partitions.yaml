@@ -17,7 +17,7 @@ why: >-
   Clients can neither read nor write an offline partition, and may retry for minutes before they
   report an error.
 fix:
-  summary: Add an alert on the controller's OfflinePartitionsCount > 0
+  summary: Add an alert on the controller's `OfflinePartitionsCount > 0`
   alert: offline partitions
   note: Keep the delay short, because an offline partition is an outage.
   platforms:
@@ -25,18 +25,18 @@ fix:
       summary: >-
         Add an alarm that fires when the maximum of OfflinePartitionsCount exceeds 0, with Cluster
         Name as its only dimension
-      short: Add an alarm on OfflinePartitionsCount > 0
+      short: Add an alarm on `OfflinePartitionsCount > 0`
 ko:
   title: 오프라인 파티션 알람이 없습니다
   message: "클러스터에 오프라인 파티션 알람이 없습니다."
   why: 오프라인 파티션은 읽을 수도 쓸 수도 없으며, 클라이언트는 몇 분 동안 재시도한 뒤에야 오류를 보고할 수 있습니다.
   fix:
-    summary: 컨트롤러의 OfflinePartitionsCount > 0 조건에 알람을 추가합니다
+    summary: 컨트롤러의 `OfflinePartitionsCount > 0` 조건에 알람을 추가합니다
     note: 오프라인 파티션은 곧 장애이므로 대기 시간을 짧게 둡니다.
     platforms:
       msk:
         summary: Cluster Name 차원만 사용해 OfflinePartitionsCount의 최댓값이 0을 넘으면 발생하는 알람을 추가합니다
-        short: OfflinePartitionsCount > 0 알람을 추가합니다
+        short: "`OfflinePartitionsCount > 0` 알람을 추가합니다"
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify

@@ -24,7 +24,7 @@ fix:
   summary: Add alerts on {cluster.unwatched_signals}
   alert: "{cluster.unwatched_signals}"
   platforms:
-    msk: Add alarms for {cluster.missing_alarms}
+    msk: Add alarms for `{cluster.missing_alarms}`
 ko:
   title: 장애의 초기 징후에 대한 알람이 없습니다
   message: >-
@@ -32,9 +32,9 @@ ko:
     {cluster.unwatched_signals}.
   why: 디스크 부족, 컨트롤러 부재, CPU 과부하는 파티션이 오프라인이 되기 전에 드러납니다. 알람이 있으면 대응할 시간이 생깁니다.
   fix:
-    summary: '다음 항목에 알람을 추가합니다: {cluster.unwatched_signals}'
+    summary: "{cluster.unwatched_signals} 항목에 알람을 추가합니다"
     platforms:
-      msk: '다음 조건의 알람을 추가합니다: {cluster.missing_alarms}'
+      msk: "`{cluster.missing_alarms}` 조건의 알람을 추가합니다"
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify

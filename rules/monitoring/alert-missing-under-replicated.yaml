@@ -20,7 +20,7 @@ why: >-
   A partition that lost a replica keeps working, but the next failure can take it offline or lose
   records.
 fix:
-  summary: Add an alert on UnderReplicatedPartitions > 0 of any broker
+  summary: Add an alert on `UnderReplicatedPartitions > 0` of any broker
   alert: under-replicated partitions
   note: Set a delay that is longer than a broker restart.
   platforms:
@@ -28,19 +28,19 @@ fix:
       summary: >-
         Add an alarm for each broker that fires when the maximum of UnderReplicatedPartitions
         exceeds 0, with the dimensions Cluster Name and Broker ID
-      short: Add an alarm on UnderReplicatedPartitions > 0 for each broker
+      short: Add an alarm on `UnderReplicatedPartitions > 0` for each broker
 ko:
   title: 복제 지연 파티션 알람이 없습니다
   message: "클러스터에 복제 지연 파티션 알람이 없습니다."
   why: 복제본을 잃은 파티션은 계속 동작하지만 다음 장애 때 오프라인이 되거나 레코드를 잃을 수 있습니다.
   fix:
-    summary: 모든 브로커의 UnderReplicatedPartitions > 0 조건에 알람을 추가합니다
+    summary: 모든 브로커의 `UnderReplicatedPartitions > 0` 조건에 알람을 추가합니다
     note: 대기 시간은 브로커 재시작 시간보다 길게 둡니다.
     platforms:
       msk:
         summary: >-
           Cluster Name과 Broker ID 차원으로 UnderReplicatedPartitions의 최댓값이 0을 넘으면 발생하는 알람을 브로커마다 추가합니다
-        short: 브로커마다 UnderReplicatedPartitions > 0 알람을 추가합니다
+        short: 브로커마다 `UnderReplicatedPartitions > 0` 알람을 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify

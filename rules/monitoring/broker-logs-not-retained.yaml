@@ -23,10 +23,12 @@ problems:
         terraform-module:
           summary: Enable the delivery of broker logs through the inputs of the module
           short:
-            - text: "{assignment} (needs a log group)"
+            - text: Set {assignment}. The delivery needs a log group
               argument: {logging_info.broker_logs.cloudwatch_logs.enabled: true}
-        terraform: Enable cloudwatch_logs, firehose or s3 in logging_info.broker_logs of the cluster
-        cloudformation: Enable CloudWatchLogs, Firehose or S3 in LoggingInfo.BrokerLogs of the cluster
+        terraform: >-
+          Enable `cloudwatch_logs`, `firehose` or `s3` in `logging_info.broker_logs` of the cluster
+        cloudformation: >-
+          Enable `CloudWatchLogs`, `Firehose` or `S3` in `LoggingInfo.BrokerLogs` of the cluster
 ko:
   title: 브로커 로그가 전송되지 않습니다
   why: 애플리케이션 로그가 없으면 장애 원인을 나중에 조사할 수 없습니다.
@@ -39,13 +41,13 @@ ko:
           terraform-module:
             summary: 모듈의 입력으로 브로커 로그 전송을 활성화합니다
             short:
-              - "{assignment} (로그 그룹 필요)"
+              - "{assignment} 설정을 적용합니다. 로그 그룹이 필요합니다"
           terraform: >-
-            클러스터의 logging_info.broker_logs에서 cloudwatch_logs, firehose 또는
-            s3를 활성화합니다
+            클러스터의 `logging_info.broker_logs`에서 `cloudwatch_logs`, `firehose` 또는
+            `s3`를 활성화합니다
           cloudformation: >-
-            클러스터의 LoggingInfo.BrokerLogs에서 CloudWatchLogs, Firehose 또는 S3를
-            활성화합니다
+            클러스터의 `LoggingInfo.BrokerLogs`에서 `CloudWatchLogs`, `Firehose` 또는
+            `S3`를 활성화합니다
 examples:
   - bad: main.tf
     name: MSK without a log destination

@@ -13,14 +13,14 @@ why: >-
   The Java debug protocol has no authentication. Anyone who reaches the port can read credentials
   from memory and run code in the container.
 fix:
-  summary: Remove the debug options, or bind the debugger to localhost:{node.debug_port}
+  summary: Remove the debug options, or bind the debugger to `localhost:{node.debug_port}`
   effect: restart
 ko:
   title: Java 디버그 포트가 원격 연결을 받습니다
   message: "{node.name}의 디버그 포트({node.debug_port})가 모든 인터페이스에 열려 있습니다."
   why: Java 디버그 프로토콜에는 인증이 없습니다. 포트에 접근하면 누구나 메모리의 자격 증명을 읽고 컨테이너에서 코드를 실행할 수 있습니다.
   fix:
-    summary: 디버그 옵션을 제거하거나 디버거를 localhost:{node.debug_port}에 바인딩합니다
+    summary: 디버그 옵션을 제거하거나 디버거를 `localhost:{node.debug_port}`에 바인딩합니다
 examples:
   - bad: compose
     text: |

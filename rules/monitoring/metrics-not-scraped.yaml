@@ -10,12 +10,12 @@ guide: "6"
 references:
   - https://prometheus.io/docs/prometheus/latest/configuration/configuration/#scrape_config
 why: Metrics that are not scraped are not stored, and alerts on them stay silent during an outage.
-fix: Add {cluster.unscraped_exporters} to the targets of a job in scrape_configs.
+fix: Add {cluster.unscraped_exporters} to the targets of a job in `scrape_configs`.
 ko:
   title: Prometheus가 익스포터를 수집하지 않습니다
   message: '{cluster.unscraped_exporters}의 메트릭을 수집하는 Prometheus 작업이 없습니다.'
   why: 수집하지 않는 메트릭은 저장되지 않으며 관련 알람은 장애 중에도 발생하지 않습니다.
-  fix: scrape_configs의 작업에 {cluster.unscraped_exporters} 대상을 추가합니다.
+  fix: "`scrape_configs`의 작업에 {cluster.unscraped_exporters} 대상을 추가합니다."
 examples:
   - bad: compose.yml
     files:

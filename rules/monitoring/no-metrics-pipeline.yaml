@@ -17,7 +17,7 @@ why: >-
   of trouble is the outage.
 fix:
   summary: Run an exporter such as danielqsj/kafka-exporter, and scrape its port 9308 with Prometheus
-  short: Run kafka-exporter, and scrape its port 9308 with Prometheus
+  short: Run `kafka-exporter`, and scrape its port 9308 with Prometheus
   note:
     - >-
       The exporter reports under-replicated partitions and consumer lag without a broker restart. It
@@ -30,7 +30,7 @@ fix:
       summary: >-
         Add a kafka-exporter service to the brokers' network, and scrape its port 9308 with
         Prometheus
-      short: Run kafka-exporter, and scrape its port 9308 with Prometheus
+      short: Run `kafka-exporter`, and scrape its port 9308 with Prometheus
       code: "{cluster.exporter_snippet}"
       note: &secured
         - when: cluster.migrated_exporter_address != ""
@@ -40,14 +40,15 @@ fix:
             {cluster.migrated_exporter_address} after it.
     kubernetes:
       summary: Run kafka-exporter in a Deployment, and scrape its port 9308 with Prometheus
-      short: Run kafka-exporter, and scrape its port 9308 with Prometheus
+      short: Run `kafka-exporter`, and scrape its port 9308 with Prometheus
       code: "{cluster.exporter_snippet}"
       note: *secured
     strimzi:
       summary: >-
         Enable broker metrics and Kafka Exporter in the Kafka resource, and scrape them with a
         PodMonitor
-      short: Add spec.kafka.metricsConfig, spec.kafkaExporter and a PodMonitor
+      short: >-
+        Add `spec.kafka.metricsConfig` and `spec.kafkaExporter`, and scrape both with a PodMonitor
       code: "{cluster.strimzi_target.metrics}"
       note: >-
         Strimzi restarts the brokers one at a time. `kafkalint fix --select monitoring` also writes
@@ -55,7 +56,8 @@ fix:
     bitnami-kafka <31.1:
       summary: &chart-summary Enable the chart's JMX exporter and its ServiceMonitor
       short: >-
-        metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter
+        Set `metrics.jmx.enabled: true` and
+        `metrics.jmx.image.repository: bitnamilegacy/jmx-exporter`
       code: |
         metrics:
           jmx:
@@ -71,8 +73,8 @@ fix:
     bitnami-kafka:
       summary: *chart-summary
       short: >-
-        metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter,
-        and allowInsecureImages
+        Set `metrics.jmx.enabled: true`, `metrics.jmx.image.repository: bitnamilegacy/jmx-exporter`
+        and `global.security.allowInsecureImages: true`
       code: |
         metrics:
           jmx:
@@ -91,7 +93,7 @@ ko:
   why: 복제본 손실과 컨슈머 지연 증가는 처음에는 오류를 내지 않습니다. 메트릭이 없으면 장애가 나서야 문제를 알게 됩니다.
   fix:
     summary: danielqsj/kafka-exporter 같은 익스포터를 실행하고 Prometheus로 9308 포트를 수집합니다
-    short: kafka-exporter를 실행하고 Prometheus로 9308 포트를 수집합니다
+    short: "`kafka-exporter`를 실행하고 Prometheus로 9308 포트를 수집합니다"
     note:
       - >-
         이 익스포터는 브로커 재시작 없이 복제 지연 파티션과 컨슈머 지연을 보고합니다. 클라이언트로 연결하므로 리스너 보안을 먼저
@@ -102,32 +104,35 @@ ko:
     platforms:
       compose:
         summary: 브로커의 네트워크에 kafka-exporter 서비스를 추가하고 Prometheus로 9308 포트를 수집합니다
-        short: kafka-exporter를 실행하고 Prometheus로 9308 포트를 수집합니다
+        short: "`kafka-exporter`를 실행하고 Prometheus로 9308 포트를 수집합니다"
         note: &secured-ko
           - >-
             이 설정은 TLS와 인증을 사용하므로 리스너 보안을 먼저 적용하십시오. 실행 중인 클러스터를 마이그레이션하면 포트도
             바뀌므로 그 뒤에는 {cluster.migrated_exporter_address} 주소를 사용합니다.
       kubernetes:
         summary: kafka-exporter를 Deployment로 실행하고 Prometheus로 9308 포트를 수집합니다
-        short: kafka-exporter를 실행하고 Prometheus로 9308 포트를 수집합니다
+        short: "`kafka-exporter`를 실행하고 Prometheus로 9308 포트를 수집합니다"
         note: *secured-ko
       strimzi:
         summary: Kafka 리소스에서 브로커 메트릭과 Kafka Exporter를 활성화하고 PodMonitor로 수집합니다
-        short: spec.kafka.metricsConfig, spec.kafkaExporter, PodMonitor를 추가합니다
+        short: "`spec.kafka.metricsConfig`와 `spec.kafkaExporter`를 추가하고 PodMonitor로 둘 다 수집합니다"
         note: >-
           Strimzi가 브로커를 한 대씩 재시작합니다. `kafkalint fix --select monitoring`은
           ConfigMap, PodMonitor, 알람도 작성합니다.
       bitnami-kafka <31.1:
         summary: &ko-chart-summary 차트의 JMX 익스포터와 ServiceMonitor를 활성화합니다
-        short: "metrics.jmx.enabled: true 및 metrics.jmx.image.repository: bitnamilegacy/jmx-exporter"
+        short: >-
+          `metrics.jmx.enabled: true`,
+          `metrics.jmx.image.repository: bitnamilegacy/jmx-exporter` 설정을 적용합니다
         note: &ko-chart-note >-
           익스포터는 모든 브로커 파드에서 실행되며 기본 이미지는 Docker Hub에서 삭제되었습니다. 미러를 쓴다면 미러에도 이
           이미지가 있어야 합니다. ServiceMonitor에는 Prometheus Operator가 필요합니다. 업그레이드하면 브로커가 재시작됩니다.
       bitnami-kafka:
         summary: *ko-chart-summary
         short: >-
-          metrics.jmx.enabled: true, metrics.jmx.image.repository: bitnamilegacy/jmx-exporter 및
-          allowInsecureImages
+          `metrics.jmx.enabled: true`,
+          `metrics.jmx.image.repository: bitnamilegacy/jmx-exporter`,
+          `global.security.allowInsecureImages: true` 설정을 적용합니다
         note: *ko-chart-note
 examples:
   - bad: compose

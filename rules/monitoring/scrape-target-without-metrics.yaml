@@ -11,7 +11,7 @@ references:
 why: >-
   Prometheus can scrape only an exporter's HTTP port. It gets no metrics from this target, and
   alerts on them never fire.
-fix: Scrape the port of an exporter, such as kafka-exporter or the JMX exporter's Java agent.
+fix: Scrape the port of an exporter, such as `kafka-exporter` or the JMX exporter's Java agent.
 problems:
   kafka-listener:
     title: Prometheus scrapes a Kafka listener
@@ -31,17 +31,17 @@ problems:
   service-monitor:
     title: ServiceMonitor cannot scrape Strimzi's brokers
     message: "{scrape_target.name} {selects|select} Strimzi's services, which have no metrics port."
-    fix: Replace it with a PodMonitor for the port tcp-prometheus.
+    fix: Replace it with a PodMonitor for the port `tcp-prometheus`.
   pod-port-unknown:
     title: PodMonitor uses the wrong port
     message: >-
       {scrape_target.name} {scrapes|scrape} {scrape_target.ports:port|ports} {scrape_target.ports},
       but Strimzi's pods serve metrics on tcp-prometheus.
-    fix: Set the port in podMetricsEndpoints to tcp-prometheus.
+    fix: Set the port in `podMetricsEndpoints` to `tcp-prometheus`.
 ko:
   title: Prometheus가 메트릭이 없는 포트를 수집합니다
   why: Prometheus는 익스포터의 HTTP 포트만 수집할 수 있습니다. 이 대상에서는 메트릭을 받지 못하므로 관련 알람이 발생하지 않습니다.
-  fix: kafka-exporter나 JMX 익스포터 Java 에이전트 같은 익스포터의 포트를 수집합니다.
+  fix: "`kafka-exporter`나 JMX 익스포터 Java 에이전트 같은 익스포터의 포트를 수집합니다."
   problems:
     kafka-listener:
       title: Prometheus가 Kafka 리스너를 수집합니다
@@ -59,13 +59,13 @@ ko:
     service-monitor:
       title: ServiceMonitor로는 Strimzi 브로커를 수집할 수 없습니다
       message: "{scrape_target.name}에서 선택한 Strimzi 서비스에는 메트릭 포트가 없습니다."
-      fix: tcp-prometheus 포트를 수집하는 PodMonitor로 바꿉니다.
+      fix: "`tcp-prometheus` 포트를 수집하는 PodMonitor로 바꿉니다."
     pod-port-unknown:
       title: PodMonitor의 포트가 잘못되었습니다
       message: >-
         {scrape_target.name}의 포트는 {scrape_target.ports}이지만 Strimzi 파드의 메트릭
         포트는 tcp-prometheus입니다.
-      fix: podMetricsEndpoints의 포트를 tcp-prometheus로 설정합니다.
+      fix: "`podMetricsEndpoints`의 포트를 `tcp-prometheus`로 설정합니다."
 examples:
   - bad: compose.yml
     name: a listener and a JMX port speak no HTTP

@@ -18,7 +18,7 @@ problems:
       Cluster {cluster.name} has a broker count of {count}, which is not a multiple of {zones} zones.
     fix:
       summary: Run {balanced} brokers
-      short: "{assignment}"
+      short: Set {assignment}
       argument:
         number_of_broker_nodes: "{balanced}"
       unsafe: true
@@ -38,6 +38,7 @@ ko:
       message: 클러스터 {cluster.name}의 브로커 수({count})가 가용 영역 수({zones})의 배수가 아닙니다.
       fix:
         summary: 브로커를 {balanced}대로 설정합니다
+        short: "{assignment} 설정을 적용합니다"
         note: kafka-reassign-partitions.sh로 파티션을 옮기기 전까지 새 브로커는 비어 있습니다.
     single-subnet:
       title: MSK 클러스터의 가용 영역이 하나뿐입니다

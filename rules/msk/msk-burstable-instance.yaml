@@ -16,7 +16,7 @@ why: >-
   Under sustained load, brokers run out of CPU credits and drop out of the in-sync replicas. They
   also accept only 4 new IAM connections per second, so clients that reconnect together are throttled.
 fix:
-  summary: Use an instance type without CPU credits, such as kafka.m5.large
+  summary: Use an instance type without CPU credits, such as `kafka.m5.large`
   argument:
     broker_node_group_info.instance_type: kafka.m5.large
   unsafe: true
@@ -28,7 +28,7 @@ ko:
   message: 클러스터 {cluster.name}의 브로커가 버스트형 {cluster.managed.tier} 인스턴스에서 실행됩니다.
   why: 부하가 계속되면 브로커의 CPU 크레딧이 소진되어 ISR에서 빠집니다. 새 IAM 연결도 초당 4개만 받으므로 한꺼번에 재연결하는 클라이언트가 제한됩니다.
   fix:
-    summary: kafka.m5.large처럼 CPU 크레딧이 없는 인스턴스 유형을 사용합니다
+    summary: "`kafka.m5.large`처럼 CPU 크레딧이 없는 인스턴스 유형을 사용합니다"
     note: >-
       MSK는 운영 중에 브로커를 한 대씩 변경합니다. 비용이 늘어나며 T3 인스턴스로 되돌릴 수 없습니다. Kafka 3.3.2부터는 더 저렴한 kafka.m7g.large도
       사용할 수 있습니다.

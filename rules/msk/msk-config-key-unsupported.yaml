@@ -12,7 +12,7 @@ why: >-
   MSK accepts only certain settings, some within limits. One unsupported key or value makes it reject
   the whole configuration.
 fix:
-  summary: Remove {setting.key} from the configuration
+  summary: Remove `{setting.key}` from the configuration
   unset:
     - "{setting.key}"
   note: This creates a new revision of the configuration, which the cluster must refer to.
@@ -33,7 +33,7 @@ problems:
     about-key: true
     message: "{setting.key} {setting.key:does|do} not exist in any version of Kafka."
     fix:
-      summary: Correct or remove {setting.key}
+      summary: Correct or remove `{setting.key}`
       unset:
         - "{setting.key}"
       note:
@@ -44,7 +44,7 @@ problems:
     title: Value is outside the range that MSK accepts
     message: "{item}={value} is beyond MSK's limit of {limit}."
     fix:
-      summary: Set {item} to {limit}
+      summary: Set `{item}` to {limit}
       set:
         "{item}": "{limit}"
       note: This creates a new revision of the configuration, which the cluster must refer to.
@@ -57,12 +57,12 @@ problems:
       summary: Pass the server properties as plain text
       platforms:
         cloudformation:
-          summary: Remove Fn::Base64 from ServerProperties
+          summary: Remove `Fn::Base64` from `ServerProperties`
 ko:
   title: MSK가 설정을 거부합니다
   why: MSK는 정해진 설정만 받으며 일부는 값의 범위도 제한합니다. 지원하지 않는 키나 값이 하나라도 있으면 구성 전체를 거부합니다.
   fix:
-    summary: 구성에서 {setting.key} 설정을 삭제합니다
+    summary: 구성에서 `{setting.key}` 설정을 삭제합니다
     note: 구성의 새 리비전이 만들어지므로 클러스터가 이 리비전을 참조해야 합니다.
   problems:
     key-managed:
@@ -75,7 +75,7 @@ ko:
       title: MSK 구성에 알 수 없는 설정이 있습니다
       message: "{setting.key} 설정은 어떤 Kafka 버전에도 없습니다."
       fix:
-        summary: "{setting.key} 설정을 고치거나 삭제합니다"
+        summary: "`{setting.key}` 설정을 고치거나 삭제합니다"
         note:
           - 가장 비슷한 설정은 {similar}입니다.
           - 구성의 새 리비전이 만들어지므로 클러스터가 이 리비전을 참조해야 합니다.
@@ -83,7 +83,7 @@ ko:
       title: 값이 MSK의 허용 범위를 벗어납니다
       message: "{item}={value} 값이 MSK의 한계({limit})를 벗어납니다."
       fix:
-        summary: "{item}={limit} 값으로 설정합니다"
+        summary: "`{item}={limit}` 값으로 설정합니다"
         note: 구성의 새 리비전이 만들어지므로 클러스터가 이 리비전을 참조해야 합니다.
     encoded-twice:
       title: MSK 구성이 Base64로 두 번 인코딩됩니다
@@ -92,7 +92,7 @@ ko:
       fix:
         summary: 서버 속성을 일반 텍스트로 전달합니다
         platforms:
-          cloudformation: ServerProperties에서 Fn::Base64를 제거합니다
+          cloudformation: "`ServerProperties`에서 `Fn::Base64`를 제거합니다"
 examples:
   - bad: main.tf
     name: the cluster is elsewhere

@@ -19,9 +19,10 @@ fix:
   note: "Review newer revisions first: MSK applies the latest one by restarting one broker at a time."
   platforms:
     terraform:
-      summary: Set revision to the latest_revision attribute of the aws_msk_configuration
+      summary: Set `revision` to the `latest_revision` attribute of the `aws_msk_configuration`
     cloudformation:
-      summary: Set Revision to the configuration's LatestRevision.Revision attribute with Fn::GetAtt
+      summary: >-
+        Set `Revision` to the configuration's `LatestRevision.Revision` attribute with `Fn::GetAtt`
 ko:
   title: MSK 구성 변경이 클러스터에 적용되지 않습니다
   message: 클러스터 {cluster.name}의 구성이 리비전 {cluster.managed.pinned_revision}에 고정되어 있습니다.
@@ -30,8 +31,8 @@ ko:
     summary: 숫자 대신 구성의 최신 리비전을 참조합니다
     note: 먼저 새 리비전을 검토하십시오. MSK는 브로커를 한 대씩 재시작하여 최신 리비전을 적용합니다.
     platforms:
-      terraform: revision에 aws_msk_configuration의 latest_revision 속성을 지정합니다
-      cloudformation: Fn::GetAtt로 Revision에 구성의 LatestRevision.Revision 속성을 지정합니다
+      terraform: "`revision`에 `aws_msk_configuration`의 `latest_revision` 속성을 지정합니다"
+      cloudformation: "`Fn::GetAtt`로 `Revision`에 구성의 `LatestRevision.Revision` 속성을 지정합니다"
 examples:
   - bad: main.tf
     text: |

@@ -30,7 +30,7 @@ problems:
   setting-fixed:
     title: Setting is read-only on MSK Express
     message: Cluster {cluster.name} sets {item}={value}, but Express brokers always use {fixed}.
-    fix: Remove {item} from the configuration.
+    fix: Remove `{item}` from the configuration.
 ko:
   title: MSK Express가 지원하지 않는 구성입니다
   why: 클러스터 생성이 실패하거나 값이 무시됩니다. Express 브로커에는 최근 Kafka 버전과 가용 영역 세 곳이 필요하며 복제와 스토리지는 AWS가 관리합니다.
@@ -52,7 +52,7 @@ ko:
     setting-fixed:
       title: MSK Express에서 읽기 전용인 설정입니다
       message: 클러스터 {cluster.name}에 {item}={value} 설정이 있지만 Express 브로커의 값은 항상 {fixed}입니다.
-      fix: 구성에서 {item} 설정을 삭제합니다.
+      fix: 구성에서 `{item}` 설정을 삭제합니다.
 examples:
   - bad: main.tf
     name: a disk, and a fixed setting

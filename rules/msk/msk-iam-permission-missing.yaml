@@ -22,7 +22,7 @@ problems:
       Without kafka-cluster:Connect, IAM clients fail to authenticate with "Access denied", whatever
       their permissions on topics and groups.
     fix:
-      summary: Allow kafka-cluster:Connect on the cluster's ARN in the same policy
+      summary: Allow `kafka-cluster:Connect` on the cluster's ARN in the same policy
       effect: now
   resource-type-missing:
     title: IAM action is allowed on the wrong type of resource
@@ -39,7 +39,8 @@ problems:
       The IAM policies in these files allow kafka-cluster:ReadData, but none allows kafka-cluster:AlterGroup.
     why: Consumers fail with GroupAuthorizationException when they subscribe.
     fix:
-      summary: Allow kafka-cluster:DescribeGroup and kafka-cluster:AlterGroup on the consumer group
+      summary: >-
+        Allow `kafka-cluster:DescribeGroup` and `kafka-cluster:AlterGroup` on the consumer group
       code: arn:aws:kafka:REGION:ACCOUNT:group/CLUSTER/*/GROUP
       effect: now
 ko:
@@ -52,7 +53,7 @@ ko:
       title: IAM 정책이 MSK 연결을 허용하지 않습니다
       message: 이 파일들의 IAM 정책이 {action} 작업은 허용하지만 kafka-cluster:Connect는 허용하지 않습니다.
       why: kafka-cluster:Connect가 없으면 토픽과 그룹 권한에 관계없이 IAM 클라이언트의 인증이 "Access denied"로 실패합니다.
-      fix: 같은 정책에서 클러스터 ARN에 kafka-cluster:Connect를 허용합니다
+      fix: 같은 정책에서 클러스터 ARN에 `kafka-cluster:Connect`를 허용합니다
     resource-type-missing:
       title: IAM 작업이 잘못된 유형의 리소스에 허용되어 있습니다
       message: 이 파일들의 IAM 정책이 {action} 작업을 허용하지만 대상에 {item} 리소스가 없습니다.
@@ -61,7 +62,7 @@ ko:
       title: IAM 정책이 컨슈머의 그룹 참여를 허용하지 않습니다
       message: 이 파일들의 IAM 정책이 kafka-cluster:ReadData는 허용하지만 kafka-cluster:AlterGroup은 허용하지 않습니다.
       why: 컨슈머가 구독할 때 GroupAuthorizationException으로 실패합니다.
-      fix: 컨슈머 그룹에 kafka-cluster:DescribeGroup과 kafka-cluster:AlterGroup을 허용합니다
+      fix: 컨슈머 그룹에 `kafka-cluster:DescribeGroup`과 `kafka-cluster:AlterGroup`을 허용합니다
 examples:
   - bad: main.tf
     text: |

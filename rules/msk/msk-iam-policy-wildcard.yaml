@@ -33,7 +33,7 @@ problems:
       {grant.name:Policy|Policies} {grant.name} {allows|allow} the principal "*" without a condition
       on the caller.
     why: Any AWS account that knows the cluster's ARN gets the actions of this statement.
-    fix: List the accounts or roles that need access, or add a condition on aws:PrincipalOrgID.
+    fix: List the accounts or roles that need access, or add a condition on `aws:PrincipalOrgID`.
 ko:
   title: 정책이 작업, 리소스 또는 주체에 와일드카드를 사용합니다
   why: 이 정책을 가진 클라이언트가 침해되면 다른 서비스의 레코드를 읽고 쓰거나 토픽을 삭제하고 설정을 바꿀 수 있습니다.
@@ -54,7 +54,7 @@ ko:
       title: 클러스터 정책이 모든 AWS 계정을 허용합니다
       message: 정책({grant.name})이 호출자 조건 없이 주체 "*"를 허용합니다.
       why: 클러스터 ARN을 아는 모든 AWS 계정이 이 정책 문의 작업을 수행할 수 있습니다.
-      fix: 접근이 필요한 계정이나 역할을 지정하거나 aws:PrincipalOrgID 조건을 추가합니다.
+      fix: 접근이 필요한 계정이나 역할을 지정하거나 `aws:PrincipalOrgID` 조건을 추가합니다.
 examples:
   - bad: main.tf
     text: |

@@ -14,21 +14,26 @@ why: >-
   With unclean.leader.election.enable=true, an out-of-sync replica can become leader and acknowledged
   records are lost.
 fix:
-  summary: Set unclean.leader.election.enable=false in a custom MSK configuration
+  summary: >-
+    Set `unclean.leader.election.enable=false` in the cluster's MSK configuration. Create one if it
+    has none
   set:
     unclean.leader.election.enable: false
   note: MSK restarts one broker at a time once the cluster refers to the new revision.
   platforms:
     terraform-module:
-      short: "{assignment}"
+      short: Set {assignment}
 ko:
   title: MSK 기본값이 언클린 리더 선출을 허용합니다
   message: 클러스터 {cluster.name}에 MSK 기본값(unclean.leader.election.enable=true)이 적용됩니다.
   why: >-
     unclean.leader.election.enable=true이면 동기화되지 않은 복제본이 리더가 되어 확인된 레코드가 유실됩니다.
   fix:
-    summary: 사용자 지정 MSK 구성에서 unclean.leader.election.enable=false를 설정합니다
+    summary: 클러스터의 MSK 구성에 `unclean.leader.election.enable=false`를 설정합니다. 구성이 없으면 새로 만듭니다
     note: 클러스터가 새 리비전을 참조하면 MSK가 브로커를 한 대씩 재시작합니다.
+    platforms:
+      terraform-module:
+        short: "{assignment} 설정을 적용합니다"
 examples:
   - bad: main.tf
     name: no configuration

@@ -16,7 +16,7 @@ why: >-
   An overloaded broker can go unnoticed. The DEFAULT level lacks the metrics for idle request handlers,
   throttling and volume queues.
 fix:
-  summary: Set enhanced monitoring to PER_BROKER, or enable open monitoring with Prometheus
+  summary: Set enhanced monitoring to `PER_BROKER`, or enable open monitoring with Prometheus
   argument:
     enhanced_monitoring: PER_BROKER
   unsafe: true
@@ -26,7 +26,7 @@ ko:
   message: 클러스터 {cluster.name}의 향상된 모니터링이 DEFAULT 수준이며 오픈 모니터링은 꺼져 있습니다.
   why: 브로커 과부하를 놓칠 수 있습니다. DEFAULT 수준에는 요청 핸들러 유휴율, 스로틀링, 볼륨 대기열 메트릭이 없습니다.
   fix:
-    summary: 향상된 모니터링을 PER_BROKER로 설정하거나 Prometheus 오픈 모니터링을 활성화합니다
+    summary: 향상된 모니터링을 `PER_BROKER`로 설정하거나 Prometheus 오픈 모니터링을 활성화합니다
     note: PER_BROKER는 유료입니다. 오픈 모니터링은 영역 간 트래픽을 제외하면 무료입니다.
 examples:
   - bad: main.tf

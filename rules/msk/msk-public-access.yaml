@@ -25,7 +25,7 @@ why: >-
   a new cluster, and for one that lacks authentication, TLS, or ACLs for SCRAM and mTLS clients.
 fix:
   summary: Disable public access
-  short: Disable public access (first connect outside clients through PrivateLink or a VPN)
+  short: Connect outside clients through PrivateLink or a VPN first, then disable public access
   argument:
     broker_node_group_info.connectivity_info.public_access.type: DISABLED
   unsafe: true
@@ -40,7 +40,7 @@ ko:
     퍼블릭 액세스를 거부합니다.
   fix:
     summary: 퍼블릭 액세스를 끕니다
-    short: 퍼블릭 액세스를 끕니다 (먼저 외부 클라이언트를 PrivateLink나 VPN으로 연결)
+    short: 먼저 외부 클라이언트를 PrivateLink나 VPN으로 연결한 뒤 퍼블릭 액세스를 끕니다
     note: VPC 밖의 클라이언트는 연결이 끊깁니다. 먼저 PrivateLink(다중 VPC 연결), VPC 피어링 또는 VPN으로 연결하십시오.
 examples:
   - bad: main.tf

@@ -16,7 +16,7 @@ problems:
     message: >-
       The name of {credential.name:secret|secrets} {credential.name} does not start with AmazonMSK_.
     fix:
-      summary: Start the secret's name with AmazonMSK_
+      summary: Start the secret's name with `AmazonMSK_`
       note: A secret cannot be renamed, so this replaces it.
   default-kms-key:
     title: SCRAM secret uses the default KMS key
@@ -27,13 +27,13 @@ problems:
       summary: Encrypt the secret with a customer managed KMS key
       platforms:
         terraform:
-          summary: Set kms_key_id of the secret to a customer managed key
+          summary: Set `kms_key_id` of the secret to a customer managed key
         cloudformation:
-          summary: Set KmsKeyId of the secret to a customer managed key
+          summary: Set `KmsKeyId` of the secret to a customer managed key
   json-key-missing:
     title: SCRAM secret lacks username or password
     message: The JSON in {credential.name:secret|secrets} {credential.name} lacks {keys}.
-    fix: Store the credentials under the JSON keys username and password.
+    fix: Store the credentials under the JSON keys `username` and `password`.
   association-overwritten:
     title: SCRAM secret associations overwrite each other
     message: "{association} sets the cluster's whole list of secrets and omits {credential.name}."
@@ -44,7 +44,9 @@ problems:
       summary: List all secrets of the cluster in one association
       platforms:
         terraform:
-          summary: Use aws_msk_single_scram_secret_association for every secret, or list all in one association
+          summary: >-
+            Use `aws_msk_single_scram_secret_association` for every secret, or list all in one
+            association
 ko:
   title: MSK가 SCRAM 시크릿을 거부하거나 해제합니다
   why: MSK가 시크릿을 클러스터에 연결하지 않으므로 해당 사용자가 인증할 수 없습니다.
@@ -53,7 +55,7 @@ ko:
       title: SCRAM 시크릿 이름에 AmazonMSK_ 접두사가 없습니다
       message: 시크릿 {credential.name}의 이름이 AmazonMSK_로 시작하지 않습니다.
       fix:
-        summary: 시크릿 이름을 AmazonMSK_로 시작합니다
+        summary: 시크릿 이름을 `AmazonMSK_`로 시작합니다
         note: 시크릿은 이름을 바꿀 수 없으므로 교체됩니다.
     default-kms-key:
       title: SCRAM 시크릿이 기본 KMS 키를 사용합니다
@@ -61,12 +63,12 @@ ko:
       fix:
         summary: 시크릿을 고객 관리형 KMS 키로 암호화합니다
         platforms:
-          terraform: 시크릿의 kms_key_id에 고객 관리형 키를 지정합니다
-          cloudformation: 시크릿의 KmsKeyId에 고객 관리형 키를 지정합니다
+          terraform: 시크릿의 `kms_key_id`에 고객 관리형 키를 지정합니다
+          cloudformation: 시크릿의 `KmsKeyId`에 고객 관리형 키를 지정합니다
     json-key-missing:
       title: SCRAM 시크릿에 username이나 password가 없습니다
       message: 시크릿 {credential.name}의 JSON에 {keys} 키가 없습니다.
-      fix: 자격 증명을 JSON 키 username과 password에 저장합니다.
+      fix: 자격 증명을 JSON 키 `username`과 `password`에 저장합니다.
     association-overwritten:
       title: SCRAM 시크릿 연결이 서로를 덮어씁니다
       message: "{association} 리소스가 클러스터의 전체 시크릿 목록을 설정하면서 {credential.name} 시크릿을 빠뜨립니다."
@@ -74,7 +76,7 @@ ko:
       fix:
         summary: 클러스터의 모든 시크릿을 연결 하나에 지정합니다
         platforms:
-          terraform: 모든 시크릿에 aws_msk_single_scram_secret_association을 사용하거나 연결 하나에 모두 지정합니다
+          terraform: 모든 시크릿에 `aws_msk_single_scram_secret_association`을 사용하거나 연결 하나에 모두 지정합니다
 examples:
   - bad: main.tf
     name: the login under other keys

@@ -18,8 +18,8 @@ problems:
     fix:
       summary: Enable encryption between brokers
       short:
-        - "{assignment} (needs a new cluster)"
-        - Encrypt traffic between brokers (needs a new cluster)
+        - Set {assignment}. That needs a new cluster
+        - Encrypt traffic between brokers. That needs a new cluster
       argument:
         encryption_info.encryption_in_transit.in_cluster: true
       unsafe: true
@@ -31,8 +31,8 @@ problems:
       summary: Enable TLS for clients
       new: Enable TLS for clients
       short:
-        - "{assignment} (move the clients first)"
-        - Enable TLS for clients (move the clients first)
+        - Configure the clients for TLS first, then set {assignment}
+        - Configure the clients for TLS first, then enable it on the cluster
       argument:
         encryption_info.encryption_in_transit.client_broker: TLS
       unsafe: true
@@ -47,8 +47,8 @@ ko:
       fix:
         summary: 브로커 간 암호화를 켭니다
         short:
-          - "{assignment} (새 클러스터 필요)"
-          - 브로커 간 통신을 암호화합니다 (새 클러스터 필요)
+          - "{assignment} 설정을 적용합니다. 새 클러스터가 필요합니다"
+          - 브로커 간 통신을 암호화합니다. 새 클러스터가 필요합니다
         note: 기존 클러스터가 교체되고 데이터가 삭제됩니다.
     clients-unencrypted:
       title: MSK 인증에는 클라이언트 TLS가 필요합니다
@@ -57,8 +57,8 @@ ko:
         summary: 클라이언트 TLS를 켭니다
         new: 클라이언트 TLS를 켭니다
         short:
-          - "{assignment} (먼저 클라이언트 이전)"
-          - 클라이언트에 TLS를 켭니다 (먼저 클라이언트 이전)
+          - 먼저 클라이언트에 TLS를 설정한 뒤 {assignment} 설정을 적용합니다
+          - 먼저 클라이언트에 TLS를 설정한 뒤 클러스터에서 TLS를 켭니다
         note: TLS를 사용하지 않는 클라이언트는 더 이상 연결할 수 없습니다.
 examples:
   - bad: main.tf

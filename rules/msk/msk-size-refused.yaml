@@ -17,7 +17,7 @@ problems:
   instance-type-unknown:
     title: MSK has no such instance type
     message: Cluster {cluster.name} uses the instance type "{instance}", which MSK does not offer.
-    fix: Use an MSK instance type with its prefix, such as kafka.m5.large or express.m7g.large.
+    fix: Use an MSK instance type with its prefix, such as `kafka.m5.large` or `express.m7g.large`.
   version-unknown:
     title: MSK has no such Kafka version
     message: Cluster {cluster.name} uses Kafka {version}, which MSK does not offer.
@@ -29,15 +29,15 @@ problems:
   throughput-unsupported:
     title: Instance type has no provisioned throughput
     message: Cluster {cluster.name} provisions storage throughput, which {instance} does not support.
-    fix: Disable provisioned throughput, or use at least kafka.m5.4xlarge or kafka.m7g.2xlarge.
+    fix: Disable provisioned throughput, or use at least `kafka.m5.4xlarge` or `kafka.m7g.2xlarge`.
   tiered-storage-instance:
     title: Instance type has no tiered storage
     message: Cluster {cluster.name} uses tiered storage, which {instance} does not support.
-    fix: Use kafka.m5.large or larger, or the storage mode LOCAL.
+    fix: Use `kafka.m5.large` or larger, or the storage mode `LOCAL`.
   tiered-storage-version:
     title: Kafka version has no tiered storage on MSK
     message: Cluster {cluster.name} uses tiered storage, which MSK does not support for Kafka {version}.
-    fix: Use a supported version ({cluster.offered_versions}), or the storage mode LOCAL.
+    fix: Use a supported version ({cluster.offered_versions}), or the storage mode `LOCAL`.
 ko:
   title: MSK가 제공하지 않는 버전, 스토리지 또는 인스턴스 유형입니다
   why: 배포 도중에 MSK가 클러스터를 거부합니다. 이때 다른 리소스는 이미 변경된 경우가 많습니다.
@@ -45,7 +45,7 @@ ko:
     instance-type-unknown:
       title: MSK에 없는 인스턴스 유형입니다
       message: 클러스터 {cluster.name}의 인스턴스 유형({instance})은 MSK에서 제공하지 않습니다.
-      fix: kafka.m5.large나 express.m7g.large처럼 접두사가 있는 MSK 인스턴스 유형을 사용합니다.
+      fix: "`kafka.m5.large`나 `express.m7g.large`처럼 접두사가 있는 MSK 인스턴스 유형을 사용합니다."
     version-unknown:
       title: MSK에 없는 Kafka 버전입니다
       message: 클러스터 {cluster.name}의 Kafka 버전({version})은 MSK에서 제공하지 않습니다.
@@ -57,15 +57,15 @@ ko:
     throughput-unsupported:
       title: 프로비저닝된 처리량을 지원하지 않는 인스턴스 유형입니다
       message: 클러스터 {cluster.name}의 스토리지 처리량 프로비저닝은 {instance}에서 지원되지 않습니다.
-      fix: 프로비저닝된 처리량을 끄거나 kafka.m5.4xlarge 또는 kafka.m7g.2xlarge 이상을 사용합니다.
+      fix: 프로비저닝된 처리량을 끄거나 `kafka.m5.4xlarge` 또는 `kafka.m7g.2xlarge` 이상을 사용합니다.
     tiered-storage-instance:
       title: 계층형 스토리지를 지원하지 않는 인스턴스 유형입니다
       message: 클러스터 {cluster.name}의 계층형 스토리지는 {instance}에서 지원되지 않습니다.
-      fix: kafka.m5.large 이상이나 LOCAL 스토리지 모드를 사용합니다.
+      fix: "`kafka.m5.large` 이상이나 `LOCAL` 스토리지 모드를 사용합니다."
     tiered-storage-version:
       title: MSK에서 계층형 스토리지를 지원하지 않는 Kafka 버전입니다
       message: 클러스터 {cluster.name}의 계층형 스토리지는 MSK의 Kafka {version}에서 지원되지 않습니다.
-      fix: 지원되는 버전({cluster.offered_versions})이나 LOCAL 스토리지 모드를 사용합니다.
+      fix: 지원되는 버전({cluster.offered_versions})이나 `LOCAL` 스토리지 모드를 사용합니다.
 examples:
   - bad: main.tf
     text: |

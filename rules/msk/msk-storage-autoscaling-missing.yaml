@@ -16,7 +16,7 @@ fix:
     Add an Application Auto Scaling target for kafka:broker-storage:VolumeSize with a maximum above
     the current size, and a policy that tracks KafkaBrokerStorageUtilization
   short: &short >-
-    Add an Application Auto Scaling target and policy for kafka:broker-storage:VolumeSize
+    Add an Application Auto Scaling target and policy for `kafka:broker-storage:VolumeSize`
   note: >-
     AWS recommends a target utilization of 50 to 60 percent. Storage grows at most once in six hours
     and never shrinks, so the maximum limits the cost.
@@ -24,7 +24,7 @@ fix:
     terraform-module:
       summary: Enable the storage autoscaling of the module, with a maximum above the current size
       short:
-        - text: "{assignment}, with the module's autoscaling enabled"
+        - text: Enable the module's autoscaling, and set {assignment}
           argument: {max_capacity: "{cluster.msk_storage_limit}"}
     terraform:
       summary: >-
@@ -70,7 +70,7 @@ problems:
       summary: >-
         Add an alarm on KafkaDataLogsDiskUsed above 85 percent for each broker, or enable storage
         autoscaling
-      short: Add an alarm on KafkaDataLogsDiskUsed > 85 for each broker
+      short: Add an alarm on `KafkaDataLogsDiskUsed > 85` for each broker
   fixed-size:
     pedantic: true
     escalate:
@@ -85,7 +85,7 @@ ko:
       message: 클러스터 {cluster.name}에 디스크 사용량 알람이 없고 스토리지도 늘어나지 않습니다.
       fix:
         summary: 브로커마다 KafkaDataLogsDiskUsed 85% 초과 알람을 추가하거나 스토리지 자동 조정을 켭니다
-        short: 브로커마다 KafkaDataLogsDiskUsed > 85 알람을 추가합니다
+        short: 브로커마다 `KafkaDataLogsDiskUsed > 85` 알람을 추가합니다
     fixed-size:
       message: 클러스터 {cluster.name}에 스토리지를 확장할 수 있는 자동 조정 정책이 없습니다.
   why: 디스크가 가득 차면 브로커가 멈춥니다. 디스크는 보통 같은 속도로 차므로 모든 브로커가 거의 동시에 멈춥니다.
@@ -93,13 +93,13 @@ ko:
     summary: >-
       최댓값이 현재 크기보다 큰 kafka:broker-storage:VolumeSize용 Application Auto Scaling target 리소스와 KafkaBrokerStorageUtilization을
       추적하는 policy 리소스를 추가합니다
-    short: &ko-short kafka:broker-storage:VolumeSize에 Application Auto Scaling 대상과 정책을 추가합니다
+    short: &ko-short "`kafka:broker-storage:VolumeSize`에 Application Auto Scaling 대상과 정책을 추가합니다"
     note: AWS는 목표 사용률로 50~60%를 권장합니다. 스토리지는 6시간에 한 번까지 늘어나고 줄어들지 않으므로 최댓값이 비용의 상한이 됩니다.
     platforms:
       terraform-module:
         summary: 모듈의 스토리지 자동 조정을 켜고 최댓값을 현재 크기보다 크게 설정합니다
         short:
-          - 모듈의 자동 조정을 켜고 {assignment}
+          - 모듈의 자동 조정을 켜고 {assignment} 설정을 적용합니다
       terraform:
         summary: >-
           최댓값이 현재 크기보다 큰 kafka:broker-storage:VolumeSize용 aws_appautoscaling_target 리소스와

@@ -15,7 +15,7 @@ why: >-
   MSK storage cannot shrink. Once autoscaling has expanded it, every terraform apply requests the
   original size and fails.
 fix:
-  summary: Ignore changes to volume_size in the cluster resource
+  summary: Ignore changes to `volume_size` in the cluster resource
   code: |
     lifecycle {
       ignore_changes = [broker_node_group_info[0].storage_info[0].ebs_storage_info[0].volume_size]
@@ -24,7 +24,7 @@ ko:
   title: Terraform이 MSK 스토리지 자동 확장을 되돌리려 합니다
   message: 클러스터 {cluster.name}에 스토리지 자동 조정이 있지만 ignore_changes에 volume_size가 없습니다.
   why: MSK 스토리지는 줄일 수 없습니다. 자동 확장된 뒤에는 terraform apply가 매번 원래 크기를 요청하여 실패합니다.
-  fix: 클러스터 리소스에서 volume_size 변경을 무시합니다
+  fix: 클러스터 리소스에서 `volume_size` 변경을 무시합니다
 examples:
   - bad: main.tf
     text: |

@@ -13,8 +13,8 @@ why: >-
   A misspelled topic name creates a topic with the broker defaults, and its records never reach
   the intended consumers. A deleted topic comes back as soon as a client requests it.
 fix:
-  summary: Set auto.create.topics.enable=false
-  short: "{assignment} (create the topics that clients need first)"
+  summary: Set `auto.create.topics.enable=false`
+  short: Create the topics that clients need, then set {assignment}
   set:
     auto.create.topics.enable: false
   effect: rolling-restart
@@ -27,8 +27,8 @@ ko:
     토픽 이름을 잘못 쓰면 브로커 기본값으로 새 토픽이 생기고, 레코드가 원래 컨슈머에 전달되지 않습니다. 삭제한 토픽도
     클라이언트가 요청하면 다시 생깁니다.
   fix:
-    summary: auto.create.topics.enable=false로 설정합니다
-    short: "{assignment} (필요한 토픽을 먼저 생성)"
+    summary: "`auto.create.topics.enable=false`로 설정합니다"
+    short: 클라이언트에 필요한 토픽을 먼저 만든 뒤 {assignment} 설정을 적용합니다
     note: 클라이언트에 필요한 토픽을 먼저 만드십시오. 기존 토픽은 영향을 받지 않습니다.
 examples:
   - bad: server.properties

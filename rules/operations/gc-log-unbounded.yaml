@@ -13,7 +13,7 @@ why: >-
   KAFKA_GC_LOG_OPTS replaces the rotation options of Kafka's start script. The log then grows for
   as long as the process runs and can fill the disk.
 fix:
-  summary: Remove KAFKA_GC_LOG_OPTS, or add rotation to it
+  summary: Remove `KAFKA_GC_LOG_OPTS`, or add rotation to it
   effect: rolling-restart
   note: >-
     With -Xlog, use filecount=10,filesize=100M. On Java 8, add -XX:+UseGCLogFileRotation
@@ -25,7 +25,7 @@ ko:
     KAFKA_GC_LOG_OPTS는 Kafka 시작 스크립트의 순환 옵션을 대체합니다. 프로세스가 실행되는 동안 로그가
     계속 커져 디스크를 채울 수 있습니다.
   fix:
-    summary: KAFKA_GC_LOG_OPTS를 제거하거나 순환 옵션을 추가합니다
+    summary: "`KAFKA_GC_LOG_OPTS`를 제거하거나 순환 옵션을 추가합니다"
     note: >-
       -Xlog에는 filecount=10,filesize=100M을 사용합니다. Java 8에서는
       -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=10

@@ -15,7 +15,7 @@ why: >-
   A host without a cached copy cannot start the container. The pull fails with "manifest unknown"
   or "not found".
 fix:
-  summary: Use the image {node.moved_image}
+  summary: Use the image `{node.moved_image}`
   service:
     image: "{node.moved_image}"
   effect: restart
@@ -31,7 +31,9 @@ fix:
             too, or disable that component.
         - Archived images get no updates. Plan a move to a maintained image.
     bitnami-kafka:
-      summary: "Set {node.image_assignments}, global.security.allowInsecureImages: true"
+      summary: >-
+        Set {node.image_assignments}. Also set
+        `global.security.allowInsecureImages: true`
       code: |
         {node.image_values}
         global:
@@ -45,7 +47,7 @@ ko:
     캐시된 이미지가 없는 호스트에서는 컨테이너를 시작할 수 없습니다. 다운로드가 "manifest unknown" 또는
     "not found" 오류로 실패합니다.
   fix:
-    summary: 대체 이미지({node.moved_image})를 사용합니다
+    summary: 대체 이미지(`{node.moved_image}`)를 사용합니다
     note: 단종된 이미지입니다. 유지보수되는 KRaft 모드 이미지로 이전을 계획하십시오.
     platforms:
       bitnami-kafka <31.1:
@@ -55,7 +57,8 @@ ko:
           - 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
       bitnami-kafka:
         summary: >-
-          {node.image_assignments}, global.security.allowInsecureImages: true 값을 설정합니다
+          {node.image_assignments} 값을 설정합니다.
+          `global.security.allowInsecureImages: true` 값도 설정합니다
         note: *ko-chart-notes
 examples:
   - bad: compose

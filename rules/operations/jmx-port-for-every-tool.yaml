@@ -22,7 +22,7 @@ why: >-
   Every Kafka script reads this variable. In the broker's container, kafka-topics.sh and health
   checks that use it fail with "Port already in use" or "Address already in use".
 fix:
-  summary: Keep {variable.name} out of the environment of CLI tools
+  summary: Keep `{variable.name}` out of the environment of CLI tools
   service:
     variables:
       JMX_PORT: "{variable.port_for_broker_alone}"
@@ -42,7 +42,7 @@ ko:
     Kafka의 모든 스크립트가 이 변수를 읽습니다. 브로커 컨테이너에서 kafka-topics.sh와 이를 쓰는 헬스
     체크가 "Port already in use" 또는 "Address already in use" 오류로 실패합니다.
   fix:
-    summary: CLI 도구의 환경에서 {variable.name} 변수를 제외합니다
+    summary: CLI 도구의 환경에서 `{variable.name}` 변수를 제외합니다
     note:
       - 헬스 체크를 포함해 컨테이너에서 도구를 실행하기 전에 이 변수를 해제합니다.
       - 브로커만 읽는 {variable.port_for_broker_alone} 변수로 바꾸고 컨테이너를 다시 만듭니다.

@@ -15,33 +15,38 @@ fix:
     - when: step == "other-chart"
       text: Move to Strimzi or another maintained chart, because Bitnami's public one is frozen
     - when: step == "other-image" && cluster.has_zookeeper_brokers
-      text: Migrate to KRaft and to a maintained image such as apache/kafka; this one is discontinued
+      text: >-
+        Migrate to KRaft and to a maintained image such as `apache/kafka`. The current image is
+        discontinued
     - when: step == "other-image"
-      text: Move to a maintained image such as apache/kafka; this one is discontinued
+      text: Move to a maintained image such as `apache/kafka`. The current image is discontinued
     - when: step == "unknown" && cluster.platform == "strimzi"
-      text: Raise spec.kafka.version to the newest version that the operator supports
+      text: Raise `spec.kafka.version` to the newest version that the operator supports
     - when: step == "unknown"
       text: Upgrade to the newest release of the image, or of its operator
     - when: cluster.platform == "strimzi" && cluster.has_zookeeper_brokers && operator != ""
       text: >-
-        Migrate to KRaft on Strimzi 0.45, then upgrade in turns to Strimzi {operator} and Kafka
-        {target}
+        Migrate to KRaft on Strimzi 0.45, then alternate between upgrading Strimzi and Kafka until
+        you reach Strimzi {operator} and Kafka {target}
     - when: step == "operator-in-turns"
       text: Upgrade the operator and Kafka in turns, up to Strimzi {operator} with Kafka {target}
     - when: step == "operator-first"
-      text: Upgrade Strimzi to {operator} first, and then set spec.kafka.version to {target}
+      text: Upgrade Strimzi to {operator} first, and then set `spec.kafka.version` to {target}
     - when: step == "operator-if-older"
-      text: Upgrade Strimzi to {operator} if it is older, and then set spec.kafka.version to {target}
+      text: >-
+        Upgrade Strimzi to {operator} if it is older, and then set `spec.kafka.version` to {target}
     - when: cluster.platform == "strimzi"
-      text: Set spec.kafka.version to {target}
+      text: Set `spec.kafka.version` to {target}
     - when: cluster.platform == "cfk"
       text: Upgrade to {product} {target}, after upgrading the operator to a release that supports it
     - when: product != "Kafka"
       text: Upgrade to {product} {target}
+    - when: cluster.has_zookeeper_brokers && at_least(release, '3.9')
+      text: Migrate to KRaft, then upgrade to Kafka {target}
     - when: cluster.has_zookeeper_brokers
-      text: Migrate to KRaft on Kafka 3.9, and then upgrade to {target}
+      text: Upgrade to Kafka 3.9, migrate to KRaft, then upgrade to Kafka {target}
     - when: cluster.has_kraft_nodes && !at_least(release, '3.3')
-      text: Upgrade to Kafka 3.9 and raise metadata.version, and then upgrade to {target}
+      text: Upgrade to Kafka 3.9 and raise `metadata.version`, and then upgrade to {target}
     - Upgrade to Kafka {target}
   service:
     image: "{image}"
@@ -74,19 +79,22 @@ ko:
   fix:
     summary:
       - Bitnami의 공개 차트는 더 이상 갱신되지 않으므로 Strimzi나 유지보수되는 다른 차트로 이전합니다
-      - 단종된 이미지이므로 KRaft로 마이그레이션하고 apache/kafka처럼 유지보수되는 이미지로 이전합니다
-      - 단종된 이미지이므로 apache/kafka처럼 유지보수되는 이미지로 이전합니다
-      - spec.kafka.version을 오퍼레이터가 지원하는 최신 버전으로 올립니다
+      - KRaft로 마이그레이션하고 `apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다
+      - "`apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다"
+      - "`spec.kafka.version`을 오퍼레이터가 지원하는 최신 버전으로 올립니다"
       - 이미지나 오퍼레이터를 최신 릴리스로 업그레이드합니다
-      - Strimzi 0.45에서 KRaft로 마이그레이션한 뒤 Strimzi {operator}, Kafka {target}까지 번갈아 업그레이드합니다
+      - >-
+        Strimzi 0.45에서 KRaft로 마이그레이션한 뒤 Strimzi {operator}, Kafka {target}까지
+        Strimzi와 Kafka를 번갈아 업그레이드합니다
       - Strimzi {operator}, Kafka {target}까지 오퍼레이터와 Kafka를 번갈아 업그레이드합니다
-      - 먼저 Strimzi를 {operator} 버전으로 업그레이드한 뒤 spec.kafka.version을 {target} 버전으로 올립니다
-      - Strimzi가 {operator} 미만이면 먼저 업그레이드한 뒤 spec.kafka.version을 {target} 버전으로 올립니다
-      - spec.kafka.version을 {target} 버전으로 올립니다
+      - 먼저 Strimzi를 {operator} 버전으로 업그레이드한 뒤 `spec.kafka.version`을 {target} 버전으로 올립니다
+      - Strimzi가 {operator} 미만이면 먼저 업그레이드한 뒤 `spec.kafka.version`을 {target} 버전으로 올립니다
+      - "`spec.kafka.version`을 {target} 버전으로 올립니다"
       - 오퍼레이터를 {product} {target} 지원 릴리스로 먼저 올린 뒤 그 버전으로 업그레이드합니다
       - "{product} {target} 버전으로 업그레이드합니다"
-      - Kafka 3.9에서 KRaft로 마이그레이션한 뒤 {target} 버전으로 업그레이드합니다
-      - Kafka 3.9로 업그레이드하고 metadata.version을 올린 뒤 {target} 버전으로 업그레이드합니다
+      - KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
+      - Kafka 3.9로 업그레이드하고 KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
+      - Kafka 3.9로 업그레이드하고 `metadata.version`을 올린 뒤 {target} 버전으로 업그레이드합니다
       - Kafka {target} 버전으로 업그레이드합니다
     note:
       - &ko-defects "현재 릴리스의 알려진 문제는 다음과 같습니다: {defects}."

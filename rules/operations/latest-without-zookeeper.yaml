@@ -20,7 +20,7 @@ why: >-
   The container exits because process.roles is not set. A host with an older cached image keeps
   working only until the next pull.
 fix:
-  summary: Use {node.image_with_zookeeper}, the last release with ZooKeeper mode
+  summary: Use `{node.image_with_zookeeper}`, the last release with ZooKeeper mode
   service:
     image: "{node.image_with_zookeeper}"
   effect: restart
@@ -33,7 +33,7 @@ ko:
   message: "{node.image_name} 이미지는 Kafka 4 이상이라 ZooKeeper를 쓸 수 없습니다."
   why: process.roles가 없어 컨테이너가 종료됩니다. 예전 이미지가 캐시된 호스트도 이미지를 다시 받으면 실패합니다.
   fix:
-    summary: ZooKeeper 모드가 있는 마지막 릴리스({node.image_with_zookeeper})를 사용합니다
+    summary: ZooKeeper 모드가 있는 마지막 릴리스(`{node.image_with_zookeeper}`)를 사용합니다
     note: 현재 실행 중인 버전(로그의 "Kafka version:")보다 낮추지 마십시오. KRaft 마이그레이션을 계획하십시오.
 examples:
   - bad: compose

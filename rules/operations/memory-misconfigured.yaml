@@ -13,7 +13,7 @@ why: >-
   Java needs several hundred MiB besides its heap, and Kafka serves reads from the page cache. A
   broker that reaches its memory limit is killed.
 fix:
-  summary: Give the broker a heap of {xmx} and {memory} of memory
+  summary: Give the broker a heap of `{xmx}` and `{memory}` of memory
   service:
     environment:
       KAFKA_HEAP_OPTS: "{new_heap_options}"
@@ -76,7 +76,7 @@ problems:
       The process is killed before it starts. A number without a unit is in bytes, and in Kubernetes
       the unit m is a thousandth of a byte.
     fix:
-      summary: Correct the unit of the memory limit, as in {example}
+      summary: Correct the unit of the memory limit, as in `{example}`
       effect: restart
       by-hand: Only the author knows which amount was meant.
       note: In Kubernetes, correct the unit of resources.requests.memory too.
@@ -97,7 +97,8 @@ problems:
       Kafka's tools also read KAFKA_HEAP_OPTS. If both JVMs together reach the memory limit, the
       broker is killed.
     fix:
-      summary: Check the port with a TCP connection, or run the tool with env KAFKA_HEAP_OPTS=-Xmx256m
+      summary: >-
+        Check the port with a TCP connection, or run the tool with `env KAFKA_HEAP_OPTS=-Xmx256m`
       effect: restart
       note: Both heaps together should take at most 80% of the memory limit.
   heap-below-cleaner-buffer:
@@ -118,7 +119,7 @@ ko:
     Java는 힙 외에도 수백 MiB가 필요하고 Kafka는 페이지 캐시로 읽기를 처리합니다. 메모리 제한에 도달한
     브로커는 강제 종료됩니다.
   fix:
-    summary: 브로커에 힙 {xmx}, 메모리 {memory} 용량을 할당합니다
+    summary: 브로커에 힙 `{xmx}`, 메모리 `{memory}` 용량을 할당합니다
     note: 호스트에 그만큼의 여유 메모리가 있어야 합니다. 부하가 큰 브로커에는 4~6 GiB의 힙과 그 두 배 이상의 메모리가 필요합니다.
   problems:
     memory-not-requested:
@@ -132,7 +133,7 @@ ko:
         - "{broker.name}의 메모리 제한이 {limit}에 불과합니다."
       why: 프로세스가 시작되기 전에 강제 종료됩니다. 단위가 없는 숫자는 바이트이며, Kubernetes에서 단위 m은 1000분의 1바이트입니다.
       fix:
-        summary: 메모리 제한의 단위를 {example} 형식으로 고칩니다
+        summary: 메모리 제한의 단위를 `{example}` 형식으로 고칩니다
         note: Kubernetes에서는 resources.requests.memory의 단위도 고치십시오.
     heap-exceeds-limit:
       title: 힙이 메모리 제한에 들어가지 않습니다
@@ -145,7 +146,7 @@ ko:
       message: "{broker.name}의 헬스 체크가 메모리 제한({limit}) 안에서 브로커와 같은 힙({heap})으로 JVM을 하나 더 시작합니다."
       why: Kafka 도구도 KAFKA_HEAP_OPTS를 읽습니다. 두 JVM의 메모리 합계가 제한에 도달하면 브로커가 강제 종료됩니다.
       fix:
-        summary: TCP 연결로 포트를 확인하거나 env KAFKA_HEAP_OPTS=-Xmx256m으로 도구를 실행합니다
+        summary: TCP 연결로 포트를 확인하거나 `env KAFKA_HEAP_OPTS=-Xmx256m`으로 도구를 실행합니다
         note: 두 힙의 합계는 메모리 제한의 80% 이하여야 합니다.
     heap-below-cleaner-buffer:
       title: 힙에 로그 클리너 버퍼가 들어가지 않습니다

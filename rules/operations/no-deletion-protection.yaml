@@ -22,11 +22,11 @@ fix:
       summary: Deny Terraform's credentials the deletion of the cluster, and then suppress this finding
       note: Terraform cannot protect a resource inside a remote module.
     terraform:
-      summary: Set prevent_destroy = true in the cluster's lifecycle block
+      summary: Set `prevent_destroy = true` in the cluster's `lifecycle` block
     cloudformation:
-      summary: Set the cluster's DeletionPolicy and UpdateReplacePolicy to Retain
+      summary: Set the cluster's `DeletionPolicy` and `UpdateReplacePolicy` to `Retain`
     pulumi:
-      summary: Set the cluster's resource option protect to true
+      summary: Set the cluster's resource option `protect` to `true`
 ko:
   title: 클러스터에 삭제 보호가 없습니다
   message: 클러스터 {cluster.name}에 삭제 보호가 없습니다.
@@ -37,9 +37,9 @@ ko:
       terraform-module:
         summary: Terraform의 자격 증명으로 클러스터를 삭제하지 못하게 한 뒤 이 항목을 억제합니다
         note: Terraform은 원격 모듈 안의 리소스를 보호할 수 없습니다.
-      terraform: 클러스터의 lifecycle 블록에 prevent_destroy = true를 설정합니다
-      cloudformation: 클러스터의 DeletionPolicy와 UpdateReplacePolicy를 Retain으로 설정합니다
-      pulumi: 클러스터의 리소스 옵션 protect를 true로 설정합니다
+      terraform: 클러스터의 `lifecycle` 블록에 `prevent_destroy = true`를 설정합니다
+      cloudformation: 클러스터의 `DeletionPolicy`와 `UpdateReplacePolicy`를 `Retain`으로 설정합니다
+      pulumi: 클러스터의 리소스 옵션 `protect`를 `true`로 설정합니다
 examples:
   - bad: main.tf
     text: |

@@ -20,9 +20,9 @@ fix:
   service:
     restart: unless-stopped
   platforms:
-    swarm: Set deploy.restart_policy.condition to any
+    swarm: Set `deploy.restart_policy.condition` to `any`
     compose: "Set `restart: unless-stopped` on the service"
-    kubernetes: "Set `restartPolicy: Always` in the pod's spec"
+    kubernetes: "Set `restartPolicy: Always` in the pod's `spec`"
     vm:
       note:
         - when: "!node.is_containerised"
@@ -38,9 +38,9 @@ ko:
   fix:
     summary: 비정상 종료 후 노드를 다시 시작하도록 재시작 정책을 설정합니다
     platforms:
-      swarm: deploy.restart_policy.condition을 any로 설정합니다
+      swarm: "`deploy.restart_policy.condition`을 `any`로 설정합니다"
       compose: "서비스에 `restart: unless-stopped`를 설정합니다"
-      kubernetes: "파드의 spec에 `restartPolicy: Always`를 설정합니다"
+      kubernetes: "파드의 `spec`에 `restartPolicy: Always`를 설정합니다"
       vm:
         note:
           - >-

@@ -20,14 +20,15 @@ problems:
       {related_service.name} {installs|install} Kafka with its default Log4j configuration, which
       keeps every server.log.* file.
     fix:
-      summary: Install a Log4j configuration that deletes old files, and select it in KAFKA_LOG4J_OPTS
+      summary: >-
+        Install a Log4j configuration that deletes old files, and select it in `KAFKA_LOG4J_OPTS`
       effect: rolling-restart
   log4j-appender:
     title: Log4j appender never deletes old files
     message: &log4j-appender-message >-
       {related_service.name} {sets|set} no limit on the log files of {appenders}.
     fix:
-      summary: Use RollingFileAppender with MaxFileSize and MaxBackupIndex
+      summary: Use `RollingFileAppender` with `MaxFileSize` and `MaxBackupIndex`
       set:
         "{keys}": org.apache.log4j.RollingFileAppender
         "{keys.map(key, key + '.MaxFileSize')}": 100MB
@@ -40,7 +41,8 @@ problems:
     title: Log4j 2 appender never deletes old files
     message: *log4j-appender-message
     fix:
-      summary: Give each appender a DefaultRolloverStrategy with a Delete action for its own files
+      summary: >-
+        Give each appender a `DefaultRolloverStrategy` with a `Delete` action for its own files
       effect: rolling-restart
 ko:
   title: 애플리케이션 로그가 제한 없이 커집니다
@@ -51,15 +53,15 @@ ko:
       message: >-
         {related_service.name}에서 server.log.* 파일을 모두 보관하는 기본 Log4j
         설정으로 Kafka를 설치합니다.
-      fix: 오래된 파일을 삭제하는 Log4j 설정을 설치하고 KAFKA_LOG4J_OPTS에 지정합니다
+      fix: 오래된 파일을 삭제하는 Log4j 설정을 설치하고 `KAFKA_LOG4J_OPTS`에 지정합니다
     log4j-appender:
       title: Log4j 어펜더가 오래된 파일을 삭제하지 않습니다
       message: "{related_service.name}에 {appenders}의 로그 파일에 대한 제한이 없습니다."
-      fix: RollingFileAppender를 MaxFileSize, MaxBackupIndex와 함께 사용합니다
+      fix: "`RollingFileAppender`를 `MaxFileSize`, `MaxBackupIndex`와 함께 사용합니다"
     log4j2-appender:
       title: Log4j 2 어펜더가 오래된 파일을 삭제하지 않습니다
       message: "{related_service.name}에 {appenders}의 로그 파일에 대한 제한이 없습니다."
-      fix: 각 어펜더에 자신의 파일만 지우는 Delete 액션이 있는 DefaultRolloverStrategy를 추가합니다
+      fix: 각 어펜더에 자신의 파일만 지우는 `Delete` 액션이 있는 `DefaultRolloverStrategy`를 추가합니다
 examples:
   - bad: server.properties
     files:

@@ -23,16 +23,17 @@ problems:
       service:
         stop_grace_period: 2m
       platforms:
-        compose: Set stop_grace_period to 2m, or more with many partitions
-        strimzi: Set template.pod.terminationGracePeriodSeconds to 120, or more with many partitions
-        kubernetes, helm: Set terminationGracePeriodSeconds to 120, or more with many partitions
+        compose: Set `stop_grace_period` to `2m`, or more with many partitions
+        strimzi: >-
+          Set `template.pod.terminationGracePeriodSeconds` to 120, or more with many partitions
+        kubernetes, helm: Set `terminationGracePeriodSeconds` to 120, or more with many partitions
   controlled-shutdown-disabled:
     title: Controlled shutdown is disabled
     message: "{broker.name} {has|have} controlled.shutdown.enable=false."
     why: The broker stops without handing over leadership, so its partitions go offline at every restart.
     fix:
       summary: Enable controlled shutdown
-      short: "{assignment}"
+      short: Set {assignment}
       set:
         controlled.shutdown.enable: true
 ko:
@@ -47,17 +48,16 @@ ko:
       fix:
         summary: 종료 대기 시간을 120초로, 파티션이 많으면 더 길게 설정합니다
         platforms:
-          compose: stop_grace_period를 2m으로, 파티션이 많으면 더 길게 설정합니다
-          strimzi: >-
-            template.pod.terminationGracePeriodSeconds를 120으로, 파티션이
-            많으면 더 길게 설정합니다
-          kubernetes, helm: >-
-            terminationGracePeriodSeconds를 120으로, 파티션이 많으면 더 길게 설정합니다
+          compose: "`stop_grace_period`를 `2m`으로, 파티션이 많으면 더 길게 설정합니다"
+          strimzi: "`template.pod.terminationGracePeriodSeconds`를 120으로, 파티션이 많으면 더 길게 설정합니다"
+          kubernetes, helm: "`terminationGracePeriodSeconds`를 120으로, 파티션이 많으면 더 길게 설정합니다"
     controlled-shutdown-disabled:
       title: 제어된 종료가 꺼져 있습니다
       message: "{broker.name}에 controlled.shutdown.enable=false 설정이 있습니다."
       why: 브로커가 리더를 넘기지 않고 종료하므로 재시작할 때마다 파티션이 오프라인이 됩니다.
-      fix: 제어된 종료를 켭니다
+      fix:
+        summary: 제어된 종료를 켭니다
+        short: "{assignment} 설정을 적용합니다"
 examples:
   - bad: server.properties
     name: leaders that are not moved

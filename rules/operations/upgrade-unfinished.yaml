@@ -10,7 +10,7 @@ references:
   - https://kafka.apache.org/39/documentation.html#upgrade
 why: Fixes and features of the new release stay disabled until the protocol version is raised.
 fix:
-  summary: When all brokers run {broker.version}, raise inter.broker.protocol.version to it
+  summary: When all brokers run {broker.version}, raise `inter.broker.protocol.version` to it
   set:
     inter.broker.protocol.version: "{broker.version}"
   effect: rolling-restart
@@ -23,9 +23,7 @@ ko:
   title: 브로커 업그레이드가 마무리되지 않았습니다
   why: 프로토콜 버전을 올릴 때까지 새 릴리스의 수정 사항과 기능이 비활성 상태로 남습니다.
   fix:
-    summary: >-
-      모든 브로커가 {broker.version} 버전으로 실행되면
-      inter.broker.protocol.version을 그 버전으로 올립니다
+    summary: 모든 브로커가 {broker.version} 버전으로 실행되면 `inter.broker.protocol.version`을 그 버전으로 올립니다
     note: 그 뒤에는 이전 릴리스로 되돌릴 수 없습니다.
   problems:
     protocol-outdated:

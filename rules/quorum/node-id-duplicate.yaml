@@ -14,7 +14,7 @@ problems:
     message: Node ID {id} of {node.name} is also used by {other.name}.
     fix:
       summary: Give each node its own ID
-      short: Give each node its own ID (a node with data must keep its ID)
+      short: Give each node its own ID. A node with data must keep its ID.
       set:
         "{node.id_key}": "{node.unused_id}"
       effect: restart
@@ -49,7 +49,7 @@ problems:
       {node.name} {has|have} broker.id={id}, which is above reserved.broker.max.id={highest}.
     why: Higher IDs are generated through ZooKeeper. Kafka fails to start if one is set explicitly.
     fix:
-      summary: Use an ID of at most {highest}, or raise reserved.broker.max.id on every broker
+      summary: Use an ID of at most {highest}, or raise `reserved.broker.max.id` on every broker
       effect: restart
       note: *id-shared-note
 ko:
@@ -61,7 +61,7 @@ ko:
       message: "{node.name}의 노드 ID({id})를 {other.name}에서도 사용합니다."
       fix:
         summary: 노드마다 고유한 ID를 지정합니다
-        short: 노드마다 고유한 ID를 지정합니다 (데이터가 있는 노드는 ID 유지)
+        short: 노드마다 고유한 ID를 지정합니다. 데이터가 있는 노드는 ID를 유지해야 합니다.
         note: &ko-id-shared-note 데이터가 있는 Kafka 노드의 ID는 바꾸지 마십시오. meta.properties에 있는 ID로만 시작됩니다.
     replicas-share-id:
       title: 서비스의 모든 레플리카가 같은 노드 ID를 사용합니다
@@ -83,7 +83,8 @@ ko:
       message: "{node.name}의 broker.id={id} 값이 reserved.broker.max.id={highest} 값보다 큽니다."
       why: 이보다 큰 ID는 ZooKeeper를 통해 자동 생성됩니다. 직접 지정하면 Kafka가 시작되지 않습니다.
       fix:
-        summary: "{highest} 이하의 ID를 사용하거나 모든 브로커에서 reserved.broker.max.id를 높입니다"
+        summary: >-
+          {highest} 이하의 ID를 사용하거나 모든 브로커에서 `reserved.broker.max.id`를 높입니다
         note: *ko-id-shared-note
 examples:
   - bad: server.properties

@@ -13,7 +13,8 @@ why: >-
   elect no leader and brokers cannot start.
 fix:
   summary: >-
-    List each controller once in controller.quorum.voters as id@host:port, identically on all nodes
+    List each controller once in `controller.quorum.voters` as `id@host:port`, identically on all
+    nodes
   set: &set
     controller.quorum.voters: "{node.reachable_voters}"
   effect: restart
@@ -26,7 +27,8 @@ problems:
     message: "{node.name} {does|do} not set node.id."
     why: &id-missing-why Kafka validates its roles, ID and quorum settings at startup and exits if they are invalid.
     fix: &id-missing-fix
-      summary: Set node.id to the node's ID in the voter list, or to an unused ID on a dedicated broker
+      summary: >-
+        Set `node.id` to the node's ID in the voter list, or to an unused ID on a dedicated broker
       set:
         node.id: "{node.missing_node_id}"
       effect: restart
@@ -41,8 +43,8 @@ problems:
     why: *id-missing-why
     fix:
       summary: >-
-        List each controller once in controller.quorum.voters as id@host:port, identically on all
-        nodes
+        List each controller once in `controller.quorum.voters` as `id@host:port`, identically on
+        all nodes
       set:
         node.id: "{node.missing_node_id}"
         controller.quorum.voters: '{environment == "production" && supports_dynamic ? "" : node.reachable_voters}'
@@ -72,7 +74,7 @@ problems:
       be host:port.
     why: *id-missing-why
     fix:
-      summary: Write each controller as host:port, separated by commas
+      summary: Write each controller as `host:port`, separated by commas
       effect: restart
   protocol-version-too-old:
     title: Inter-broker protocol version is too old for KRaft
@@ -80,7 +82,7 @@ problems:
       {node.name} {has|have} inter.broker.protocol.version={version}, but KRaft needs 3.0 or later.
     why: *id-missing-why
     fix:
-      summary: Remove inter.broker.protocol.version, which metadata.version replaces in KRaft
+      summary: Remove `inter.broker.protocol.version`, which `metadata.version` replaces in KRaft
       effect: restart
   controller-not-voter:
     title: Controller is not in the voter list
@@ -88,7 +90,7 @@ problems:
       {node.name} {is|are} a controller, but node.id={id} is not in controller.quorum.voters.
     why: *id-missing-why
     fix:
-      summary: Make node.id match its voter entry, or remove controller from process.roles
+      summary: Make `node.id` match its voter entry, or remove `controller` from `process.roles`
       effect: restart
       note: *note
   broker-is-voter:
@@ -195,27 +197,30 @@ problems:
       Controller listener {item} on {node.name} listens only on {host}, but nodes connect to it over
       the network.
     fix:
-      summary: In listeners, bind {item} to the address at which the other nodes reach it
+      summary: In `listeners`, bind {item} to the address at which the other nodes reach it
       effect: restart
   roles-missing:
     title: KRaft node has no roles
     message: "{node.name} {does|do} not set process.roles."
     why: *id-missing-why
     fix:
-      summary: Set process.roles to broker, controller or both; a voter must be a controller
+      summary: Set `process.roles` to `broker`, `controller` or both. A voter must be a controller.
       effect: restart
 ko:
   title: 컨트롤러 쿼럼 설정이 올바르지 않습니다
   why: 노드들은 같은 투표자 목록을 사용하고 투표자에 접근할 수 있어야 합니다. 과반수가 없으면 컨트롤러가 리더를 선출하지 못하고 브로커도 시작되지 않습니다.
   fix:
-    summary: 모든 노드의 controller.quorum.voters에 각 컨트롤러를 id@host:port 형식으로 한 번씩 동일하게 적습니다
+    summary: >-
+      모든 노드의 `controller.quorum.voters`에 각 컨트롤러를 `id@host:port` 형식으로 한 번씩
+      동일하게 적습니다
     note: &ko-note 운영 중인 클러스터에서는 목록에 컨트롤러를 추가하지 마십시오. 새 컨트롤러에는 데이터가 없어 토픽이 없는 리더를 선출할 수 있습니다.
   problems:
     id-missing:
       title: KRaft 노드에 ID가 없습니다
       message: "{node.name}에 node.id가 설정되어 있지 않습니다."
       why: &ko-id-missing-why Kafka는 시작할 때 역할, ID, 쿼럼 설정을 검증하고 올바르지 않으면 종료합니다.
-      fix: &ko-id-missing-fix node.id를 투표자 목록에 있는 이 노드의 ID로, 전용 브로커라면 사용되지 않는 ID로 설정합니다
+      fix: &ko-id-missing-fix >-
+        `node.id`를 투표자 목록에 있는 이 노드의 ID로, 전용 브로커라면 사용되지 않는 ID로 설정합니다
     id-negative:
       title: KRaft 노드의 ID가 음수입니다
       message: "{node.name}의 node.id={id} 값은 KRaft에서 쓸 수 없습니다."
@@ -226,7 +231,9 @@ ko:
       message: "{node.name}에 controller.quorum.voters가 설정되어 있지 않습니다."
       why: *ko-id-missing-why
       fix:
-        summary: 모든 노드의 controller.quorum.voters에 각 컨트롤러를 id@host:port 형식으로 한 번씩 동일하게 적습니다
+        summary: >-
+          모든 노드의 `controller.quorum.voters`에 각 컨트롤러를 `id@host:port` 형식으로 한 번씩
+          동일하게 적습니다
         note:
           - 동적 쿼럼이라면 대신 controller.quorum.bootstrap.servers를 설정합니다.
           - 운영 중인 클러스터에서는 목록에 컨트롤러를 추가하지 마십시오. 새 컨트롤러에는 데이터가 없어 토픽이 없는 리더를 선출할 수 있습니다.
@@ -242,18 +249,19 @@ ko:
       title: 컨트롤러 부트스트랩 서버 형식이 잘못되었습니다
       message: "{node.name}의 controller.quorum.bootstrap.servers에 있는 {entries} 항목이 host:port 형식이 아닙니다."
       why: *ko-id-missing-why
-      fix: 각 컨트롤러를 host:port 형식으로 적고 쉼표로 구분합니다
+      fix: 각 컨트롤러를 `host:port` 형식으로 적고 쉼표로 구분합니다
     protocol-version-too-old:
       title: 브로커 간 프로토콜 버전이 KRaft에 비해 너무 낮습니다
       message: "{node.name}에 inter.broker.protocol.version={version} 설정이 있지만 KRaft에는 3.0 이상이 필요합니다."
       why: *ko-id-missing-why
-      fix: KRaft에서는 metadata.version이 대신하므로 inter.broker.protocol.version을 제거합니다
+      fix: KRaft에서는 `metadata.version`이 대신하므로 `inter.broker.protocol.version`을 제거합니다
     controller-not-voter:
       title: 컨트롤러가 투표자 목록에 없습니다
       message: "{node.name} 노드는 컨트롤러이지만 node.id={id} 값이 controller.quorum.voters에 없습니다."
       why: *ko-id-missing-why
       fix:
-        summary: node.id와 투표자 항목을 일치시키거나 process.roles에서 controller를 제거합니다
+        summary: >-
+          `node.id`와 투표자 항목을 일치시키거나 `process.roles`에서 `controller`를 제거합니다
         note: *ko-note
     broker-is-voter:
       title: 전용 브로커가 투표자 목록에 있습니다
@@ -317,12 +325,14 @@ ko:
     controller-binds-localhost:
       title: 컨트롤러가 localhost에서만 수신합니다
       message: "{node.name}의 컨트롤러 리스너({item})는 {host}에서만 수신하지만 노드들은 네트워크로 연결합니다."
-      fix: listeners에서 {item} 리스너를 다른 노드가 접근하는 주소에 바인딩합니다
+      fix: "`listeners`에서 {item} 리스너를 다른 노드가 접근하는 주소에 바인딩합니다"
     roles-missing:
       title: KRaft 노드에 역할이 없습니다
       message: "{node.name}에 process.roles가 설정되어 있지 않습니다."
       why: *ko-id-missing-why
-      fix: process.roles를 broker, controller 또는 둘 다로 설정합니다(투표자는 controller 필수)
+      fix: >-
+        `process.roles`를 `broker`, `controller` 또는 둘 다로 설정합니다. 투표자는 컨트롤러여야
+        합니다.
 examples:
   - bad: server.properties
     name: no node ID

@@ -17,11 +17,11 @@ why: >-
   or zones are never enough, however the voters are split.
 fix:
   summary: Spread the voters over three zones, each on its own machine
-  short: Spread the voters over 3 zones (move one at a time, with its data)
+  short: Spread the voters over 3 zones. Move one voter at a time, with its data.
   note: Move one voter at a time, together with its data, and wait until it has caught up.
   platforms:
     strimzi, helm, kubernetes: >-
-      Spread the voters' pods over three nodes and zones with topologySpreadConstraints
+      Spread the voters' pods over three nodes and zones with `topologySpreadConstraints`
 problems:
   machine:
     title: Losing one machine stops the quorum
@@ -46,10 +46,11 @@ ko:
   why: 장애 후 남은 투표자가 과반수여야 Kafka가 리더를 선출할 수 있습니다. 서버나 영역이 둘뿐이면 투표자를 어떻게 나누어도 충분하지 않습니다.
   fix:
     summary: 투표자를 세 영역의 서로 다른 서버에 분산합니다
-    short: 투표자를 영역 3개에 분산합니다 (데이터와 함께 한 대씩 이동)
+    short: 투표자를 영역 3개에 분산합니다. 데이터와 함께 한 대씩 옮깁니다.
     note: 투표자는 데이터와 함께 한 번에 하나씩 옮기고, 따라잡을 때까지 기다리십시오.
     platforms:
-      strimzi, helm, kubernetes: topologySpreadConstraints로 투표자 파드를 세 노드와 영역에 분산합니다
+      strimzi, helm, kubernetes: >-
+        `topologySpreadConstraints`로 투표자 파드를 세 노드와 영역에 분산합니다
   problems:
     machine:
       title: 서버 1대 장애 시 쿼럼이 멈춥니다

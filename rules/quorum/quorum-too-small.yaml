@@ -22,7 +22,8 @@ problems:
     message: The controller quorum has {count} {voter|voters}{+defaults}, but needs 3.
     fix:
       summary: Run three controllers (five in large clusters), each in its own zone
-      short: Run 3 controllers in 3 zones (adding them needs a dynamic quorum)
+      short: >-
+        Run 3 controllers in 3 zones. A running cluster needs a dynamic quorum to add controllers.
       settings: |
         # For a new cluster only, on every node
         controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
@@ -76,7 +77,7 @@ problems:
             Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and
             copy the topics to it with a KafkaMirrorMaker2.
         bitnami-kafka <24:
-          short: "replicaCount: 3 (needs a new cluster)"
+          short: "Set `replicaCount: 3`. That needs a new cluster."
           code: |
             replicaCount: 3
           stages: []
@@ -85,14 +86,14 @@ problems:
             could elect a leader without your topics. Create a new cluster, and copy the topics with
             MirrorMaker 2.
         bitnami-kafka:
-          short: "controller.replicaCount: 3 (needs a new cluster)"
+          short: "Set `controller.replicaCount: 3`. That needs a new cluster."
           code: |
             controller:
               replicaCount: 3
           stages: []
           note: *new-release
         cfk:
-          short: "spec.replicas: 3 in the KRaftController (needs a new cluster)"
+          short: Raise the replicas of the KRaftController to 3. That needs a new cluster.
           code: |
             kind: KRaftController
             spec:
@@ -103,7 +104,7 @@ problems:
             could elect a leader without your topics. Create a new cluster, and copy the topics with
             MirrorMaker 2.
         koperator:
-          summary: In a new cluster, give three entries of spec.brokers the controller role
+          summary: In a new cluster, give three entries of `spec.brokers` the `controller` role
           code: |
             brokerConfig:
               processRoles: [controller]
@@ -139,7 +140,7 @@ problems:
     message: The ZooKeeper ensemble has {count} {server|servers}{+defaults}, but needs 3.
     fix:
       summary: Run three ZooKeeper servers (five in large clusters), each in its own zone
-      short: Run 3 ZooKeeper servers in different zones (add one at a time)
+      short: Run 3 ZooKeeper servers in different zones. Add one server at a time.
       stages:
         - >-
           Give every server, including the current ones, initLimit, syncLimit, all three server.N
@@ -158,17 +159,19 @@ problems:
         without your topics.
       platforms:
         strimzi:
-          summary: Set spec.zookeeper.replicas to 3 in the Kafka resource
+          summary: "Set `spec.zookeeper.replicas: 3` in the Kafka resource"
+          # Without the key, because the location may be a value of the chart that renders it.
+          short: Raise the number of ZooKeeper servers to 3
           stages: []
           note: The operator adds one server at a time.
         bitnami-kafka:
-          short: "zookeeper.replicaCount: 3 (add one at a time)"
+          short: "Set `zookeeper.replicaCount: 3`. Add one server at a time."
           code: |
             zookeeper:
               replicaCount: 3  # on a running ensemble, raise it by one at a time
           stages: []
         cp-helm-charts:
-          short: "cp-zookeeper.servers: 3 (add one at a time)"
+          short: "Set `cp-zookeeper.servers: 3`. Add one server at a time."
           code: |
             cp-zookeeper:
               servers: 3  # on a running ensemble, raise it by one at a time
@@ -195,7 +198,9 @@ ko:
       message: 컨트롤러 쿼럼의 투표자가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: 컨트롤러 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
-        short: 가용 영역 3곳에 컨트롤러 3대를 둡니다 (추가하려면 동적 쿼럼 필요)
+        short: >-
+          가용 영역 3곳에서 컨트롤러 3대를 실행합니다. 운영 중인 클러스터에 컨트롤러를 추가하려면
+          동적 쿼럼이 필요합니다.
         stages:
           - >-
             모든 노드의 advertised.listeners를 확인하고, 거기에 없는 리스너는 listeners에서 확인합니다.
@@ -228,20 +233,20 @@ ko:
             summary: 새 클러스터에서 컨트롤러 3대를 전용 KafkaNodePool로 실행합니다
             note: Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
           bitnami-kafka <24:
-            short: "replicaCount: 3 (새 클러스터 필요)"
+            short: "`replicaCount: 3` 설정을 적용합니다. 새 클러스터가 필요합니다."
             note: &ko-new-release >-
               운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
           bitnami-kafka:
-            short: "controller.replicaCount: 3 (새 클러스터 필요)"
+            short: "`controller.replicaCount: 3` 설정을 적용합니다. 새 클러스터가 필요합니다."
             note: *ko-new-release
           cfk:
-            short: "KRaftController에 spec.replicas: 3 (새 클러스터 필요)"
+            short: KRaftController의 레플리카 수를 3으로 높입니다. 새 클러스터가 필요합니다.
             note: >-
               운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
           koperator:
-            summary: 새 클러스터에서 spec.brokers의 항목 3개에 controller 역할을 지정합니다
+            summary: 새 클러스터에서 `spec.brokers`의 항목 3개에 `controller` 역할을 지정합니다
             note: >-
               운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
@@ -261,7 +266,7 @@ ko:
       message: ZooKeeper 서버가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: ZooKeeper 서버 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
-        short: ZooKeeper 서버 3대를 서로 다른 영역에서 실행합니다 (한 대씩 추가)
+        short: ZooKeeper 서버 3대를 서로 다른 영역에서 실행합니다. 서버는 한 대씩 추가합니다.
         stages:
           - >-
             기존 서버를 포함한 모든 서버에 initLimit, syncLimit, server.N 세 줄을 설정하고 dataDir의 myid 파일에 자신의 N을
@@ -274,12 +279,13 @@ ko:
         note: 서버는 한 번에 하나씩 추가하십시오. 비어 있는 서버 둘이 과반수가 되어 토픽이 없는 리더를 선출할 수 있습니다.
         platforms:
           strimzi:
-            summary: Kafka 리소스의 spec.zookeeper.replicas를 3으로 설정합니다
+            summary: "Kafka 리소스에 `spec.zookeeper.replicas: 3` 설정을 적용합니다"
+            short: ZooKeeper 서버 수를 3으로 높입니다
             note: 오퍼레이터가 서버를 한 대씩 추가합니다.
           bitnami-kafka:
-            short: "zookeeper.replicaCount: 3 (한 대씩 추가)"
+            short: "`zookeeper.replicaCount: 3` 설정을 적용합니다. 서버는 한 대씩 추가합니다."
           cp-helm-charts:
-            short: "cp-zookeeper.servers: 3 (한 대씩 추가)"
+            short: "`cp-zookeeper.servers: 3` 설정을 적용합니다. 서버는 한 대씩 추가합니다."
 examples:
   - bad: server.properties
     text: |

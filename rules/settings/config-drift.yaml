@@ -11,7 +11,7 @@ why: >-
   Topic defaults and client permissions depend on which broker handles a request. The difference
   often shows only after a failover moves partition leaders.
 fix:
-  summary: Set {item} to the same value on all brokers
+  summary: Set `{item}` to the same value on all brokers
   set:
     "{config_mismatch.name}": "{config_mismatch.common_value}"
   effect: rolling-restart
@@ -23,7 +23,7 @@ problems:
 ko:
   title: 브로커마다 설정이 다릅니다
   why: 요청을 처리하는 브로커에 따라 토픽 기본값과 클라이언트 권한이 달라집니다. 이 차이는 장애 조치로 리더가 바뀐 뒤에야 드러나는 경우가 많습니다.
-  fix: 모든 브로커에서 {item} 값을 같게 설정합니다
+  fix: 모든 브로커에서 `{item}` 값을 같게 설정합니다
   problems:
     values-differ:
       message: "{item} 값이 {nodes}에서는 {value}, {other_nodes}에서는 {other_values}입니다."

@@ -11,7 +11,8 @@ why: >-
   Kafka uses an unresolved reference as the literal value, such as a password that opens no
   keystore. The process then fails to start.
 fix:
-  summary: List {config_reference.name} in config.providers, and set config.providers.{item}.class
+  summary: >-
+    List `{config_reference.name}` in `config.providers`, and set `config.providers.{item}.class`
   set:
     config.providers: "{config_reference.needed_providers}"
     config.providers.{config_reference.name}.class: "{config_reference.provider_class}"
@@ -29,7 +30,7 @@ problems:
 ko:
   title: 설정 공급자가 정의되어 있지 않습니다
   why: Kafka는 해석되지 않은 참조를 문자 그대로 값으로 사용합니다. 예를 들어 키스토어 비밀번호가 틀리게 되어 프로세스가 시작되지 않습니다.
-  fix: config.providers에 {config_reference.name} 항목을 넣고 config.providers.{item}.class를 설정합니다
+  fix: "`config.providers`에 `{config_reference.name}` 항목을 넣고 `config.providers.{item}.class`를 설정합니다"
   problems:
     not-listed:
       message: >-

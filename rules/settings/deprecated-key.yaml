@@ -17,7 +17,7 @@ problems:
     message: >-
       {invalid_setting.written_as} on {invalid_setting.node.name} is deprecated since Kafka {since}.
     fix:
-      summary: Remove {item}
+      summary: Remove `{item}`
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -33,7 +33,7 @@ problems:
     message: >-
       {invalid_setting.written_as} on {invalid_setting.node.name} is deprecated since Kafka {since}.
     fix:
-      summary: Replace {item} with {successors}
+      summary: Replace `{item}` with `{successors}`
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -51,7 +51,7 @@ ko:
         {invalid_setting.node.name}의 {invalid_setting.written_as} 설정은
         Kafka {since}부터 지원 중단 예정입니다.
       fix:
-        summary: "{item} 설정을 제거합니다"
+        summary: "`{item}` 설정을 제거합니다"
         note:
           - 먼저 `kafkalint explain KEY`에 나오는 대체 수단을 적용하십시오.
           - Kafka {removed} 이상에서는 이 설정을 무시합니다.
@@ -61,7 +61,7 @@ ko:
         {invalid_setting.node.name}의 {invalid_setting.written_as} 설정은
         Kafka {since}부터 지원 중단 예정입니다.
       fix:
-        summary: "{item} 대신 {successors} 설정을 사용합니다"
+        summary: "`{item}` 대신 `{successors}` 설정을 사용합니다"
         note:
           - Kafka {removed} 이상에서는 이 설정을 무시합니다.
 examples:

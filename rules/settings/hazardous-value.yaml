@@ -13,7 +13,7 @@ why: >-
   Kafka accepts this value, and its effect often goes unnoticed until traffic grows or a host is
   briefly slow.
 fix:
-  summary: Set {item} to its default, or to a value close to it
+  summary: Set `{item}` to its default, or to a value close to it
   set:
     "{hazardous_setting.name}": "{hazardous_setting.advised}"
   unset:
@@ -31,7 +31,7 @@ problems:
       Further connections are rejected. Clients on one host or Kubernetes node share a limit per
       address.
     fix:
-      summary: Raise {item} above the peak number of connections
+      summary: Raise `{item}` above the peak number of connections
       set:
         "{hazardous_setting.name}": "{hazardous_setting.advised}"
       unset:
@@ -46,7 +46,7 @@ problems:
       A garbage collection pause or a slow disk then ends sessions, triggers elections or takes
       replicas out of sync, which interrupts writes.
     fix:
-      summary: Raise {item} to tolerate pauses of several seconds
+      summary: Raise `{item}` to tolerate pauses of several seconds
       set:
         "{hazardous_setting.name}": "{hazardous_setting.advised}"
       unset:
@@ -107,7 +107,7 @@ problems:
       message.max.bytes.
     why: The broker closes the connection of a producer that sends a record of the allowed size.
     fix:
-      summary: Set socket.request.max.bytes higher than message.max.bytes
+      summary: Set `socket.request.max.bytes` higher than `message.max.bytes`
       set:
         "{hazardous_setting.name}": "{hazardous_setting.advised}"
       unset:
@@ -182,7 +182,7 @@ ko:
   title: 클러스터를 멈추거나 느리게 할 수 있는 값입니다
   why: Kafka는 이 값을 허용하므로 트래픽이 늘거나 호스트가 잠시 느려질 때까지 영향이 드러나지 않는 경우가 많습니다.
   fix:
-    summary: "{item} 값을 기본값이나 그에 가까운 값으로 설정합니다"
+    summary: "`{item}` 값을 기본값이나 그에 가까운 값으로 설정합니다"
     note:
       - 기본값은 {default}입니다.
   problems:
@@ -190,13 +190,13 @@ ko:
       title: 연결 수 제한이 너무 낮습니다
       message: "{hazardous_setting.node.name}의 {item}={value} 설정은 허용하는 연결 수가 너무 적습니다."
       why: 제한을 넘는 연결은 거부됩니다. 같은 호스트나 Kubernetes 노드의 클라이언트는 주소별 제한을 공유합니다.
-      fix: "{item} 값을 최대 연결 수보다 높입니다"
+      fix: "`{item}` 값을 최대 연결 수보다 높입니다"
     timeout-short:
       title: 제한 시간이 너무 짧습니다
       message: "{hazardous_setting.node.name}의 {item}={value} 설정에서는 짧은 지연도 장애로 간주됩니다."
       why: 가비지 컬렉션이나 느린 디스크만으로 세션 만료, 재선출, 복제본 동기화 이탈이 일어나 쓰기가 중단됩니다.
       fix:
-        summary: 몇 초의 지연을 견디도록 {item} 값을 높입니다
+        summary: 몇 초의 지연을 견디도록 `{item}` 값을 높입니다
         note:
           - 기본값은 {default}입니다.
     failover-slow:
@@ -233,7 +233,7 @@ ko:
         {hazardous_setting.node.name}의 {item}={value} 설정 때문에
         socket.request.max.bytes가 message.max.bytes보다 작습니다.
       why: 허용된 크기의 레코드를 보내도 브로커가 프로듀서의 연결을 끊습니다.
-      fix: socket.request.max.bytes를 message.max.bytes보다 크게 설정합니다
+      fix: "`socket.request.max.bytes`를 `message.max.bytes`보다 크게 설정합니다"
     consumer-session-rejected:
       title: 컨슈머의 기본 세션 제한 시간이 허용되지 않습니다
       message: >-

@@ -11,8 +11,8 @@ why: >-
   Kafka does not start with an invalid setting, and a managed service rejects the configuration. A
   node that still runs with an earlier configuration fails at its next restart.
 fix:
-  summary: Set {item} to a value that Kafka accepts
-  short: "{assignment}"
+  summary: Set `{item}` to a value that Kafka accepts
+  short: Set {assignment}
   set:
     "{item}": "{intended}"
   effect: restart
@@ -42,14 +42,14 @@ problems:
   entry-missing:
     title: List lacks a required entry
     message: "{item}={value} on {invalid_setting.node.name} lacks the required entry {expected}."
-    fix: Add {expected} to {item}
+    fix: Add `{expected}` to `{item}`
   trailing-comment:
     title: Comment is part of the value
     message: >-
       {item}={value} on {invalid_setting.node.name} is invalid because the comment is part of the
       value.
     fix:
-      summary: Remove the comment from {item}, or move it to its own line
+      summary: Remove the comment from `{item}`, or move it to its own line
       set:
         "{item}": "{intended}"
       effect: restart
@@ -58,7 +58,7 @@ problems:
     message: >-
       {item}={value} on {invalid_setting.node.name} has quotes, which become part of the address.
     fix:
-      summary: Remove the quotes from the value of {item}
+      summary: Remove the quotes from the value of `{item}`
       set:
         "{item}": "{intended}"
       effect: restart
@@ -66,32 +66,33 @@ problems:
     title: Servers are not separated by commas
     message: "{item}={value} on {invalid_setting.node.name} has no commas between its servers."
     fix:
-      summary: Separate the servers in {item} with commas
+      summary: Separate the servers in `{item}` with commas
       set:
         "{item}": "{intended}"
       effect: restart
   too-high-for-setting:
     title: Value conflicts with another setting
     message: "{item}={value} on {invalid_setting.node.name} is too high for {expected}."
-    fix: Lower {item} to fit {expected}, or raise that setting
+    fix: Lower `{item}` to fit `{expected}`, or raise that setting
   setting-required:
     title: Value requires another setting
     message: "{item}={value} on {invalid_setting.node.name} requires {expected}, which is not set."
-    fix: Set {expected}, or remove {item}
+    fix: Set `{expected}`, or remove `{item}`
   cleaner-buffer-small:
     title: Log cleaner buffer is too small for its threads
     message: "{item}={value} on {invalid_setting.node.name} is too small for {expected}."
-    fix: Raise {item} above 1 MiB per cleaner thread (the default is 128 MiB)
+    fix: Raise `{item}` above 1 MiB per cleaner thread (the default is 128 MiB)
   inside-log-directory:
     title: Metadata directory is inside a log directory
     message: "{item}={value} on {invalid_setting.node.name} is inside the log directory {expected}."
     why: Kafka treats every subdirectory of a log directory as a partition, and fails to start.
-    fix: Move the directory to persistent storage outside {expected}, and set {item} to it
+    fix: Move the directory to persistent storage outside `{expected}`, and set `{item}` to it
 ko:
   title: Kafka가 설정 값을 거부합니다
   why: 설정이 잘못되면 Kafka가 시작되지 않으며 관리형 서비스는 구성을 거부합니다. 이전 설정으로 실행 중인 노드도 다음 재시작 때 실패합니다.
   fix:
-    summary: "{item} 설정을 Kafka가 허용하는 값으로 바꿉니다"
+    summary: "`{item}` 설정을 Kafka가 허용하는 값으로 바꿉니다"
+    short: "{assignment} 설정을 적용합니다"
     note:
       - 의도한 값은 아마 {intended}입니다.
       - "`kafkalint explain KEY`로 설정의 타입과 범위를 확인할 수 있습니다."
@@ -114,36 +115,36 @@ ko:
     entry-missing:
       title: 목록에 필수 항목이 없습니다
       message: "{invalid_setting.node.name}의 {item}={value} 값에 필수 항목({expected})이 없습니다."
-      fix: "{item}에 {expected} 항목을 추가합니다"
+      fix: "`{item}`에 `{expected}` 항목을 추가합니다"
     trailing-comment:
       title: 주석이 값에 포함됩니다
       message: "{invalid_setting.node.name}의 {item}={value} 값은 주석까지 값에 포함되어 올바르지 않습니다."
-      fix: "{item}의 주석을 지우거나 별도의 줄로 옮깁니다"
+      fix: "`{item}`의 주석을 지우거나 별도의 줄로 옮깁니다"
     quoted:
       title: 따옴표가 값에 포함됩니다
       message: "{invalid_setting.node.name}의 {item}={value} 값의 따옴표가 주소에 포함됩니다."
-      fix: "{item} 값에서 따옴표를 제거합니다"
+      fix: "`{item}` 값에서 따옴표를 제거합니다"
     wrong-separator:
       title: 서버가 쉼표로 구분되어 있지 않습니다
       message: "{invalid_setting.node.name}의 {item}={value} 값의 서버 사이에 쉼표가 없습니다."
-      fix: "{item}의 서버를 쉼표로 구분합니다"
+      fix: "`{item}`의 서버를 쉼표로 구분합니다"
     too-high-for-setting:
       title: 값이 다른 설정과 충돌합니다
       message: "{invalid_setting.node.name}의 {item}={value} 값이 {expected} 설정에 비해 너무 큽니다."
-      fix: "{item} 값을 {expected} 설정에 맞게 낮추거나 그 설정을 높입니다"
+      fix: "`{item}` 값을 `{expected}` 설정에 맞게 낮추거나 그 설정을 높입니다"
     setting-required:
       title: 다른 설정이 함께 필요합니다
       message: "{invalid_setting.node.name}의 {item}={value} 설정에 필요한 {expected} 설정이 없습니다."
-      fix: "{expected} 설정을 추가하거나 {item} 설정을 제거합니다"
+      fix: "`{expected}` 설정을 추가하거나 `{item}` 설정을 제거합니다"
     cleaner-buffer-small:
       title: 로그 클리너 버퍼가 스레드 수에 비해 작습니다
       message: "{invalid_setting.node.name}의 {item}={value} 값이 {expected} 설정에 비해 너무 작습니다."
-      fix: "{item} 값을 클리너 스레드당 1 MiB보다 크게 설정합니다(기본값 128 MiB)"
+      fix: "`{item}` 값(기본값 128 MiB)을 클리너 스레드당 1 MiB보다 크게 설정합니다"
     inside-log-directory:
       title: 메타데이터 디렉터리가 로그 디렉터리 안에 있습니다
       message: "{invalid_setting.node.name}의 {item}={value} 경로가 로그 디렉터리({expected}) 안에 있습니다."
       why: Kafka는 로그 디렉터리의 모든 하위 디렉터리를 파티션으로 취급하므로 시작에 실패합니다.
-      fix: 디렉터리를 {expected} 밖의 영구 스토리지로 옮기고 {item}에 그 경로를 설정합니다
+      fix: 디렉터리를 `{expected}` 밖의 영구 스토리지로 옮기고 `{item}`에 그 경로를 설정합니다
 examples:
   - bad: server.properties
     name: records in a format that the protocol between brokers cannot carry

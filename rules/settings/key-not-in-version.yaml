@@ -24,7 +24,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it was
       removed in Kafka {version}.
     fix:
-      summary: Remove {item}
+      summary: Remove `{item}`
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -41,7 +41,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it was
       removed in Kafka {version}.
     fix:
-      summary: Replace {item} with {successors}
+      summary: Replace `{item}` with `{successors}`
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -60,10 +60,10 @@ problems:
     fix:
       summary:
         - when: operator != ""
-          text: Remove {item}, or upgrade to Strimzi {operator} and then to Kafka {target}
+          text: Remove `{item}`, or upgrade to Strimzi {operator} and then to Kafka {target}
         - when: target != ""
-          text: Remove {item}, or upgrade to {product} {target}
-        - Remove {item}, or move to a chart, operator or image with a newer Kafka
+          text: Remove `{item}`, or upgrade to {product} {target}
+        - Remove `{item}`, or move to a chart, operator or image with a newer Kafka
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -83,7 +83,7 @@ ko:
         {invalid_setting.written_as} 설정은 Kafka {version}에서 제거되어
         {invalid_setting.node.name}에 적용되지 않습니다.
       fix:
-        summary: "{item} 설정을 제거합니다"
+        summary: "`{item}` 설정을 제거합니다"
         note:
           - 먼저 `kafkalint explain KEY`에 나오는 대체 수단을 적용하십시오.
     replaced:
@@ -92,7 +92,7 @@ ko:
         {invalid_setting.written_as} 설정은 Kafka {version}에서 제거되어
         {invalid_setting.node.name}에 적용되지 않습니다.
       fix:
-        summary: "{item} 대신 {successors} 설정을 사용합니다"
+        summary: "`{item}` 대신 `{successors}` 설정을 사용합니다"
         note:
           - 그 전까지 브로커는 자신의 호스트 이름과 수신 포트를 알립니다.
     too-new:
@@ -102,9 +102,9 @@ ko:
         버전인 {invalid_setting.node.name}에 적용되지 않습니다.
       fix:
         summary:
-          - "{item} 설정을 제거하거나 Strimzi {operator}, Kafka {target} 순서로 업그레이드합니다"
-          - "{item} 설정을 제거하거나 {product} {target} 버전으로 업그레이드합니다"
-          - "{item} 설정을 제거하거나 더 새로운 Kafka가 있는 차트, 오퍼레이터 또는 이미지로 이전합니다"
+          - "`{item}` 설정을 제거하거나 Strimzi {operator}, Kafka {target} 순서로 업그레이드합니다"
+          - "`{item}` 설정을 제거하거나 {product} {target} 버전으로 업그레이드합니다"
+          - "`{item}` 설정을 제거하거나 더 새로운 Kafka가 있는 차트, 오퍼레이터 또는 이미지로 이전합니다"
         note:
           - Kafka {version}에서는 대신 {successors} 설정을 사용합니다.
 examples:

@@ -36,12 +36,13 @@ fix:
         them to that user one at a time, then delete the old user.
   platforms:
     compose:
-      summary: Replace it with a random value, supplied by a variable or a file that Git ignores
+      summary: >-
+        Replace the secret with a random value, supplied by a variable or a file that Git ignores
       code: |
         environment:
           {secret.variable}: {secret.variable_reference}
     kubernetes:
-      summary: Replace it with a random value, stored in a Secret outside the repository
+      summary: Replace the secret with a random value, stored in a Secret outside the repository
       code: |
         env:
           - name: {secret.variable}
@@ -49,12 +50,12 @@ fix:
               secretKeyRef:
                 name: kafka-credentials
                 key: {secret.variable}
-    bitnami-kafka <12.12: Replace it with a random value in a Secret outside the repository
+    bitnami-kafka <12.12: Replace the secret with a random value in a Secret outside the repository
     bitnami-kafka <24:
       summary: >-
         Replace it with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
-      short: Replace it with a random value in a Secret outside the repository
+      short: Replace the secret with a random value in a Secret outside the repository
       code: |
         auth:
           sasl:
@@ -64,18 +65,18 @@ fix:
       summary: >-
         Replace it with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
-      short: Replace it with a random value in a Secret outside the repository
+      short: Replace the secret with a random value in a Secret outside the repository
       code: |
         sasl:
           existingSecret: kafka-credentials
     terraform: >-
-      Replace it with a new value, supplied by a sensitive variable without a default or by a secret
-      manager
+      Replace the secret with a new value, supplied by a `sensitive` variable without a default or
+      by a secret manager
     vm:
       summary: >-
         Replace it with a random value in a file outside the repository, which Kafka can read as
         ${file:PATH:KEY} with these settings:
-      short: Replace it with a random value in a file outside the repository
+      short: Replace the secret with a random value in a file outside the repository
       settings: |
         config.providers=file
         config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
@@ -93,22 +94,22 @@ ko:
       - 브로커나 클라이언트가 이 값으로 인증한다면 새 비밀번호의 사용자를 추가하고 하나씩 옮긴 뒤 기존 사용자를 삭제합니다.
     platforms:
       compose:
-        summary: 무작위 값으로 교체하고 변수나 Git이 무시하는 파일로 전달합니다
+        summary: 비밀 값을 무작위 값으로 교체하고 변수나 Git이 무시하는 파일로 전달합니다
       kubernetes:
-        summary: 무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다
-      bitnami-kafka <12.12: 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
+        summary: 비밀 값을 무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다
+      bitnami-kafka <12.12: 비밀 값을 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
       bitnami-kafka <24:
         summary: "무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다. SASL 비밀번호의 예:"
-        short: 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
+        short: 비밀 값을 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
       bitnami-kafka:
         summary: "무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다. SASL 비밀번호의 예:"
-        short: 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
-      terraform: 새 값으로 교체하고 기본값 없는 sensitive 변수나 시크릿 관리자로 전달합니다
+        short: 비밀 값을 저장소 밖의 Secret에 둔 임의 값으로 바꿉니다
+      terraform: 비밀 값을 새 값으로 교체하고 기본값 없는 `sensitive` 변수나 시크릿 관리자로 전달합니다
       vm:
         summary: >-
           무작위 값으로 교체해 저장소 밖의 파일에 둡니다. 다음 설정이 있으면 Kafka가 ${file:PATH:KEY}
           형식으로 읽을 수 있습니다.
-        short: 저장소 밖의 파일에 둔 임의 값으로 바꿉니다
+        short: 비밀 값을 저장소 밖의 파일에 둔 임의 값으로 바꿉니다
 examples:
   - bad: compose
     text: |

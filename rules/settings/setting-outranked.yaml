@@ -18,7 +18,7 @@ problems:
     message: >-
       {item}={value} has no effect on {node.name} because it is set again later, to {winner}.
     fix:
-      summary: Keep only the intended value of {item}
+      summary: Keep only the intended value of `{item}`
       effect: rolling-restart
   finer-unit-set:
     title: Duration is also set in a finer unit
@@ -29,7 +29,7 @@ problems:
       Milliseconds take precedence over minutes, and minutes over hours. Records are deleted earlier
       or later than the ignored setting suggests.
     fix:
-      summary: Remove {item}, and set {other} to the intended duration
+      summary: Remove `{item}`, and set `{other}` to the intended duration
       effect: rolling-restart
   sasl-unused:
     title: SASL mechanisms are set, but no listener uses SASL
@@ -41,7 +41,7 @@ problems:
       Clients connect without SASL authentication, although the configuration appears to require it.
     fix:
       summary: >-
-        Add a SASL_SSL listener and move the clients to it, or remove sasl.enabled.mechanisms
+        Add a `SASL_SSL` listener and move the clients to it, or remove `sasl.enabled.mechanisms`
       effect: rolling-restart
 ko:
   title: 다른 설정 때문에 적용되지 않는 설정입니다
@@ -50,19 +50,19 @@ ko:
     set-twice:
       title: 설정이 두 번 정의되어 있습니다
       message: "{node.name}의 {item}={value} 설정은 뒤에서 다른 값({winner})으로 다시 설정되어 적용되지 않습니다."
-      fix: "{item} 설정은 의도한 값 하나만 남깁니다"
+      fix: "`{item}` 설정은 의도한 값 하나만 남깁니다"
     finer-unit-set:
       title: 같은 시간이 더 작은 단위로도 설정되어 있습니다
       message: "{node.name}의 {item}={value} 설정은 {other}={winner} 설정이 우선하여 적용되지 않습니다."
       why: 밀리초가 분보다, 분이 시간보다 우선합니다. 레코드가 무시된 설정보다 일찍 또는 늦게 삭제됩니다.
-      fix: "{item} 설정을 제거하고 {other} 값을 의도한 시간으로 설정합니다"
+      fix: "`{item}` 설정을 제거하고 `{other}` 값을 의도한 시간으로 설정합니다"
     sasl-unused:
       title: SASL 메커니즘이 있지만 SASL 리스너가 없습니다
       message: >-
         {node.name}에 SASL_SSL이나 SASL_PLAINTEXT 리스너가 없어
         sasl.enabled.mechanisms={value} 설정이 적용되지 않습니다.
       why: 설정상으로는 필요해 보이지만 클라이언트는 SASL 인증 없이 연결합니다.
-      fix: SASL_SSL 리스너를 추가해 클라이언트를 옮기거나 sasl.enabled.mechanisms를 제거합니다
+      fix: "`SASL_SSL` 리스너를 추가해 클라이언트를 옮기거나 `sasl.enabled.mechanisms`를 제거합니다"
 examples:
   - bad: server.properties
     name: a login that no listener asks for

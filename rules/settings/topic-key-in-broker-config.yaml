@@ -18,7 +18,7 @@ problems:
       {invalid_setting.broker_key} instead.
     fix:
       summary: >-
-        Rename {item} to {invalid_setting.broker_key} to apply it to all topics, or set it on
+        Rename `{item}` to `{invalid_setting.broker_key}` to apply it to all topics, or set it on
         individual topics
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
@@ -30,7 +30,7 @@ problems:
     title: Topic setting has no broker equivalent
     message: The topic setting {item} has no effect on {invalid_setting.node.name}.
     fix:
-      summary: Move {item} to the topics that need it
+      summary: Move `{item}` to the topics that need it
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -45,11 +45,11 @@ ko:
       message: >-
         {invalid_setting.node.name}에서는 {invalid_setting.broker_key} 설정을
         읽으므로 토픽용 {item} 설정은 적용되지 않습니다.
-      fix: 모든 토픽에 적용하려면 {item} 대신 {invalid_setting.broker_key} 설정을 사용하고, 아니면 개별 토픽에 설정합니다
+      fix: 모든 토픽에 적용하려면 `{item}` 대신 `{invalid_setting.broker_key}` 설정을 사용하고, 아니면 개별 토픽에 설정합니다
     no-broker-default:
       title: 브로커에는 대응하는 설정이 없는 토픽 설정입니다
       message: 토픽용 {item} 설정은 {invalid_setting.node.name}에 적용되지 않습니다.
-      fix: "{item} 설정을 필요한 토픽으로 옮깁니다"
+      fix: "`{item}` 설정을 필요한 토픽으로 옮깁니다"
 examples:
   - bad: server.properties
     text: |

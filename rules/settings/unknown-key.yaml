@@ -21,7 +21,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} and probably means
       {intended}.
     fix:
-      summary: Replace {item} with {intended}
+      summary: Replace `{item}` with `{intended}`
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -36,7 +36,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it is a
       command-line option.
     fix:
-      summary: Write the setting as key=value, without the option
+      summary: Write the setting as `key=value`, without the option
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -56,7 +56,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it is a
       setting for clients.
     fix:
-      summary: Move {item} to the configuration of the clients
+      summary: Move `{item}` to the configuration of the clients
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -72,7 +72,7 @@ problems:
       {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because brokers have
       no such setting.
     fix:
-      summary: Remove {item}, or move it to the program that reads it
+      summary: Remove `{item}`, or move it to the program that reads it
       set:
         "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
       unset:
@@ -88,23 +88,23 @@ ko:
       message: >-
         {invalid_setting.node.name}의 {invalid_setting.written_as} 설정은 적용되지
         않으며 {intended}의 오타로 보입니다.
-      fix: "{item} 대신 {intended} 설정을 사용합니다"
+      fix: "`{item}` 대신 `{intended}` 설정을 사용합니다"
     command-line-option:
       title: properties 파일에 명령줄 옵션이 있습니다
       message: "{invalid_setting.written_as} 항목은 명령줄 옵션이므로 {invalid_setting.node.name}에 적용되지 않습니다."
-      fix: 옵션 없이 key=value 형식으로 적습니다
+      fix: 옵션 없이 `key=value` 형식으로 적습니다
     client-setting:
       title: 브로커 설정에 클라이언트 설정이 있습니다
       message: "{invalid_setting.written_as} 설정은 클라이언트용이므로 {invalid_setting.node.name}에 적용되지 않습니다."
       fix:
-        summary: "{item} 설정을 클라이언트 설정으로 옮깁니다"
+        summary: "`{item}` 설정을 클라이언트 설정으로 옮깁니다"
         note:
           - 브로커에서는 {broker_keys} 설정을 사용합니다.
     unrecognized:
       message: >-
         {invalid_setting.written_as} 설정은 브로커에 없는 설정이므로
         {invalid_setting.node.name}에 적용되지 않습니다.
-      fix: "{item} 설정을 제거하거나 이를 읽는 프로그램으로 옮깁니다"
+      fix: "`{item}` 설정을 제거하거나 이를 읽는 프로그램으로 옮깁니다"
 examples:
   - bad: server.properties
     text: |

@@ -19,17 +19,19 @@ why: >-
   The node comes back empty, a broker without its records and offsets, and a controller or
   ZooKeeper server without the cluster's metadata. Data without another replica is lost.
 fix:
-  summary: Copy the data out of the container, and then keep it on a named volume
+  summary: Copy the data out of the container, then keep it on a named volume
   short:
     - when: directory.purpose == "log" && has(directory.new_mount) && !has(directory.kept_path)
-      text: Copy the data out, then add the volume {directory.new_mount}
+      text: Copy the data out of the container, then add the volume `{directory.new_mount}`
     - when: has(directory.new_mount)
-      text: Copy the data out, then {assignment} and the volume {directory.new_mount}
+      text: >-
+        Copy the data out of the container, then set {assignment} and add the volume
+        `{directory.new_mount}`
       set: {log.dirs: "{directory.kept_path}"}
-    - text: Move the data, then {assignment}, on a volume
+    - text: Move the data to a volume, then set {assignment}
       set: {log.dirs: "{directory.kept_path}"}
     - when: is_known(directory.path) && directory.is_temporary
-      text: Copy the data out, then use a directory on a named volume, outside /tmp
+      text: Copy the data out of the container, then keep it on a named volume outside `/tmp`
     - when: directory.is_relative
       text: Copy the data out, then use an absolute path on a named volume
   set:
@@ -63,8 +65,10 @@ fix:
       summary: Give each pod its own volume with volumeClaimTemplates in a StatefulSet
       short:
         - when: is_known(directory.path) && directory.is_temporary
-          text: Use a StatefulSet with volumeClaimTemplates, a subPath and {key} outside /tmp (copy the data first)
-        - Use a StatefulSet with volumeClaimTemplates and a subPath (copy the data first)
+          text: >-
+            Copy the data out, then use a StatefulSet with `volumeClaimTemplates`, a `subPath` and
+            `{key}` outside `/tmp`
+        - Copy the data out, then use a StatefulSet with `volumeClaimTemplates` and a `subPath`
       code: |
         spec:
           template:
@@ -101,8 +105,9 @@ fix:
     bitnami-kafka <24:
       summary: Enable persistence in the chart's values
       short: >-
-        {directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true
-        (copy the data first; needs a new StatefulSet)
+        Copy the data out, then set
+        `{directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true`.
+        That needs a new StatefulSet.
       code: |
         {directory.node.software == "zookeeper" ? "zookeeper:" : ""}
         {directory.node.software == "zookeeper" ? "  " : ""}persistence:
@@ -118,8 +123,9 @@ fix:
     bitnami-kafka:
       summary: Enable persistence in the chart's values
       short: >-
-        {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true
-        (copy the data first; needs a new StatefulSet)
+        Copy the data out, then set
+        `{directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true`.
+        That needs a new StatefulSet.
       code: |
         {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}:
           persistence:
@@ -129,8 +135,8 @@ fix:
     cp-helm-charts:
       summary: Enable persistence in the chart's values
       short: >-
-        persistence.enabled: true for cp-{directory.node.software}
-        (copy the data first; needs a new StatefulSet)
+        Copy the data out, then set `cp-{directory.node.software}.persistence.enabled: true`. That
+        needs a new StatefulSet.
       code: |
         cp-{directory.node.software}:
           persistence:
@@ -139,7 +145,7 @@ fix:
       note: []
     strimzi without-node-pools:
       summary: In a new cluster, use persistent-claim storage
-      short: "type: persistent-claim (needs a new cluster)"
+      short: Set the storage type to `persistent-claim`. Changing the type needs a new cluster.
       code: |
         spec:
           {directory.node.software}:
@@ -151,7 +157,8 @@ fix:
     strimzi:
       summary: Use a KafkaNodePool with persistent-claim storage
       short: >-
-        type: persistent-claim (needs a new node pool; for controllers or ZooKeeper, a new cluster)
+        Set the storage type to `persistent-claim`. That needs a new node pool, or a new cluster for
+        controllers and ZooKeeper.
       code: "{cluster.strimzi_target.storage}"
       stages:
         - Create a new pool, because the operator cannot change the type of a volume.
@@ -161,7 +168,7 @@ fix:
         and mirror the topics.
     koperator:
       summary: Replace emptyDir with pvcSpec under the brokers' storageConfigs
-      short: Replace emptyDir with pvcSpec (copy the data first)
+      short: Copy the data out, then replace `emptyDir` with `pvcSpec`
       note: >-
         First copy data that has no other replica out of the pods. Then change one pod at a time,
         and wait each time until it has replicated its data from the others.
@@ -192,10 +199,12 @@ ko:
   fix:
     summary: 컨테이너에서 데이터를 복사해 둔 뒤, 이름 있는 볼륨에 보관합니다
     short:
-      - 컨테이너 밖으로 데이터를 복사한 뒤 {directory.new_mount} 볼륨을 추가합니다
-      - 컨테이너 밖으로 데이터를 복사한 뒤 {directory.new_mount} 볼륨을 추가하고 {assignment}
-      - 데이터를 볼륨으로 옮긴 뒤 {assignment}
-      - 컨테이너 밖으로 데이터를 복사한 뒤 /tmp 밖에 있는 이름 있는 볼륨의 디렉터리를 사용합니다
+      - 컨테이너 밖으로 데이터를 복사한 뒤 `{directory.new_mount}` 볼륨을 추가합니다
+      - >-
+        컨테이너 밖으로 데이터를 복사한 뒤 {assignment} 설정을 적용하고 `{directory.new_mount}`
+        볼륨을 추가합니다
+      - 데이터를 볼륨으로 옮긴 뒤 {assignment} 설정을 적용합니다
+      - 컨테이너 밖으로 데이터를 복사한 뒤 `/tmp` 밖의 이름 있는 볼륨에 보관합니다
       - 컨테이너 밖으로 데이터를 복사한 뒤 이름 있는 볼륨의 절대 경로를 사용합니다
     note:
       - >-
@@ -213,8 +222,10 @@ ko:
       kubernetes:
         summary: StatefulSet의 volumeClaimTemplates로 파드마다 볼륨을 할당합니다
         short:
-          - volumeClaimTemplates와 subPath가 있는 StatefulSet을 사용하고 {key} 값을 /tmp 밖의 mountPath로 설정합니다 (먼저 데이터 복사)
-          - volumeClaimTemplates와 subPath가 있는 StatefulSet을 사용합니다 (먼저 데이터 복사)
+          - >-
+            데이터를 복사해 둔 뒤 `volumeClaimTemplates`와 `subPath`가 있는 StatefulSet을 사용하고
+            `{key}` 값을 `/tmp` 밖의 경로로 설정합니다
+          - 데이터를 복사해 둔 뒤 `volumeClaimTemplates`와 `subPath`가 있는 StatefulSet을 사용합니다
         stages:
           - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
           - 새 매니페스트에서 {key} 값을 mountPath로 설정합니다.
@@ -229,8 +240,9 @@ ko:
       bitnami-kafka <24:
         summary: 차트의 values에서 persistence를 켭니다
         short: >-
-          {directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true
-          (먼저 데이터 복사, 새 StatefulSet 필요)
+          데이터를 복사해 둔 뒤
+          `{directory.node.software == "zookeeper" ? "zookeeper." : ""}persistence.enabled: true`
+          설정을 적용합니다. 새 StatefulSet이 필요합니다.
         stages: &ko-chart-stages
           - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
           - >-
@@ -241,29 +253,34 @@ ko:
       bitnami-kafka:
         summary: 차트의 values에서 persistence를 켭니다
         short: >-
-          {directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true
-          (먼저 데이터 복사, 새 StatefulSet 필요)
+          데이터를 복사해 둔 뒤
+          `{directory.node.software == "zookeeper" ? "zookeeper" : directory.node.is_controller ? "controller" : "broker"}.persistence.enabled: true`
+          설정을 적용합니다. 새 StatefulSet이 필요합니다.
         stages: *ko-chart-stages
       cp-helm-charts:
         summary: 차트의 values에서 persistence를 켭니다
         short: >-
-          cp-{directory.node.software}에 persistence.enabled: true
-          (먼저 데이터 복사, 새 StatefulSet 필요)
+          데이터를 복사해 둔 뒤 `cp-{directory.node.software}.persistence.enabled: true` 설정을
+          적용합니다. 새 StatefulSet이 필요합니다.
         stages: *ko-chart-stages
       strimzi without-node-pools:
         summary: 새 클러스터에서 persistent-claim 스토리지를 사용합니다
-        short: "type: persistent-claim (새 클러스터 필요)"
+        short: >-
+          스토리지 유형을 `persistent-claim`으로 설정합니다. 유형을 바꾸려면 새 클러스터가
+          필요합니다.
         note: 오퍼레이터는 볼륨 유형을 바꿀 수 없습니다. 토픽을 새 클러스터로 미러링하십시오.
       strimzi:
         summary: persistent-claim 스토리지가 있는 KafkaNodePool을 사용합니다
-        short: "type: persistent-claim (새 노드 풀 필요, 컨트롤러와 ZooKeeper는 새 클러스터 필요)"
+        short: >-
+          스토리지 유형을 `persistent-claim`으로 설정합니다. 새 노드 풀이 필요하며, 컨트롤러와
+          ZooKeeper는 새 클러스터가 필요합니다.
         stages:
           - 오퍼레이터는 볼륨 유형을 바꿀 수 없으므로 새 풀을 만듭니다.
           - 파티션을 새 풀로 옮긴 뒤 기존 풀을 제거합니다.
         note: 컨트롤러와 ZooKeeper 서버는 이 방법으로 옮길 수 없습니다. 이 경우 새 클러스터를 만들고 토픽을 미러링합니다.
       koperator:
         summary: 브로커의 storageConfigs에서 emptyDir을 pvcSpec으로 바꿉니다
-        short: emptyDir를 pvcSpec으로 바꿉니다 (먼저 데이터 복사)
+        short: 데이터를 복사해 둔 뒤 `emptyDir`를 `pvcSpec`으로 바꿉니다
         note: >-
           먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.

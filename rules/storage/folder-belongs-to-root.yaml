@@ -36,7 +36,7 @@ problems:
       Without fsGroup, user {user} of {directory.node.name} cannot write to {directory.shown_path}
       on a new disk.
     fix:
-      summary: Set fsGroup in the pod's securityContext
+      summary: Set `fsGroup` in the pod's `securityContext`
       code: |
         spec:
           template:
@@ -68,7 +68,7 @@ ko:
       message: >-
         fsGroup이 없으면 {directory.node.name}의 사용자({user})는 새 디스크의
         {directory.shown_path}에 쓸 수 없습니다.
-      fix: 파드의 securityContext에 fsGroup을 설정합니다
+      fix: 파드의 `securityContext`에 `fsGroup`을 설정합니다
 examples:
   - bad: kubernetes
     name: a new disk

@@ -18,8 +18,8 @@ why: >-
   wrong clock or time unit keeps that segment and all later ones on the disk.
 fix:
   summary: >-
-    On {cluster.version_names["3.6"]} or later, limit
-    log.message.timestamp.after.max.ms to one hour (3600000)
+    On {cluster.version_names["3.6"]} or later, limit `log.message.timestamp.after.max.ms` to one
+    hour (`3600000`)
   set:
     log.message.timestamp.after.max.ms: '{broker.knows_limit_ahead ? "3600000" : ""}'
   effect: rolling-restart
@@ -36,8 +36,8 @@ ko:
     때문에 그 세그먼트와 이후 세그먼트가 모두 디스크에 남습니다.
   fix:
     summary: >-
-      {cluster.version_names["3.6"]} 이상에서 log.message.timestamp.after.max.ms를
-      1시간(3600000)으로 제한합니다
+      {cluster.version_names["3.6"]} 이상에서 `log.message.timestamp.after.max.ms`를
+      1시간(`3600000`)으로 제한합니다
     note:
       - 이전 버전은 이 설정을 무시하므로 먼저 업그레이드해야 합니다.
       - Kafka 4.0부터는 이 값이 기본값입니다. 시계가 잘못된 프로듀서는 오류를 받게 됩니다.

@@ -14,7 +14,7 @@ why: >-
   coordinator needs minutes or hours to load its offsets.
 fix:
   summary: Enable the log cleaner
-  short: "{assignment}"
+  short: Set {assignment}
   set:
     log.cleaner.enable: true
   effect: rolling-restart
@@ -24,7 +24,9 @@ ko:
   why: >-
     __consumer_offsets 같은 컴팩션 토픽이 디스크가 찰 때까지 커지고, 새 그룹 코디네이터가 오프셋을 읽는
     데 몇 분에서 몇 시간이 걸립니다.
-  fix: 로그 클리너를 켭니다
+  fix:
+    summary: 로그 클리너를 켭니다
+    short: "{assignment} 설정을 적용합니다"
 examples:
   - bad: server.properties
     text: |

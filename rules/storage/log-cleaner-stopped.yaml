@@ -16,7 +16,7 @@ why: >-
   Compacted topics such as __consumer_offsets grow until the disk is full, and a new group
   coordinator needs minutes or hours to load its offsets.
 fix:
-  summary: Find the cause in the broker's log-cleaner.log ("uncleanable"), and restart the broker
+  summary: Find the cause in the broker's `log-cleaner.log` ("uncleanable"), and restart the broker
   note: >-
     A restart does not repair a corrupt record. Copy the replica again from an in-sync replica,
     for example by moving it to another broker and back.
@@ -29,7 +29,7 @@ ko:
     __consumer_offsets 같은 컴팩션 토픽이 디스크가 찰 때까지 커지고, 새 그룹 코디네이터가 오프셋을 읽는
     데 몇 분에서 몇 시간이 걸립니다.
   fix:
-    summary: 브로커의 log-cleaner.log에서 원인("uncleanable")을 찾고 브로커를 재시작합니다
+    summary: 브로커의 `log-cleaner.log`에서 원인("uncleanable")을 찾고 브로커를 재시작합니다
     note: 손상된 레코드는 재시작으로 복구되지 않습니다. 다른 브로커로 옮겼다가 되돌리는 등의 방법으로 동기화된 복제본에서 다시 복사하십시오.
 examples:
   - bad: snapshot.yaml

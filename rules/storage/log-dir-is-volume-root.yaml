@@ -16,7 +16,7 @@ why: >-
   Kafka treats every subdirectory as a partition, and fails to start because lost+found is not
   named TOPIC-NUMBER.
 fix:
-  summary: Move the data into a subdirectory of the volume, and set log.dirs to it
+  summary: Move the data into a subdirectory of the volume, and set `log.dirs` to it
   set:
     log.dirs: "{directory.paths_below_root}"
   effect: restart
@@ -29,7 +29,7 @@ ko:
     ext4에서는 여기에 lost+found가 있습니다.
   why: Kafka는 모든 하위 디렉터리를 파티션으로 취급하는데, lost+found는 TOPIC-NUMBER 형식이 아니므로 시작에 실패합니다.
   fix:
-    summary: 데이터를 볼륨의 하위 디렉터리로 옮기고 log.dirs에 그 경로를 설정합니다
+    summary: 데이터를 볼륨의 하위 디렉터리로 옮기고 `log.dirs`에 그 경로를 설정합니다
     note: 노드에 이미 데이터가 있다면 먼저 노드를 중지하고 데이터를 그곳으로 옮기십시오.
 examples:
   - bad: kubernetes

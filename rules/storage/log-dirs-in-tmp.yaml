@@ -21,9 +21,10 @@ fix:
   short:
     - &outranked
       when: has(directory.outranked_path)
-      text: Copy the data into the volume, then {assignment} (log.dirs outranks log.dir)
+      text: >-
+        Copy the data into the volume, then set {assignment}. Kafka prefers `log.dirs` to `log.dir`.
       set: {log.dirs: "{directory.outranked_path}"}
-    - text: "{assignment}, on a volume (copy the data first)"
+    - text: Copy the data to a volume, then set {assignment}
       set: {log.dirs: "{directory.kept_path}"}
   set:
     log.dirs: "{directory.kept_path}"
@@ -36,17 +37,17 @@ fix:
     start it with the new path.
   platforms:
     vm, live:
-      summary: Move the data to a persistent directory, such as {directory.usual_path}
+      summary: Move the data to a persistent directory, such as `{directory.usual_path}`
       short:
         - when: directory.node.software == "kafka" && size(directory.node.directories) == 1
-          text: Copy the data to a subdirectory of a persistent disk, then {assignment}
+          text: Copy the data to a subdirectory of a persistent disk, then set {assignment}
           set: {log.dirs: "{directory.usual_path}"}
     strimzi:
       summary:
         - when: cluster.lacks_node_pools
           text: Use a volume of type persistent-claim under spec.kafka.storage
         - Give the KafkaNodePool a volume of type persistent-claim under spec.storage
-      short: "type: persistent-claim under storage (copy the data first)"
+      short: Copy the data out, then set the storage type to `persistent-claim`
       note: &strimzi-note >-
         First copy data that has no other replica out of the pods. Then change one pod at a time,
         and wait each time until it has replicated its data from the others.
@@ -54,7 +55,7 @@ fix:
       summary: Keep the data in a subdirectory of a persistent volume
       short:
         - *outranked
-        - Use a subdirectory of a persistent volume (copy the data first)
+        - Copy the data out, then use a subdirectory of a persistent volume
       note: *strimzi-note
 ko:
   title: 데이터가 임시 디렉터리에 있습니다
@@ -65,19 +66,21 @@ ko:
   fix:
     summary: 데이터를 영구 디스크나 볼륨에 복사하고 그곳을 데이터 디렉터리로 사용합니다
     short:
-      - &ko-outranked 데이터를 볼륨에 복사한 뒤 {assignment} (log.dirs가 log.dir보다 우선)
-      - 볼륨을 마운트하고 {assignment} (먼저 데이터 복사)
+      - &ko-outranked >-
+        데이터를 볼륨에 복사한 뒤 {assignment} 설정을 적용합니다. Kafka는 `log.dir`보다 `log.dirs`를
+        우선합니다.
+      - 데이터를 볼륨에 복사한 뒤 {assignment} 설정을 적용합니다
     note: 새 디렉터리는 비어 있습니다. 노드를 한 대씩 중지하고 데이터를 복사한 뒤 새 경로로 시작합니다.
     platforms:
       vm, live:
-        summary: 데이터를 {directory.usual_path} 같은 영구 디렉터리로 옮깁니다
+        summary: 데이터를 `{directory.usual_path}` 같은 영구 디렉터리로 옮깁니다
         short:
-          - 데이터를 영구 디스크의 하위 디렉터리로 복사한 뒤 {assignment}
+          - 데이터를 영구 디스크의 하위 디렉터리로 복사한 뒤 {assignment} 설정을 적용합니다
       strimzi:
         summary:
           - spec.kafka.storage에 persistent-claim 유형의 볼륨을 지정합니다
           - KafkaNodePool의 spec.storage에 persistent-claim 유형의 볼륨을 지정합니다
-        short: "storage에 type: persistent-claim (먼저 데이터 복사)"
+        short: 데이터를 복사해 둔 뒤 스토리지 유형을 `persistent-claim`으로 설정합니다
         note: &ko-strimzi-note >-
           먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.
@@ -85,7 +88,7 @@ ko:
         summary: 데이터를 영구 볼륨의 하위 디렉터리에 보관합니다
         short:
           - *ko-outranked
-          - 영구 볼륨의 하위 디렉터리를 사용합니다 (먼저 데이터 복사)
+          - 데이터를 복사해 둔 뒤 영구 볼륨의 하위 디렉터리를 사용합니다
         note: *ko-strimzi-note
 examples:
   - bad: compose

@@ -13,7 +13,9 @@ why: >-
   Containers on one host share its disk. A traffic peak can fill it, which stops Kafka and the
   other services on that host.
 fix:
-  summary: Set log.retention.bytes below the available disk space divided by the number of replicas on the host
+  summary: >-
+    Set `log.retention.bytes` below the available disk space divided by the number of replicas on
+    the host
   settings: log.retention.bytes=BYTES_PER_PARTITION
   effect: rolling-restart
   note: >-
@@ -24,7 +26,9 @@ ko:
   message: 레코드가 크기 제한 없이 {topic.retention_time} 동안 보존됩니다.
   why: 한 호스트의 컨테이너는 디스크를 공유합니다. 트래픽이 급증해 디스크가 차면 Kafka와 그 호스트의 다른 서비스가 함께 중단됩니다.
   fix:
-    summary: log.retention.bytes를 사용 가능한 디스크 공간을 호스트의 복제본 수로 나눈 값보다 작게 설정합니다
+    summary: >-
+      `log.retention.bytes`를 사용 가능한 디스크 공간을 호스트의 복제본 수로 나눈 값보다 작게
+      설정합니다
     note: >-
       제한을 넘은 파티션에서는 아직 소비하지 않은 레코드라도 오래된 것부터 삭제됩니다. 복제본마다 세그먼트 하나(기본 1
       GiB)만큼 여유를 두십시오.

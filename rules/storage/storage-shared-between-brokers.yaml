@@ -12,15 +12,17 @@ why: >-
   nodes write to the same files and corrupt them.
 fix:
   summary: Give each node its own volume or directory
-  short: Give each node its own volume or directory (the node that has data in this one keeps it)
+  short: Give each node its own volume or directory. The node that has data in this one keeps it.
   service:
     volumes: "{directory.unshared_mount}"
   effect: restart
   unsafe: true
   note: The node whose data is in the shared directory has to keep it. The others start empty.
   platforms:
-    kubernetes: Run the nodes as a StatefulSet with volumeClaimTemplates, which gives each pod its own volume
-    bitnami-kafka: Remove persistence.existingClaim, so that each pod gets its own volume
+    kubernetes: >-
+      Run the nodes as a StatefulSet with `volumeClaimTemplates`, which gives each pod its own
+      volume
+    bitnami-kafka: Remove `persistence.existingClaim`, so that each pod gets its own volume
 problems:
   shared-directory:
     message: >-
@@ -35,11 +37,12 @@ ko:
     파일에 써서 데이터가 손상됩니다.
   fix:
     summary: 노드마다 별도의 볼륨이나 디렉터리를 할당합니다
-    short: 노드마다 별도의 볼륨이나 디렉터리를 줍니다 (데이터가 있는 노드는 현재 것을 유지)
+    short: 노드마다 별도의 볼륨이나 디렉터리를 줍니다. 데이터가 있는 노드는 현재 것을 유지합니다.
     note: 공유 디렉터리에 데이터가 있는 노드는 그 디렉터리를 계속 사용해야 합니다. 나머지 노드는 빈 상태로 시작됩니다.
     platforms:
-      kubernetes: 파드마다 볼륨이 생기도록 volumeClaimTemplates가 있는 StatefulSet으로 노드를 실행합니다
-      bitnami-kafka: 파드마다 볼륨이 생기도록 persistence.existingClaim을 제거합니다
+      kubernetes: >-
+        파드마다 볼륨이 생기도록 `volumeClaimTemplates`가 있는 StatefulSet으로 노드를 실행합니다
+      bitnami-kafka: 파드마다 볼륨이 생기도록 `persistence.existingClaim`을 제거합니다
   problems:
     shared-directory:
       message: "{directory.node.name}의 데이터 디렉터리({directory.path})를 {other}에서도 사용합니다."

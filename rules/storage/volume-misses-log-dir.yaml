@@ -16,13 +16,14 @@ fix:
   short:
     - &outranked
       when: has(directory.outranked_path)
-      text: Copy the data into the volume, then {assignment} (log.dirs outranks log.dir)
+      text: >-
+        Copy the data into the volume, then set {assignment}. Kafka prefers `log.dirs` to `log.dir`.
       set: {log.dirs: "{directory.outranked_path}"}
     - when: has(directory.mount_target) && size(directory.node.directories) > 1
-      text: Copy the data out, then mount one volume per directory at {directory.mount_target}
+      text: Copy the data out, then mount one volume per directory at `{directory.mount_target}`
     - when: has(directory.mount_target)
-      text: Copy the data into the volume, then mount it at {directory.mount_target}
-    - Copy the data into the volume, then {assignment}
+      text: Copy the data into the volume, then mount it at `{directory.mount_target}`
+    - Copy the data into the volume, then set {assignment}
   set:
     log.dirs: "{directory.kept_path}"
   service:
@@ -35,12 +36,14 @@ fix:
     before the node starts again.
   platforms:
     kubernetes, helm:
-      summary: Back up the data, and then keep it in a subdirectory of the volume, away from lost+found
+      summary: >-
+        Back up the data, and then keep it in a subdirectory of the volume, away from `lost+found`
       short:
         - *outranked
         - when: has(directory.mount_target) && size(directory.node.directories) == 1
-          text: "Back up the data, then mountPath: {directory.mount_target} with subPath: logs"
-        - text: Back up the data, then {assignment} (a subdirectory of the volume)
+          text: >-
+            Back up the data, then set `mountPath: {directory.mount_target}` and `subPath: logs`
+        - text: Back up the data, then set {assignment}, which is a subdirectory of the volume
           set: {log.dirs: "{directory.kept_path}"}
       code: |
         volumeMounts:
@@ -64,18 +67,22 @@ ko:
   fix:
     summary: "`docker cp`로 컨테이너의 데이터를 복사해 둔 뒤 데이터 디렉터리마다 별도의 볼륨을 마운트합니다"
     short:
-      - &ko-outranked 데이터를 볼륨에 복사한 뒤 {assignment} (log.dirs가 log.dir보다 우선)
-      - 데이터를 복사해 둔 뒤 {directory.mount_target}에 디렉터리마다 별도의 볼륨을 마운트합니다
-      - 데이터를 볼륨에 복사한 뒤 {directory.mount_target}에 마운트합니다
-      - 데이터를 볼륨에 복사한 뒤 {assignment}
+      - &ko-outranked >-
+        데이터를 볼륨에 복사한 뒤 {assignment} 설정을 적용합니다. Kafka는 `log.dir`보다 `log.dirs`를
+        우선합니다.
+      - 데이터를 복사해 둔 뒤 `{directory.mount_target}`에 디렉터리마다 별도의 볼륨을 마운트합니다
+      - 데이터를 볼륨에 복사한 뒤 `{directory.mount_target}`에 마운트합니다
+      - 데이터를 볼륨에 복사한 뒤 {assignment} 설정을 적용합니다
     note: 복사하지 않으면 컨테이너를 다시 만들 때 데이터가 유실됩니다. 노드를 다시 시작하기 전에 볼륨에 복사해 넣으십시오.
     platforms:
       kubernetes, helm:
-        summary: 데이터를 백업한 뒤 lost+found가 없는 볼륨의 하위 디렉터리에 보관합니다
+        summary: 데이터를 백업한 뒤 `lost+found`가 없는 볼륨의 하위 디렉터리에 보관합니다
         short:
           - *ko-outranked
-          - "데이터를 백업한 뒤 mountPath: {directory.mount_target} 및 subPath: logs"
-          - 데이터를 백업한 뒤 {assignment} (볼륨의 하위 디렉터리)
+          - >-
+            데이터를 백업한 뒤 `mountPath: {directory.mount_target}` 및 `subPath: logs` 설정을
+            적용합니다
+          - 데이터를 백업한 뒤 {assignment} 설정을 적용합니다. 이 경로는 볼륨의 하위 디렉터리입니다.
         note: >-
           디렉터리마다 별도의 subPath가 필요합니다. 먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
           파드에서 복제를 마칠 때까지 기다립니다.

@@ -26,7 +26,7 @@ fix:
   platforms:
     kubernetes:
       summary: >-
-        Use a StatefulSet with volumeClaimTemplates, and derive the ID and the address from the
+        Use a StatefulSet with `volumeClaimTemplates`, and derive the ID and the address from the
         pod name
 problems:
   same-volume:
@@ -41,7 +41,8 @@ ko:
       - 먼저 각 노드의 데이터를 새 볼륨으로 옮기고 데이터에 저장된 ID를 유지합니다.
       - 서비스 하나를 유지하려면 {{.Task.Slot}}, {{.Node.Hostname}} 같은 템플릿으로 값을 구분합니다.
     platforms:
-      kubernetes: volumeClaimTemplates가 있는 StatefulSet을 쓰고 ID와 주소는 파드 이름에서 만듭니다
+      kubernetes: >-
+        `volumeClaimTemplates`가 있는 StatefulSet을 쓰고 ID와 주소는 파드 이름에서 만듭니다
   problems:
     same-volume:
       title: 레플리카들이 같은 데이터 볼륨을 사용합니다

@@ -13,7 +13,7 @@ why: >-
   The routing mesh sends each connection to any replica of the service, but clients must reach the
   leader of a partition.
 fix:
-  summary: Publish port {port.target} in host mode
+  summary: Publish port {port.target} in `host` mode
   code: |
     ports:
       - target: {port.target}
@@ -28,7 +28,7 @@ ko:
   message: "{port.service} 서비스가 컨테이너 포트 {port.target}번을 ingress 모드로 게시합니다."
   why: 라우팅 메시는 연결을 서비스의 임의의 레플리카로 보내지만, 클라이언트는 파티션 리더에 연결해야 합니다.
   fix:
-    summary: "{port.target} 포트를 host 모드로 게시합니다"
+    summary: "{port.target} 포트를 `host` 모드로 게시합니다"
     note: 이후에는 브로커가 있는 호스트에서만 포트가 열립니다. 먼저 그 호스트를 광고하고 클라이언트의 부트스트랩 서버에 추가합니다.
 examples:
   - good: swarm

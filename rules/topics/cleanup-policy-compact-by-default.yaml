@@ -14,7 +14,7 @@ why: >-
   A compacted topic rejects records without a key, and eventually keeps only the latest record of
   each key.
 fix:
-  summary: Set log.cleanup.policy=delete, and compact only the topics that need it
+  summary: Set `log.cleanup.policy=delete`, and compact only the topics that need it
   set:
     log.cleanup.policy: delete
   effect: rolling-restart
@@ -28,7 +28,7 @@ ko:
   message: "{broker.name}의 log.cleanup.policy 때문에 자체 정책이 없는 모든 토픽이 컴팩션됩니다."
   why: 컴팩션 토픽은 키가 없는 레코드를 거부하며 결국 키마다 최신 레코드만 남깁니다.
   fix:
-    summary: log.cleanup.policy=delete로 설정하고 필요한 토픽만 컴팩션합니다
+    summary: "`log.cleanup.policy=delete`로 설정하고 필요한 토픽만 컴팩션합니다"
     note:
       - 컴팩션을 유지할 토픽에 먼저 `cleanup.policy=compact`를 설정하십시오. 그러지 않으면 오래된 레코드가 삭제됩니다.
 examples:

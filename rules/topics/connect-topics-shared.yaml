@@ -11,7 +11,7 @@ why: >-
   Connect clusters that share internal topics start each other's connectors and overwrite each
   other's offsets.
 fix:
-  summary: Give each Connect cluster its own topics, or give all workers the same group.id
+  summary: Give each Connect cluster its own topics, or give all workers the same `group.id`
   effect: restart
   note:
     - A cluster with new topics starts without connectors and source offsets. Export them first.
@@ -24,7 +24,7 @@ ko:
   title: 여러 Kafka Connect 클러스터가 내부 토픽을 공유합니다
   why: 내부 토픽을 공유하는 Connect 클러스터는 서로의 커넥터를 실행하고 오프셋을 덮어씁니다.
   fix:
-    summary: Connect 클러스터마다 별도의 토픽을 쓰거나 모든 워커의 group.id를 같게 합니다
+    summary: Connect 클러스터마다 별도의 토픽을 쓰거나 모든 워커의 `group.id`를 같게 합니다
     note:
       - 새 토픽을 쓰는 클러스터에는 커넥터와 소스 오프셋이 없습니다. 먼저 내보내십시오.
   problems:

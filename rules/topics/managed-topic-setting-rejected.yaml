@@ -23,7 +23,7 @@ problems:
       {topic.name:Topic|Topics} {topic.name} {sets|set} {item}, which {cluster.platform_title} does
       not allow.
     fix:
-      summary: Remove {item} from the topic
+      summary: Remove `{item}` from the topic
       unset:
         - "{item}"
       platforms:
@@ -39,7 +39,7 @@ problems:
       {tier}.
     why: Confluent Cloud validates schema IDs only on Dedicated clusters. On others, the apply fails.
     fix:
-      summary: Remove {item} from the topic
+      summary: Remove `{item}` from the topic
       unset:
         - "{item}"
   value-out-of-range:
@@ -48,7 +48,7 @@ problems:
       {topic.name:Topic|Topics} {topic.name} {sets|set} {item}={value}, beyond the
       {cluster.platform_title} limit of {limit}.
     fix:
-      summary: Set {item} to {limit}
+      summary: Set `{item}` to `{limit}`
       set:
         "{item}": "{limit}"
   replication-factor-fixed:
@@ -68,7 +68,7 @@ ko:
       title: 이 플랫폼에서 읽기 전용인 토픽 설정입니다
       message: 토픽 {topic.name}에 {cluster.platform_title}에서 허용하지 않는 {item} 설정이 있습니다.
       fix:
-        summary: 토픽에서 {item} 설정을 삭제합니다
+        summary: 토픽에서 `{item}` 설정을 삭제합니다
         platforms:
           terraform:
             note: 토픽이 이미 있고 Terraform이 설정을 초기화하지 못하면 `terraform state rm`으로 상태에서 토픽을 제거한 뒤 다시 가져옵니다.
@@ -77,11 +77,11 @@ ko:
       message: 토픽 {topic.name}에 {item} 설정이 켜져 있지만 클러스터 유형은 {tier}입니다.
       why: Confluent Cloud는 Dedicated 클러스터에서만 스키마 ID를 검증합니다. 다른 유형에서는 적용이 실패합니다.
       fix:
-        summary: 토픽에서 {item} 설정을 삭제합니다
+        summary: 토픽에서 `{item}` 설정을 삭제합니다
     value-out-of-range:
       title: 토픽 설정이 이 플랫폼의 허용 범위를 벗어납니다
       message: 토픽 {topic.name}의 {item}={value} 값이 {cluster.platform_title}의 한계({limit})를 벗어납니다.
-      fix: "{item}={limit} 값으로 설정합니다"
+      fix: "`{item}={limit}` 설정을 적용합니다"
     replication-factor-fixed:
       title: 이 플랫폼의 복제 계수는 항상 3입니다
       message: 토픽 {topic.name}의 복제 계수는 {replicas}이지만 {cluster.platform_title}에서는 항상 3입니다.

@@ -14,8 +14,8 @@ why: >-
   A consumer group that is inactive for longer loses its position. It then processes all records
   again or skips those that it has not read.
 fix:
-  summary: Raise offsets.retention.minutes to at least a week
-  short: "{assignment}"
+  summary: Raise `offsets.retention.minutes` to at least a week
+  short: Set {assignment}
   set:
     offsets.retention.minutes: 10080
   effect: rolling-restart
@@ -23,7 +23,9 @@ ko:
   title: 컨슈머 오프셋이 너무 일찍 만료됩니다
   message: "{broker.name}의 커밋된 오프셋이 {broker.offsets_retention_time} 뒤에 만료됩니다."
   why: 그보다 오래 멈춘 컨슈머 그룹은 위치를 잃어 모든 레코드를 다시 처리하거나 읽지 않은 레코드를 건너뜁니다.
-  fix: offsets.retention.minutes를 최소 1주일로 높입니다
+  fix:
+    summary: "`offsets.retention.minutes`를 최소 1주일로 높입니다"
+    short: "{assignment} 설정을 적용합니다"
 examples:
   - bad: server.properties
     text: |

@@ -17,7 +17,7 @@ problems:
     message: >-
       {record_flow.name} may send records of {sent}, but message.max.bytes allows only {limit}.
     fix:
-      summary: Raise message.max.bytes to {record_flow.sent} on the receiving brokers
+      summary: Raise `message.max.bytes` to {record_flow.sent} on the receiving brokers
       set:
         message.max.bytes: "{record_flow.sent}"
       effect: rolling-restart
@@ -26,7 +26,7 @@ problems:
     message: >-
       {record_flow.name} cannot send records of {sent} because max.request.size allows only {limit}.
     fix:
-      summary: Raise producer.max.request.size of {record_flow.name} to {record_flow.sent}
+      summary: Raise `producer.max.request.size` of {record_flow.name} to {record_flow.sent}
       note: Set it for the target cluster of the mirror, as in `TARGET.producer.max.request.size`.
 ko:
   title: 레코드 크기 제한이 서로 맞지 않습니다
@@ -35,12 +35,13 @@ ko:
     broker-limit:
       title: 프로듀서가 보낼 수 있는 레코드를 브로커가 거부합니다
       message: "{record_flow.name}에서 {sent} 크기의 레코드를 보낼 수 있지만 message.max.bytes는 {limit}까지만 허용합니다."
-      fix: 받는 쪽 브로커의 message.max.bytes를 {record_flow.sent}까지 높입니다
+      fix: 받는 쪽 브로커의 `message.max.bytes`를 {record_flow.sent}까지 높입니다
     producer-limit:
       title: 브로커가 허용하는 레코드를 프로듀서가 거부합니다
       message: "{record_flow.name}의 max.request.size가 {limit}까지만 허용하여 {sent} 크기의 레코드를 보낼 수 없습니다."
       fix:
-        summary: "{record_flow.name}의 producer.max.request.size를 {record_flow.sent}까지 높입니다"
+        summary: >-
+          {record_flow.name}의 `producer.max.request.size`를 {record_flow.sent}까지 높입니다
         note: "`TARGET.producer.max.request.size`처럼 미러의 대상 클러스터에 설정합니다."
 examples:
   - good: compose

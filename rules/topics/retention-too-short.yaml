@@ -34,7 +34,8 @@ ko:
   message: "{topic.name}의 레코드는 읽지 않았더라도 {topic.retention_time} 뒤에 삭제됩니다."
   why: 보존 기간보다 오래 멈추거나 뒤처진 컨슈머는 오류 없이 레코드를 잃습니다. 야간이나 주말 장애는 쉽게 그만큼 길어집니다.
   fix:
-    summary: "보존 기간을 가장 긴 컨슈머 장애보다 길게 설정합니다(예: {topic.intended_retention_time})"
+    summary: >-
+      보존 기간을 {topic.intended_retention_time} 등 가장 긴 컨슈머 장애보다 긴 값으로 설정합니다
     note:
       - 이 값은 {topic.intended_retention_time} 기간을 초로 적은 것 같지만 단위는 밀리초입니다.
       - 먼저 디스크에 여유 공간이 있는지 확인하십시오.

@@ -14,7 +14,7 @@ why: >-
   The application rebuilds its state from this topic at every start. Deleted schemas, offsets or
   table history go unnoticed until the next restart.
 fix:
-  summary: Set cleanup.policy=compact on {topic.name}
+  summary: Set `cleanup.policy=compact` on {topic.name}
   override:
     cleanup.policy: compact
   effect: now
@@ -39,7 +39,8 @@ problems:
       {topic.name:Topic|Topics} {topic.name} {holds|hold} the state of {topic.state_owner}, but
       {topic.name:deletes|delete} records by {limits}.
     fix:
-      summary: Set retention.ms and retention.bytes to -1 on {topic.name}, and do not compact it
+      summary: >-
+        Set `retention.ms` and `retention.bytes` to `-1` on {topic.name}, and do not compact it
       override:
         retention.ms: -1
         retention.bytes: '{topic.retention_bytes >= 0 ? "-1" : ""}'
@@ -47,7 +48,7 @@ problems:
 ko:
   title: 보존 정책이 애플리케이션의 상태를 삭제합니다
   why: 애플리케이션은 시작할 때마다 이 토픽에서 상태를 복원합니다. 스키마, 오프셋, 테이블 이력이 삭제되어도 다음 재시작까지 드러나지 않습니다.
-  fix: "{topic.name}에 cleanup.policy=compact를 설정합니다"
+  fix: "{topic.name}에 `cleanup.policy=compact`를 설정합니다"
   problems:
     not-compacted:
       message: "{topic.name} 토픽은 {topic.state_owner}의 상태를 보관하지만 {limits} 설정에 따라 레코드를 삭제합니다."
@@ -60,7 +61,9 @@ ko:
     history-expires:
       title: 보존 정책이 애플리케이션의 이력을 삭제합니다
       message: "{topic.name} 토픽은 {topic.state_owner}의 상태를 보관하지만 {limits} 설정에 따라 레코드를 삭제합니다."
-      fix: "{topic.name}의 retention.ms와 retention.bytes를 -1로 설정하고 컴팩션은 사용하지 않습니다"
+      fix: >-
+        {topic.name}의 `retention.ms`와 `retention.bytes`를 `-1`로 설정하고 컴팩션은 사용하지
+        않습니다
 examples:
   - bad: server.properties
     name: a script changes the topic of the groups' positions

@@ -12,7 +12,7 @@ peers: [topicctl/check, jikkou/TopicConfigKeys]
 why: >-
   The topic is not created or updated. Applications that expect it fail, or create it automatically
   with the broker defaults.
-fix: Set {item} to a value that Kafka accepts
+fix: Set `{item}` to a value that Kafka accepts
 problems:
   name-invalid:
     title: Topic name is invalid
@@ -32,7 +32,7 @@ problems:
     message: >-
       {topic.name:Topic|Topics} {topic.name} {sets|set} {item}, which is not a topic setting.
     fix:
-      summary: Correct or remove {item}
+      summary: Correct or remove `{item}`
       note:
         - when: intended != ""
           text: The intended setting is probably {intended}.
@@ -40,7 +40,7 @@ problems:
     title: Topic setting does not exist in this Kafka version
     message: >-
       {topic.name:Topic|Topics} {topic.name} {sets|set} {item}, which Kafka {version} does not have.
-    fix: Remove {item}
+    fix: Remove `{item}`
   not-number:
     title: Value is not a valid number
     message: >-
@@ -64,26 +64,27 @@ problems:
     message: >-
       min.compaction.lag.ms={least} on {topic.name:topic|topics} {topic.name} exceeds
       max.compaction.lag.ms={most}.
-    fix: Lower min.compaction.lag.ms, or raise max.compaction.lag.ms
+    fix: Lower `min.compaction.lag.ms`, or raise `max.compaction.lag.ms`
   tiered-storage-disabled:
     title: Topic needs tiered storage, which is disabled
     message: >-
       {topic.name:Topic|Topics} {topic.name} {sets|set} remote.storage.enable=true, but the cluster
       has no tiered storage.
     fix:
-      summary: Enable tiered storage on the cluster, or remove remote.storage.enable
+      summary: Enable tiered storage on the cluster, or remove `remote.storage.enable`
       platforms:
-        strimzi <0.40: Remove remote.storage.enable, or upgrade Strimzi to 0.40 for spec.kafka.tieredStorage
-        strimzi: Configure spec.kafka.tieredStorage, or remove remote.storage.enable
+        strimzi <0.40: >-
+          Remove `remote.storage.enable`, or upgrade Strimzi to 0.40 for `spec.kafka.tieredStorage`
+        strimzi: Configure `spec.kafka.tieredStorage`, or remove `remote.storage.enable`
         vm, compose, kubernetes, helm:
           summary: >-
             Configure a storage plug-in and remote.log.storage.system.enable=true on the brokers, or
             remove remote.storage.enable
-          short: Configure tiered storage on the brokers, or remove remote.storage.enable
+          short: Configure tiered storage on the brokers, or remove `remote.storage.enable`
 ko:
   title: Kafka가 토픽 정의를 거부합니다
   why: 토픽이 생성되거나 변경되지 않습니다. 이를 사용하는 애플리케이션은 실패하거나 브로커 기본값으로 토픽을 자동 생성합니다.
-  fix: "{item} 설정을 Kafka가 허용하는 값으로 바꿉니다"
+  fix: "`{item}` 설정을 Kafka가 허용하는 값으로 바꿉니다"
   problems:
     name-invalid:
       title: 토픽 이름이 올바르지 않습니다
@@ -101,13 +102,13 @@ ko:
       title: 토픽에 없는 설정입니다
       message: "{topic.name} 토픽의 {item} 항목은 토픽 설정이 아닙니다."
       fix:
-        summary: "{item} 설정을 고치거나 제거합니다"
+        summary: "`{item}` 설정을 고치거나 제거합니다"
         note:
           - 의도한 설정은 아마 {intended}입니다.
     key-unsupported:
       title: 이 Kafka 버전에 없는 토픽 설정입니다
       message: "{topic.name} 토픽의 {item} 설정은 Kafka {version}에 없습니다."
-      fix: "{item} 설정을 제거합니다"
+      fix: "`{item}` 설정을 제거합니다"
     not-number:
       title: 값이 올바른 숫자가 아닙니다
       message: "{topic.name} 토픽의 {item}={value} 값은 {expected} 타입의 숫자가 아닙니다."
@@ -125,20 +126,22 @@ ko:
       message: >-
         {topic.name} 토픽의 min.compaction.lag.ms={least} 값이
         max.compaction.lag.ms={most} 값보다 큽니다.
-      fix: min.compaction.lag.ms를 낮추거나 max.compaction.lag.ms를 높입니다
+      fix: "`min.compaction.lag.ms`를 낮추거나 `max.compaction.lag.ms`를 높입니다"
     tiered-storage-disabled:
       title: 토픽에 필요한 계층형 스토리지가 꺼져 있습니다
       message: "{topic.name} 토픽은 remote.storage.enable=true이지만 클러스터에 계층형 스토리지가 없습니다."
       fix:
-        summary: 클러스터에서 계층형 스토리지를 켜거나 remote.storage.enable을 제거합니다
+        summary: 클러스터에서 계층형 스토리지를 켜거나 `remote.storage.enable`을 제거합니다
         platforms:
-          strimzi <0.40: remote.storage.enable을 제거하거나 spec.kafka.tieredStorage가 있는 Strimzi 0.40으로 업그레이드합니다
-          strimzi: spec.kafka.tieredStorage를 설정하거나 remote.storage.enable을 제거합니다
+          strimzi <0.40: >-
+            `remote.storage.enable`을 제거하거나 `spec.kafka.tieredStorage`가 있는 Strimzi 0.40으로
+            업그레이드합니다
+          strimzi: "`spec.kafka.tieredStorage`를 설정하거나 `remote.storage.enable`을 제거합니다"
           vm, compose, kubernetes, helm:
             summary: >-
               브로커에 스토리지 플러그인과 remote.log.storage.system.enable=true를 설정하거나 remote.storage.enable을
               제거합니다
-            short: 브로커에 계층형 스토리지를 설정하거나 remote.storage.enable을 제거합니다
+            short: 브로커에 계층형 스토리지를 설정하거나 `remote.storage.enable`을 제거합니다
 examples:
   - bad: compose
     by-hand: a name has to be chosen

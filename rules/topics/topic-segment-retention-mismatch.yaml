@@ -44,7 +44,7 @@ problems:
       The retention of {topic.name} is {topic.retention_time}, but brokers check for expired records
       only every {interval}.
     fix:
-      summary: Lower log.retention.check.interval.ms to the retention time
+      summary: Lower `log.retention.check.interval.ms` to the retention time
       set:
         log.retention.check.interval.ms: "{topic.retention_ms}"
       effect: rolling-restart
@@ -68,7 +68,7 @@ ko:
     check-interval-long:
       title: 보존 검사 주기가 너무 깁니다
       message: "{topic.name}의 보존 기간은 {topic.retention_time}이지만 브로커는 {interval}마다 만료된 레코드를 검사합니다."
-      fix: log.retention.check.interval.ms를 보존 기간만큼 낮춥니다
+      fix: "`log.retention.check.interval.ms`를 보존 기간만큼 낮춥니다"
 examples:
   - good: server.properties
     name: a segment as large as the limit

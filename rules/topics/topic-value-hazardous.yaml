@@ -14,7 +14,7 @@ why: >-
   Kafka accepts this value, and its effect often goes unnoticed until traffic grows or a host is
   briefly slow.
 fix:
-  summary: Set {item} to its default, or to a value close to it
+  summary: Set `{item}` to its default, or to a value close to it
   unset:
     - '{is_needed ? "" : item}'
   effect: now
@@ -61,7 +61,7 @@ problems:
       in the future.
     why: One such record stops time-based retention from deleting its segment and all later ones.
     fix:
-      summary: Set {item} to 3600000, unless producers use future timestamps on purpose
+      summary: Set `{item}` to `3600000`, unless producers use future timestamps on purpose
       unset:
         - '{is_needed ? "" : item}'
       effect: now
@@ -69,7 +69,7 @@ problems:
 ko:
   title: 토픽 설정이 성능 저하나 레코드 유실을 일으킬 수 있습니다
   why: Kafka는 이 값을 허용하므로 트래픽이 늘거나 호스트가 잠시 느려질 때까지 영향이 드러나지 않는 경우가 많습니다.
-  fix: "{item} 값을 기본값이나 그에 가까운 값으로 설정합니다"
+  fix: "`{item}` 값을 기본값이나 그에 가까운 값으로 설정합니다"
   problems:
     tombstones-expire:
       title: 툼스톤이 너무 일찍 삭제됩니다
@@ -95,7 +95,8 @@ ko:
       title: 토픽이 먼 미래의 타임스탬프를 허용합니다
       message: "{topic.name} 토픽의 {item}={value} 설정은 1년 넘게 미래인 타임스탬프를 허용합니다."
       why: 그런 레코드 하나만 있어도 해당 세그먼트와 이후 세그먼트가 보존 기간에 따라 삭제되지 않습니다.
-      fix: 프로듀서가 의도적으로 미래 시각을 쓰는 경우가 아니면 {item} 값을 3600000으로 설정합니다
+      fix: >-
+        프로듀서가 의도적으로 미래 시각을 쓰는 경우가 아니면 `{item}` 값을 `3600000`으로 설정합니다
 examples:
   - bad: main.tf
     name: values to watch compaction with

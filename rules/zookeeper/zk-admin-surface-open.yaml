@@ -30,7 +30,7 @@ problems:
       The AdminServer of {zookeeper.name} (port {port}) accepts unauthenticated HTTP requests
       from other hosts.
     fix:
-      summary: Disable the AdminServer with admin.enableServer=false
+      summary: Disable the AdminServer with `admin.enableServer=false`
       set:
         admin.enableServer: 'false'
       effect: restart
@@ -48,7 +48,7 @@ ko:
     admin-server:
       title: ZooKeeper AdminServer가 노출되어 있습니다
       message: "{zookeeper.name}의 AdminServer({port} 포트)가 다른 호스트의 HTTP 요청을 인증 없이 받습니다."
-      fix: admin.enableServer=false로 AdminServer를 끕니다
+      fix: "`admin.enableServer=false`로 AdminServer를 끕니다"
 examples:
   - bad: compose
     name: on the host's network

@@ -12,7 +12,7 @@ why: |
   them. When the disk is full, the server stops. When a majority of the servers has stopped, the
   Kafka brokers fail as well.
 fix:
-  summary: Set autopurge.purgeInterval=24 to delete old snapshots daily
+  summary: Set `autopurge.purgeInterval=24` to delete old snapshots daily
   set:
     autopurge.purgeInterval: 24
   effect: restart
@@ -26,7 +26,7 @@ ko:
     ZooKeeper는 스냅샷과 트랜잭션 로그를 주기적으로 새로 쓰지만 기본 설정에서는 하나도 지우지 않습니다. 디스크가 가득 차면 서버가 멈추고, 과반수가
     멈추면 Kafka 브로커도 장애가 납니다.
   fix:
-    summary: 오래된 스냅샷을 매일 삭제하도록 autopurge.purgeInterval=24를 설정합니다
+    summary: 오래된 스냅샷을 매일 삭제하도록 `autopurge.purgeInterval=24`를 설정합니다
     note: autopurge.snapRetainCount를 높이지 않으면 최근 스냅샷 3개와 해당 로그가 보존됩니다.
 examples:
   - bad: zoo.cfg

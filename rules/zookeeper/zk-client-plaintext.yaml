@@ -16,7 +16,7 @@ why: |
   Kafka stores ACLs, SCRAM credentials and topic settings in ZooKeeper. An attacker who can modify
   this traffic controls the cluster.
 fix:
-  summary: Connect the brokers to ZooKeeper's TLS port (Kafka 2.5 or later)
+  summary: Connect the brokers to ZooKeeper's TLS port. That needs Kafka 2.5 or later
   settings: |
     zookeeper.ssl.client.enable=true
     zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
@@ -36,7 +36,7 @@ ko:
   why: >-
     Kafka는 ACL, SCRAM 인증 정보, 토픽 설정을 ZooKeeper에 저장합니다. 이 트래픽을 변조할 수 있는 공격자는 클러스터를 장악할 수 있습니다.
   fix:
-    summary: 브로커를 ZooKeeper의 TLS 포트에 연결합니다(Kafka 2.5 이상)
+    summary: 브로커를 ZooKeeper의 TLS 포트에 연결합니다. Kafka 2.5 이상이 필요합니다
     stages:
       - >-
         모든 ZooKeeper 서버에 기존 포트를 둔 채 인증서, NettyServerCnxnFactory, secureClientPort를 설정하고 한

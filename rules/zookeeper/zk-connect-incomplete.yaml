@@ -27,7 +27,7 @@ problems:
     fix:
       summary: Write the chroot once, after the last server
       short: >-
-        Write the chroot once, after the last server (copy existing metadata to that path first)
+        Write the chroot once, after the last server. Copy any existing metadata to that path first
       set:
         zookeeper.connect: "{broker.corrected_connect}"
       note: >-
@@ -70,7 +70,7 @@ problems:
       Unless the address leads to several servers, Kafka cannot elect partition leaders while that
       one server is down.
     fix:
-      summary: List the servers of an ensemble of at least 3 in zookeeper.connect
+      summary: List the servers of an ensemble of at least 3 in `zookeeper.connect`
       effect: rolling-restart
 ko:
   title: zookeeper.connect에 서버가 빠졌거나 브로커마다 값이 다릅니다
@@ -83,7 +83,7 @@ ko:
       why: 첫 슬래시 뒤는 모두 chroot로 해석되므로 브로커가 나머지 서버를 무시합니다.
       fix:
         summary: chroot를 마지막 서버 뒤에 한 번만 적습니다
-        short: chroot를 마지막 서버 뒤에 한 번만 씁니다 (기존 메타데이터는 먼저 그 경로로 복사)
+        short: chroot를 마지막 서버 뒤에 한 번만 씁니다. 기존 메타데이터가 있으면 먼저 그 경로로 복사합니다
         note: 실제 chroot가 바뀝니다. 데이터가 있는 클러스터라면 먼저 브로커를 중지하고 메타데이터를 새 경로로 복사하십시오.
     chroots-differ:
       title: 브로커마다 ZooKeeper chroot가 다릅니다
@@ -107,7 +107,7 @@ ko:
       message: "{broker.name}의 zookeeper.connect에 주소가 하나만 있습니다."
       why: 이 주소가 여러 서버로 연결되지 않는다면, 그 서버 한 대가 내려간 동안 Kafka가 파티션 리더를 선출할 수 없습니다.
       fix:
-        summary: 3대 이상으로 구성된 앙상블의 서버를 zookeeper.connect에 모두 적습니다
+        summary: 3대 이상으로 구성된 앙상블의 서버를 `zookeeper.connect`에 모두 적습니다
 examples:
   - bad: server.properties
     text: |

@@ -15,7 +15,7 @@ problems:
     message: "{zookeeper.name} {does|do} not set clientPort."
     why: &no-port ZooKeeper has no default client port, so brokers cannot connect to this server.
     fix:
-      summary: Set clientPort to the port in the brokers' zookeeper.connect
+      summary: Set `clientPort` to the port in the brokers' `zookeeper.connect`
       set: {clientPort: 2181}
       effect: restart
   client-port-not-listed:
@@ -23,7 +23,7 @@ problems:
     message: No entry in ZOO_SERVERS of {zookeeper.name} ends in a client port.
     why: *no-port
     fix:
-      summary: Append ";2181" to each entry in ZOO_SERVERS
+      summary: Append `;2181` to each entry in `ZOO_SERVERS`
       service: &server-list
         environment: {ZOO_SERVERS: "{zookeeper.repaired_server_list}"}
       effect: restart
@@ -44,7 +44,7 @@ problems:
     message: "{zookeeper.name} {does|do} not set {item}."
     why: initLimit and syncLimit have no default. A member of an ensemble fails to start without them.
     fix:
-      summary: Set {item} to {ticks}
+      summary: Set `{item}` to {ticks}
       set: {"{item}": "{ticks}"}
       effect: restart
   address-duplicate:
@@ -58,12 +58,12 @@ problems:
     title: ZooKeeper server has no ID
     message: >-
       {zookeeper.name} {sets|set} no server ID, so all {count} servers get the default ID {id}.
-    fix: On each host, set the server ID to the number of that host's server.N entry.
+    fix: On each host, set the server ID to the number of that host's `server.N` entry.
   id-not-listed:
     title: ZooKeeper server is not in its own server list
     message: "{zookeeper.name} {has|have} myid {id}, but no server.{id} entry."
     fix: &renumber
-      summary: List each server under the number in its myid, identically on all servers
+      summary: List each server under the number in its `myid`, identically on all servers
       service: *server-list
       effect: restart
   id-mismatch:
@@ -78,7 +78,7 @@ problems:
       {zookeeper.name} {listens|listen} for peers on {host}, which is not an address of
       {zookeeper.name:its|their} container.
     fix:
-      summary: Set quorumListenOnAllIPs=true (in ZOO_CFG_EXTRA of the official image)
+      summary: Set `quorumListenOnAllIPs=true` (in `ZOO_CFG_EXTRA` of the official image)
       effect: restart
   standalone:
     title: Standalone ZooKeeper servers are used as an ensemble
@@ -99,12 +99,12 @@ ko:
       title: ZooKeeper에 클라이언트 포트가 없습니다
       message: "{zookeeper.name}에 clientPort가 설정되어 있지 않습니다."
       why: &ko-no-port ZooKeeper에는 기본 클라이언트 포트가 없으므로 브로커가 이 서버에 연결할 수 없습니다.
-      fix: clientPort를 브로커의 zookeeper.connect에 있는 포트로 설정합니다
+      fix: "`clientPort`를 브로커의 `zookeeper.connect`에 있는 포트로 설정합니다"
     client-port-not-listed:
       title: ZOO_SERVERS에 클라이언트 포트가 없습니다
       message: "{zookeeper.name}의 ZOO_SERVERS에 클라이언트 포트로 끝나는 항목이 없습니다."
       why: *ko-no-port
-      fix: ZOO_SERVERS의 각 항목 끝에 ";2181"을 붙입니다
+      fix: "`ZOO_SERVERS`의 각 항목 끝에 `;2181`을 붙입니다"
     servers-not-separated:
       title: ZooKeeper 서버 목록의 구분자가 잘못되었습니다
       message: "{zookeeper.name}의 서버 항목 안에 쉼표나 다른 server.N= 접두사가 들어 있습니다."
@@ -117,7 +117,7 @@ ko:
       title: ZooKeeper 앙상블에 팔로워 제한 시간이 없습니다
       message: "{zookeeper.name}에 {item} 설정이 없습니다."
       why: initLimit과 syncLimit에는 기본값이 없습니다. 이 설정이 없으면 앙상블의 서버가 시작되지 않습니다.
-      fix: "{item}={ticks} 설정을 추가합니다"
+      fix: "`{item}={ticks}` 설정을 추가합니다"
     address-duplicate:
       title: 여러 ZooKeeper 서버의 주소가 같습니다
       message: "{zookeeper.name}의 목록에서 서버 {count}대가 같은 주소({item})를 사용합니다."
@@ -125,11 +125,11 @@ ko:
     id-missing:
       title: ZooKeeper 서버에 ID가 없습니다
       message: "{zookeeper.name}에 서버 ID가 없어 서버 {count}대가 모두 기본 ID({id})를 사용합니다."
-      fix: 호스트마다 서버 ID를 그 호스트의 server.N 번호로 설정합니다.
+      fix: 호스트마다 서버 ID를 그 호스트의 `server.N` 번호로 설정합니다.
     id-not-listed:
       title: ZooKeeper 서버가 자신의 서버 목록에 없습니다
       message: "{zookeeper.name}의 myid는 {id}이지만 server.{id} 항목이 없습니다."
-      fix: &ko-renumber 각 서버를 myid와 같은 번호로, 모든 서버에 동일하게 적습니다
+      fix: &ko-renumber 각 서버를 `myid`와 같은 번호로, 모든 서버에 동일하게 적습니다
     id-mismatch:
       title: ZooKeeper 서버가 잘못된 ID로 적혀 있습니다
       message: "{zookeeper.name}의 목록에는 {item} 서버가 {listed}번이지만 실제 ID는 {actual}입니다."
@@ -138,7 +138,7 @@ ko:
       title: ZooKeeper가 피어 주소에 바인딩할 수 없습니다
       message: "{zookeeper.name} 서버가 컨테이너의 주소가 아닌 {host}에서 피어 연결을 기다립니다."
       fix:
-        summary: quorumListenOnAllIPs=true를 설정합니다(공식 이미지에서는 ZOO_CFG_EXTRA)
+        summary: "`quorumListenOnAllIPs=true` 설정을 추가합니다. 공식 이미지에서는 `ZOO_CFG_EXTRA`에 적습니다"
     standalone:
       title: 단독 실행 ZooKeeper 서버들을 앙상블로 사용합니다
       message: "{zookeeper.name} 서버는 단독으로 실행되지만 {broker.name}에서는 서버 {count}대를 한 앙상블로 사용합니다."

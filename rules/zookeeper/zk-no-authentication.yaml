@@ -14,7 +14,7 @@ why: |
   grant itself any permission, change credentials and delete topics.
 fix:
   summary: >-
-    Authenticate the brokers to ZooKeeper, then protect the metadata with zookeeper.set.acl=true
+    Authenticate the brokers to ZooKeeper, then protect the metadata with `zookeeper.set.acl=true`
   stages:
     - >-
       Enable SASL or client certificates in ZooKeeper if neither is enabled. Restart one server
@@ -41,7 +41,7 @@ ko:
     Kafka의 ACL은 ZooKeeper에 있는 메타데이터에는 적용되지 않습니다. ZooKeeper에 접근할 수 있는 클라이언트는 스스로 권한을 부여하고,
     인증 정보를 바꾸고, 토픽을 삭제할 수 있습니다.
   fix:
-    summary: 브로커가 ZooKeeper에 인증하도록 한 뒤 zookeeper.set.acl=true로 메타데이터를 보호합니다
+    summary: 브로커가 ZooKeeper에 인증하도록 한 뒤 `zookeeper.set.acl=true`로 메타데이터를 보호합니다
     stages:
       - ZooKeeper에 SASL이나 클라이언트 인증서 인증이 없다면 켜고 서버를 한 대씩 재시작합니다.
       - 모든 브로커가 같은 사용자나 DN이 같은 인증서로 인증하도록 하고 한 대씩 재시작합니다.

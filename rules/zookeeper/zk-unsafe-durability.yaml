@@ -16,7 +16,7 @@ problems:
     message: "{zookeeper.name} {has|have} {item}=no."
     why: A power failure can undo acknowledged changes.
     fix:
-      summary: Remove {item}=no
+      summary: Remove `{item}=no`
       unset:
         - "{item}"
       effect: restart
@@ -28,7 +28,7 @@ problems:
     why: Any client can change or delete Kafka's metadata.
     fix:
       summary: Remove {item}=yes
-      short: Remove skipACL, once the brokers have the credentials that the ACLs require
+      short: Remove `skipACL`, once the brokers have the credentials that the ACLs require
       unset:
         - "{item}"
       effect: restart
@@ -41,7 +41,7 @@ problems:
     why: A server that has lost its data can rejoin and vote, which can lose metadata.
     fix:
       summary: Remove {item}=true
-      short: Remove snapshot.trust.empty, once the server has written a snapshot
+      short: Remove `snapshot.trust.empty`, once the server has written a snapshot
       unset:
         - "{item}"
       effect: restart
@@ -58,14 +58,14 @@ ko:
       title: ZooKeeper가 쓰기를 디스크에 동기화하지 않습니다
       message: "{zookeeper.name}에 {item}=no 설정이 있습니다."
       why: 정전이 나면 이미 확인된 변경이 사라질 수 있습니다.
-      fix: "{item}=no 설정을 제거합니다"
+      fix: "`{item}=no` 설정을 제거합니다"
     acls-skipped:
       title: ZooKeeper가 ACL을 검사하지 않습니다
       message: "{zookeeper.name}에 {item}=yes 설정이 있습니다."
       why: 어떤 클라이언트든 Kafka 메타데이터를 바꾸거나 삭제할 수 있습니다.
       fix:
         summary: "{item}=yes 설정을 제거합니다"
-        short: ACL에 필요한 인증 정보를 브로커에 준 뒤 skipACL을 제거합니다
+        short: ACL에 필요한 인증 정보를 브로커에 준 뒤 `skipACL`을 제거합니다
         note: 먼저 ACL이 요구하는 인증 정보가 브로커에 있는지 확인하십시오.
     empty-snapshot-trusted:
       title: ZooKeeper가 스냅샷 없이도 시작됩니다
@@ -73,7 +73,7 @@ ko:
       why: 데이터를 잃은 서버가 다시 참여해 투표하면 메타데이터가 유실될 수 있습니다.
       fix:
         summary: "{item}=true 설정을 제거합니다"
-        short: 서버가 스냅샷을 기록한 뒤 snapshot.trust.empty를 제거합니다
+        short: 서버가 스냅샷을 기록한 뒤 `snapshot.trust.empty`를 제거합니다
         note: 먼저 서버가 스냅샷을 기록할 때까지 기다리십시오. 스냅샷이 없으면 시작되지 않습니다.
 examples:
   - bad: zoo.cfg

@@ -13,7 +13,7 @@ why: |
   service and the port inside, not by the port that is published on the host. A broker that does not
   find ZooKeeper stops after zookeeper.connection.timeout.ms.
 fix:
-  summary: Set zookeeper.connect to ZooKeeper's service name and client port
+  summary: Set `zookeeper.connect` to ZooKeeper's service name and client port
   set:
     zookeeper.connect: "{broker.reachable_zookeeper}"
   effect: restart
@@ -48,8 +48,8 @@ problems:
       A broker that cannot reach ZooKeeper stops after zookeeper.connection.timeout.ms.
     fix:
       summary: >-
-        Match the Service's namespace and port in zookeeper.connect, and check that it selects
-        the ZooKeeper pods
+        Match the Service's namespace and port in `zookeeper.connect`, and check that it selects the
+        ZooKeeper pods
       set:
         zookeeper.connect: "{broker.reachable_zookeeper}"
       effect: restart
@@ -59,7 +59,7 @@ problems:
       {broker.name} {has|have} a protocol prefix in zookeeper.connect={broker["zookeeper.connect"]}.
     why: The ZooKeeper client cannot parse a URL, so the broker fails to start.
     fix:
-      summary: List the servers as host:port, without a protocol
+      summary: List the servers as `host:port`, without a protocol
       set:
         zookeeper.connect: "{broker.reachable_zookeeper}"
       effect: restart
@@ -68,7 +68,7 @@ ko:
   why: >-
     컨테이너 안에서 localhost는 그 컨테이너 자신입니다. 다른 컨테이너에는 호스트에 공개한 포트가 아니라 서비스 이름과 컨테이너 내부 포트로 접속해야
     합니다. ZooKeeper를 찾지 못한 브로커는 zookeeper.connection.timeout.ms가 지나면 종료됩니다.
-  fix: zookeeper.connect를 ZooKeeper의 서비스 이름과 클라이언트 포트로 설정합니다
+  fix: "`zookeeper.connect`를 ZooKeeper의 서비스 이름과 클라이언트 포트로 설정합니다"
   problems:
     loopback:
       title: zookeeper.connect가 브로커 자신의 컨테이너를 가리킵니다
@@ -87,14 +87,13 @@ ko:
       title: Service가 ZooKeeper로 연결되지 않습니다
       message: "{broker.name}의 zookeeper.connect에 있는 Service({host})가 ZooKeeper로 연결되지 않습니다."
       why: ZooKeeper에 연결하지 못한 브로커는 zookeeper.connection.timeout.ms가 지나면 종료됩니다.
-      fix: >-
-        zookeeper.connect를 Service의 네임스페이스와 포트에 맞추고, Service가 ZooKeeper 파드를 선택하는지 확인합니다
+      fix: "`zookeeper.connect`를 Service의 네임스페이스와 포트에 맞추고, Service가 ZooKeeper 파드를 선택하는지 확인합니다"
     protocol-prefix:
       title: zookeeper.connect에 프로토콜이 있습니다
       message: >-
         {broker.name}의 zookeeper.connect={broker["zookeeper.connect"]} 설정에 프로토콜 접두사가 있습니다.
       why: ZooKeeper 클라이언트는 URL을 해석하지 못하므로 브로커가 시작되지 않습니다.
-      fix: 서버를 프로토콜 없이 host:port 형식으로 적습니다
+      fix: 서버를 프로토콜 없이 `host:port` 형식으로 적습니다
 examples:
   - bad: compose
     name: localhost is the broker's own container
