@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from kafkalint.checks import Problem, Problems, check
@@ -427,14 +427,31 @@ def permissions(cluster: Cluster) -> Problems:
                 effective.setdefault(action.lower(), policy)
             else:
                 mismatched.setdefault(action, policy)
-    for action, policy in mismatched.items():
-        if not _allows([*effective], action):
-            origins = all_origins((policy.resources, policy.actions))
-            kind = _intended_resource_type(action, policy)
-            yield Problem("resource-type-missing", origins, kind, action=action)
+    yield from _missing_resource_types(
+        {action: grant for action, grant in mismatched.items() if not _allows([*effective], action)}
+    )
     consumer = effective.get("kafka-cluster:readdata")
     if consumer and not _allows([*effective, *mismatched], "kafka-cluster:AlterGroup"):
         yield Problem("group-action-missing", consumer.actions.origins)
+
+
+def _missing_resource_types(ineffective: Mapping[str, Grant]) -> Problems:
+    """Yield a problem for each type of resource, with its actions, writing and reading first."""
+    by_kind: dict[str, list[str]] = {}
+    for action in sorted(ineffective, key=_data_actions_first):
+        kind = _intended_resource_type(action, ineffective[action])
+        by_kind.setdefault(kind, []).append(action)
+    for kind, actions in by_kind.items():
+        policy = ineffective[actions[0]]
+        origins = all_origins((policy.resources, policy.actions))
+        of_policy = tuple(action for action in actions if ineffective[action] is policy)
+        yield Problem("resource-type-missing", origins, kind, action=of_policy)
+
+
+def _data_actions_first(action: str) -> tuple[bool, bool]:
+    writes = _allows([action], "kafka-cluster:WriteData")
+    reads = _allows([action], "kafka-cluster:ReadData")
+    return not writes, not reads
 
 
 def _intended_resource_type(action: str, policy: Grant) -> str:

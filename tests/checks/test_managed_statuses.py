@@ -77,6 +77,23 @@ resource "aws_iam_policy" "writer" {{
         assert codes == ["resource-type-missing"]
 
 
+def test_policy_without_topics_leads_with_writing_and_reading(audit: Audit) -> None:
+    actions = ("Connect", "CreateTopic", "ReadData", "WriteData")
+    listed = ", ".join(f'"kafka-cluster:{action}"' for action in actions)
+    policy = f"""
+resource "aws_iam_policy" "shop" {{
+  policy = jsonencode({{ Statement = [
+    {{ Effect = "Allow", Action = [{listed}], Resource = {ARN} }},
+  ] }})
+}}
+"""
+    files = {**msk(IAM), "policy.tf": policy}
+
+    (finding,) = audit(files, select=("msk-iam-permission-missing",)).findings
+
+    assert "allow kafka-cluster:WriteData, kafka-cluster:ReadData" in finding.message
+
+
 def test_suffix_on_cluster_arn_is_found_in_cloudformation(audit: Audit) -> None:
     template = """
 Resources:
