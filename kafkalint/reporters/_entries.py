@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Finding, Solution, combined_solution
 from kafkalint.engine.ordering import has_external_listener
 from kafkalint.engine.requirements import in_order
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.model import Cluster, Directory, Listener, Node, Topic
+from kafkalint.model import Cluster, Directory, Listener, Node, Setting, Topic
 from kafkalint.model.entity import owning_node
 from kafkalint.model.facts.listeners.resolution import shown_name
 from kafkalint.model.facts.topics import replication_factor
@@ -88,9 +88,10 @@ class Entry:
 
     @property
     def other_subjects(self) -> str:
-        """The topics, listeners or directories that the worst finding's message omits; or ""."""
-        shown = set(_subject_names(self.lead))
-        names = [name for finding in self.findings[1:] for name in _subject_names(finding)]
+        """The keys, topics, listeners or directories that the worst finding omits; or ""."""
+        shown = {*_keys(self.lead), *_subject_names(self.lead)}
+        names = [key for finding in self.findings[1:] for key in _keys(finding)]
+        names += [name for finding in self.findings[1:] for name in _subject_names(finding)]
         return listed((name for name in names if name not in shown), _MAX_SUBJECTS)
 
     @property
@@ -127,6 +128,18 @@ def by_edit(entry: Entry) -> list[Entry]:
         groups.get(finding.short_fix, groups[lead.short_fix]).append(finding)
     first, *further = map(tuple, groups.values())
     return [replace(entry, findings=first), *map(Entry, further)]
+
+
+def _keys(finding: Finding) -> list[str]:
+    """Return the settings, variables or fields that a finding is about."""
+    subjects = finding.entities(finding.rule.kind)
+    keys = [subject.name for subject in subjects if isinstance(subject, Setting)]
+    for variable in finding.entities("variable"):
+        name, _, _ = variable.name.partition(":")  # A mistyped "NAME: value" may hold a secret.
+        keys.append(name.strip())
+    if not keys and finding.item and finding.problem.is_about_key:
+        keys.append(finding.item)
+    return list(map(visible, keys))
 
 
 def _subject_names(finding: Finding) -> list[str]:

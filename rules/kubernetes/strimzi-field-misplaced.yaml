@@ -1,6 +1,7 @@
 id: strimzi-field-misplaced
 title: Strimzi resource has an unknown field
 impact: broken
+about-key: true
 severity: {production: medium, test: medium, development: medium}
 escalate:
   - when: resource.is_applied_by_flux

@@ -29,6 +29,7 @@ problems:
     fix: Set the replication factor to a whole number between 1 and the number of brokers
   key-unknown:
     title: Topics have no such setting
+    about-key: true
     message: >-
       {topic.name:Topic|Topics} {topic.name} {sets|set} {item}, which is not a topic setting.
     fix:

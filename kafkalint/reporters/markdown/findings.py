@@ -86,7 +86,7 @@ class FindingList:
 
     def _minor_item(self, entry: Entry) -> str:
         head = f"{_message(entry)} · {self._details(entry)}"
-        return "<br>".join([head, *_also(entry), *self._steps(entry)])
+        return "<br>".join([head, *self._other_subjects(entry), *_also(entry), *self._steps(entry)])
 
     def _other_subjects(self, entry: Entry) -> list[str]:
         names = self._report.hide(entry.other_subjects)

@@ -115,6 +115,7 @@ class Diagnostics:
         for detail in filter(None, (entry.extent, other_clusters(entry, self._names))):
             line += Text(" ") + paint.text(f"· {detail}", "dim")
         yield from paint.wrap(line, 0, _MESSAGE_INDENT)
+        yield from self._other_subjects(entry)
         yield from self._also(entry)
         yield from self._steps(entry)
 
