@@ -6,7 +6,7 @@ escalate:
   - when: listener.is_exempt_loopback
     severity: {production: low, test: low, development: off}
   - when: listener.exposure == "public" && !listener.node.denies_anonymous
-    severity: {production: critical, test: high}
+    severity: {production: critical, test: high, development: medium}
 for: listener
 when: listener.protocol == "SSL"
 require: listener.client_auth == "required"

@@ -17,6 +17,7 @@ why: >-
 problems:
   topic-read-missing:
     title: Consumer may not read any topic
+    severity: {production: medium, test: medium, development: medium}
     message: "{principal.name} can read a consumer group but no topic."
     fix:
       summary:

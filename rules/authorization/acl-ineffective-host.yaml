@@ -1,7 +1,7 @@
 id: acl-ineffective-host
 title: ACL host never matches a client
 impact: broken
-severity: {production: medium, test: medium, development: low}
+severity: {production: medium, test: medium, development: medium}
 for: acl
 require: acl.host_works
 message: The host {acl.host} in an ACL of {acl.principal} is not a single, fully written IP address.

@@ -81,7 +81,7 @@ problems:
       effect: rolling-restart
   needs-acl:
     title: Inter-broker user is not a super user
-    severity: {production: medium, test: medium, development: low}
+    severity: {production: medium, test: medium, development: medium}
     message: super.users on {node.name} does not include the inter-broker user {item}.
     why: >-
       Brokers can replicate only if an ACL allows this user ClusterAction. A new cluster has no ACLs,

@@ -4,7 +4,7 @@ impact: outage
 severity: {production: medium, test: low, development: off}
 escalate:
   - when: certificate.days_left < 0
-    severity: {production: high, test: medium, development: low}
+    severity: {production: high, test: medium, development: medium}
     impact: broken
   - when: certificate.days_left < 14
     severity: {test: medium, development: low}

@@ -1,7 +1,7 @@
 id: certificate-host-mismatch
 title: Certificate does not match the advertised host name
 impact: broken
-severity: {production: high, test: medium, development: low}
+severity: {production: high, test: medium, development: medium}
 for: endpoint
 when: endpoint.shows_certificate && is_known(endpoint.matches_host) && has(endpoint.matches_host)
 require: endpoint.matches_host

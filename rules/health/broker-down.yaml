@@ -1,7 +1,7 @@
 id: broker-down
 title: A broker is down
 impact: broken
-severity: {production: high, test: medium, development: low}
+severity: {production: high, test: medium, development: medium}
 escalate:
   - when: broker.replica_count == 0 && !broker.is_up
     severity: {production: low, test: low, development: off}

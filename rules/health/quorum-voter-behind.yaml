@@ -39,11 +39,13 @@ problems:
       note: Stop no other controller until both steps are done.
   disconnected:
     title: Voter has lost contact with the quorum leader
+    severity: {production: high, test: medium, development: medium}
     message: >-
       Quorum {voter.name:voter|voters} {voter.name} {has|have} not contacted the leader for
       {seconds} {second|seconds}.
   never-connected:
     title: Voter has never contacted the quorum leader
+    severity: {production: high, test: medium, development: medium}
     message: >-
       Quorum {voter.name:voter|voters} {voter.name} {has|have} never contacted the current leader.
   lagging:

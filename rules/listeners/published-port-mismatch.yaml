@@ -36,6 +36,7 @@ problems:
     fix: *remap
   bound-to-loopback:
     title: Published listener is bound to loopback
+    severity: {production: medium, test: medium, development: medium}
     escalate:
       - when: port.is_advertised
         severity: {production: high, test: high, development: high}

@@ -1,7 +1,7 @@
 id: published-port-not-advertised
 title: Clients outside the container network cannot connect
 impact: broken
-severity: {production: medium, test: low, development: low}
+severity: {production: medium, test: medium, development: medium}
 about-files: true
 for: broker
 check: listeners.ports.external_access

@@ -28,7 +28,7 @@ problems:
       security group does not open.
   mechanism-port-closed:
     title: Security group blocks an authentication method
-    severity: {production: medium, test: medium, development: low}
+    severity: {production: medium, test: medium, development: medium}
     pedantic: true
     message: >-
       Cluster {cluster.name} serves {item} clients on {ports:port|ports} {ports}, which its security

@@ -35,6 +35,7 @@ problems:
         and copy its metadata to the new path first.
   chroots-differ:
     title: Brokers use different ZooKeeper chroots
+    severity: {production: high, test: medium, development: medium}
     message: >-
       The chroot in zookeeper.connect of {broker.name} differs from another broker's.
     fix:
@@ -49,6 +50,7 @@ problems:
     message: "{broker.name} cannot reach {addresses} in zookeeper.connect."
   server-silent:
     title: A ZooKeeper server does not answer
+    severity: {production: high, test: medium, development: medium}
     message: ZooKeeper at {item} does not answer, although another server is reachable.
     why: >-
       A server that is down does not protect the ensemble. Once two of three servers are down,

@@ -119,6 +119,65 @@ def test_medium_finding_has_its_fix_unless_only_others_fail(option: str) -> None
     assert "fix: " in entry(text, "zookeeper-mode-deprecated")
 
 
+TOPIC_WITH_TYPOS = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: orders, labels: {strimzi.io/cluster: bus}}
+spec:
+  config:
+    retention.mss: 1000
+    min.insync.replica: 2
+"""
+
+
+@pytest.mark.parametrize(
+    ("files", "rule", "key"),
+    [
+        (
+            {"server.properties": f"{BROKER}num.partitons=3\nmin.insync.replica=2\n"},
+            "unknown-key",
+            "min.insync.replica",
+        ),
+        (
+            {"kafka.yaml": f"{STRIMZI}---\n{TOPIC_WITH_TYPOS}"},
+            "topic-definition-invalid",
+            "min.insync.replica",
+        ),
+        (
+            {"kafka.yaml": f"{STRIMZI}    rak: {{}}\n    authorisation: {{}}\n"},
+            "strimzi-field-misplaced",
+            "spec.kafka.authorisation",
+        ),
+    ],
+)
+def test_entry_names_each_misspelt_key(files: dict[str, str], rule: str, key: str) -> None:
+    assert f"also for: {key} fix:" in entry(check_output(files), rule)
+
+
+def test_entry_names_a_mistyped_variable_without_its_value() -> None:
+    variables = "environment: ['KAFKA_NUM_PARTITIONS:3', 'KAFKA_SSL_KEY_PASSWORD:hunter2']"
+
+    text = check_output({"compose.yml": COMPOSE.replace("ports:", f"{variables}, ports:")})
+
+    assert "also for: KAFKA_SSL_KEY_PASSWORD fix:" in entry(text, "env-var-not-mapped")
+
+
+def test_medium_finding_without_its_fix_names_the_other_keys() -> None:
+    fields = "    colour: red\n    flavour: mild\n"
+
+    text = check_output({"kafka.yaml": STRIMZI + fields})
+
+    assert entry(text, "strimzi-field-misplaced").endswith("also for: spec.kafka.flavour")
+
+
+def test_anonymous_public_tls_listener_has_an_entry_in_development() -> None:
+    kafka = STRIMZI.replace("type: internal, tls: false", "type: route, tls: true")
+
+    text = stdout_of("check", "--env", "development", files={"kafka.yaml": kafka})
+
+    assert "medium[tls-listener-without-client-auth]" in text
+
+
 def test_other_row_has_the_worst_message_and_counts_the_rest() -> None:
     settings = f"{BROKER}unclean.leader.election.enable=true\nnum.io.threads=none\n"
 
