@@ -22,17 +22,17 @@ fix:
   note: This image is discontinued. Plan a move to a maintained image in KRaft mode.
   platforms:
     bitnami-kafka <31.1:
-      summary: Set {node.image_assignments}
+      summary: Set `{node.image_assignments}`
       code: "{node.image_values}"
       note: &chart-notes
-        - when: node.image_assignments.contains("MIRROR")
+        - when: node.image_values.contains("MIRROR")
           text: >-
             MIRROR stands for your own copy of an image that has no known archive. Set its registry
             too, or disable that component.
         - Archived images get no updates. Plan a move to a maintained image.
     bitnami-kafka:
       summary: >-
-        Set {node.image_assignments}. Also set
+        Set `{node.image_assignments}`. Also set
         `global.security.allowInsecureImages: true`
       code: |
         {node.image_values}
@@ -51,13 +51,13 @@ ko:
     note: 단종된 이미지입니다. 유지보수되는 KRaft 모드 이미지로 이전을 계획하십시오.
     platforms:
       bitnami-kafka <31.1:
-        summary: "{node.image_assignments} 값을 설정합니다"
+        summary: "`{node.image_assignments}` 값을 설정합니다"
         note: &ko-chart-notes
           - MIRROR는 알려진 보관본이 없는 이미지의 자체 사본을 뜻합니다. 레지스트리도 지정하거나 해당 구성 요소를 끕니다.
           - 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
       bitnami-kafka:
         summary: >-
-          {node.image_assignments} 값을 설정합니다.
+          `{node.image_assignments}` 값을 설정합니다.
           `global.security.allowInsecureImages: true` 값도 설정합니다
         note: *ko-chart-notes
 examples:

@@ -98,9 +98,9 @@ def _archived_repositories(node: Node) -> dict[str, str]:
 
 
 @fact
-def image_assignments(node: Node) -> str:
-    """Return the values that replace the withdrawn images of Bitnami's chart, on one line."""
-    return ", ".join(f"{path}: {name}" for path, name in _archived_repositories(node).items())
+def image_assignments(node: Node) -> tuple[str, ...]:
+    """Return the values that replace the withdrawn images of Bitnami's chart, as "key: value"."""
+    return tuple(f"{path}: {name}" for path, name in _archived_repositories(node).items())
 
 
 @fact
