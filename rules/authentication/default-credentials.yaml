@@ -29,12 +29,12 @@ fix:
         them to that user one at a time, then delete the old user.
   platforms:
     compose:
-      summary: Replace it with a random value, supplied by a variable or a file that Git ignores
+      summary: Replace the password with a random value, supplied by a variable or a file that Git ignores
       code: |
         environment:
           {secret.variable}: {secret.variable_reference}
     kubernetes:
-      summary: Replace it with a random value, stored in a Secret outside the repository
+      summary: Replace the password with a random value, stored in a Secret outside the repository
       code: |
         env:
           - name: {secret.variable}
@@ -42,12 +42,12 @@ fix:
               secretKeyRef:
                 name: kafka-credentials
                 key: {secret.variable}
-    bitnami-kafka <12.12: Replace it with a random value in a Secret outside the repository
+    bitnami-kafka <12.12: Replace the password with a random value in a Secret outside the repository
     bitnami-kafka <24:
       summary: >-
-        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        Replace the password with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
-      short: Replace it with a random value in a Secret outside the repository
+      short: Replace the password with a random value in a Secret outside the repository
       code: |
         auth:
           sasl:
@@ -55,9 +55,9 @@ fix:
               existingSecret: kafka-credentials
     bitnami-kafka:
       summary: >-
-        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        Replace the password with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
-      short: Replace it with a random value in a Secret outside the repository
+      short: Replace the password with a random value in a Secret outside the repository
       code: |
         sasl:
           existingSecret: kafka-credentials
@@ -66,9 +66,9 @@ fix:
       manager
     vm:
       summary: >-
-        Replace it with a random value in a file outside the repository, which Kafka can read as
+        Replace the password with a random value in a file outside the repository, which Kafka can read as
         ${file:PATH:KEY} with these settings:
-      short: Replace it with a random value in a file outside the repository
+      short: Replace the password with a random value in a file outside the repository
       settings: |
         config.providers=file
         config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider

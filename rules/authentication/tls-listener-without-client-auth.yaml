@@ -59,7 +59,8 @@ fix:
         cluster security configuration" in Strimzi's documentation.
     strimzi with-secure-listener:
       summary: >-
-        Move the clients to listener {listener.secure_alternative.shown_name}, then remove
+        Move the clients to {listener.secure_alternative.shown_name:listener|listeners}
+        {listener.secure_alternative.shown_name}, then remove
         {listener.shown_name:listener|listeners} {listener.shown_name}
       new: >-
         Let the clients use listener {listener.secure_alternative.shown_name} instead of a new

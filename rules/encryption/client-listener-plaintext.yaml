@@ -87,7 +87,8 @@ fix:
     # These platforms always create their standard listeners.
     bitnami-kafka with-secure-listener, cfk with-secure-listener:
       summary: >-
-        Move the clients to listener {listener.secure_alternative.shown_name}, then give
+        Move the clients to {listener.secure_alternative.shown_name:listener|listeners}
+        {listener.secure_alternative.shown_name}, then give
         {listener.shown_name:listener|listeners} {listener.shown_name} the same TLS and
         authentication settings
       settings: ""
@@ -97,10 +98,12 @@ fix:
       summary:
         - when: listener.is_inter_broker
           text: >-
-            Move the clients and the brokers to listener {listener.secure_alternative.shown_name},
+            Move the clients and the brokers to {listener.secure_alternative.shown_name:listener|listeners}
+            {listener.secure_alternative.shown_name},
             then remove {listener.shown_name:listener|listeners} {listener.shown_name}
         - >-
-          Move the clients to listener {listener.secure_alternative.shown_name}, then remove
+          Move the clients to {listener.secure_alternative.shown_name:listener|listeners}
+          {listener.secure_alternative.shown_name}, then remove
           {listener.shown_name:listener|listeners} {listener.shown_name}
       new: >-
         Let the clients use listener {listener.secure_alternative.shown_name} instead of a new

@@ -22,8 +22,10 @@ problems:
     message: The controller quorum has {count} {voter|voters}{+defaults}, but needs 3.
     fix:
       summary: Run three controllers (five in large clusters), each in its own zone
-      short: >-
-        Run 3 controllers in 3 zones. A running cluster needs a dynamic quorum to add controllers.
+      short:
+        - when: &in-one-project cluster.platform == "compose" && cluster.is_on_one_machine
+          text: Run 3 controllers. A running cluster needs a dynamic quorum to add them.
+        - Run 3 controllers in 3 zones. A running cluster needs a dynamic quorum to add controllers.
       settings: |
         # For a new cluster only, on every node
         controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
@@ -140,7 +142,10 @@ problems:
     message: The ZooKeeper ensemble has {count} {server|servers}{+defaults}, but needs 3.
     fix:
       summary: Run three ZooKeeper servers (five in large clusters), each in its own zone
-      short: Run 3 ZooKeeper servers in different zones. Add one server at a time.
+      short:
+        - when: *in-one-project
+          text: Run 3 ZooKeeper servers. Add one at a time.
+        - Run 3 ZooKeeper servers in different zones. Add one server at a time.
       stages:
         - >-
           Give every server, including the current ones, initLimit, syncLimit, all three server.N
@@ -198,9 +203,11 @@ ko:
       message: 컨트롤러 쿼럼의 투표자가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: 컨트롤러 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
-        short: >-
-          가용 영역 3곳에서 컨트롤러 3대를 실행합니다. 운영 중인 클러스터에 컨트롤러를 추가하려면
-          동적 쿼럼이 필요합니다.
+        short:
+          - 컨트롤러 3대를 실행합니다. 운영 중인 클러스터에 컨트롤러를 추가하려면 동적 쿼럼이 필요합니다.
+          - >-
+            가용 영역 3곳에서 컨트롤러 3대를 실행합니다. 운영 중인 클러스터에 컨트롤러를 추가하려면
+            동적 쿼럼이 필요합니다.
         stages:
           - >-
             모든 노드의 advertised.listeners를 확인하고, 거기에 없는 리스너는 listeners에서 확인합니다.
@@ -266,7 +273,9 @@ ko:
       message: ZooKeeper 서버가 {count}대{+defaults}뿐이며 3대가 필요합니다.
       fix:
         summary: ZooKeeper 서버 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
-        short: ZooKeeper 서버 3대를 서로 다른 영역에서 실행합니다. 서버는 한 대씩 추가합니다.
+        short:
+          - ZooKeeper 서버 3대를 실행합니다. 서버는 한 대씩 추가합니다.
+          - ZooKeeper 서버 3대를 서로 다른 영역에서 실행합니다. 서버는 한 대씩 추가합니다.
         stages:
           - >-
             기존 서버를 포함한 모든 서버에 initLimit, syncLimit, server.N 세 줄을 설정하고 dataDir의 myid 파일에 자신의 N을

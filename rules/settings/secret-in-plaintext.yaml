@@ -53,7 +53,7 @@ fix:
     bitnami-kafka <12.12: Replace the secret with a random value in a Secret outside the repository
     bitnami-kafka <24:
       summary: >-
-        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        Replace the secret with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
       short: Replace the secret with a random value in a Secret outside the repository
       code: |
@@ -63,7 +63,7 @@ fix:
               existingSecret: kafka-credentials
     bitnami-kafka:
       summary: >-
-        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        Replace the secret with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
       short: Replace the secret with a random value in a Secret outside the repository
       code: |
@@ -74,7 +74,7 @@ fix:
       by a secret manager
     vm:
       summary: >-
-        Replace it with a random value in a file outside the repository, which Kafka can read as
+        Replace the secret with a random value in a file outside the repository, which Kafka can read as
         ${file:PATH:KEY} with these settings:
       short: Replace the secret with a random value in a file outside the repository
       settings: |

@@ -138,13 +138,13 @@ class Diagnostics:
         for step in entry.steps:
             instruction = paint.wrap(" ".join(step.short_fixes), indent)
             yield from self._labelled(label, "good", instruction)
-            yield from paint.wrap(self._step_location(step, entry), indent, indent + len(_ARROW))
+            yield from self._step_location(step, entry, indent)
             yield from self._other_subjects(step, indent)
             yield from self._also(step, indent)
             yield from paint.wrap(step.note, indent)
 
-    def _step_location(self, step: Entry, entry: Entry) -> Text:
-        """Return where a step edits, with the present value or else the message of its finding."""
+    def _step_location(self, step: Entry, entry: Entry, indent: int) -> Iterator[str]:
+        """Yield where a step edits, with the present value or else the message of its finding."""
         paint = self._paint
         line = self._pointer(step.lead)
         quotation = self._quotation(step.lead)
@@ -152,9 +152,10 @@ class Diagnostics:
             line += paint.note(say("finding.now", value=quotation.value))
         if clusters := step_clusters(step, entry, self._names):
             line += paint.text(f" · {clusters}")
+        line += paint.text(f" [{step.lead.name}]", "dim")
+        yield from paint.wrap(line, indent, indent + len(_ARROW))
         if not quotation:
-            line += paint.text(f" · {step.lead.message}")
-        return line + paint.text(f" [{step.lead.name}]", "dim")
+            yield from paint.wrap(step.lead.message, indent + len(_ARROW))
 
     def _with_rule(self, text: str, entry: Entry) -> Text:
         return self._paint.text(f"{text} ") + self._paint.text(f"[{entry.lead.name}]", "dim")
