@@ -175,12 +175,14 @@ def test_metrics_are_replaced_atomically_and_keep_their_label(
     assert "kafkalint_findings{" not in file.read_text()
 
 
-def test_metrics_count_findings_like_the_text() -> None:
-    _, report = audit_live("orders", "--format=prometheus=metrics", "--format=text=text")
+def test_metrics_count_findings_like_the_other_formats() -> None:
+    formats = ("--format=prometheus=metrics", "--format=text=text", "--format=markdown=markdown")
+    _, report = audit_live("orders", *formats)
     series = re.findall(r'severity="(\w+)"} ([1-9]\d*)', Path("metrics").read_text())
     assert 0 < sum(int(count) for _, count in series) == len(report["findings"])
+    assert f"all {len(report['findings'])} findings: --full" in Path("text").read_text()
     for severity, count in series:
-        assert f"{count} {severity}" in Path("text").read_text()
+        assert f"{count} {severity}" in Path("markdown").read_text()
 
 
 @pytest.mark.slow

@@ -209,7 +209,10 @@ def test_worst_of_several_clusters_is_checked_alone(tree: Tree, checkout: Path) 
     ready = (checkout / "examples/msk/main.tf").read_text()
     tree({"billing/main.tf": ready, "orders/main.tf": MSK, "compose.yml": COMPOSE})
 
-    assert offered_commands("check --pedantic") == ["kafkalint check orders --pedantic"]
+    assert offered_commands("check --pedantic") == [
+        "kafkalint init",
+        "kafkalint check orders --pedantic",
+    ]
 
 
 def test_declared_cluster_is_selected_by_name(tree: Tree) -> None:
@@ -223,7 +226,7 @@ def test_clusters_that_share_their_path_are_shown_in_full(tree: Tree) -> None:
     second = MSK.partition("\n\n")[2].replace("orders", "billing")
     tree({"main.tf": MSK + second})
 
-    assert offered_commands("check") == ["kafkalint check --full"]
+    assert offered_commands("check") == ["kafkalint init", "kafkalint check --full"]
 
 
 PLAINTEXT_MSK = MSK.replace("var.encryption", '"PLAINTEXT"')
@@ -332,7 +335,10 @@ def test_accepted_violations_need_no_command(tree: Tree) -> None:
     tree({"main.tf": MSK})
     output_of("check --write-baseline baseline.json")
 
-    assert offered_commands("check --baseline baseline.json") == []
+    assert offered_commands("check --baseline baseline.json") == [
+        "kafkalint fix --select monitoring"
+    ]
+    assert offered_commands("check --baseline baseline.json --ignore monitoring") == []
 
 
 def test_incomplete_audit_offers_the_command_of_its_notice(tree: Tree, cli: Cli) -> None:

@@ -86,7 +86,7 @@ def test_standard_error_has_the_result_if_every_report_goes_to_a_file(cli: Cli) 
     assert result.stdout == ""
     assert result.stderr.splitlines() == [
         "Wrote report.txt, report.sarif",
-        "1 finding (1 high)",
+        "1 problem (1 high)",
         "NOT READY: 1 of 9 requirements not met",
     ]
     assert "min.insync.replicas is 1" in Path("report.txt").read_text()

@@ -76,7 +76,7 @@ def findings_of(rule: str, files: dict[str, str], environment: str = "production
     [
         ("broker-logs-not-retained", "cloudwatch_logs_enabled = true"),
         ("client-listener-plaintext", 'encryption_in_transit_client_broker = "TLS"'),
-        ("min-isr-too-low", '"min.insync.replicas" = "2" in configuration_server_properties'),
+        ("min-isr-too-low", '`"min.insync.replicas" = "2"` in `configuration_server_properties`'),
         ("msk-storage-autoscaling-missing", "scaling_max_capacity = "),
         ("no-deletion-protection", "credentials"),
     ],
@@ -100,7 +100,7 @@ def test_module_with_an_external_configuration_is_not_advised_its_own() -> None:
         "min-isr-too-low", {"main.tf": configuration + MODULE_CALL.replace("}", inputs)}
     )[0]
 
-    assert str(finding.assignment) == "min.insync.replicas=2"
+    assert str(finding.assignment) == "`min.insync.replicas=2`"
 
 
 def test_fix_for_one_broker_is_not_presented_as_the_fix_for_all() -> None:
@@ -113,7 +113,7 @@ def test_fix_for_one_broker_is_not_presented_as_the_fix_for_all() -> None:
 
     [entry] = entries(findings_of("data-not-persistent", {"compose.yml": compose}))
 
-    assert entry.short_fixes == [f"{entry.lead.short_fix} (others: --full)"]
+    assert entry.short_fixes == [f"{entry.lead.short_fix} See `--full` for the others."]
 
 
 def test_advised_module_inputs_exist() -> None:
@@ -126,7 +126,7 @@ def test_advised_module_inputs_exist() -> None:
 def test_interpolated_setting_names_its_variable() -> None:
     finding = findings_of("replication-factor-below-three", {"main.tf": TWO_BROKERS})[0]
 
-    assert str(finding.assignment) == 'default = 3 in variable "replicas" (main.tf:1)'
+    assert str(finding.assignment) == "`default = 3` in variable `replicas` (main.tf:1)"
 
 
 @pytest.mark.parametrize(("environment", "is_advised"), [("production", False), ("test", True)])
@@ -143,8 +143,8 @@ def test_min_isr_of_one_is_advised_only_outside_production(
 def test_outranked_override_of_log_dir_is_replaced(rule: str) -> None:
     [finding] = findings_of(rule, {"compose.yml": OVERRIDES})
 
-    assert str(finding.assignment) == "--override log.dirs=/var/lib/kafka/data/logs"
-    assert "outranks log.dir" in finding.short_fix
+    assert str(finding.assignment) == "`--override log.dirs=/var/lib/kafka/data/logs`"
+    assert "Kafka prefers `log.dirs` to `log.dir`." in finding.short_fix
     assert not findings_of(rule, {"compose.yml": OVERRIDES.replace("log.dir=", "log.dirs=")})
 
 
@@ -153,7 +153,7 @@ def test_number_that_helm_prints_with_an_exponent_is_quoted() -> None:
 
     [finding] = findings_of("invalid-value", {**chart, "values.yaml": "retention: 86400000\n"})
 
-    assert finding.short_fix.startswith('retention: "86400000", with the quotes')
+    assert finding.short_fix.startswith('Set `retention: "86400000"` (the quotes keep the number')
     assert not findings_of("invalid-value", {"values.yaml": 'retention: "86400000"\n'})
 
 
@@ -165,8 +165,11 @@ def test_provisioned_topics_get_their_own_fix_beside_the_broker_default() -> Non
     [entry] = entries(findings_of("replication-factor-below-two", files))
 
     for_defaults, for_topics = entry.short_fixes
-    assert for_defaults.startswith("default.replication.factor=3")
-    assert for_topics.startswith("Values under `kafka`: provisioning.replicationFactor: 3")
+    assert for_defaults.startswith("Set `default.replication.factor=3`")
+    assert for_topics == (
+        "Reassign the topic's partitions, then set `provisioning.replicationFactor: 3`. "
+        "Put these values under `kafka`."
+    )
 
 
 def test_sentence_names_the_variables_of_a_container() -> None:
@@ -177,7 +180,7 @@ def test_sentence_names_the_variables_of_a_container() -> None:
 
     [finding] = findings_of("unknown-key", {"compose.yml": compose})
 
-    assert finding.short_fix == "Replace KAFKA_NUM_PARTITION with KAFKA_NUM_PARTITIONS"
+    assert finding.short_fix == "Replace `KAFKA_NUM_PARTITION` with `KAFKA_NUM_PARTITIONS`."
 
 
 def test_change_to_connect_restarts_no_broker() -> None:

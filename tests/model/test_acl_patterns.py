@@ -48,16 +48,16 @@ FILES = {"kafka.tf": KAFKA_PROVIDER, "confluent.tf": CONFLUENT, "user.yaml": STR
 @pytest.mark.parametrize(
     ("file", "name", "pattern", "advice"),
     [
-        ("kafka.tf", "trips.*", "Literal", '"trips." with the pattern type Prefixed'),
-        ("kafka.tf", "fares.*", "Literal", '"fares" with the pattern type Prefixed'),
-        ("kafka.tf", "trips-.*", "Prefixed", '"trips-" with the pattern type Prefixed'),
-        ("kafka.tf", ".*", "Literal", '"*" with the pattern type Literal'),
-        ("kafka.tf", "*.daily", "Match", "one Literal ACL each for fares-eu.daily"),
-        ("confluent.tf", "trips", "ANY", '"trips" with the pattern type LITERAL'),
-        ("confluent.tf", "trips*", "MATCH", '"trips" with the pattern type PREFIXED'),
-        ("confluent.tf", "a.*.b", "MATCH", "one LITERAL ACL for each full name"),
-        ("user.yaml", "^trips.*", "literal", '"trips" with the pattern type prefix '),
-        ("user.yaml", "trips*", "match", '"trips" with the pattern type prefix '),
+        ("kafka.tf", "trips.*", "Literal", "`trips.` with the pattern type `Prefixed`"),
+        ("kafka.tf", "fares.*", "Literal", "`fares` with the pattern type `Prefixed`"),
+        ("kafka.tf", "trips-.*", "Prefixed", "`trips-` with the pattern type `Prefixed`"),
+        ("kafka.tf", ".*", "Literal", "`*` with the pattern type `Literal`"),
+        ("kafka.tf", "*.daily", "Match", "one `Literal` ACL each for fares-eu.daily"),
+        ("confluent.tf", "trips", "ANY", "`trips` with the pattern type `LITERAL`"),
+        ("confluent.tf", "trips*", "MATCH", "`trips` with the pattern type `PREFIXED`"),
+        ("confluent.tf", "a.*.b", "MATCH", "one `LITERAL` ACL for each full name"),
+        ("user.yaml", "^trips.*", "literal", "`trips` with the pattern type `prefix`"),
+        ("user.yaml", "trips*", "match", "`trips` with the pattern type `prefix`"),
     ],
 )
 def test_fix_gives_name_and_pattern_type(

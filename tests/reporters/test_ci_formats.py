@@ -162,7 +162,7 @@ class TestMarkdown:
             if line.startswith("- **high")
         ]
         (row,) = rows
-        assert "<br>infra/compose.yml:8, infra/compose.yml:15 (2 findings)" in row
+        assert "<br>infra/compose.yml:8, infra/compose.yml:15 · `min-isr-blocks-writes`" in row
         assert f"**{len(report().active)} findings (" in render(report(), "markdown")
 
     def test_rows_keep_the_order_of_the_findings(self) -> None:

@@ -43,7 +43,7 @@ def dependency(version: str, values: str = "events:\n  fullnameOverride: bus\n")
 def test_short_and_full_fix_name_the_alias(version: str, rule: str) -> None:
     finding, *_ = findings(dependency(version), rule)
 
-    assert finding.short_fix.startswith("Values under `events`: ")
+    assert finding.short_fix.endswith(". Put these values under `events`.")
     assert "\n    events:\n      " in finding.fix
 
 
@@ -76,21 +76,27 @@ def test_key_starts_at_the_file_with_the_values(outer: str, inner: str, key: str
 
     (finding,) = findings(files, "broker-count-below-three")
 
-    assert finding.short_fix.startswith(f"Values under `{key}`: replicaCount: 3")
+    assert finding.short_fix.startswith("Set `replicaCount: 3`")
+    assert finding.short_fix.endswith(f". Put these values under `{key}`.")
 
 
 @pytest.mark.parametrize(
-    ("repository", "chart", "version", "start"),
+    ("repository", "chart", "version", "ending"),
     [
-        ("https://sentry-kubernetes.github.io/charts", "sentry", "23.0.0", "Values under `kafka`"),
-        ("https://charts.bitnami.com/bitnami", "kafka", "26.8.5", "Set image.repository"),
+        (
+            "https://sentry-kubernetes.github.io/charts",
+            "sentry",
+            "23.0.0",
+            " Put these values under `kafka`.",
+        ),
+        ("https://charts.bitnami.com/bitnami", "kafka", "26.8.5", ""),
     ],
 )
 def test_only_a_bundled_chart_has_a_key(
-    repository: str, chart: str, version: str, start: str
+    repository: str, chart: str, version: str, ending: str
 ) -> None:
     release = RELEASE.format(repository=repository, chart=chart, version=version)
 
     finding, *_ = findings({"application.yaml": release}, "image-withdrawn")
 
-    assert finding.short_fix.startswith(start)
+    assert finding.short_fix == f"Set `image.repository: bitnamilegacy/kafka`.{ending}"

@@ -73,7 +73,7 @@ def test_confluent_cloud_gets_the_availability_for_its_type(
 
     (finding,) = findings({"main.tf": before}, "zones")
 
-    assert f"availability {new_availability}" in finding.short_fix
+    assert f"availability `{new_availability}`" in finding.short_fix
     assert advice in finding.short_fix
     assert "deletes its data" in finding.fix
     assert findings({"main.tf": after}, "zones", "cc-basic-cluster") == []
@@ -93,9 +93,10 @@ def test_topic_advice_needs_no_reassignment_or_restart(
     assert reported
     for finding in reported:
         advice = f"{finding.short_fix} {finding.fix}"
-        assert "reassign" not in advice
+        assert "reassign" not in advice.lower()
         assert "restarts the brokers" not in advice
         assert "three brokers" not in advice
+        assert "3 brokers" not in advice
 
 
 def test_lag_alert_for_confluent_cloud_uses_its_metrics_api() -> None:
@@ -115,4 +116,4 @@ def test_msk_serverless_is_not_given_a_setting_that_it_rejects() -> None:
 
     (finding,) = findings(files, "min-isr")
 
-    assert finding.short_fix.startswith("Remove min.insync.replicas")
+    assert finding.short_fix.startswith("Remove `min.insync.replicas`")

@@ -20,6 +20,16 @@ services:
     environment:
       KAFKA_CFG_ZOOKEEPER_CONNECT: zk:2181
 """
+ANONYMOUS_STRIMZI = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: orders}
+spec:
+  kafka:
+    replicas: %s
+    listeners: [{name: apps, port: 9093, type: internal, tls: true}]
+  zookeeper: {replicas: 3}
+"""
 MSK = """\
 resource "aws_msk_cluster" "orders" {
   kafka_version          = "3.9.x"
@@ -179,3 +189,50 @@ resource "aws_cloudwatch_metric_alarm" "replicas" {{
     assert {location.path for location in finding.locations} == {"alarms.tf"}
     assert "cluster_name" not in finding.short_fix + finding.fix
     assert texts_with_gaps(report) == []
+
+
+def test_alarms_of_one_resource_each_get_their_own_dimensions(audit: Audit) -> None:
+    alarms = """\
+resource "aws_cloudwatch_metric_alarm" "kafka" {
+  for_each    = toset(["OfflinePartitionsCount", "UnderReplicatedPartitions"])
+  alarm_name  = "kafka-${each.key}"
+  namespace   = "AWS/Kafka"
+  metric_name = each.key
+  dimensions  = { ClusterName = "orders" }
+}
+"""
+
+    (finding,) = audit({"main.tf": MSK + alarms}, select=("alert-metric-not-emitted",)).findings
+
+    assert finding.short_fix.endswith(
+        ": `OfflinePartitionsCount` (`Cluster Name`) "
+        "and `UnderReplicatedPartitions` (`Broker ID`, `Cluster Name`)."
+    )
+
+
+def test_strimzi_listener_with_tls_only_needs_a_setting(audit: Audit) -> None:
+    rules = ("tls-listener-without-client-auth",)
+    anonymous = ANONYMOUS_STRIMZI % 3
+
+    (finding,) = audit({"kafka.yaml": anonymous}, select=rules).findings
+
+    advice = "`authentication.type: scram-sha-512` on listener apps"
+    assert finding.short_fix == (
+        f"Give clients credentials, then set {advice}. Clients fail until they use `SASL_SSL`."
+    )
+    assert finding.fix.startswith(f"Set {advice}")
+    fixed = anonymous.replace("tls: true", "tls: true, authentication: {type: scram-sha-512}")
+    assert not audit({"kafka.yaml": fixed}, select=rules).findings
+
+
+def test_value_of_a_chart_is_not_given_the_key_of_the_rendered_resource(audit: Audit) -> None:
+    chart = {
+        "Chart.yaml": "apiVersion: v2\nname: orders\nversion: 1.0.0\n",
+        "values.yaml": "brokers: 2\n",
+        "templates/kafka.yaml": ANONYMOUS_STRIMZI % "{{ .Values.brokers }}",
+    }
+
+    (finding,) = audit(chart, select=("broker-count-below-three",)).findings
+
+    assert finding.locations[0].path == "values.yaml"
+    assert finding.short_fix == "Raise the number of brokers to 3."

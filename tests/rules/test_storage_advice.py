@@ -47,7 +47,7 @@ def short_fixes(manifest: str) -> list[str]:
 
 def test_moved_mount_keeps_lost_and_found_out_of_the_log_directory() -> None:
     (fix,) = short_fixes(STATEFUL_SET)
-    path, subdirectory = re.findall(r"\w+Path: \S+", fix)
+    path, subdirectory = re.findall(r"`(\w+Path: \S+)`", fix)
 
     moved = STATEFUL_SET.replace("mountPath: /var/lib/kafka", path)
 
@@ -61,7 +61,7 @@ def test_moved_mount_keeps_lost_and_found_out_of_the_log_directory() -> None:
 def test_moved_log_directory_is_not_the_root_of_the_volume(more: str) -> None:
     manifest = STATEFUL_SET.replace("/var/lib/kafka/data}\n", "/tmp/logs}\n" + more)
 
-    (path,) = set(re.findall(r"KAFKA_LOG_DIRS=(\S+)", " ".join(short_fixes(manifest))))
+    (path,) = set(re.findall(r"`KAFKA_LOG_DIRS=(\S+)`", " ".join(short_fixes(manifest))))
 
     assert not short_fixes(manifest.replace("/tmp/logs", path))
 
@@ -78,5 +78,6 @@ def test_fix_names_the_chart_value_that_disables_persistence(version: str, secti
 
     (fix,) = short_fixes(release)
 
-    assert fix.startswith(f"{section}.persistence.enabled: true".lstrip("."))
+    key = f"{section}.persistence.enabled".lstrip(".")
+    assert fix.startswith(f"Copy the data out, then set `{key}: true`.")
     assert not short_fixes(release.replace("false", "true"))

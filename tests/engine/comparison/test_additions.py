@@ -59,7 +59,7 @@ def new_fixes(base: Files, head: Files, rule: str = RULE) -> list[str]:
 )
 def test_listener_without_plaintext_clients_is_secured_at_once(base: list[str]) -> None:
     (fix,) = new_fixes(broker(*base), broker(base[0], "DEBUG PLAINTEXT 9095"))
-    assert fix == "Use SASL_SSL or mutual TLS for the new listener, or do not add it."
+    assert fix == "Use `SASL_SSL` or mutual TLS for the new listener, or do not add it."
 
 
 def test_renamed_listener_keeps_its_clients() -> None:

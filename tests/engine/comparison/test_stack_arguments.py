@@ -525,7 +525,7 @@ def test_advised_alias_prevents_the_replacement(check_change: CheckChange) -> No
     assert (
         effects(check_change({"Pulumi.yaml": PULUMI}, {"Pulumi.yaml": renamed})) == "deletes-data"
     )
-    assert "name subnet to the `aliases` option of private" in fixes_of_last_commit()
+    assert "name `subnet` to the `aliases` option of `private`" in fixes_of_last_commit()
 
     aliased = renamed.replace("private:", "private:\n    options: {aliases: [{name: subnet}]}")
 

@@ -309,7 +309,8 @@ def test_finding_points_at_the_input_and_its_advice_resolves_it(name: str, tree:
 
     assert lines(finding)[0] == supplied.input
     assert supplied.use in lines(finding)[1:]
-    assert finding.short_fix.startswith(supplied.assignment)
+    verb = "Move clients to TLS, then set" if supplied.rule == PLAINTEXT else "Set"
+    assert finding.short_fix.startswith(f"{verb} `{supplied.assignment}`")
 
     file = Path(finding.locations[0].path)
     text = file.read_text().split("\n")
@@ -336,7 +337,8 @@ def test_edit_changes_only_the_input(name: str, tree: Tree) -> None:
 
 
 @pytest.mark.parametrize(
-    ("language", "text"), [("en", "in_sync in prod/main.tf:3"), ("ko", "prod/main.tf:3의 in_sync")]
+    ("language", "text"),
+    [("en", "`in_sync` in prod/main.tf:3"), ("ko", "prod/main.tf:3의 `in_sync`")],
 )
 def test_full_fix_names_the_input(language: str, text: str, tree: Tree) -> None:
     tree(BAD_INPUT)
@@ -350,10 +352,10 @@ def test_full_fix_names_the_input(language: str, text: str, tree: Tree) -> None:
 @pytest.mark.parametrize(
     ("module", "advice"),
     [
-        (msk_module("${var.in_sync * 1 - 1}"), "min.insync.replicas=2 by changing in_sync"),
+        (msk_module("${var.in_sync * 1 - 1}"), "Set `min.insync.replicas=2` by changing `in_sync`"),
         (
             msk_module("${var.in_sync - 1}", copies="${var.in_sync + 1}"),
-            "min.insync.replicas=2 through a new variable",
+            "Set `min.insync.replicas=2` through a new variable",
         ),
     ],
 )
@@ -392,7 +394,7 @@ def test_variable_that_is_the_tag_of_an_image_supplies_the_version(tree: Tree) -
     [finding] = findings("kafka-version-unsupported")
 
     assert lines(finding)[:2] == [".env:1", "compose.yml:3"]
-    assert finding.short_fix.endswith("(set by RELEASE)")
+    assert finding.short_fix.endswith(". The value comes from `RELEASE`.")
 
 
 def test_wrong_key_is_reported_where_it_is_written(tree: Tree) -> None:
@@ -449,7 +451,7 @@ def test_ignored_variable_file_is_not_primary(tree: Tree) -> None:
     [finding] = findings(MIN_ISR)
 
     assert lines(finding) == ["prod/main.tf:3", "prod/terraform.tfvars:1", USE]
-    assert finding.short_fix.startswith("isr = 2 in prod/terraform.tfvars")
+    assert finding.short_fix.startswith("Set `isr = 2` in prod/terraform.tfvars")
 
 
 @pytest.mark.parametrize(

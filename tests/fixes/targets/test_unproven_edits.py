@@ -171,7 +171,9 @@ def test_plaintext_port_is_closed_by_its_own_argument() -> None:
     }"""
     files = {"main.tf": THREE_ZONES.replace("# more", blocks)}
 
-    assert 'then client_broker = "TLS"' in unwrapped_output(files, "check --select authentication")
+    output = unwrapped_output(files, "check --select authentication")
+
+    assert 'then set `client_broker = "TLS"`' in output
 
 
 @pytest.mark.slow
@@ -208,5 +210,5 @@ def test_each_role_of_a_chart_gets_its_own_value_for_storage() -> None:
         {**BITNAMI, "values.yaml": values}, "check --select data-not-persistent"
     )
 
-    assert " persistence.enabled: true" in output
-    assert " zookeeper.persistence.enabled: true" in output
+    assert "set `persistence.enabled: true`" in output
+    assert "set `zookeeper.persistence.enabled: true`" in output

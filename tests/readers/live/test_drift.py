@@ -498,7 +498,8 @@ def test_every_format_prints_the_warning_directly_above_its_command(keys: tuple[
         for above, line in pairwise(lines):
             if "--alter" in line:
                 with_commands.add(name)
-                assert ("can delete records" in above) == ("compression.type" not in line), name
+                is_warned = "Warning: this can delete records" in above
+                assert is_warned == ("compression.type" not in line), name
     assert with_commands == {"text", "html", "json"}
 
 
@@ -545,7 +546,7 @@ def test_script_with_less_durable_topics_is_to_be_corrected_and_not_applied() ->
 
     (finding,) = report.active
     assert len(finding.subjects) == 2
-    assert finding.short_fix.endswith("into the script, or a rebuilt cluster is less durable")
+    assert finding.short_fix.endswith("into the script, or a rebuilt cluster is less durable.")
     assert commands(finding) == ()
 
 
@@ -570,7 +571,7 @@ def test_acls_of_a_script_are_said_not_to_be_compared() -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "rebuilt"), [("min.insync.replicas=1\n", "1"), ("", "the default")]
+    ("line", "rebuilt"), [("min.insync.replicas=1\n", "`1`"), ("", "the default")]
 )
 def test_dynamic_value_that_overrides_a_violation_is_said_to_be_kept(
     line: str, rebuilt: str
@@ -582,7 +583,7 @@ def test_dynamic_value_that_overrides_a_violation_is_said_to_be_kept(
     report = compare(files, brokers=[broker(number, *changed) for number in (1, 2, 3)])
 
     (finding,) = report.active
-    assert finding.short_fix.endswith(f"keeps that value, but a rebuilt one gets {rebuilt}")
+    assert finding.short_fix.endswith(f"keeps that value, but a rebuilt one gets {rebuilt}.")
     assert commands(finding) == ()
 
 

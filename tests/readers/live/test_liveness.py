@@ -264,7 +264,7 @@ def test_internal_topic_that_does_not_exist_is_fixed_by_its_setting() -> None:
     (finding,) = (found for found in findings if found.rule.id == "internal-topic-durability")
 
     assert finding.message == "Kafka creates __transaction_state with 1 replica on first use."
-    assert finding.short_fix.startswith(f"Set {key}=3")
+    assert finding.short_fix.startswith(f"Set `{key}=3` on every broker")
 
 
 def with_later_fetches(described: live.Quorum, seconds: int) -> live.Quorum:

@@ -69,7 +69,7 @@ def test_new_disk_has_no_vote(node: str, is_safe: bool) -> None:
 def test_too_few_zones_point_at_the_brokers_that_share_one() -> None:
     finding = finding_of("brokers-in-too-few-zones", Snapshot(brokers=brokers("a", "b", "b")))
 
-    assert finding.message.endswith("(brokers 2, 3 share b).")
+    assert finding.message == "The brokers are in 2 zones (brokers 2, 3 share b), but need 3."
     assert finding.locations[0].logical == "broker 3 · broker.rack"
 
 

@@ -118,7 +118,11 @@ def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(
     assert violation.short_fix in summary
     assert "fails zones" in summary
     assert f"zones {violation.message}" in page.text
-    assert f"{len(audited.active)} findings (" in page.text
+    assert f") · {len(audited.active)} findings" in page.text
+
+
+def test_total_counts_the_entries_as_problems_and_then_all_findings() -> None:
+    assert "2 problems (1 critical, 1 high) · 3 findings" in Page(report()).text
 
 
 def test_names_are_text_and_nothing_else() -> None:

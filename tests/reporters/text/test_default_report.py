@@ -73,7 +73,7 @@ def test_entry_has_message_location_setting_and_fix() -> None:
         "high[min-isr-too-low]: min.insync.replicas is 1.\n"
         "  --> server.properties:9 · fails min-isr\n"
         "    9 | min.insync.replicas=1\n"
-        "  fix: min.insync.replicas=2"
+        "  fix: Set `min.insync.replicas=2` once the topics have 3 in-sync replicas.\n"
     ) in text
     assert row(text, "min-isr") == "✗ min-isr min.insync.replicas is 1."
 
@@ -296,7 +296,7 @@ def test_quiet_report_has_only_the_lines_that_fail_the_run() -> None:
     message, location, blank, total, verdict = text.splitlines()
     assert message.startswith("critical[replication-factor-below-two]: ")
     assert (location, blank) == ("  --> server.properties:8 · fails replication, min-isr", "")
-    assert re.fullmatch(r"\d+ findings \(1 critical; .* not shown\)", total)
+    assert re.fullmatch(r"1 problem \(1 critical\) · \d+ findings", total)
     assert verdict.startswith("NOT READY: ")
 
 
@@ -343,12 +343,13 @@ def test_what_does_not_work_comes_first() -> None:
     assert "server.properties:9 · does not work as written" in entry(text, "invalid-value")
 
 
-def test_entry_shows_the_most_exposed_listener_and_counts_the_others() -> None:
+def test_entry_shows_the_most_exposed_listener_and_names_the_others() -> None:
     assert "from outside" not in check_output({"kafka.yaml": STRIMZI})
     listener = "      - {name: vendors, port: 9095, type: nodeport, tls: false}\n"
     text = check_output({"kafka.yaml": STRIMZI + listener})
     anonymous = entry(text, "no-client-authentication")
-    assert re.search(r'"vendors" accepts .* kafka.yaml:12 \(4 findings\)', anonymous)
+    assert re.search(r'"vendors" accepts .* kafka.yaml:12 · ', anonymous)
+    assert "also for: inside also: " in anonymous
     assert "Listener vendors is reachable from outside." in text
 
 
@@ -381,14 +382,14 @@ def test_shared_file_does_not_fail_a_development_cluster() -> None:
     base = {"base/kafka.yaml": STRIMZI, "base/kustomization.yaml": "resources: [kafka.yaml]"}
     text = check_output(overlays | base, "--select", "data-not-persistent")
     assert "\n· dev " in text
-    assert "(2 findings) · fails storage · also in dev" in entry(text, "data-not-persistent")
+    assert "kafka.yaml:9 · fails storage · also in dev" in entry(text, "data-not-persistent")
 
 
 def test_report_ends_with_the_total_and_the_verdict() -> None:
     text = check_output({"my vm/server.properties": BROKER}, "my vm", "--select", "zones")
     assert text.splitlines()[-3:] == [
         "How to meet zones:  kafkalint explain zones 'my vm'",
-        "1 finding (1 high) · details: --full",
+        "1 problem (1 high) · details: --full",
         "NOT READY: 3 of 9 requirements not met, 2 unknown",
     ]
 
@@ -475,6 +476,20 @@ def test_critical_and_high_have_different_colours() -> None:
     text = check_output({"server.properties": PLAIN}, "--full", "--color", "always")
     colours = {word: code for code, word in re.findall(r"(\d+)m(critical|high)\[", text)}
     assert colours["critical"] != colours["high"]
+
+
+def test_code_in_a_fix_is_coloured() -> None:
+    files = {"server.properties": f"{BROKER}min.insync.replicas=1\n"}
+
+    text = check_output(files, "--color", "always")
+
+    assert "fix:\x1b[0m Set \x1b[36m`min.insync.replicas=2`\x1b[0m once the topics" in text
+
+
+def test_remark_on_a_default_precedes_what_is_needed() -> None:
+    text = check_output({"compose.yml": COMPOSE}, "--select", "quorum-too-small")
+
+    assert "has 1 voter (the image's default), but needs 3." in entry(text, "quorum-too-small")
 
 
 def test_cluster_of_several_files_is_named_after_its_directory() -> None:

@@ -122,7 +122,8 @@ def test_summary_starts_with_notices_and_ends_with_counts() -> None:
     notice = "\nnot checked: infra/old.properties:3: is not UTF-8 text\n"
     assert text.rindex("-->") < text.index(notice) < text.index("infra/compose.yml · ")
     assert (
-        "\n1 finding suppressed: --show suppressed\n3 findings (1 critical, 2 high)\nNOT READY: "
+        "\n1 finding suppressed: --show suppressed\n"
+        "2 problems (1 critical, 1 high) · 3 findings\nNOT READY: "
     ) in text
 
 

@@ -60,10 +60,11 @@ def test_one_cluster_fits_80_columns_and_nothing_is_cut() -> None:
     assert "…" not in text
 
 
-def test_every_entry_has_a_location() -> None:
+def test_every_entry_and_step_has_a_location() -> None:
     text = render_files({"compose.yml": SINGLE})
 
-    assert text.count("  --> compose.yml:") == len(headings(text)) > 5
+    assert text.count("\n  --> compose.yml:") == len(headings(text)) > 5
+    assert text.count("\n        --> compose.yml:") == text.count("\n  then: ") > 0
 
 
 def test_full_report_has_the_same_order_and_keeps_merged_entries_apart() -> None:
@@ -172,7 +173,7 @@ def test_long_names_keep_what_distinguishes_them(directory: str, name: str) -> N
 
 
 def test_name_keeps_several_directories_that_distinguish_it() -> None:
-    pairs = list(product(("eu", "us"), ("orders", "payments")))
+    pairs = list(product(("eu", "us"), ("orders", "quotes")))
     paths = [
         f"infrastructure/{region}/messaging-systems/{team}/compose.yml" for region, team in pairs
     ]
@@ -199,7 +200,7 @@ def test_markdown_has_the_summary_and_then_the_entries() -> None:
     assert summary.splitlines()[2] == "**Not ready: 9 of 9 requirements not met**"
     assert summary.count("\n- **✗ ") >= 9
     assert re.search(
-        r"\n- \*\*critical.*<br>compose.yml:\d+ \(2 findings\) · `no-client-authentication` · "
+        r"\n- \*\*critical.*<br>compose.yml:\d+ · `no-client-authentication` · "
         r"fails tls, authentication<br>Also: [^<]+ `client-listener-plaintext`<br>Fix: ",
         entries,
     )
@@ -209,7 +210,7 @@ def test_markdown_has_the_summary_and_then_the_entries() -> None:
 def test_markdown_shows_code_as_code() -> None:
     text = render_files({"compose.yml": SINGLE}, "markdown")
 
-    assert ": `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3`" in text
+    assert "Then: Set `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3` once" in text
     assert "`restart: unless-stopped`" in text
     assert "\\`" not in text
 
@@ -277,4 +278,4 @@ def test_option_for_details_stays_with_its_label() -> None:
     total = render_files({"compose.yml": SINGLE}).splitlines()[-2]
     text = render_files({}, width=len(total) - 1)
 
-    assert "\n  · details: --full\n" in text
+    assert re.search(r"\n  · all \d+ findings: --full\n", text)

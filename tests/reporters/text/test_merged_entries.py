@@ -65,8 +65,8 @@ def test_plaintext_listener_is_one_entry_that_moves_the_brokers_too() -> None:
         "client-listener-plaintext",
         "inter-broker-plaintext/unencrypted",
     ]
-    assert "(3 findings) · fails tls, authentication" in entry
-    assert "fix: Move clients and brokers to a new SASL_SSL listener" in entry
+    assert "--> server.properties:6 · fails tls, authentication" in entry
+    assert "fix: Add a `SASL_SSL` listener, move clients and brokers to it, then remove" in entry
     assert not entries.keys() & {"client-listener-plaintext", "inter-broker-plaintext"}
 
 
@@ -77,7 +77,7 @@ def test_ignoring_a_requirement_removes_only_its_findings() -> None:
     only_tls = entries_of("server.properties", SHARED_PLAINTEXT, "--select", "tls")
     (entry,) = only_tls.values()
     assert len(merged_rules(entry)) == 1
-    assert "fix: Move clients and brokers" in entry
+    assert "fix: Add a `SASL_SSL` listener, move clients and brokers to it" in entry
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_brokers_move_to_an_existing_listener_if_they_use_the_old_one(
 
     entry = entries_of("server.properties", settings)["no-client-authentication"]
 
-    assert f"fix: Move {moved} to listener SSL, then remove PLAINTEXT" in entry
+    assert f"fix: Move {moved} to listener SSL, then remove listener PLAINTEXT." in entry
 
 
 def test_different_listeners_on_one_line_stay_apart() -> None:
@@ -154,7 +154,7 @@ def test_findings_that_one_variable_causes_are_one_entry() -> None:
 """
     (entry,) = entries_of("compose.yml", COMPOSE + replicas, "--select", "replication").values()
 
-    assert "--> .env:1 (2 findings)" in entry
+    assert "--> .env:1 · fails replication" in entry
     assert len(merged_rules(entry)) == 1
 
 

@@ -144,7 +144,7 @@ def test_port_that_others_may_need_stays_published(cli: Cli, environment: str, h
 
     assert "[no-client-authentication]" in report
     assert '"127.0.0.1:' not in report
-    assert ("127.0.0.1 if only this machine" in report) == (environment == "development")
+    assert ("`127.0.0.1` if only this machine" in report) == (environment == "development")
 
 
 def test_unconfirmed_cluster_beside_compose_gets_a_command(cli: Cli) -> None:
