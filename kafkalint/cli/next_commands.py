@@ -122,6 +122,8 @@ def _for_declaring_clusters(run: Run) -> NextCommand | None:
     is_whole_directory = all(map(_is_working_directory, run.invocation.arguments))
     if run.files is None or run.is_configured or report.has_base or not is_whole_directory:
         return None
+    if "--exclude" in run.invocation.options:
+        return None  # `init` would declare what the user has excluded.
     if any(map(disk.exists, CONFIGURATION_NAMES)):
         return None  # --no-config hides it, and `init` does not overwrite it.
     production = list(map(report.environment_of, _readiness.production_clusters(report)))
@@ -149,7 +151,11 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
             return [_for_running_cluster(run, cluster, violations)]
         if violations:
             return list(_for_requirement(run, violations))
-    return [_safe_edits(run) or _for_other_failure(run) or _for_missing_alerts(run)]
+    return [_without_violations(run)]
+
+
+def _without_violations(run: Run) -> NextCommand | None:
+    return _safe_edits(run) or _for_other_failure(run) or _for_missing_alerts(run)
 
 
 def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:

@@ -100,7 +100,7 @@ def _with_followers(first: Entry, followers: Sequence[Entry]) -> Entry:
     steps = []
     for follower in followers:
         is_resolved = all(map(_is_resolved_by_prerequisite, follower.findings))
-        if is_resolved and set(follower.clusters) == set(first.clusters):
+        if is_resolved and set(follower.clusters) >= set(first.clusters):
             also += [replace(follower, also=()), *follower.also]
         else:
             steps += by_edit(follower)

@@ -108,10 +108,18 @@ class Entry:
         """The short fixes of `distinct_edits`."""
         texts = [finding.short_fix for finding in self.distinct_edits if finding.short_fix]
         if len(texts) == 1 and any(finding.short_fix not in texts for finding in self.findings):
+            if self._is_about_alike_listeners and self.other_subjects:
+                return [say("fix.likewise", fix=texts[0], names=self.other_subjects)]
             return [say("fix.first-only", fix=texts[0])]
         if not texts and self.lead.fix:
             return [say("fix.see-rule", rule=self.lead.rule.id)]
         return texts
+
+    @property
+    def _is_about_alike_listeners(self) -> bool:
+        """Whether its findings need the same change, each to a listener of its own."""
+        has_one_fix = len({finding.fix_template for finding in self.findings}) == 1
+        return has_one_fix and self.lead.rule.kind == "listener" and bool(self.lead.requirements)
 
     @property
     def clusters(self) -> list[Cluster]:
@@ -133,13 +141,22 @@ def by_edit(entry: Entry) -> list[Entry]:
 def _keys(finding: Finding) -> list[str]:
     """Return the settings, variables or fields that a finding is about."""
     subjects = finding.entities(finding.rule.kind)
-    keys = [subject.name for subject in subjects if isinstance(subject, Setting)]
+    keys = [_written_key(subject) for subject in subjects if isinstance(subject, Setting)]
     for variable in finding.entities("variable"):
         name, _, _ = variable.name.partition(":")  # A mistyped "NAME: value" may hold a secret.
         keys.append(name.strip())
     if not keys and finding.item and finding.problem.is_about_key:
         keys.append(finding.item)
     return list(map(visible, keys))
+
+
+def _written_key(setting: Setting) -> str:
+    """Return the variable that sets a setting, or else its key."""
+    container = setting.node.container
+    for variable in container.variables if container else ():
+        if variable.key == setting.name and variable.value.origins == setting.value.origins:
+            return variable.name
+    return setting.name
 
 
 def _subject_names(finding: Finding) -> list[str]:

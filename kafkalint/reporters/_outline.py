@@ -251,7 +251,7 @@ def other_clusters(entry: Entry, names: Mapping[Cluster, str]) -> str:
 
 
 def step_clusters(step: Entry, entry: Entry, names: Mapping[Cluster, str]) -> str:
-    """Return the clusters that a step is for, or "" if they are those of its entry."""
+    """Return the clusters of a step or a merged entry, or "" if they are those of `entry`."""
     if set(step.clusters) == set(entry.clusters):
         return ""
     return other_clusters(step, names) or say("finding.only-in", name=names[step.lead.cluster])

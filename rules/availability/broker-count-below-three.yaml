@@ -71,9 +71,11 @@ fix:
       short: &msk-short
         - text: Set {assignment} and use 3 subnets. Adding a subnet needs a new cluster.
           argument: {number_of_broker_nodes: 3}
+        - &msk-plain Run 3 brokers in 3 subnets. Adding a subnet needs a new cluster.
     msk cloudformation:
       summary: Raise `NumberOfBrokerNodes` to a multiple of the number of subnets, at least 3
       short: *msk-short
+    msk: *msk-plain
     swarm:
       summary: &hosts >-
         Run at least three brokers on different hosts, each with its own ID, advertised address and
@@ -95,12 +97,13 @@ fix:
             meet `zones`, add 1 broker.
         - *hosts-short
       note:
-        - when: "!cluster.is_on_one_machine"
-          text: *replicas
-        - when: "!cluster.is_on_one_machine && cluster.has_kraft_nodes"
-          text: *voters
         - when: cluster.is_on_one_machine
-          text: More brokers in this project would share its host, so they cannot meet `zones`.
+          text: >-
+            To stay in Compose, add brokers to this project. They share its host, so they cannot
+            meet `zones`.
+        - *replicas
+        - when: cluster.has_kraft_nodes
+          text: *voters
 ko:
   title: 브로커가 세 대 미만입니다
   message: 브로커가 {cluster.shown_broker_count}대{+defaults}뿐이며 3대가 필요합니다.
@@ -140,9 +143,11 @@ ko:
           - >-
             {assignment} 설정을 적용하고 서브넷 3개를 사용합니다. 서브넷을 추가하려면 새 클러스터가
             필요합니다.
+          - &ko-msk-plain 서브넷 3개에서 브로커 3대를 실행합니다. 서브넷을 추가하려면 새 클러스터가 필요합니다.
       msk cloudformation:
         summary: "`NumberOfBrokerNodes`를 3 이상인 서브넷 수의 배수로 높입니다"
         short: *ko-msk-short
+      msk: *ko-msk-plain
       swarm:
         summary: &ko-hosts 브로커 세 대 이상을 서로 다른 호스트에서 각자의 ID, 광고 주소, 볼륨으로 실행합니다
         short: &ko-hosts-short 브로커 3대를 서로 다른 호스트에서 실행합니다
@@ -159,9 +164,9 @@ ko:
             1대를 추가하되, `zones`는 충족할 수 없습니다.
           - *ko-hosts-short
         note:
+          - Compose를 계속 쓰려면 이 프로젝트에 브로커를 추가합니다. 같은 호스트에서 실행되므로 `zones`는 충족할 수 없습니다.
           - *ko-replicas
           - *ko-voters
-          - 이 프로젝트에 브로커를 추가해도 같은 호스트에서 실행되므로 `zones`를 충족할 수 없습니다.
       cp-helm-charts:
         short: "`cp-kafka.brokers: 3` 설정을 적용하고 브로커를 서로 다른 영역에 배치합니다"
 examples:

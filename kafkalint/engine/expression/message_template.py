@@ -138,8 +138,8 @@ class Template:
         is_label = not match.start() and after == ":"
         if is_message and shown.is_name:
             self._names[shown] = is_label
-        shown.is_code = self.text.count("`", 0, match.start()) % 2 == 1
-        shown.is_whole_span = shown.is_code and before[2].endswith("`") and after == "`"
+        shown.is_code = _is_in_code(match)
+        shown.is_whole_span = _is_whole_span(match)
         is_literal = before[2].endswith(("=", "[", '"')) or shown.is_code
         is_word = (is_message or self._is_korean_prose) and not is_literal
         shown.is_enumerated = is_word or shown.is_whole_span
@@ -253,6 +253,16 @@ class Template:
         if placeholder not in self._names:
             return list(texts)
         return [quoted_name(text, self._names[placeholder]) for text in texts]
+
+
+def _is_in_code(placeholder: re.Match[str]) -> bool:
+    return placeholder.string.count("`", 0, placeholder.start()) % 2 == 1
+
+
+def _is_whole_span(placeholder: re.Match[str]) -> bool:
+    before = placeholder.string[: placeholder.start()]
+    after = placeholder.string[placeholder.end() :]
+    return _is_in_code(placeholder) and before.endswith("`") and after.startswith("`")
 
 
 def _is_plain_word(placeholder: CompiledPlaceholder) -> bool:

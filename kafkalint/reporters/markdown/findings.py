@@ -42,12 +42,6 @@ def _fixes(entry: Entry) -> list[str]:
     return [escaped_prose(short_fix) for short_fix in entry.short_fixes]
 
 
-def _also(entry: Entry) -> list[str]:
-    return [
-        f"Also: {escaped_prose(other.lead.message)} `{other.lead.name}`" for other in entry.also
-    ]
-
-
 class FindingList:
     """Writes the entries of one outline."""
 
@@ -77,7 +71,7 @@ class FindingList:
         lines = [_message(entry), self._details(entry)]
         if not lists_subjects:
             lines += self._other_subjects(entry)
-        lines += _also(entry)
+        lines += self._also(entry)
         lines += [f"Fix: {fix}" for fix in _fixes(entry)]
         if entry.note:
             lines.append(escaped_prose(entry.note))
@@ -86,11 +80,20 @@ class FindingList:
 
     def _minor_item(self, entry: Entry) -> str:
         head = f"{_message(entry)} · {self._details(entry)}"
-        return "<br>".join([head, *self._other_subjects(entry), *_also(entry), *self._steps(entry)])
+        return "<br>".join(
+            [head, *self._other_subjects(entry), *self._also(entry), *self._steps(entry)]
+        )
 
     def _other_subjects(self, entry: Entry) -> list[str]:
         names = self._report.hide(entry.other_subjects)
         return [f"Also for: {escaped(names)}"] if names else []
+
+    def _also(self, entry: Entry) -> Iterator[str]:
+        for other in entry.also:
+            message = escaped_prose(other.lead.message)
+            if clusters := _outline.step_clusters(other, entry, self._outline.names):
+                message += f" ({escaped(self._report.hide(clusters))})"
+            yield f"Also: {message} `{other.lead.name}`"
 
     def _steps(self, entry: Entry) -> Iterator[str]:
         for step in entry.steps:
@@ -101,7 +104,7 @@ class FindingList:
                 where += f" · {escaped(self._report.hide(clusters))}"
             yield f"Then: {fixes} · {where}: {problem} `{step.lead.name}`"
             yield from self._other_subjects(step)
-            yield from _also(step)
+            yield from self._also(step)
             if step.note:
                 yield escaped_prose(step.note)
 

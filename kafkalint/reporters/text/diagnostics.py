@@ -127,7 +127,9 @@ class Diagnostics:
     def _also(self, entry: Entry, indent: int = _INDENT) -> Iterator[str]:
         label = say("finding.also")
         for other in entry.also:
-            line = self._with_rule(other.lead.message, other)
+            clusters = step_clusters(other, entry, self._names)
+            text = f"{other.lead.message} ({clusters})" if clusters else other.lead.message
+            line = self._with_rule(text, other)
             lines = self._paint.wrap(line, _label_indent(label, indent))
             yield from self._labelled(label, "dim", lines, indent)
 
