@@ -31,7 +31,7 @@ def _paragraphs() -> Iterator[str]:
             texts = {**rule.prose, **rule.prose["problems"][row.problem]}
             before, after = (f"`{x}`" if x else "any version" for x in (row.before, row.after))
             summary = texts["fix"]["summary"] if isinstance(texts["fix"], dict) else texts["fix"]
-            fix = re.sub(r"\{(\w+)\}", lambda match: f"`{match[1].upper()}`", summary)
+            fix = re.sub(r"`?\{(\w+)\}`?", lambda match: f"`{match[1].upper()}`", summary)
             possible = " (possible)" if texts.get("possible") == "true" else ""
             yield f"### {texts['title']}"
             yield (

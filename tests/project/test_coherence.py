@@ -100,8 +100,8 @@ class TestPropertiesDetectContradictions:
             ("json", '"line"', '"row"', "located"),
             ("json", '"unknown"', '"met"', "statuses"),
             ("sarif", '"tls"', '"other"', "sarif"),
-            ("markdown", "findings", "problems", "total"),
-            ("text", "findings", "problems", "total"),
+            ("markdown", "findings", "remarks", "total"),
+            ("text", "findings", "remarks", "total"),
             ("text", "server.properties:", "line ", "shown"),
         ],
     )

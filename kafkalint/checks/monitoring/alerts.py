@@ -245,7 +245,10 @@ def _dimension_problems(alert: Alert, platform: Platform) -> Problems:
         return
     if alert.unknown_dimensions_reason:
         raise Undecided(alert.unknown_dimensions_reason, *alert.metric.origins)
-    closest = min(valid_sets, key=lambda names: len(names.symmetric_difference(actual)))
+    # A misspelt name is to be corrected rather than dropped, so the same number of names is closer.
+    closest = min(
+        valid_sets, key=lambda names: (len(actual - names), abs(len(names) - len(actual)))
+    )
     # The names are wrong, so it does not matter where their values come from.
     entries = [value.origins[0] for value in alert.dimensions.values() if value.origins]
     yield Problem(
