@@ -26,7 +26,7 @@ THROTTLE_KEYS = (
     "replica.alter.log.dirs.io.max.bytes.per.second",
 )
 """What kafka-reassign-partitions.sh sets for a move, and deletes with --verify
-(ReassignPartitionsCommand, Kafka 4.1)."""
+(ReassignPartitionsCommand, Kafka 4.4)."""
 
 
 def alter_arguments(key: str, value: str | None) -> str:

@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
+from kafkalint.checks.settings.keys import written_name
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.render_commands import split_pipeline
@@ -141,22 +142,13 @@ def by_edit(entry: Entry) -> list[Entry]:
 def _keys(finding: Finding) -> list[str]:
     """Return the settings, variables or fields that a finding is about."""
     subjects = finding.entities(finding.rule.kind)
-    keys = [_written_key(subject) for subject in subjects if isinstance(subject, Setting)]
+    keys = [written_name(subject) for subject in subjects if isinstance(subject, Setting)]
     for variable in finding.entities("variable"):
         name, _, _ = variable.name.partition(":")  # A mistyped "NAME: value" may hold a secret.
         keys.append(name.strip())
     if not keys and finding.item and finding.problem.is_about_key:
         keys.append(finding.item)
     return list(map(visible, keys))
-
-
-def _written_key(setting: Setting) -> str:
-    """Return the variable that sets a setting, or else its key."""
-    container = setting.node.container
-    for variable in container.variables if container else ():
-        if variable.key == setting.name and variable.value.origins == setting.value.origins:
-            return variable.name
-    return setting.name
 
 
 def _subject_names(finding: Finding) -> list[str]:

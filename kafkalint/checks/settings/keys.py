@@ -388,9 +388,16 @@ def _variables_by_key(node: Node) -> dict[str, Variable]:
 @fact
 def written_as(setting: Setting) -> str:
     """Return the key, after the variable that sets it if there is one."""
+    name = written_name(setting)
+    return name if name == setting.name else f"{name} ({setting.name})"
+
+
+def written_name(setting: Setting) -> str:
+    """Return the variable that sets a setting, or else its key."""
     variable = variable_of(setting)
-    is_same = variable is not None and variable.value.origins == setting.value.origins
-    return f"{variable.name} ({setting.name})" if variable and is_same else setting.name
+    if variable is not None and variable.value.origins == setting.value.origins:
+        return variable.name
+    return setting.name
 
 
 @fact

@@ -129,7 +129,7 @@ class Diagnostics:
         for other in entry.also:
             clusters = step_clusters(other, entry, self._names)
             text = f"{other.lead.message} ({clusters})" if clusters else other.lead.message
-            line = self._with_rule(text, other)
+            line = self._paint.text(f"{text} ") + self._paint.text(f"[{other.lead.name}]", "dim")
             lines = self._paint.wrap(line, _label_indent(label, indent))
             yield from self._labelled(label, "dim", lines, indent)
 
@@ -158,9 +158,6 @@ class Diagnostics:
         yield from paint.wrap(line, indent, indent + len(_ARROW))
         if not quotation:
             yield from paint.wrap(step.lead.message, indent + len(_ARROW))
-
-    def _with_rule(self, text: str, entry: Entry) -> Text:
-        return self._paint.text(f"{text} ") + self._paint.text(f"[{entry.lead.name}]", "dim")
 
     def _pointer(self, finding: Finding) -> Text:
         return self._paint.unbroken(_ARROW, "gutter") + self._paint.text(_where(finding))
