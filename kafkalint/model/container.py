@@ -7,10 +7,14 @@ from dataclasses import dataclass, field
 
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.record import Record
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.kinds import DefinitionKind, MountKind
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import may_stand_for
+
+_MEANINGFUL_IF_EMPTY = regex(r"\.(?:(?:pod|namespace)Selector|(?:topic|user)Operator|\d++)\Z")
+"""An empty selector or rule of a NetworkPolicy matches everything, and an operator is enabled."""
 
 
 class Image(Record):
@@ -216,8 +220,8 @@ def flatten(
         path, node, origin = pending.pop()
         if isinstance(node, tree_node.Mapping):
             pending += [(f"{path}.{entry.key.text}", entry.value, entry.origin) for entry in node]
-            if not node.entries and path.endswith((".podSelector", ".namespaceSelector")):
-                fields[path.removeprefix(".")] = Value("{}", (origin,))  # It selects everything.
+            if not node.entries and _MEANINGFUL_IF_EMPTY.search(path):
+                fields[path.removeprefix(".")] = Value("{}", (origin,))
         elif isinstance(node, tree_node.Sequence):
             for index, item in enumerate(node):
                 pending.append((f"{path}.{item.word('id') or index}", item, item.origin))

@@ -1,5 +1,5 @@
 id: difference-unchecked
-title: Effect of an edit is not checked
+title: Edit needs a review
 impact: upkeep
 severity: {production: low, test: "off", development: "off"}
 for: transition
@@ -8,20 +8,20 @@ check: changes.differences.unchecked
 effect: unchecked
 references:
   - https://kafka.apache.org/documentation/#operations
-why: It may decide who reaches the cluster or where its data is, and no rule shows that it is harmless.
+why: It is none of the operations that are known to be safe for a running cluster, and no rule decides it.
 fix: Review the edit manually, or apply it to a test cluster first.
 problems:
   names:
-    message: This {edits}, with an unknown effect.
-    outcome: "{edits}, which is unchecked"
+    message: "Review this: kafkalint cannot tell what {edits} does."
+    outcome: "review this: kafkalint cannot tell what {edits} does"
 ko:
-  title: 수정의 영향을 검사하지 못했습니다
-  why: 클러스터 접근이나 데이터 위치에 영향을 줄 수 있으며, 안전함을 확인하는 규칙이 없습니다.
+  title: 검토가 필요한 수정입니다
+  why: 실행 중인 클러스터에 안전하다고 알려진 작업이 아니며, 그 영향을 판단하는 규칙도 없습니다.
   fix: 수정 내용을 직접 검토하거나 테스트 클러스터에 먼저 적용합니다.
   problems:
     names:
-      message: "영향을 알 수 없습니다: {edits}."
-      outcome: "{edits}, 검사되지 않음"
+      message: "검토가 필요합니다. kafkalint는 {edits}의 영향을 알 수 없습니다."
+      outcome: "검토 필요: {edits}의 영향을 알 수 없음"
 examples:
   - bad: server.properties
     name: principals get other names
@@ -45,7 +45,7 @@ examples:
         # finding: names
         ssl.principal.mapping.rules=RULE:^CN=([^,]+).*$/$1/
   - good: server.properties
-    name: tuning
+    name: more threads
     files:
       before/server.properties: *base
       server.properties: |

@@ -84,9 +84,9 @@ problems:
     title: Changed argument is not checked
     severity: {production: low, test: low, development: low}
     effect: unchecked
-    message: The effect of changing {arguments} is unknown (run {command}).
+    message: "Review this: kafkalint cannot tell what changing {arguments} does (run {command})."
     why: The provisioning tool may replace or stop a resource that the cluster needs.
-    outcome: changes {arguments}, which is unchecked (run {command})
+    outcome: "review this: kafkalint cannot tell what changing {arguments} does (run {command})"
     fix: *check-plan
   branch-unchecked:
     title: Edit applies only with other variables
@@ -94,7 +94,7 @@ problems:
     effect: unchecked
     message: The change edits a value of {arguments} that the checked variables do not select.
     why: A deployment whose variables are set elsewhere, such as production, may select it.
-    outcome: changes {arguments} for other variables, which is unchecked
+    outcome: "review this: it changes {arguments} only for variables that were not checked"
     fix: Run `{command}` for each environment, or pass its variables with `--var-file`.
   planned:
     message: The plan replaces {address}.
@@ -200,15 +200,15 @@ ko:
       fix: *check-plan-ko
     argument-unchecked:
       title: 변경된 인수를 검사하지 못했습니다
-      message: "{arguments} 변경의 영향을 알 수 없습니다({command} 실행 필요)."
+      message: "검토가 필요합니다. kafkalint는 {arguments} 변경의 영향을 알 수 없습니다({command} 실행 필요)."
       why: 프로비저닝 도구가 클러스터에 필요한 리소스를 교체하거나 중지할 수 있습니다.
-      outcome: "{arguments} 변경, 검사되지 않음({command} 실행 필요)"
+      outcome: "검토 필요: {arguments} 변경의 영향을 알 수 없음({command} 실행 필요)"
       fix: *check-plan-ko
     branch-unchecked:
       title: 다른 변수에서만 적용되는 수정입니다
       message: 검사한 변수로는 선택되지 않는 {arguments} 값을 수정합니다.
       why: 프로덕션처럼 변수를 다른 곳에서 설정하는 배포가 이 값을 선택할 수 있습니다.
-      outcome: 다른 변수에서 적용되는 {arguments} 변경, 검사되지 않음
+      outcome: "검토 필요: 검사하지 않은 변수에서만 {arguments} 변경"
       fix: 환경마다 `{command}` 명령을 실행하거나 `--var-file`로 해당 변수를 전달합니다.
     planned:
       message: 플랜이 {address} 리소스를 교체합니다.

@@ -164,7 +164,7 @@ problems:
     effect: unchecked
     message: "{item} changes from {before} to {after}, and kafkalint has no record of that step (see {notes})."
     why: A major version can change defaults, names and storage.
-    outcome: takes {item} from {before} to {after}, which is unchecked (see {notes})
+    outcome: "review this: kafkalint has no record of taking {item} from {before} to {after} (see {notes})"
     fix: Read the upgrade notes of {item}, and try the step on a test cluster.
   later-than-data:
     title: Step to a release without data is not checked
@@ -172,7 +172,7 @@ problems:
     effect: unchecked
     message: The cluster moves to {item}, which is later than kafkalint's data.
     why: A later release can change defaults and remove settings.
-    outcome: moves to {item}, which is later than kafkalint's data and unchecked
+    outcome: "review this: {item} is later than kafkalint's data"
     fix: Update kafkalint, or read the release's upgrade notes and try the step on a test cluster.
 ko:
   title: 실행 중인 클러스터에 적용할 수 없는 버전 변경입니다
@@ -306,13 +306,13 @@ ko:
       title: 메이저 버전 변경을 검사하지 못했습니다
       message: "{item} 버전이 {before}에서 {after} 버전으로 바뀌지만 kafkalint에는 이 변경의 기록이 없습니다({notes} 참고)."
       why: 메이저 버전은 기본값, 이름, 스토리지를 바꿀 수 있습니다.
-      outcome: "{item} {before}에서 {after} 버전으로 변경, 검사되지 않음({notes} 참고)"
+      outcome: "검토 필요: {item} {before}에서 {after} 버전으로 변경한 기록이 없음({notes} 참고)"
       fix: "{item} 업그레이드 노트를 읽고 테스트 클러스터에서 먼저 적용해 봅니다."
     later-than-data:
       title: 데이터가 없는 릴리스로의 변경을 검사하지 못했습니다
       message: 클러스터가 kafkalint의 데이터보다 새로운 {item} 릴리스로 바뀝니다.
       why: 새 릴리스는 기본값을 바꾸거나 설정을 제거할 수 있습니다.
-      outcome: kafkalint의 데이터보다 새로운 {item} 릴리스로 변경, 검사되지 않음
+      outcome: "검토 필요: {item} 릴리스가 kafkalint의 데이터보다 새로움"
       fix: kafkalint를 업데이트하거나, 릴리스의 업그레이드 노트를 읽고 테스트 클러스터에서 먼저 적용해 봅니다.
 examples:
   - bad: compose.yml

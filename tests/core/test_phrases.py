@@ -63,7 +63,7 @@ COMPUTED = {
     "remedy.": ["heal", "lower-min-isr", "spread", "raise-replication", "add-brokers", "add-rack"],
     "signal.": [name.replace(" ", "-") for name in REQUIRED_SIGNALS],
     "status.": [*Status],
-    "unchecked.": ["changed", "removed", "added"],
+    "unchecked.": ["lowered", "multiplied", "changed", "removed", "added"],
     "unread.": ["unreachable", "misconfigured", "failed"],
     "verdict.": [*Verdict],
 }

@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.arguments import stopped_machines
+from kafkalint.checks.changes.keys import field_default
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
 from kafkalint.checks.quorum import quorum_config
 from kafkalint.checks.zookeeper import connection_failures
@@ -358,15 +359,6 @@ def _field_update(
         if value.is_unknown or placeholder(value.or_else("")) or may_be_set:
             is_certain = False
     return Update(behaviour.action, change.path, change.after.origins, is_certain)
-
-
-def field_default(path: str) -> str | None:
-    """Return the platform's default for a field of a definition, or None if none is listed."""
-    defaults: Mapping[str, str] = json_table("changes", "containers.json")["defaults"]
-    for pattern, default in defaults.items():
-        if re.fullmatch(pattern, path):
-            return default
-    return None
 
 
 def _field_behaviour(path: str, before: Definition, after: Definition) -> _FieldBehaviour:

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Mapping
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
+from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node, Transition
+from kafkalint.model.container import flatten
 from kafkalint.model.facts import once, subject
-from kafkalint.model.facts.nodes import brokers, is_operated, runs
+from kafkalint.model.facts.nodes import brokers, described_process_count, is_operated, runs
 from kafkalint.model.facts.quorum import cannot_start_with_zookeeper, node_id
+from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import StrimziKafka
 
 
@@ -87,3 +90,20 @@ def can_start(node: Node) -> bool:
 def strimzi_kafka(cluster: Cluster) -> StrimziKafka | None:
     """Return the `Kafka` resource of a cluster, if it has one."""
     return next((item for item in cluster.resources if isinstance(item, StrimziKafka)), None)
+
+
+@once
+def adds_nodes(transition: Transition) -> bool:
+    """Return whether the head describes more processes than the base."""
+    before = described_process_count(transition.base.nodes)
+    return described_process_count(transition.head.nodes) > before
+
+
+@once
+def chart_values(cluster: Cluster) -> Mapping[str, Value[str]]:
+    """Return the values that the files pass to the chart of a cluster, by dotted path."""
+    fields: dict[str, Value[str]] = {}
+    for resource in cluster.resources:
+        if isinstance(resource, HelmRelease):
+            fields |= flatten(resource.values.node)
+    return fields

@@ -165,6 +165,8 @@ class Comparison:
         base = self.base_of(head)
         if base and base.source.omitted_files != head.source.omitted_files:
             return True  # The kustomization that omits a file is not among its inputs.
+        if any(owner.path in self._edited_paths for owner in head.source.inventory.owner_manifests):
+            return True
         directories = tuple(posixpath.dirname(path) for path in head.files)
         for path in self._unattributed_paths:
             if path in self._differing_inputs or path.startswith(directories):

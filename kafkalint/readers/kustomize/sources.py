@@ -34,6 +34,7 @@ class Source:
         is_kept: Whether Flux leaves the resource in place when its manifest is removed.
         is_conditional: Whether it is in a template that adds or omits lines.
         prunes: Whether the objects that leave it are deleted without a confirmation.
+        manifest: The whole resource, if it has one.
     """
 
     spec: Mapping
@@ -44,6 +45,7 @@ class Source:
     is_kept: bool = False
     is_conditional: bool = False
     prunes: bool = False
+    manifest: Mapping | None = None
 
     @property
     def identity(self) -> Owner:
@@ -178,6 +180,7 @@ def sources_of(document: Node) -> Iterator[Source]:
             namespace="" if has_parameter(namespace) else namespace,
             is_kept=disables_pruning(document),
             prunes=spec.word("prune") == "true",
+            manifest=document if isinstance(document, Mapping) else None,
         )
     elif api_version.startswith(ARGO_API):
         yield from argo_sources(document)
@@ -204,6 +207,7 @@ def argo_sources(application: Node) -> Iterator[Source]:
             is_flux=False,
             destination=destination,
             prunes=_prunes_automatically(application),
+            manifest=application if isinstance(application, Mapping) else None,
         )
 
 

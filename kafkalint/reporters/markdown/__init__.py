@@ -32,6 +32,7 @@ _HEADINGS: Mapping[Level, str] = {
     "note": "ℹ️ kafkalint: passed, with {reason}",
     "none": "✅ kafkalint: passed, no known harm found",
 }
+_NOT_COVERED = "Applications and scripts are not covered."
 _NOT_FOUND = "No Kafka cluster was found in the checked paths, before or after this change."
 
 
@@ -75,6 +76,8 @@ def _result(report: Report, style: Style) -> Iterator[str]:
     yield f"### {_heading(report, style)}"
     if not (report.affected or report.incomplete or report.has_unchecked_edits):
         yield f"\n{_unaffected(report)}"
+    elif not style.exit_status and attention(report).level == "none":
+        yield f"\n{_NOT_COVERED}"
     yield from _total(report, style)
     if readiness := _conclusion.required_readiness(report, style):
         yield f"\nThe check requires readiness; {escaped(readiness)}."

@@ -71,9 +71,10 @@ resource "kafka_topic" "orders" {
 
 
 def unchecked(result: ChangeResult) -> str:
-    """Return the description of the edits with an unknown effect, such as "changes log.dirs"."""
+    """Return the description of the edits with an unknown effect, such as "changing log.dirs"."""
     messages = [str(item["message"]) for item in result.changes if item["effect"] == "unchecked"]
-    return "".join(messages).removeprefix("This ").removesuffix(", with an unknown effect.")
+    edits = "".join(messages).removeprefix("Review this: kafkalint cannot tell what ")
+    return edits.removesuffix(" does.").replace("`", "")
 
 
 def overlay(*resources: str) -> dict[str, str]:
@@ -93,30 +94,30 @@ class TestKeys:
     @pytest.mark.parametrize(
         ("file", "old", "new", "names"),
         [
-            ("compose", "a,/bitnami/kafka/b", "b,/bitnami/kafka/a", "changes log.dirs"),
-            ("compose", "shop,till", "shop", "changes KAFKA_CLIENT_USERS"),
-            ("compose", "MKNOD", "ALL", "changes cap_drop"),
+            ("compose", "a,/bitnami/kafka/b", "b,/bitnami/kafka/a", "changing log.dirs"),
+            ("compose", "shop,till", "shop", "changing KAFKA_CLIENT_USERS"),
+            ("compose", "MKNOD", "ALL", "changing cap_drop"),
             ("compose", "NET_RAW, MKNOD", "MKNOD, NET_RAW", ""),
             ("compose", "THREADS: 8", "THREADS: 16", ""),
             ("compose", "broker,controller", "broker, controller", ""),
-            ("kafka", "10Gi}", "10Gi, deleteClaim: true}", "adds storage.deleteClaim"),
+            ("kafka", "10Gi}", "10Gi, deleteClaim: true}", "adding storage.deleteClaim"),
             (
                 "kafka",
                 "ty: true",
                 "ty: false",
-                "changes clientsCa.generateCertificateAuthority (Kafka bus)",
+                "changing clientsCa.generateCertificateAuthority (Kafka bus)",
             ),
-            ("kafka", ", userOperator: {}", "", "removes entityOperator.userOperator (Kafka bus)"),
+            ("kafka", ", userOperator: {}", "", "removing entityOperator.userOperator (Kafka bus)"),
             ("kafka", "10Gi}", "10Gi, deleteClaim: false}", ""),
             (
                 "kafka",
                 "podSelector: {}",
                 "podSelector: null",
-                "removes listeners.networkPolicyPeers.podSelector",
+                "removing listeners.networkPolicyPeers.podSelector",
             ),
-            ("release", "shop, till", "till, shop", "changes sasl.client.users"),
+            ("release", "shop, till", "till, shop", "changing sasl.client.users"),
             ("kafka", "team: a", "team: b", ""),
-            ("release", "true", "false", "changes networkPolicy.allowExternal"),
+            ("release", "true", "false", "changing networkPolicy.allowExternal"),
             ("release", "32.4.2", "32.4.3", ""),
             ("release", "large", "xlarge", ""),
         ],
@@ -133,7 +134,9 @@ class TestKeys:
         ("file", "old", "new", "is_unchecked"),
         [
             ("kafka", "requests: {memory: 8Gi}", "requests: {memory: 4096Mi}", True),
-            ("kafka", "requests: {memory: 8Gi}", "requests: {memory: 6Gi}", False),
+            ("kafka", "requests: {memory: 8Gi}", "requests: {memory: 6Gi}", True),
+            ("kafka", "requests: {memory: 8Gi}", "requests: {memory: 80Gi}", False),
+            ("kafka", "requests: {memory: 8Gi}", "requests: {memory: 8Ti}", True),
             ("kafka", "requests: {cpu: 2}", "requests: {cpu: 500m}", True),
             ("kafka", "requests: {cpu: 2}", "", True),
             ("kafka", "limits: {cpu: 2}", "", True),
@@ -144,13 +147,13 @@ class TestKeys:
             ("compose", "cpus: 2", "deploy: {resources: {limits: {cpus: '2'}}}", False),
             ("release", ", pdb: {maxUnavailable: 1}", ", pdb: {maxUnavailable: 3}", True),
             ("compose", "mem_limit: 8g", "mem_limit: 4096m", True),
-            ("compose", "mem_limit: 8g", "mem_limit: 6144m", False),
-            ("compose", "mem_limit: 8g", "", False),
+            ("compose", "mem_limit: 8g", "mem_limit: 9216m", False),
+            ("compose", "mem_limit: 8g", "", True),
             ("release", "", ", pdb: {create: false}", True),
             ("release", ", pdb: {create: false}", ", pdb: {create: true}", False),
         ],
     )
-    def test_taking_away_is_not_routine(
+    def test_only_a_raised_amount_is_safe(
         self, check_change: CheckChange, file: str, old: str, new: str, is_unchecked: bool
     ) -> None:
         template = {
@@ -175,7 +178,7 @@ class TestKeys:
         options = "    sysctls: {a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1}\n    cap_drop"
         edited = COMPOSE.replace("    cap_drop", options)
         result = check_change({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
-        assert unchecked(result).endswith("sysctls.e; edits 2 more")
+        assert unchecked(result).endswith("sysctls.e and editing 2 more")
 
     def test_comment_has_the_line_and_a_shared_prefix_once(self, check_change: CheckChange) -> None:
         term = "{topologyKey: zone, labelSelector: {matchLabels: {app: bus}}}"
@@ -185,7 +188,7 @@ class TestKeys:
         result = check_change({"kafka.yaml": KAFKA}, {"kafka.yaml": edited})
 
         keys = "{labelSelector.matchLabels.app, topologyKey}"
-        assert unchecked(result) == f"adds template.pod.affinity.podAntiAffinity.{keys}"
+        assert unchecked(result) == f"adding template.pod.affinity.podAntiAffinity.{keys}"
         assert "kafka.yaml:7" in result.comment.replace("<!-- -->", "")
 
     def test_only_production_is_compared(self, check_change: CheckChange) -> None:
@@ -201,7 +204,7 @@ class TestKeys:
     ) -> None:
         edited = COMPOSE.replace("    cap_drop", "    volume_driver: other\n    cap_drop")
         result = check_change({"prod/compose.yaml": COMPOSE}, {"prod/compose.yaml": edited})
-        assert (result.status, unchecked(result)) == (3, "adds volume_driver")
+        assert (result.status, unchecked(result)) == (3, "adding volume_driver")
 
 
 @pytest.mark.parametrize("cluster", [KAFKA, RELEASE], ids=["strimzi", "helm"])
@@ -210,14 +213,16 @@ class TestObjects:
         base = {"bus/kafka.yaml": cluster, "bus/deny.yaml": POLICY} | overlay("kafka.yaml")
         assert (
             unchecked(check_change(base, overlay("kafka.yaml", "deny.yaml")))
-            == "adds NetworkPolicy deny"
+            == "adding NetworkPolicy deny"
         )
 
     def test_object_joins_an_applied_directory(
         self, check_change: CheckChange, cluster: str
     ) -> None:
         base = {"bus/kafka.yaml": cluster, "flux/bus.yaml": flux("bus")}
-        assert unchecked(check_change(base, {"bus/deny.yaml": POLICY})) == "adds NetworkPolicy deny"
+        assert (
+            unchecked(check_change(base, {"bus/deny.yaml": POLICY})) == "adding NetworkPolicy deny"
+        )
 
     def test_object_of_another_namespace_is_unrelated(
         self, check_change: CheckChange, cluster: str
@@ -239,7 +244,7 @@ def test_object_joins_a_chart(check_change: CheckChange) -> None:
     chart = {"bus/Chart.yaml": "name: bus\nversion: 1.0.0\n", "bus/templates/kafka.yaml": KAFKA}
     assert (
         unchecked(check_change(chart, {"bus/templates/deny.yaml": POLICY}))
-        == "adds NetworkPolicy deny"
+        == "adding NetworkPolicy deny"
     )
 
 
@@ -344,8 +349,8 @@ class TestStacks:
     @pytest.mark.parametrize(
         ("successor", "names"),
         [
-            ("", "removes aws_route.peer"),
-            (ROUTE.replace("{}", '{ for_each = toset(["a"]) }'), "removes aws_route.peer"),
+            ("", "removing aws_route.peer"),
+            (ROUTE.replace("{}", '{ for_each = toset(["a"]) }'), "removing aws_route.peer"),
             (ROUTE.replace("{}", "{ count = 1 }"), ""),
             (
                 'resource "aws_route" "b" {}\nmoved {\nfrom = aws_route.peer\nto = aws_route.b\n}',
@@ -371,7 +376,7 @@ class TestStacks:
         base = {"infra/main.tf": TOPIC.replace("{}", expression)} | dict.fromkeys(paths, "a: 1\n")
         assert (
             unchecked(check_change(base, dict.fromkeys(paths, "a: 2\n")))
-            == "changes infra/sites/east.yaml"
+            == "changing infra/sites/east.yaml"
         )
 
 
@@ -424,12 +429,12 @@ OPERATOR_RELEASES = {
 def test_values_of_the_operator_are_compared(
     check_change: CheckChange, files: dict[str, str]
 ) -> None:
-    edited = "{watchAnyNamespace: false, logLevel: DEBUG}"
+    edited = "{watchAnyNamespace: false, logLevel: WARN}"
     head = {path: text.replace(VALUES, edited) for path, text in files.items()}
 
     result = check_change({"bus/kafka.yaml": KAFKA, **files}, head)
 
-    assert unchecked(result) == f"changes watchAnyNamespace ({OPERATOR})"
+    assert unchecked(result) == f"changing watchAnyNamespace ({OPERATOR})"
 
 
 SECURITY_GROUP = """\
@@ -455,12 +460,16 @@ resource "aws_vpc_security_group_ingress_rule" "office" {
 @pytest.mark.parametrize(
     ("old", "new", "edits"),
     [
-        ("10.1.", "10.3.", "changes aws_vpc_security_group_ingress_rule.apps.cidr_ipv4"),
-        ("web.id", "bus.id", "adds aws_vpc_security_group_ingress_rule.office"),
+        ("10.1.", "10.3.", "changing aws_vpc_security_group_ingress_rule.apps.cidr_ipv4"),
+        (
+            "web.id",
+            "bus.id",
+            "changing aws_vpc_security_group_ingress_rule.office.security_group_id",
+        ),
         (
             "= aws_security_group.bus",
             "= aws_security_group.web",
-            "removes aws_vpc_security_group_ingress_rule.apps",
+            "changing aws_vpc_security_group_ingress_rule.apps.security_group_id",
         ),
         ("10.2.", "10.3.", ""),
         ("Applications", "Clients", ""),
@@ -489,7 +498,7 @@ resource "confluent_api_key" "team" {{
         ("old", "new", "names"),
         [
             ("team.name =>", "team.id =>", "for_each"),
-            ("value.account", "value.robot", "changes confluent_api_key.team.owner.id"),
+            ("value.account", "value.robot", "changing confluent_api_key.team.owner.id"),
             (TEAMS, 'toset(["a"])', "confluent_api_key.team"),
             (f"{TEAMS}\n  owner", "local.teams\n  owner", ""),
         ],

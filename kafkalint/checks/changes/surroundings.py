@@ -1,0 +1,177 @@
+"""Compares the Kubernetes objects and the resources of a stack that are around a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from kafkalint.checks.changes.keys import Difference, Fields, changed_keys, without_indexes
+from kafkalint.checks.changes.operations import is_narrow_grant
+from kafkalint.checks.changes.related_objects import related_objects
+from kafkalint.checks.changes.related_resources import related_resources
+from kafkalint.checks.changes.transitions import adds_nodes, chart_values
+from kafkalint.core.values import Origin, Value, all_origins
+from kafkalint.knowledge.safe_operations import is_in_group, operations_of
+from kafkalint.model import Cluster, Transition
+from kafkalint.model.cluster import StackState, is_within, without_keys
+from kafkalint.model.facts.orchestrators import namespaces_of
+from kafkalint.model.fingerprint import Block
+
+_META_ARGUMENTS = ("count", "for_each", "module", "prevent_destroy", "protect", "retain")
+_UNMOVED = StackState()
+
+
+class _Revisions(NamedTuple):
+    """The blocks of the base and of the head, by their label or their address in the head."""
+
+    before: Mapping[str, Block]
+    after: Mapping[str, Block]
+
+
+def changed_objects(transition: Transition) -> Iterator[Difference]:
+    """Yield the edits of the Kubernetes objects around a cluster, and of its GitOps owners."""
+    namespaces = namespaces_of(transition.base) | namespaces_of(transition.head)
+    old = related_objects(transition.base, namespaces)
+    new = related_objects(transition.head, namespaces)
+    base = transition.base.source.inventory
+    head = transition.head.source.inventory
+    owners = {f"{owner.kind} {owner.name}" for owner in base.owners ^ head.owners}
+    evaluated = [*_evaluated_origins(transition.base), *_evaluated_origins(transition.head)]
+    blocks = _Revisions(old.blocks, new.blocks)
+    for label in sorted((old.around | new.around) - owners):
+        if label in old.blocks and label in new.blocks:
+            differences = _changed_object(old.blocks[label], new.blocks[label], evaluated)
+            yield from (difference._replace(owner=label) for difference in differences)
+        else:
+            yield from _added_or_removed(transition, blocks, label)
+
+    pruned = base.pruned_by(head)  # These have an effect of their own.
+    for label in sorted(owner.label for owner in base.owners - head.owners - pruned):
+        yield Difference(label, "removed")
+    for label in sorted(owner.label for owner in head.owners - base.owners):
+        yield Difference(label, "added")
+
+
+def _changed_object(old: Block, new: Block, evaluated: list[Origin]) -> list[Difference]:
+    if is_in_group(new.kind, "observing"):
+        return []
+    differences = changed_keys(new.kind, old.fields, new.fields)
+    if new.kind != "ConfigMap":
+        return differences
+    entries = {**old.fields, **new.fields}
+    compared = {path for path, value in entries.items() if _supplies_any(value, evaluated)}
+    return [difference for difference in differences if difference.name not in compared]
+
+
+def _evaluated_origins(cluster: Cluster) -> Iterator[Origin]:
+    """Yield the locations of the values that are compared with the nodes."""
+    yield from all_origins(chart_values(cluster).values())
+    for node in cluster.nodes:
+        variables = node.container.variables if node.container else ()
+        yield from all_origins([node.jaas, *node.settings.values()])
+        yield from all_origins(variable.value for variable in variables)
+
+
+def _supplies_any(entry: Value[str], origins: list[Origin]) -> bool:
+    """Return whether the text of an entry of a ConfigMap has one of the locations."""
+    start = entry.origins[0]
+    lines = range(start.line, start.line + entry.or_else("").count("\n") + 1)
+    return any(origin.path == start.path and origin.line in lines for origin in origins)
+
+
+def changed_resources(transition: Transition) -> Iterator[Difference]:
+    """Yield the edits of the resources around a cluster, in each stack that both revisions have."""
+    successors = {stack.id: stack for stack in transition.head.source.stacks}
+    for old in transition.base.source.stacks:
+        if old.id in successors:
+            yield from _changed_stack(transition, old, successors[old.id])
+
+
+def _changed_stack(
+    transition: Transition, old: StackState, new: StackState
+) -> Iterator[Difference]:
+    blocks = _Revisions(_after_moves(old.blocks(), new), _after_moves(new.blocks(), _UNMOVED))
+    around = related_resources(transition.base, blocks.before, new.destination)
+    around |= related_resources(transition.head, blocks.after, _UNMOVED.destination)
+    compared = set(map(new.destination, _infrastructure(transition.base)))
+    compared.update(map(_UNMOVED.destination, _infrastructure(transition.head)))
+
+    for address in sorted(around | compared):
+        before = blocks.before.get(address)
+        after = blocks.after.get(address)
+        if before and after:
+            for difference in _changed_resource(before, after, address in compared):
+                yield difference._replace(name=f"{without_keys(address)}.{difference.name}")
+            continue
+        is_deleted = before is not None and not new.releases(address)
+        # If the cluster needs an added resource, one of its own arguments changes too.
+        is_added = after is not None and address not in compared
+        if is_deleted or is_added:
+            yield from _added_or_removed(transition, blocks, address)
+
+
+def _after_moves(blocks: Mapping[str, Block], successor: StackState) -> dict[str, Block]:
+    destination = successor.destination
+    return {destination(key): block.after_moves(destination) for key, block in blocks.items()}
+
+
+def _infrastructure(cluster: Cluster) -> list[str]:
+    """Return the addresses of the resources whose arguments `arguments` compares."""
+    infrastructure = cluster.source.infrastructure
+    return list(infrastructure.resources) if infrastructure else []
+
+
+def _changed_resource(old: Block, new: Block, has_compared_arguments: bool) -> list[Difference]:
+    if is_in_group(new.kind, "observing"):
+        return []
+    skipped = ("all",) if has_compared_arguments else new.ignored
+    # Other rules do not see the instances of such a block, so they decide nothing.
+    is_hidden = (old.is_repeated or new.is_repeated) and is_in_group(new.kind, "decided")
+    kind = "repeated_block" if is_hidden else new.kind
+    return changed_keys(kind, _without_arguments(old, skipped), _without_arguments(new, skipped))
+
+
+def _without_arguments(block: Block, arguments: tuple[str, ...]) -> Fields:
+    """Return the fields of a block outside some arguments, or outside "all" of them."""
+    fields = {}
+    for path, value in block.fields.items():
+        key = without_indexes(path)
+        is_skipped = any(parent == "all" or is_within(key, parent) for parent in arguments)
+        if not is_skipped or key.partition(".")[0] in _META_ARGUMENTS:
+            fields[path] = value
+    return fields
+
+
+def _added_or_removed(transition: Transition, blocks: _Revisions, key: str) -> Iterator[Difference]:
+    block = blocks.after.get(key) or blocks.before[key]
+    name = without_keys(key)
+    if block.is_data_source or is_in_group(block.kind, "observing"):
+        return
+    if key in blocks.before:
+        if block.is_repeated or not is_in_group(block.kind, "decided"):
+            yield Difference(name, "removed", (block.anchor,))
+    elif block.is_repeated and name in map(without_keys, blocks.before):
+        yield Difference(name, "changed", (block.anchor,))  # Its instances are no longer known.
+    elif not _is_safe_to_add(transition, block, blocks.after):
+        replaced = map(without_keys, blocks.before.keys() - blocks.after.keys())
+        if name not in replaced:  # Otherwise its removal is listed.
+            yield Difference(name, "added", (block.anchor,))
+
+
+def _is_safe_to_add(transition: Transition, block: Block, blocks: Mapping[str, Block]) -> bool:
+    if is_in_group(block.kind, "decided"):
+        return True
+    if adds_nodes(transition) and is_in_group(block.kind, "per-node"):
+        return True
+    used = (blocks[address] for address in block.uses & blocks.keys())
+    policies = [other for other in used if other.is_policy]
+    return is_in_group(block.kind, "addable") and all(map(_is_narrow, [block, *policies]))
+
+
+def _is_narrow(block: Block) -> bool:
+    for indexed_path, value in block.fields.items():
+        path = without_indexes(indexed_path)
+        is_negated = block.is_policy and "except" in operations_of(block.kind, path)
+        if is_negated or not is_narrow_grant(block.kind, path, value.data):
+            return False
+    return True

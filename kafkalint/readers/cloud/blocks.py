@@ -1,0 +1,122 @@
+"""The resources of a stack as plain fields, in which a comparison looks for safe operations."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.model.cluster import without_keys
+from kafkalint.model.fingerprint import Block
+from kafkalint.readers.cloud import fingerprints
+from kafkalint.readers.cloud.assembled_text import Encoded
+from kafkalint.readers.cloud.resource import (
+    Resource,
+    Stack,
+    is_data_source,
+    snake,
+    walk_values,
+    wrap,
+)
+
+_SECRET_MAP = regex(r"(?i)(?<!non)sensitive|secret|password")
+"""The name of a map whose keys may be secrets too, so that it is compared as a whole."""
+_KAFKA_PERMISSION = regex(r"(?i)\Akafka[\w-]*+:|:policy/AmazonMSK")
+"""An IAM action on MSK, its data or its connectors, or one of AWS's policies for them."""
+_ACTION_PATH = regex(r"(?i)\.statement\.\d++\.(?:not_?)?actions?(?:\.\d++)?\Z")
+
+
+def block_of(
+    resource: Resource,
+    stack: Stack,
+    ignored: tuple[str, ...],
+    mentioned: Callable[[Iterable[str]], Iterable[str]],
+) -> Block:
+    """Return a resource as a block. Of an IAM policy, it has only what concerns Kafka.
+
+    Args:
+        resource: A resource, a data source or an unread module call.
+        stack: The stack that declares it.
+        ignored: The arguments whose changes the tool ignores.
+        mentioned: Returns the addresses that unresolved expressions may mean.
+    """
+    kind = _kind(resource)
+    is_iam = kind.startswith("aws_iam_")
+    fields = {}
+    uses: set[str] = set()
+    for path, value in _scalars(resource, is_iam):
+        scalar = fingerprints.scalar_of(value, resource, stack)
+        is_action = is_iam and _ACTION_PATH.search(f".{path}")
+        if is_action and not _KAFKA_PERMISSION.search(scalar.text):
+            continue
+        fields[path] = Value(scalar.text, value.origins)
+        uses.update(scalar.references, mentioned(scalar.expressions))
+    has_permission = any(_KAFKA_PERMISSION.search(value.data) for value in fields.values())
+    return Block(
+        kind,
+        resource.anchor,
+        fields,
+        uses=frozenset(uses),
+        ignored=ignored,
+        is_repeated=bool(resource.repetitions),
+        is_data_source=is_data_source(resource.address),
+        is_policy=is_iam and has_permission,
+    )
+
+
+def _kind(resource: Resource) -> str:
+    """Return a type in Terraform's style: "aws_ec2_route" for "AWS::EC2::Route"."""
+    if is_data_source(resource.address):
+        return without_keys(resource.address).split(".")[-2]
+    *namespaces, name = filter(None, resource.type.split(":") if resource.type else ["unknown"])
+    prefixes = [namespace.partition("/")[0].lower() for namespace in namespaces]
+    return "_".join([*(prefix for prefix in prefixes if prefix != "index"), snake(name)])
+
+
+def _scalars(resource: Resource, is_iam: bool) -> Iterator[tuple[str, Value[object]]]:
+    """Yield the values that are set by dotted path, with protections, `count` and `for_each`."""
+    members: dict[str, Value[object]] = resource.arguments | resource.repetitions
+    members |= {name: is_set for name, is_set in resource.guards.items() if not is_set.is_false}
+    pending = [("", Value[object](members, (resource.anchor,)))]
+    for path, value in pending:  # grows while it runs
+        children = _children(path, value, resource)
+        if children is None:
+            yield path.removeprefix("."), value
+            continue
+        is_statement_list = is_iam and path.lower().endswith(".statement")
+        for name, child in children.items():
+            if is_statement_list and name.isdecimal() and not _may_concern_kafka(child):
+                continue
+            located = child if child.origins else child.at(value.origins)
+            pending.append((f"{path}.{name}", located))
+
+
+def _children(
+    path: str, value: Value[object], resource: Resource
+) -> dict[str, Value[object]] | None:
+    """Return the members of a value by name or index, or None if it is compared as a whole."""
+    data = (_decoded(value) if "policy" in path.lower() else value).known_part
+    if isinstance(data, tuple):
+        return {str(index): item for index, item in enumerate(data)}
+    if isinstance(data, dict) and not value.sensitive and not _SECRET_MAP.search(path):
+        return {name: data[name] for name in fingerprints.compared_names(data, resource)}
+    is_unset = not value.is_unknown and data in (None, "")
+    return {} if is_unset else None
+
+
+def _decoded(value: Value[object]) -> Value[object]:
+    """Return the structure of a value that is JSON text, and any other value as it is."""
+    data = value.known_part
+    if isinstance(data, Encoded) and data.value is not None:
+        return data.value
+    if value.is_known and isinstance(data, str) and data.lstrip().startswith("{"):
+        with suppress(ValueError, RecursionError):
+            return wrap(json.loads(data))
+    return value
+
+
+def _may_concern_kafka(statement: Value[object]) -> bool:
+    parts = (item.known_part for item in walk_values(statement))
+    return any(_KAFKA_PERMISSION.search(part) for part in parts if isinstance(part, str))

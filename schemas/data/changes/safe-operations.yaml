@@ -1,0 +1,349 @@
+# The operations that are safe for a running cluster. A reviewer is asked to look at every other
+# difference in or around a production cluster. docs/reference/changes.md describes them for users.
+#
+# `*` matches any text. A key is a dotted path from the top of its object, without regard to case.
+# It covers the keys below it, and `*.key` also matches at the top. A list adds no level, except
+# that a variable is `env.NAME`. The `spec` of a Kubernetes object adds none either.
+
+# Each row lists keys by operation, for some kinds of objects. All rows of a kind apply.
+#
+#   any              any edit, as the key only describes or observes
+#   logs             any edit that adds no level below INFO
+#   decided          any edit, as other rules compare the key
+#   version          a later patch or minor version
+#   decided-version  a later version, as other rules compare major versions
+#   raised-number    a number or a Kubernetes quantity that rises, at most tenfold
+#   raised-size      the same for a size in the units of Docker or Java, where "m" is a mebibyte
+#   raised-duration  the same for a duration such as "1m30s"
+#   raised-heap      the same for the heap in options of Java, if the other options stay
+#   raised-tier      the same for a named size within its family, such as "kafka.m5.xlarge"
+#   first-set        a key that was not set
+#   removable        a key that is no longer set
+#   switched-on      a protection that becomes true
+#   switched-off     a risk that becomes false
+#   appended         a list that only gains items, which grant nothing wide
+#   except           none of the above
+#
+# A grant is narrow if its `granted` keys have `narrow` values, and its `scoped` keys have either
+# such a value or one that does not end in a wildcard for a whole name.
+#
+# The kinds are those of Kubernetes, the types of Terraform, and these:
+#
+#   kafka/setting, kafka/topic-setting  a setting of a broker or ZooKeeper, or of a topic
+#   variable                            a variable that is no setting, or an option of a machine
+#   node/…                              the definition of a node, by its kind
+#   operator                            the Helm values of Strimzi's operator
+#   worker                              the settings of Connect or a registry in a container
+operations:
+  - kinds: [kafka/setting]
+    any: [metric.reporters, metrics, kafka.metrics, confluent.metrics, metricsProvider]
+    decided: [inter.broker.protocol.version, log.message.format.version, node.id, broker.id]
+    raised-number: [
+      num.*.threads, num.recovery.threads.per.data.dir, background.threads, log.cleaner.threads,
+      num.replica.fetchers, num.partitions, socket.*.bytes, message.max.bytes,
+      replica.fetch.*max.bytes, queued.max.requests, max.connections, max.connections.per.ip,
+      log.retention.ms, log.retention.minutes, log.retention.hours, log.retention.bytes,
+      offsets.retention.minutes, "*.replication.factor", min.insync.replicas, "*.min.isr",
+      "*.max.session.timeout.ms", transaction.max.timeout.ms, zookeeper.*.timeout.ms,
+      maxClientCnxns,
+    ]
+    first-set: [broker.rack, num.*.threads, num.replica.fetchers]
+    switched-on: [controlled.shutdown.enable]
+    switched-off: [unclean.leader.election.enable, delete.topic.enable]
+
+  - kinds: [kafka/topic-setting]
+    raised-number: [
+      retention.ms, retention.bytes, local.retention.ms, local.retention.bytes, delete.retention.ms,
+      max.message.bytes, min.insync.replicas, replication.factor,
+    ]
+    first-set: [min.insync.replicas]
+    switched-off: [unclean.leader.election.enable]
+
+  - kinds: [variable]
+    any: [KAFKA_JMX_*, JMX_*, KAFKA_METRIC*, TZ, STRIMZI_*IMAGE*]
+    logs: ["*_LOG4J_*", "*LOG_LEVEL"]
+    raised-heap: ["*_HEAP_OPTS"]
+    raised-size: [-Xmx, -Xms, MemoryMax]
+    first-set: [Restart]
+
+  - kinds: [node/service]
+    any: [labels, x-*, extends, depends_on, pull_policy]
+    logs: [logging]
+    decided: [environment, scale, deploy.replicas]
+    decided-version: [image]
+    raised-number: [cpus, deploy.resources.*.cpus, ulimits, healthcheck.retries]
+    raised-size: [mem_limit, mem_reservation, memswap_limit, deploy.resources.*.memory]
+    raised-duration: [
+      healthcheck.interval, healthcheck.timeout, healthcheck.start_period, stop_grace_period,
+    ]
+    first-set: [restart, mem_reservation, deploy.resources.reservations, stop_grace_period]
+    except: [labels.traefik.*]
+
+  # Pods
+  - kinds: [
+      node/StatefulSet, node/workload, node/chart, node/strimzi, node/cfk, node/koperator, operator,
+      Kafka, KafkaConnect, KafkaMirrorMaker*, KafkaBridge, Connect, SchemaRegistry, Deployment,
+    ]
+    any: [
+      "*.imagePullPolicy", "*.pullPolicy", "*.revisionHistoryLimit", "*annotations.prometheus.io/*",
+      "*annotations.checksum/*", "*annotations.*/restartedAt", "*labels.app.kubernetes.io/version",
+      "*labels.helm.sh/chart", "*labels.chart",
+    ]
+    raised-number: [
+      "*.resources.requests", "*.resources.limits", "*.resourceRequirements", "*Probe.*Seconds",
+      "*Probe.failureThreshold", "*.terminationGracePeriodSeconds", "*.minReadySeconds",
+    ]
+    first-set: [
+      "*.resources.requests", "*.terminationGracePeriodSeconds", "*.metadata.labels", "*.podLabels",
+      "*.commonLabels",
+    ]
+    removable: ["*.resources.limits.cpu"]
+    except: ["*labels.*istio.io/*"]
+
+  - kinds: [node/StatefulSet, node/workload]
+    decided: [
+      spec.replicas, spec.volumeClaimTemplates.spec.resources, claims.*.spec.resources,
+      "*.envFrom.configMapRef", "*.valueFrom.configMapKeyRef",
+    ]
+    decided-version: ["*.image"]
+
+  - kinds: [node/chart]
+    any: ["*.metrics", "*.prometheus", "*.jmx", global.security.allowInsecureImages]
+    logs: ["*.log4j", "*.log4j2"]
+    decided: [
+      "*.replicaCount", "*.replicas", cp-kafka.brokers, cp-zookeeper.servers, persistence.size,
+      provisioning.enabled, provisioning.topics, provisioning.numPartitions,
+      provisioning.replicationFactor,
+      # Settings, which are compared by their Kafka key
+      "*.config", "*.extraConfig*", "*.overrideConfiguration", "*.configurationOverrides",
+      "*.extraEnvVars.KAFKA_CFG_*", "*ReplicationFactor", "*MinIsr", "*.autoCreateTopicsEnable",
+      "*.deleteTopicEnable", "*.logFlush*", "*.logRetention*", "*Bytes", "*.num*", "*TimeoutMs",
+    ]
+    decided-version: [version, "*.image.tag", "*.imageTag"]
+    raised-heap: ["*.heapOpts", "*.heapOptions"]
+    raised-tier: ["*.resourcesPreset"]
+    switched-on: ["*.pdb.create", "*.pdb.enabled", "*.podDisruptionBudget.enabled"]
+    appended: ["*.users", "*.clientUsers", "*passwords"]
+
+  - kinds: [node/strimzi]
+    decided: [replicas, config, metadataVersion]
+    decided-version: [version, image]
+    raised-number: [storage.size, storage.volumes.size]
+    switched-off: ["*.deleteClaim"]
+
+  - kinds: [node/strimzi, Kafka, KafkaConnect, KafkaMirrorMaker*, KafkaBridge]
+    any: ["*.metricsConfig", enableMetrics, jmxOptions, kafkaExporter]
+    logs: ["*.logging"]
+    raised-size: ["*.jvmOptions.-Xmx", "*.jvmOptions.-Xms"]
+
+  - kinds: [node/cfk]
+    any: [spec.metrics]
+    logs: [spec.configOverrides.log4j]
+    decided: [spec.replicas, spec.configOverrides.server, spec.dataVolumeCapacity]
+    decided-version: [spec.image]
+
+  - kinds: [node/koperator]
+    decided: [readOnlyConfig, config, storageConfigs.*.pvcSpec.resources]
+    decided-version: [clusterImage, image]
+
+  - kinds: [KafkaConnect, KafkaMirrorMaker*, KafkaBridge, Connect, SchemaRegistry, Deployment]
+    version: [version, "*.image"]
+    raised-number: [replicas]
+
+  - kinds: [operator]
+    any: [dashboards, labels]
+    logs: [logLevel, logConfig*]
+    version: [defaultImageTag, "*.image.tag"]
+    raised-number: [replicas]
+    switched-on: [podDisruptionBudget.enabled]
+
+  - kinds: [worker]
+    version: [image]
+    logs: [log4j]
+
+  # Kubernetes objects
+  - kinds: ["[A-Z]*"]
+    any: [
+      metadata.labels, metadata.annotations.*description, metadata.annotations.*owner*,
+      metadata.annotations.*team*, metadata.annotations.prometheus.io/*,
+      metadata.annotations.argocd.argoproj.io/sync-wave,
+    ]
+    # These select the cluster, or admit, inject into or prune its objects.
+    except: [
+      metadata.labels.strimzi.io/*, metadata.labels.*istio*, metadata.labels.pod-security*,
+      metadata.labels.*fluxcd.io/*, metadata.labels.eventstreams.ibm.com/*,
+    ]
+
+  - kinds: [KafkaTopic]
+    decided: [topicName, name, partitions, partitionCount, replicas, replicationFactor, config*]
+
+  - kinds: [KafkaUser]
+    decided: [authorization.acls]
+    raised-number: [quotas]
+
+  - kinds: [KafkaConnector, Connector]
+    raised-number: [tasksMax, taskMax]
+
+  - kinds: [ConfigMap]
+    logs: [data.*log4j*]
+
+  - kinds: [Secret, SealedSecret]
+    first-set: [data, stringData, encryptedData]
+
+  - kinds: [PersistentVolumeClaim, PersistentVolume]
+    raised-number: [resources.requests.storage, capacity.storage]
+
+  - kinds: [ResourceQuota]
+    raised-number: [hard]
+
+  - kinds: [Kustomization, HelmRelease, "*Repository"]
+    any: [interval, retryInterval, timeout, dependsOn, healthChecks, chart.spec.interval]
+    decided: [path, patches*, postBuild, images, components, values, valuesFrom, chart.spec.version]
+    decided-version: [ref.tag, ref.semver]
+    switched-off: [prune]
+
+  - kinds: [Application]
+    any: [info, revisionHistoryLimit, syncPolicy.retry]
+    decided: [source*.path, source*.helm, source*.kustomize]
+    decided-version: [source*.targetRevision]
+    switched-off: [syncPolicy.automated.prune]
+
+  # Resources of a stack
+  - kinds: ["[a-z]*_*"]
+    any: ["*.description", comment, timeouts]
+    switched-on: [prevent_destroy, protect, retain, deletion_protection, termination_protection]
+
+  - kinds: [aws_msk_cluster]
+    any: [enhanced_monitoring, open_monitoring, logging_info]
+    decided: [configuration_info]
+    raised-number: ["*.volume_throughput"]
+    raised-tier: [broker_node_group_info.instance_type]
+
+  - kinds: [aws_msk_configuration]
+    decided: ["*"]
+
+  - kinds: [aws_msk_scram_secret_association]
+    appended: [secret_arn_list]
+
+  - kinds: [aws_appautoscaling_target]
+    raised-number: [max_capacity]
+
+  - kinds: [aws_mskconnect_connector]
+    any: [log_delivery]
+    raised-number: ["capacity.*_count", connector_configuration.tasks.max]
+
+  - kinds: [confluent_connector]
+    raised-number: [config_nonsensitive.tasks.max]
+
+  - kinds: [confluent*_kafka_cluster]
+    raised-number: [dedicated.cku, "*.max_ecku"]
+
+  - kinds: [confluent*]
+    any: [credentials, rest_endpoint]  # how Terraform connects
+
+  - kinds: [aiven_kafka]
+    raised-tier: [plan]
+
+  - kinds: [aws_ebs_volume, google_compute_disk, azurerm_managed_disk]
+    raised-number: [size, disk_size_gb, iops, throughput]
+
+  - kinds: [aws_kms_key]
+    switched-on: [enable_key_rotation]
+
+  - kinds: [aws_secretsmanager_secret]
+    raised-number: [recovery_window_in_days]
+
+  - kinds: [kafka_topic, aws_msk_topic, aiven_kafka_topic, confluent_kafka_topic]
+    decided: [name, topic_name, partition*, replication*, config, configs]
+
+  - kinds: [kafka_acl, aiven_kafka_acl, confluent_kafka_acl]
+    decided: ["*"]
+
+  - kinds: [kafka_quota, aiven_kafka_quota, confluent*_kafka_client_quota]
+    raised-number: ["*_byte_rate"]
+
+  - kinds: [confluent*_role_binding]
+    granted: ["*.role_name", "*.roleName"]
+    scoped: ["*.crn_pattern", "*.crnPattern"]
+    narrow: [DeveloperRead, DeveloperWrite, MetricsViewer, "*/group=*", "*/subject=*"]
+
+  # https://docs.aws.amazon.com/msk/latest/developerguide/kafka-actions.html
+  - kinds: [aws_iam_*, aws_msk_cluster_policy]
+    any: ["*.statement.sid"]
+    appended: ["*.statement.effect", "*.statement.action*", "*.statement.resource*"]
+    granted: ["*.statement.effect", "*.statement.action*", "*policy_arn*"]
+    scoped: ["*.statement.resource*"]
+    narrow: [
+      Allow, "kafka*:Describe*", "kafka*:Get*", "kafka*:List*", kafka-cluster:Connect,
+      kafka-cluster:ReadData, kafka-cluster:WriteData*, kafka-cluster:CreateTopic,
+      kafka-cluster:AlterGroup, kafka-cluster:AlterTransactionalId, "*/AmazonMSKReadOnlyAccess",
+      "*:cluster/*", "*:group/*", "*:transactional-id/*",
+      "*aws_iam_policy.*",  # a policy of the same stack, whose own statements decide
+    ]
+    except: ["*.statement.not*"]
+
+# Kinds of objects
+groups:
+  # Adding, editing or removing them is safe.
+  observing: [
+    PrometheusRule, PodMonitor, ServiceMonitor, "*Scrape", ScrapeConfig, VMRule, Alertmanager*,
+    Grafana*, "*_alarm", "*_alert*", "*_dashboard*", "*_log_group", aws_sns_*, datadog_*, grafana_*,
+    confluent_tag*,
+  ]
+  # Adding them is safe, unless they grant something wide.
+  addable: [
+    KafkaConnector, Connector, Schema, "*Secret", Certificate, ConfigMap, ServiceAccount,
+    PodDisruptionBudget, "*Repository", "*_connector", "*_schema", "*_service_account", "*_api_key",
+    "*_kafka_user", kafka_user_scram_credential, "*_role_binding", aws_iam_*, "*_secret",
+    "*_secret_version", "*_secret_policy", "*_secret_association", aws_ssm_parameter, random_*,
+  ]
+  # Other rules decide what adding or removing them does.
+  decided: [
+    Kafka, KafkaNodePool, KafkaTopic, KafkaUser, kafka_topic, aws_msk_topic, aiven_kafka_topic,
+    confluent_kafka_topic, kafka_acl, aiven_kafka_acl, confluent_kafka_acl, aws_msk_configuration,
+  ]
+  # Adding them is safe together with nodes, as each node has its own.
+  per-node: [
+    Deployment, StatefulSet, Service, PersistentVolume*, Ingress, "*Route", aws_route53_record,
+    aws_lb_*,
+  ]
+  # Kafka's own: the API groups of Kubernetes, and the types of a stack.
+  kafka: [
+    "*.strimzi.io", platform.confluent.io, kafka.*, kafka_*, kafka-connect_*, aws_msk*,
+    aws_kafkaconnect_*, aiven_kafka*, confluent_*, confluentcloud_*,
+  ]
+  # They apply to everything in their namespace or network.
+  ambient: [
+    Namespace, ResourceQuota, LimitRange, aws_route, aws_route_table*, aws_ec2_*route*,
+    aws_*network_acl*, "*_peering*", "*_nat_gateway", "*_transit_gateway*", "*_firewall",
+    "*_network_security_*",
+  ]
+  # They apply to all pods of their namespace unless they have a selector.
+  policies: ["*NetworkPolicy", PeerAuthentication, AuthorizationPolicy]
+  # They belong to whatever refers to them or is referred to by them, also through each other.
+  linked: ["*_secret*", random_*, aws_iam_*policy*, aws_appautoscaling_*, aws_lb, aws_lb_*]
+  # Clients, even if they are deployed with the cluster and refer to it.
+  applications: [
+    Deployment, StatefulSet, DaemonSet, Job, CronJob, Pod, Rollout, HelmRelease, Application*,
+    aws_ecs_*, aws_lambda_*, aws_serverless_*, aws_batch_*, helm_release, kubernetes_*, "*_instance",
+    aws_*launch_*, google_cloud_run*, azurerm_container_app*, aws_apprunner_*, "*_job", local_*,
+    null_resource, terraform_data,
+  ]
+
+# The settings and keys that have an item for each node, and so grow with the cluster
+per-node-keys: [
+  super.users, "*.zookeeper.connect", controller.quorum.bootstrap.servers,
+  "*.configuration.brokers", "*.nodePorts", "*.loadBalancerIPs", "*.loadBalancerNames",
+  "*.externalIPs", extra_hosts, links,
+]
+# The lists in which the order of the items matters
+ordered-keys: ["*.entrypoint", "*.command", "*.args", "*.users", "*.clientUsers", "*passwords"]
+# The lists of variables in Kubernetes and in charts
+variable-keys: ["*.env", "*.envs", "*.envVars", "*.extraEnvVars", "*.extraEnvs"]
+# Pairs of notations for the same amount in Compose
+equivalent-keys: [
+  mem_limit deploy.resources.limits.memory, cpus deploy.resources.limits.cpus,
+  mem_reservation deploy.resources.reservations.memory,
+]
+# The names of sizes, each twice the previous one (EC2, and about so in Bitnami's presets)
+tiers: [nano, micro, small, medium, large, xlarge]
