@@ -118,10 +118,12 @@ def _host_ports(listener: Listener) -> dict[int, bool]:
     container = listener.node.container
     if container is None or not listener.port.is_known:
         return {}
-    is_local_by_port = {}
+    is_local_by_port: dict[int, bool] = {}
     for port in container.ports:
         if port.published.is_known and port.target.or_else(0) == listener.port.data:
-            is_local_by_port[port.published.data] = is_loopback(port.host_ip.or_else(""))
+            number = port.published.data
+            are_others_local = is_local_by_port.get(number, True)
+            is_local_by_port[number] = are_others_local and is_loopback(port.host_ip.or_else(""))
     return is_local_by_port
 
 

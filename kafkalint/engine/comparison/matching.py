@@ -17,9 +17,11 @@ from kafkalint.engine.requirements import Status
 from kafkalint.knowledge.versions import release_numbers
 from kafkalint.model import Cluster, Entity, RelatedService, Topic
 from kafkalint.model.entity import Identity
+from kafkalint.model.facts.listeners.container_ports import PublishedPort
 from kafkalint.model.facts.managed import has_supported_version
 from kafkalint.model.facts.nodes import brokers
 
+_ALL_ADDRESSES = ("", "0.0.0.0", "::")
 _ANY_SUBJECT = None
 _NOT_FOUND = 0
 """The severity of a problem that the base does not have. It is below every `Severity`."""
@@ -324,11 +326,16 @@ def _subjects(finding: Finding) -> set[Identity]:
 
 
 def _count_declarations(entities: Iterable[Entity]) -> int:
-    """Count the entities, but only once if several stacks load the same line into one cluster.
+    """Count the entities, but only once if several stacks load the same line into one cluster."""
+    return len(set(map(_declaration, entities)))
 
-    The instances of a dynamic block share their line, and differ in their names.
-    """
-    return len({(entity.anchor.plain, entity.anchor.calls, entity.name) for entity in entities})
+
+def _declaration(entity: Entity) -> Hashable:
+    if isinstance(entity, PublishedPort) and entity.port.host_ip.known_part in _ALL_ADDRESSES:
+        # One line for IPv4 and one for IPv6 publish what a line without an address does.
+        return entity.identity, entity.target.known_part
+    # The instances of a dynamic block share their line, and differ in their names.
+    return entity.anchor.plain, entity.anchor.calls, entity.name
 
 
 def _is_on_each_host(entity: Entity) -> bool:

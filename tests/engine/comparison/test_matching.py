@@ -177,3 +177,37 @@ def test_wider_suppression_accepts_even_an_inherited_finding(check_change: Check
     head[".kafkalint.yaml"] = base[".kafkalint.yaml"] + entry.format("b")
 
     assert "with an accepted finding" in check_change(base, head).comment
+
+
+@pytest.mark.parametrize(
+    ("published", "added", "is_new"),
+    [
+        ("0.0.0.0:9093:9093", "[::]:9093:9093", False),
+        ("9093:9093", "[::]:9093:9093", False),
+        ("[::]:9093:9093", "0.0.0.0:9093:9093", False),
+        ("127.0.0.1:9093:9093", "[::]:9093:9093", True),
+        ("10.0.0.5:9093:9093", "[::]:9093:9093", True),
+        ("0.0.0.0:9093:9093", "[::]:19093:9093", True),
+    ],
+)
+def test_open_port_is_not_new_in_the_other_address_family(
+    check_change: CheckChange, published: str, added: str, is_new: bool
+) -> None:
+    base = COMPOSE.format(version="4.1.0") + f'    ports:\n      - "{published}"\n'
+
+    result = check_change(
+        {"prod.compose.yml": base}, {"prod.compose.yml": f'{base}      - "{added}"\n'}
+    )
+
+    assert ("control-port-exposed" in result.new_rules) is is_new
+
+
+def test_further_binding_on_loopback_stops_no_clients(check_change: CheckChange) -> None:
+    service = COMPOSE.format(version="4.1.0").replace("A://kafka", "A://bus.example.com")
+    base = f'{service}    ports:\n      - "0.0.0.0:9092:9092"\n'
+
+    result = check_change(
+        {"prod.compose.yml": base}, {"prod.compose.yml": f'{base}      - "[::1]:9092:9092"\n'}
+    )
+
+    assert "stops-clients" not in dict(result.effects)
