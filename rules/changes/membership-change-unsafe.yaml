@@ -20,7 +20,12 @@ problems:
   voters-changed:
     title: Voters of a static quorum change
     possible: "!is_proven"
-    message: The set of voters in the controller quorum changes.
+    message:
+      - when: is_proven && adds_majority
+        text: >-
+          The new, empty controllers are {added} of the {after} voters of a static quorum, so they
+          can elect a leader without the metadata, and every topic can be lost.
+      - The set of voters in the controller quorum changes.
     why: A static quorum does not support this. Controllers can fail to start or elect a leader that lacks the metadata.
     outcome: changes the voters of the quorum
   chroot-changed:
@@ -80,7 +85,9 @@ ko:
       outcome: 쿼럼 과반수 제거
     voters-changed:
       title: 정적 쿼럼의 투표자가 바뀝니다
-      message: 컨트롤러 쿼럼의 투표자 구성이 바뀝니다.
+      message:
+        - 비어 있는 새 컨트롤러가 정적 쿼럼의 투표자 {after}개 중 {added}개이므로, 메타데이터가 없는 리더가 선출되어 모든 토픽이 유실될 수 있습니다.
+        - 컨트롤러 쿼럼의 투표자 구성이 바뀝니다.
       why: 정적 쿼럼은 이를 지원하지 않습니다. 컨트롤러가 시작되지 않거나 메타데이터가 없는 리더가 선출될 수 있습니다.
       outcome: 쿼럼 투표자 변경
     chroot-changed:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import product
 from typing import Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
@@ -19,11 +20,11 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.values import Origin, Value, absent, all_origins
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Quorum, Transition, platform_of
-from kafkalint.model.addresses import servers
+from kafkalint.model.addresses import VOTERS_KEY, servers
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import nodes, once
 from kafkalint.model.facts.nodes import brokers, described_process_count
-from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.settings import effective, text_of
 from kafkalint.model.facts.storage.volumes import definition_of, may_equal
 from kafkalint.model.facts.topics import replication_factor, used_topics
@@ -134,8 +135,31 @@ def _changed_static_voters(old: Quorum, new: Quorum) -> Problem | None:
         return None
     if any(quorum_config(node).problems for node in _members(old) if not nodes.runs(node)):
         return None
-    is_static = not platform_of(new.cluster).may_use_dynamic_quorum
-    return Problem("voters-changed", new.size.origins, is_proven=is_static)
+    size = new.size.or_else(0)
+    added = len(new_ids - old_ids) if old_ids and new_ids else size - old.size.or_else(size)
+    return Problem(
+        "voters-changed",
+        new.size.origins,
+        is_proven=_changes_listed_voters(old, new),
+        added=added,
+        after=size,
+        adds_majority=0 < size < added * 2,
+    )
+
+
+def _changes_listed_voters(old: Quorum, new: Quorum) -> bool:
+    """Return whether both quorums are known to be static, with lists that follow their members."""
+    if not platform_of(new.cluster).may_use_dynamic_quorum:
+        return True
+    if any(caveat.requirements == ("quorum",) for caveat in new.cluster.gaps.caveats):
+        return False  # Such a value may list the voters, whatever the number of controllers is.
+    for before, after in product(_members(old), _members(new)):
+        if not has_static_voters(before) or not has_static_voters(after):
+            continue
+        is_generated = VOTERS_KEY in after.supplied
+        if is_generated or differs(text_of(before, VOTERS_KEY), text_of(after, VOTERS_KEY)):
+            return True
+    return False
 
 
 def _removed_brokers(transition: Transition) -> Iterator[Problem]:
