@@ -99,6 +99,12 @@ problems:
     message: Changing {field} recreates {name}, and the files show no volume that keeps its data.
     outcome: deletes the data in recreated containers
     fix: Copy the data to a persistent volume first, or reassign the partitions to brokers that have one.
+  ephemeral-storage:
+    title: Change deletes the data on ephemeral storage
+    possible: is_possible
+    message: The data of {name} is on the ephemeral storage at {location}, and does not survive the change to {field}.
+    outcome: deletes the data on the ephemeral storage at {location}, which does not survive a restart
+    fix: Copy the data to a persistent volume first, or reassign the partitions to brokers that have one.
   node-id-changed:
     title: Node ID no longer matches the stored data
     severity: &stops {production: high, test: medium, development: "off"}
@@ -196,6 +202,11 @@ ko:
       title: 데이터가 들어 있는 컨테이너가 다시 생성됩니다
       message: "{field} 변경으로 {name} 노드가 다시 생성되지만, 데이터를 보존하는 볼륨이 파일에 없습니다."
       outcome: 다시 생성되는 컨테이너의 데이터 삭제
+      fix: 먼저 데이터를 영구 볼륨에 복사하거나, 영구 볼륨이 있는 브로커로 파티션을 재할당합니다.
+    ephemeral-storage:
+      title: 변경으로 임시 스토리지의 데이터가 삭제됩니다
+      message: "{name}의 데이터가 임시 스토리지({location})에 있어 {field} 변경 시 유지되지 않습니다."
+      outcome: 재시작 시 유지되지 않는 임시 스토리지({location})의 데이터 삭제
       fix: 먼저 데이터를 영구 볼륨에 복사하거나, 영구 볼륨이 있는 브로커로 파티션을 재할당합니다.
     node-id-changed:
       title: 노드 ID가 저장된 데이터와 맞지 않습니다
@@ -409,6 +420,20 @@ examples:
           kafka:
             # finding: container-recreated
             image: apache/kafka:4.1.1
+  - bad: compose.yml
+    name: a new image for a container whose data is in memory
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+            tmpfs: [/tmp]
+      compose.yml: |
+        services:
+          kafka:
+            # finding: ephemeral-storage
+            image: apache/kafka:4.1.1
+            tmpfs: [/tmp]
   - bad: server.properties
     name: one log directory fewer
     files:

@@ -71,7 +71,7 @@ def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> li
     updates = node_updates(transition).get(old, renamed)
     if any(update.is_rejected and update.is_certain for update in updates):
         return []
-    losses = list(_recreations(old, _applied_updates(transition, new, updates)))
+    losses = list(_recreations(old, new, _applied_updates(transition, new, updates)))
     if not losses or _has_mixed_storage(old):
         losses += _moves(old, successors, updates)
         losses += _host_changes(old, successors)
@@ -97,7 +97,7 @@ def _possible_recreations(transition: Transition) -> Iterator[Problem]:
         if updates:
             # The files show neither the current volumes nor how a setting reaches the container.
             cause = Update("recreate", updates[0].field, updates[0].origins, is_certain=False)
-            yield from _recreations(new, [cause])
+            yield from _recreations(new, new, [cause])
 
 
 @check
@@ -146,14 +146,16 @@ def _applied_updates(
     return updates
 
 
-def _recreations(old: Node, updates: Sequence[Update]) -> Iterator[Problem]:
+def _recreations(old: Node, new: Node, updates: Sequence[Update]) -> Iterator[Problem]:
     """Yield a problem for each directory that may be lost with the node's container or pod."""
     cause = _recreating_update(old, updates)
     if cause is None or not old.definition:
         return
     is_recreated = cause.is_certain and cause.action == "recreate"
     for directory in directories(old):
-        if is_ephemeral(directory) or storage_kind(directory).is_unknown:
+        if _is_declared_ephemeral(directory):
+            yield _ephemeral_loss(directory, new, cause)
+        elif is_ephemeral(directory) or storage_kind(directory).is_unknown:
             is_certain = is_recreated and _lacks_volume(directory)
             yield Problem(
                 "container-recreated",
@@ -162,6 +164,24 @@ def _recreations(old: Node, updates: Sequence[Update]) -> Iterator[Problem]:
                 field=cause.field,
                 is_possible=not is_certain,
             )
+
+
+def _ephemeral_loss(directory: Directory, new: Node, cause: Update) -> Problem:
+    """Return the loss of ephemeral storage, with its line in the head if the head keeps it."""
+    successors = (target for target in directories(new) if target.name == directory.name)
+    declared = next(filter(_is_declared_ephemeral, successors), directory)
+    mount = mount_of(declared)
+    # A pod declares its volumes apart from their mounts.
+    volume_origins = mount.source.origins if mount and declared.kept_by.is_absent else ()
+    origin = (*volume_origins, *storage_kind(declared).origins, declared.anchor)[0].source
+    return Problem(
+        "ephemeral-storage",
+        (*cause.origins, origin),
+        name=directory.node.name,
+        field=cause.field,
+        location=f"{origin.path}:{origin.line}",
+        is_possible=True,
+    )
 
 
 def _recreating_update(node: Node, updates: Sequence[Update]) -> Update | None:
@@ -175,7 +195,7 @@ def _recreating_update(node: Node, updates: Sequence[Update]) -> Update | None:
 def _lacks_volume(directory: Directory) -> bool:
     """Return whether a directory that is not known to persist certainly has no volume at all."""
     kind = storage_kind(directory)
-    if not kind.is_known or _is_declared_ephemeral(directory):
+    if not kind.is_known:
         return False
     # An unknown image may declare a volume.
     node = directory.node

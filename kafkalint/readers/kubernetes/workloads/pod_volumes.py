@@ -375,7 +375,8 @@ def _storage(name: str, declaration: Field, pod: Pod) -> _Volume:
         return _unknown_volume(reason, origin)
     if not empty_dir.is_absent or declaration.node is None:
         is_in_memory = empty_dir.get("medium").word == "Memory"
-        return _Volume("tmpfs" if is_in_memory else "pod", known("", origin))
+        source = known("", origin if empty_dir.is_absent else empty_dir.place)
+        return _Volume("tmpfs" if is_in_memory else "pod", source)
     if not declaration.get("ephemeral").is_absent:
         return _Volume("pod", known("", origin))
 
