@@ -71,8 +71,10 @@ def affects_kafka(report: Any, status: str) -> bool:
     """Return whether the change touches a cluster, a suppression or an unreadable Kafka file."""
     is_incomplete = status == INCOMPLETE and (report["clusters"] or report.get("acceptance"))
     has_unchecked_edit = any(notice.get("edited") for notice in report["notices"])
-    suppresses = any(notice.get("suppresses") for notice in report["notices"])
-    return bool(report.get("affected") or is_incomplete or has_unchecked_edit or suppresses)
+    has_note = any(
+        notice.get("suppresses") or notice.get("ignored") for notice in report["notices"]
+    )
+    return bool(report.get("affected") or is_incomplete or has_unchecked_edit or has_note)
 
 
 def old_findings(report: Any) -> str:

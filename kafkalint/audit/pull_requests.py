@@ -26,6 +26,7 @@ from kafkalint.engine.comparison import (
     acceptance,
     added_suppressions,
     effects,
+    ignored_edits,
     input_paths,
     unchecked,
 )
@@ -307,15 +308,17 @@ class _Steps:
         )
         report = replace(head, hide=hide, hide_prose=hide_prose, changes=planned, notices=[])
         rules = load_rules(self._options)
-        transitions = cluster_changes(comparison, partial(self._changed_paths, commit))
-        report = effects.with_effects(report, transitions, rules, base.hide_finding)
-        bugs = [crash.sanitized(report.hide) for crash in report.notices]
+        changes = list(cluster_changes(comparison, partial(self._changed_paths, commit)))
+        report = effects.with_effects(report, changes, rules, base.hide_finding)
+        transitions = (change.transition for change in changes)
+        ignored = ignored_edits.notices(transitions, report.is_in_repository)
+        notices = [notice.sanitized(report.hide) for notice in (*report.notices, *ignored)]
         affected = comparison.affected(report.changes)
         undeployed = [
             Notice("compared", cluster.anchor.path, 0, phrase("comparison.not-deployed"))
             for cluster in comparison.undeployed_edits()
         ]
-        report = replace(report, affected=affected, notices=head.notices + bugs + undeployed)
+        report = replace(report, affected=affected, notices=head.notices + notices + undeployed)
         return self._generated.mark_not_compared(report, comparison.revision)
 
     def with_acceptance(self, report: Report, revision: str) -> Report:

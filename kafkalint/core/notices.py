@@ -84,6 +84,11 @@ class Notice(NamedTuple):
         return bool(self.find("comparison.added-suppression"))
 
     @property
+    def is_ignored_edit(self) -> bool:
+        """Whether it reports an edit that the provisioning tool is told not to apply."""
+        return bool(self.find("comparison.ignored-edit"))
+
+    @property
     def message(self) -> str:
         """The text in English."""
         return str(self.text)

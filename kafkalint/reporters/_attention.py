@@ -68,6 +68,8 @@ def _worst_effect(effects: Sequence[Finding]) -> str:
 
 def _notes(report: Report) -> Iterator[str]:
     yield from filter(None, map(_note, report.changes))
+    if any(notice.is_ignored_edit for notice in report.notices):
+        yield say("attention.ignored-edit")
     if any(gap.is_accepted for gap in report.gaps):
         yield say("attention.accepted-gap")
     if any(finding.comparison.is_accepted and not finding.effect for finding in report.findings):

@@ -65,6 +65,7 @@ def _notice(notice: Notice) -> dict[str, object]:
         **({"deployment": notice.deployment} if notice.deployment else {}),
         **({"edited": True} if notice.is_about_edit else {}),
         **({"suppresses": True} if notice.is_added_suppression else {}),
+        **({"ignored": True} if notice.is_ignored_edit else {}),
     }
 
 

@@ -840,6 +840,19 @@ class TestOfferedEntries:
         assert hosted.pull_request().status == 0
         assert "this change suppresses tls: it is internal" in hosted.comment
 
+    def test_ignored_edit_alone_gets_a_comment(self, hosted: Repository) -> None:
+        cluster = """resource "aws_msk_cluster" "orders" {
+          current_version = "one"
+          lifecycle { ignore_changes = all }
+        }
+        """
+        hosted.git("checkout", "main")
+        hosted.base = hosted.commit(cluster)
+        hosted.git("checkout", "-B", "change")
+        hosted.commit(cluster.replace("one", "two"))
+        assert hosted.pull_request().status == 0
+        assert "an edit that will not be applied" in hosted.comment
+
 
 class TestEvents:
     @pytest.mark.parametrize(

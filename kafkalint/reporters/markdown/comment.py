@@ -160,9 +160,16 @@ def _without_effects(report: Report, cluster: Cluster) -> str:
         return "unknown, because it was not fully compared"
     if cluster in report.clusters and any(stack.is_plan for stack in cluster.source.stacks):
         return "no data loss, outage or restart was found in the plan"
+    if cluster in report.clusters and _has_ignored_edit(report, cluster):
+        return "no data loss, outage or restart was found"
     if cluster in report.clusters:
         return "changes the cluster, but no data loss, outage or restart was found"
     return "the cluster is no longer found"
+
+
+def _has_ignored_edit(report: Report, cluster: Cluster) -> bool:
+    paths = cluster.used_files
+    return any(notice.is_ignored_edit and notice.path in paths for notice in report.notices)
 
 
 def acceptance(report: Report) -> Iterator[str]:
