@@ -19,6 +19,7 @@ Operation = Literal[
     "any",
     "logs",
     "decided",
+    "decided-lower",
     "version",
     "decided-version",
     "raised-number",

@@ -9,7 +9,8 @@
 #
 #   any              any edit, as the key only describes or observes
 #   logs             any edit that adds no level below INFO
-#   decided          any edit, as other rules compare the key
+#   decided          any edit between known values, as other rules compare the key
+#   decided-lower    a smaller amount, as other rules report it
 #   version          a later patch or minor version
 #   decided-version  a later version, as other rules compare major versions
 #   raised-number    a number or a Kubernetes quantity that rises, at most tenfold
@@ -54,8 +55,9 @@ operations:
   - kinds: [kafka/topic-setting]
     raised-number: [
       retention.ms, retention.bytes, local.retention.ms, local.retention.bytes, delete.retention.ms,
-      max.message.bytes, min.insync.replicas, replication.factor,
+      max.message.bytes, min.insync.replicas,
     ]
+    decided-lower: [retention.ms, retention.bytes, max.message.bytes]
     first-set: [min.insync.replicas]
     switched-off: [unclean.leader.election.enable]
 

@@ -34,7 +34,7 @@ DEVELOPMENT = {"bus/main.tf": MODULE, "terraform.tfvars": 'environment = "dev"\n
 
 
 def is_unchecked(result: ChangeResult) -> bool:
-    return "for other variables, which is unchecked" in result.comment
+    return "only for variables that were not checked" in result.comment
 
 
 @pytest.mark.parametrize(

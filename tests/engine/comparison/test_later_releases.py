@@ -164,7 +164,7 @@ def test_later_minor_release_is_unchecked(check_change: CheckChange) -> None:
 
     result = check_change(at(table.last, table.files), at("8.99.0", table.files))
 
-    assert "moves to confluentinc/cp-kafka:8.99.0" in result.comment.replace("\\", "")
+    assert "confluentinc/cp-kafka:8.99.0 is later than" in result.comment.replace("\\", "")
 
 
 @pytest.mark.usefixtures("tree")

@@ -72,7 +72,7 @@ def test_heading_mentions_a_new_medium_finding_in_production(
 
     result = check_change({path: base}, {path: base + "    resources: {limits: {memory: 3Gi}}\n"})
 
-    assert ("with 1 new medium finding" in result.comment) is is_mentioned
+    assert ("1 new medium finding" in result.comment.splitlines()[0]) is is_mentioned
 
 
 def test_site_called_base_is_no_layer_of_the_other_sites(check_change: CheckChange) -> None:
