@@ -18,7 +18,7 @@ from kafkalint.audit.configuration import Configuration, committed_content
 from kafkalint.audit.declarations import Declaration, is_within
 from kafkalint.audit.options import with_variables
 from kafkalint.audit.units import STANDARD_INPUT
-from kafkalint.core import log, paths
+from kafkalint.core import crashes, log, paths
 from kafkalint.core.errors import InputError, UnavailableError, UsageError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.engine.findings import AUTO, Report
@@ -223,6 +223,7 @@ class BaseAuditor:
 
         options = replace(self._with_own_variables(), omitted=files.omitted_paths())
         report = _audit_with_entries(checked, options, configuration, rules)
+        _evaluate_blocks(report)
         return Base(report, configuration.clusters, configuration.suppressions)
 
     def _paths_in_repository(self) -> Iterator[str]:
@@ -266,6 +267,14 @@ class BaseAuditor:
             return with_variables(options, var_files, self._tf_var_env)
         except UsageError:  # the change may be the repair of this file
             return with_variables(options, (), self._tf_var_env)
+
+
+def _evaluate_blocks(report: Report) -> None:
+    """Evaluate the blocks of each stack while the files that they may read are shown."""
+    for cluster in report.clusters:
+        for stack in cluster.source.stacks:
+            with crashes.contained(report.notices, "comparing its cluster", cluster.anchor.path):
+                stack.blocks()
 
 
 def _module_caches(head: Report) -> list[str]:

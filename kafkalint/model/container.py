@@ -13,8 +13,8 @@ from kafkalint.model.kinds import DefinitionKind, MountKind
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import may_stand_for
 
-_MEANINGFUL_IF_EMPTY = regex(r"\.(?:(?:pod|namespace)Selector|(?:topic|user)Operator|\d++)\Z")
-"""An empty selector or rule of a NetworkPolicy matches everything, and an operator is enabled."""
+_MEANINGFUL_IF_EMPTY = regex(r"\.(?:podSelector|namespaceSelector|\d++)\Z")
+"""An empty selector or rule of a NetworkPolicy matches everything."""
 
 
 class Image(Record):

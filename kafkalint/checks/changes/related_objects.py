@@ -113,6 +113,10 @@ def _block(root: tree_node.Mapping, is_node_workload: bool) -> Block:
     spec = flatten(root.get("spec"))
     if kind == "Kafka" and root.get("spec", "kafka"):
         fields |= {path: value for path, value in spec.items() if not _is_of_strimzi_nodes(path)}
+        # Even an empty mapping, which has no fields, enables an operator.
+        for key in ("topicOperator", "userOperator"):
+            if operator := root.entry("spec", "entityOperator", key):
+                fields[f"entityOperator.{key}"] = Value("", (operator.origin,))
     elif not is_node_workload and kind not in _NODE_KINDS:
         fields |= spec
     return Block(kind, root.origin, fields)

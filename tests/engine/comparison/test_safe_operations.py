@@ -160,6 +160,7 @@ READ_ORDERS = "      - {resource: {type: topic, name: orders}, operations: [Read
         ("-Xmx: 4096m", "-Xmx: 6g", SAFE),
         ("-Xmx: 4096m", "-Xmx: 2g", "lowering jvmOptions.-Xmx"),
         ("version: 3.9.1", "version: 3.9.0", "changing version"),
+        ("userOperator: {}", "userOperator: {resources: {requests: {cpu: 1}}}", SAFE),
         ("level: WARN", "level: INFO", SAFE),
         ("level: WARN", "level: DEBUG", "changing logging.loggers.rootLogger.level"),
         ("log.retention.hours: 72", "log.retention.ms: 604800000", SAFE),
@@ -434,3 +435,24 @@ def test_no_rule_decides_an_edit_that_is_not_resolved(review: Review) -> None:
     edits = review({"prod/main.tf": topic}, "long_retention", "short_retention")
 
     assert edits == "changing confluent_kafka_topic.orders.config"
+
+
+@pytest.mark.parametrize(("prefix", "is_safe"), [("order-", True), ("order", False)])
+def test_owner_of_an_added_topic(check_change: CheckChange, prefix: str, is_safe: bool) -> None:
+    members = STRIMZI["prod/bus/members.yaml"]
+    topic = members.partition("---")[0].replace("orders", "order-returns")
+    acl = READ_ORDERS.replace("orders", f"{prefix}, patternType: prefix").replace("Read", "All")
+    edited = f"{topic}---\n{members.replace(READ_ORDERS, READ_ORDERS + acl)}"
+
+    result = check_change(STRIMZI, {"prod/bus/members.yaml": edited})
+
+    assert ("✅" in result.comment) is is_safe
+
+
+def test_expressions_of_the_base_come_from_its_own_files(check_change: CheckChange) -> None:
+    route = 'resource "aws_route" "peer" { destination_cidr_block = data.a_network.b.cidrs[0] }\n'
+    base = {"prod/main.tf": CONFLUENT, "prod/routes.tf": route}
+
+    result = check_change(base, {"prod/main.tf": CONFLUENT + route, "prod/routes.tf": ""})
+
+    assert "✅" in result.comment
