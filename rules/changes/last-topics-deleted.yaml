@@ -21,6 +21,14 @@ problems:
     possible: is_possible
     title: Change deletes a topic
     message: Topic {item} is no longer declared, so the tool that manages it deletes it.
+  retargeted:
+    possible: is_possible
+    title: Change moves a topic to another cluster
+    message:
+      - when: is_possible
+        text: The change to {key} deletes topic {item} if the resulting value differs.
+      - The change to {key} deletes topic {item} and declares an empty one elsewhere.
+    fix: Keep the value of {key}. To migrate, declare a second topic, and move the data and clients first.
 ko:
   title: 변경으로 선언된 모든 토픽이 삭제됩니다
   why: 토픽을 삭제하면 레코드와 컨슈머 오프셋도 삭제됩니다.
@@ -32,6 +40,12 @@ ko:
     deleted:
       title: 변경으로 토픽이 삭제됩니다
       message: "{item} 토픽의 선언이 없어져 관리 도구가 토픽을 삭제합니다."
+    retargeted:
+      title: 변경으로 토픽이 다른 클러스터로 옮겨집니다
+      message:
+        - "{key} 변경의 결과 값이 다르면 {item} 토픽이 삭제됩니다."
+        - "{key} 변경으로 {item} 토픽이 삭제되고 다른 곳에 빈 토픽이 선언됩니다."
+      fix: 기존 {key} 값을 유지합니다. 이전하려면 먼저 두 번째 토픽을 선언하고 데이터와 클라이언트를 옮깁니다.
 examples:
   - bad: topics.yaml
     name: the only topic
@@ -43,6 +57,22 @@ examples:
         metadata: {name: orders, labels: {strimzi.io/cluster: main}}
         spec: {partitions: 6}
       topics.yaml: ""
+  - bad: main.tf
+    name: the only topic of an external cluster selects one of the stack
+    files:
+      before/main.tf: |
+        resource "aiven_kafka" "main" { service_name = "main" }
+        resource "aiven_kafka_topic" "orders" {
+          topic_name   = "orders"
+          service_name = "legacy"
+        }
+      main.tf: |
+        resource "aiven_kafka" "main" { service_name = "main" }
+        resource "aiven_kafka_topic" "orders" {
+          topic_name   = "orders"
+          # finding: retargeted
+          service_name = "main"
+        }
   - good: topics.yaml
     name: a resource that Helm keeps
     files:

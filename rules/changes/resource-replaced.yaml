@@ -34,6 +34,10 @@ problems:
           summary: Add the former name of the resource to its `aliases` option
         cloudformation:
           summary: Keep the logical ID `{before}`, or rename it with a stack refactoring first
+  recreated:
+    title: Another resource recreates the topic
+    message: Topic {item} is deleted with its resource {before}, although another resource declares it.
+    fix: &keep-resource Keep the resource `{before}`, or move it in the state before applying the change.
   dependency-address:
     title: New address of a dependency replaces the cluster
     possible: is_possible
@@ -144,6 +148,17 @@ problems:
           summary: Add the former name of the resource to its `aliases` option
         cloudformation:
           summary: Keep the logical ID `{before}`, or rename it with a stack refactoring first
+  acl-recreated:
+    title: Another resource recreates an ACL
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: stops-clients
+    possible: "true"
+    message: An ACL is deleted with its resource {before}, although another resource declares it.
+    why: Both resources are the same ACL in Kafka. If the deletion runs last, the ACL is gone.
+    subject: ACL {item}
+    outcome: recreates ACL {item}
+    fix: *keep-resource
 ko:
   title: 데이터가 있는 리소스가 교체됩니다
   why: 프로비저닝 도구가 리소스와 모든 레코드를 삭제하고 빈 리소스를 만듭니다.
@@ -164,6 +179,10 @@ ko:
             summary: 리소스의 이전 이름을 `aliases` 옵션에 추가합니다
           cloudformation:
             summary: 논리적 ID(`{before}`)를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+    recreated:
+      title: 다른 리소스가 토픽을 다시 만듭니다
+      message: 다른 리소스가 선언하더라도 {item} 토픽은 {before} 리소스와 함께 삭제됩니다.
+      fix: &keep-resource-ko "`{before}` 리소스를 유지하거나, 변경을 적용하기 전에 상태에서 옮깁니다."
     dependency-address:
       title: 참조하는 리소스의 주소 변경으로 클러스터가 교체됩니다
       message: 기존 주소({before})가 새 주소({after})로 바뀌어 {item} 클러스터가 교체됩니다.
@@ -241,6 +260,12 @@ ko:
             summary: 리소스의 이전 이름을 `aliases` 옵션에 추가합니다
           cloudformation:
             summary: 논리적 ID(`{before}`)를 유지하거나 먼저 스택 리팩터링으로 이름을 바꿉니다
+    acl-recreated:
+      title: 다른 리소스가 ACL을 다시 만듭니다
+      message: 다른 리소스가 선언하더라도 ACL은 {before} 리소스와 함께 삭제됩니다.
+      why: Kafka에서 두 리소스는 같은 ACL입니다. 삭제가 나중에 실행되면 ACL이 사라집니다.
+      outcome: ACL {item} 재생성
+      fix: *keep-resource-ko
 examples:
   - bad: main.tf
     name: a name that becomes an unresolved expression
@@ -292,6 +317,33 @@ examples:
         resource "kafka_topic" "b" {
           name = "orders"
           lifecycle { prevent_destroy = true }
+        }
+  - bad: main.tf
+    name: the address of another topic
+    files:
+      before/main.tf: |
+        resource "kafka_topic" "a" { name = "orders" }
+        resource "kafka_topic" "b" { name = "audit" }
+      main.tf: |
+        # finding: recreated
+        resource "kafka_topic" "a" { name = "audit" }
+  - bad: main.tf
+    name: an ACL whose former resource moves elsewhere
+    files:
+      before/main.tf: |
+        resource "kafka_acl" "a" {
+          acl_principal       = "User:shop"
+          acl_permission_type = "Allow"
+        }
+      main.tf: |
+        # finding: acl-recreated
+        resource "kafka_acl" "b" {
+          acl_principal       = "User:shop"
+          acl_permission_type = "Allow"
+        }
+        moved {
+          from = kafka_acl.a
+          to   = kafka_acl.c
         }
   - bad: main.tf
     name: a renamed key

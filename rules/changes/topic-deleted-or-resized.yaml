@@ -21,6 +21,14 @@ problems:
     possible: is_possible
     title: Change deletes a topic
     message: Topic {item} is no longer declared, so the tool that manages it deletes it.
+  retargeted:
+    possible: is_possible
+    title: Change moves a topic to another cluster
+    message:
+      - when: is_possible
+        text: The change to {key} deletes topic {item} if the resulting value differs.
+      - The change to {key} deletes topic {item} and declares an empty one elsewhere.
+    fix: Keep the value of {key}. To migrate, declare a second topic, and move the data and clients first.
   replaced:
     title: Change deletes and recreates a topic
     message: Changing the {key} of topic {item} from {before} to {after} replaces the topic.
@@ -80,6 +88,12 @@ ko:
     deleted:
       title: 변경으로 토픽이 삭제됩니다
       message: "{item} 토픽의 선언이 없어져 관리 도구가 토픽을 삭제합니다."
+    retargeted:
+      title: 변경으로 토픽이 다른 클러스터로 옮겨집니다
+      message:
+        - "{key} 변경의 결과 값이 다르면 {item} 토픽이 삭제됩니다."
+        - "{key} 변경으로 {item} 토픽이 삭제되고 다른 곳에 빈 토픽이 선언됩니다."
+      fix: 기존 {key} 값을 유지합니다. 이전하려면 먼저 두 번째 토픽을 선언하고 데이터와 클라이언트를 옮깁니다.
     replaced:
       title: 변경으로 토픽이 삭제된 뒤 다시 생성됩니다
       message: "{item} 토픽의 {key} 변경({before} → {after})으로 토픽이 교체됩니다."
@@ -134,6 +148,20 @@ examples:
           name               = "audit"
           replication_factor = 3
           partitions         = 6
+        }
+  - bad: main.tf
+    name: another cluster ID
+    files:
+      before/main.tf: |
+        resource "confluent_kafka_topic" "orders" {
+          topic_name = "orders"
+          kafka_cluster { id = "lkc-111111" }
+        }
+      main.tf: |
+        resource "confluent_kafka_topic" "orders" {
+          topic_name = "orders"
+          # finding: retargeted
+          kafka_cluster { id = "lkc-222222" }
         }
   - bad: main.tf
     name: fewer partitions in Terraform

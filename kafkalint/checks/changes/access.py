@@ -8,6 +8,15 @@ from typing import NamedTuple
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.listeners import successor
 from kafkalint.checks.changes.provisioning import is_released
+from kafkalint.checks.changes.targets import (
+    AclGroup,
+    acl_groups,
+    acls_beside,
+    added_acls,
+    added_users,
+    strimzi_users,
+    user_successions,
+)
 from kafkalint.checks.changes.transitions import strimzi_kafka, working_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.phrases import NO_REASON
@@ -36,12 +45,8 @@ _USER_KEY = regex(r"(?i)sasl[._](?:plain[._])?user(?:name)?\Z")
 _WIDER_ROLES = {"ResourceOwner", "CloudClusterAdmin", "EnvironmentAdmin", "OrganizationAdmin"}
 
 
-def _entries(cluster: Cluster, permission: str) -> dict[AclEntry, Acl]:
-    return {
-        AclEntry.of(acl): acl
-        for acl in cluster.acls
-        if acl.permission.or_else("allow") == permission
-    }
+def _entries(acls: Iterable[Acl], permission: str) -> dict[AclEntry, Acl]:
+    return {AclEntry.of(acl): acl for acl in acls if acl.permission.or_else("allow") == permission}
 
 
 def _without_new_references(
@@ -74,8 +79,8 @@ def last_revocations(removal: Transition) -> Problems:
         if other.name == base.name or other.path == base.path:
             remaining_names.update(part.name for part in (*other.acls, *other.resources))
 
-    users = _strimzi_users(base).values()
-    acls = [acl for acl in _entries(base, "allow").values() if not is_released(removal, acl)]
+    users = strimzi_users(base)
+    acls = [acl for acl in _entries(base.acls, "allow").values() if not is_released(removal, acl)]
     removed = [part for part in (*users, *acls) if part.name not in remaining_names]
     if removed:
         is_proven = any(_is_in_use(removal, principal) for principal in _principals(base))
@@ -83,7 +88,7 @@ def last_revocations(removal: Transition) -> Problems:
 
 
 def _principals(cluster: Cluster) -> list[str]:
-    return [*_strimzi_users(cluster), *(entry.principal for entry in _entries(cluster, "allow"))]
+    return [*_user_names(cluster), *(entry.principal for entry in _entries(cluster.acls, "allow"))]
 
 
 @check
@@ -104,7 +109,9 @@ def revocations(transition: Transition) -> Problems:
             yield Problem("no-credentials-left", ())
         yield from _role_bindings(transition)
         if _has_authorizer(transition.base) and _has_authorizer(transition.head):
-            yield from _removed_acls(transition, {user.item for user in users})
+            covered_users = {user.item for user in users} | _relocated_users(transition)
+            for group in acl_groups(transition):
+                yield from _removed_acls(transition, group, covered_users)
     if _has_authorizer(transition.head):
         yield from _denials(transition)
 
@@ -123,7 +130,7 @@ def _admits_nobody(cluster: Cluster) -> bool:
     if resource is None:
         return False
     needed = {listener.authentication.or_else("") for listener in resource.kafka.listeners}
-    declared = [_authentication(user) for user in _strimzi_users(cluster).values()]
+    declared = [_authentication(user) for user in strimzi_users(cluster)]
     if not needed <= {"tls", "scram-sha-512"} or any(method.is_unknown for method in declared):
         return False
     return needed.isdisjoint(method.or_else("").removesuffix("-external") for method in declared)
@@ -177,14 +184,14 @@ def _enforcement(old: Node, new: Node) -> Problems:
         return
 
     base = old.cluster
-    allowed = list(_entries(new.cluster, "allow"))
+    allowed = list(_entries(new.cluster.acls, "allow"))
     if base.running:
-        allowed += _entries(base, "allow")
+        allowed += _entries(base.acls, "allow")
     is_denied = _has_client_without_access(new, allowed)
     if not had_authorizer.is_false:
         is_denied = is_denied or _has_topic_without_acl(base, allowed)
         yield Problem("default-access-removed", allows_everyone.origins, is_proven=is_denied)
-    elif is_denied or not _strimzi_users(new.cluster):
+    elif is_denied or not strimzi_users(new.cluster):
         is_proven = _has_known_authorization(new) and (is_denied or not allowed)
         yield Problem("authorizer-enabled", has_authorizer.origins, is_proven=is_proven)
 
@@ -214,7 +221,7 @@ def _has_client_without_access(node: Node, allowed: Iterable[AclEntry]) -> bool:
     authorized = {_user_name(principal) for principal in principals}
     if "" in authorized or "*" in authorized:
         return False  # An unknown principal or the wildcard may cover any client.
-    clients = set(_strimzi_users(node.cluster))
+    clients = _user_names(node.cluster)
     if any(requires_authentication(listener).is_false for listener in _client_listeners(node)):
         clients.add("ANONYMOUS")
     return not clients <= authorized
@@ -269,13 +276,17 @@ def _user_removed(transition: Transition, name: str, origins: Iterable[Origin]) 
     return Problem("user-removed", origins, name, is_proven=_is_in_use(transition, name))
 
 
-@once
-def _strimzi_users(cluster: Cluster) -> dict[str, StrimziResource]:
-    return {
-        resource.manifest.name: resource
-        for resource in cluster.resources
-        if isinstance(resource, StrimziResource) and resource.manifest.kind == "KafkaUser"
-    }
+def _user_names(cluster: Cluster) -> set[str]:
+    return {user.manifest.name for user in strimzi_users(cluster)}
+
+
+def _relocated_users(transition: Transition) -> set[str]:
+    """Return the users whose resources remain, but no longer among those of the cluster."""
+    names = set()
+    for succession in user_successions(transition):
+        if not succession.is_removed and succession.new not in strimzi_users(transition.head):
+            names.add(succession.old.manifest.name)
+    return names
 
 
 def _authentication(user: StrimziResource) -> Value[str]:
@@ -283,20 +294,22 @@ def _authentication(user: StrimziResource) -> Value[str]:
 
 
 def _strimzi_changes(transition: Transition) -> Iterator[Problem]:
-    before = _strimzi_users(transition.base)
-    after = _strimzi_users(transition.head)
-    added_names = after.keys() - before.keys()
-    for name, user in before.items():
-        old = _authentication(user)
+    added_names = [user.manifest.name for user in added_users(transition)]
+    for succession in user_successions(transition):
+        name = succession.old.manifest.name
+        old = _authentication(succession.old)
         if not old.is_known:
             continue
-        if name in after:
-            new = _authentication(after[name])
+        if change := succession.replacement:
+            is_proven = change.is_certain and _is_in_use(transition, name)
+            yield Problem("user-removed", change.origins, name, is_proven=is_proven)
+        elif succession.new:
+            new = _authentication(succession.new)
             if new.is_absent or differs(old, new):
                 yield Problem("authentication-changed", new.origins, name, before=old)
         # An unresolved name may be the same as one of the other revision.
-        elif not any(map(placeholder, (name, *added_names))):
-            yield _user_removed(transition, name, [transition.former_location(user)])
+        elif succession.is_removed and not any(map(placeholder, (name, *added_names))):
+            yield _user_removed(transition, name, [transition.former_location(succession.old)])
 
 
 def _chart_users(transition: Transition) -> Problems:
@@ -388,11 +401,11 @@ def _role_bindings(transition: Transition) -> Problems:
             yield Problem("role-removed", [location], grant.name, is_proven=is_proven)
 
 
-def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
+def _removed_acls(transition: Transition, group: AclGroup, removed_users: set[str]) -> Problems:
     """Yield the allowing ACLs that a client may still need, and that no other ACL replaces."""
     head = transition.head
-    before = _entries(transition.base, "allow")
-    after = _entries(head, "allow")
+    before = _entries(group.before, "allow")
+    after = _entries(group.after, "allow")
     remaining = {AclEntry(*row) for row in _without_new_references(after, before)}
     is_open = any(authorization.allows_everyone(node).is_true for node in brokers(head))
     ranges = bool(authorization.matches_host_ranges(head))
@@ -409,11 +422,12 @@ def _removed_acls(transition: Transition, removed_users: set[str]) -> Problems:
         resource = old._replace(principal="", operation="", host="")
         is_guarded = not is_open or any(new.may_cover(resource) for new in remaining)
         is_in_use = _is_in_use(transition, old.principal)
+        is_certain = acl.permission.is_known and acl not in group.uncertain
         yield Problem(
             "acl-removed",
             [transition.former_location(acl)],
             acl.name,
-            is_proven=is_guarded and is_in_use and acl.permission.is_known,
+            is_proven=is_guarded and is_in_use and is_certain,
         )
 
 
@@ -437,11 +451,12 @@ def _needed_entries(
 
 def _denials(transition: Transition) -> Problems:
     base = transition.base
-    denied = _entries(base, "deny")
-    allowed = _entries(base, "allow")
     had_ranges = bool(authorization.matches_host_ranges(base))
     ranges = bool(authorization.matches_host_ranges(transition.head))
-    for new, acl in _entries(transition.head, "deny").items():
+    for new, acl in _entries(added_acls(transition), "deny").items():
+        deployed = acls_beside(transition, acl)
+        denied = _entries(deployed, "deny")
+        allowed = _entries(deployed, "allow")
         if any(old.may_cover(new, ranges=had_ranges) for old in denied):
             continue
         if authorization.is_super_user(transition.head, new.principal).or_else(False):

@@ -15,10 +15,11 @@ from kafkalint.checks.changes.branches import edited_branches
 from kafkalint.checks.changes.provisioning import Update, new_stack, updates
 from kafkalint.checks.changes.renames import missing_moves
 from kafkalint.checks.changes.replacing_inputs import replacing_inputs
+from kafkalint.checks.changes.targets import acl_pairs, topic_pairs
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic, Transition
-from kafkalint.model.cluster import UNRESOLVED, Provisioned, without_keys
+from kafkalint.model.cluster import UNRESOLVED, Provisioned, is_within, without_keys
 from kafkalint.model.facts.nodes import brokers
 
 _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
@@ -128,33 +129,40 @@ def _unresolved_updates(transition: Transition) -> dict[str, _Causes]:
 
 
 def _topic_replacements(transition: Transition) -> Iterator[Problem]:
-    deployed = transition.base.declared_topics
-    by_name = {topic.name: topic for topic in deployed}
-    addresses = {_key(topic.provisioned) for topic in deployed if topic.provisioned}
-    is_ambiguous = len(by_name) < len(addresses)  # One name is on several external clusters.
-    for topic in transition.head.declared_topics:
-        is_kept = is_ambiguous and topic.provisioned and _key(topic.provisioned) in addresses
-        if topic.name in by_name and not is_kept:
-            yield from _topic_replacement(transition, by_name[topic.name], topic)
+    for before, topic in topic_pairs(transition):
+        yield from _topic_replacement(transition, before, topic)
 
 
 def _acl_replacements(transition: Transition) -> Iterator[Problem]:
     """Yield the allowing ACLs that the tool deletes and creates again under another address."""
-    declared = transition.head.acls
-    addresses = {_key(acl.provisioned) for acl in declared if acl.provisioned}
-    by_name = {acl.name: acl for acl in declared if acl.permission.or_else("") == "allow"}
-    for acl in transition.base.acls:
-        successor = by_name.get(acl.name)
-        if successor is None:
-            continue
+    addresses = {_key(acl.provisioned) for acl in transition.head.acls if acl.provisioned}
+    for acl, successor in acl_pairs(transition):
         old = acl.provisioned
         new = successor.provisioned
         if old is None or new is None or _key(old) in addresses:
             continue
+        if successor.permission.or_else("") != "allow":
+            continue
         if _is_readdressed(transition, old, new) and not _obstacle(transition, old, new):
-            yield Problem(
-                "acl-address", [successor.anchor], acl.name, before=old.address, after=new.address
-            )
+            code = "acl-address" if _can_move(old, new) else "acl-recreated"
+            yield Problem(code, [successor.anchor], acl.name, before=old.address, after=new.address)
+
+
+def _can_move(old: Provisioned, new: Provisioned) -> bool:
+    """Return whether a `moved` block from one address to the other would keep the resource.
+
+    Terraform rejects a move from an address that is still declared, to another type, or that
+    shares an end with another move. It skips one to an address that the state already has.
+    """
+    stack = new.stack
+    if stack.tool != "terraform":
+        return True
+    if old.stack.path != stack.path or old.type != new.type or new.address in old.stack.anchors:
+        return False
+    if any(old.address == source or new.address == target for source, target in stack.moves):
+        return False
+    gains_keys = is_within(new.address, old.address)
+    return gains_keys or not any(is_within(address, old.address) for address in stack.anchors)
 
 
 def _key(resource: Provisioned) -> tuple[str, str]:
@@ -219,8 +227,9 @@ def _topic_replacement(transition: Transition, before: Topic, topic: Topic) -> I
         if code := _obstacle(transition, old, new):
             yield Problem(code, origins, topic.name, kind="topic", address=old.address)
         else:
+            code = "address" if _can_move(old, new) else "recreated"
             yield Problem(
-                "address", origins, topic.name, kind="topic", before=old.address, after=new.address
+                code, origins, topic.name, kind="topic", before=old.address, after=new.address
             )
     elif (new.type, new.address) in new.stack.replaced and not shrinks:
         yield Problem("planned", origins, topic.name, kind="topic", address=new.address)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from itertools import chain
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.provisioning import is_released
+from kafkalint.checks.changes.targets import Succession, topic_successions
 from kafkalint.checks.changes.transitions import broker_pairs
 from kafkalint.core.comparison import differs
 from kafkalint.core.package_data import json_table
@@ -29,7 +31,6 @@ from kafkalint.model.facts.topics import (
     partition_count,
     replication_factor,
     topic_setting,
-    topics,
 )
 
 _ARGUMENTS = {
@@ -63,49 +64,64 @@ def _manager(topic: Topic) -> _Manager:
 @check
 def declarations(transition: Transition) -> Problems:
     """Yield what the topics' managers do with removed and changed declarations."""
-    for old, new in _declared_pairs(transition):
-        yield from _update(old, new) if new else _removal(transition, old)
+    effects = (_effects(transition, succession) for succession in _successions(transition))
+    yield from _certain_first(chain.from_iterable(effects))
 
 
 @check
 def last_declarations(transition: Transition) -> Problems:
     """Yield the deleted topics of a cluster whose brokers are described elsewhere."""
-    if transition.base.gaps.unknown_nodes_reason and not transition.base.nodes:
-        for old in transition.base.declared_topics:
-            problems = _removal(transition, old)
-            yield from (problem for problem in problems if problem.code == "deleted")
+    if not transition.base.gaps.unknown_nodes_reason or transition.base.nodes:
+        return
+    deletions = (_deletion(transition, succession) for succession in _successions(transition))
+    problems = _certain_first(chain.from_iterable(deletions))
+    yield from (problem for problem in problems if problem.code != "deletion-blocked")
+
+
+def _certain_first(problems: Iterable[Problem]) -> list[Problem]:
+    # A check keeps one problem for each name, and several clusters may have a topic of that name.
+    return sorted(problems, key=lambda problem: bool(problem.values.get("is_possible")))
 
 
 def _surviving_topics(transition: Transition) -> Iterator[tuple[Topic, Topic]]:
     """Yield each topic that keeps its records, as it is before and after the change."""
-    for old, new in _declared_pairs(transition):
-        problems = _update(old, new) if new else _removal(transition, old)
+    for succession in _successions(transition):
+        problems = _effects(transition, succession)
         codes = {problem.code for problem in problems if not problem.values.get("is_possible")}
-        if not codes & {"deleted", "replaced", "resource-renamed"}:
-            yield old, new if new and codes <= {"partitions-added"} else old
+        if not codes & {"deleted", "retargeted", "replaced", "resource-renamed"}:
+            is_applied = codes <= {"partitions-added"}
+            yield succession.old, (succession.new if is_applied else None) or succession.old
 
 
 @once
-def _declared_pairs(transition: Transition) -> list[tuple[Topic, Topic | None]]:
-    declared = transition.head.declared_topics
-    by_name = {topic.name: topic for topic in declared}
-    by_resource = {topic.declared_as: topic for topic in declared if topic.declared_as}
-    pairs = []
-    for old in topics(transition.base):
-        if old.kind == "connector":
-            continue  # A connector never changes the topics that it has created.
-        new = by_name.get(old.name)
-        same_resource = by_resource.get(old.declared_as)
-        if same_resource and (
-            _manager(old).is_operator
-            or same_resource.name == old.name
-            or old.unnamed
-            or same_resource.unnamed
-        ):
-            new = same_resource
+def _successions(transition: Transition) -> list[Succession[Topic]]:
+    """Return the topics that can exist, each with the state that the head requests."""
+    successions = []
+    for succession in topic_successions(transition):
+        old = succession.old
         if old.kind != "internal" or not _has_refused_replicas(old):
-            pairs.append((old, new and _requested(old, new)))
-    return pairs
+            requested = succession.new and _requested(old, succession.new)
+            successions.append(replace(succession, new=requested))
+    return successions
+
+
+def _effects(transition: Transition, succession: Succession[Topic]) -> Iterator[Problem]:
+    yield from _deletion(transition, succession)
+    if succession.new:
+        yield from _update(succession.old, succession.new)
+
+
+def _deletion(transition: Transition, succession: Succession[Topic]) -> Iterator[Problem]:
+    old = succession.old
+    if not _manager(old).deletes or _is_retained(transition, old):
+        return
+    if succession.is_removed:
+        yield from _removal(transition, old)
+    elif change := succession.replacement:
+        is_uncertain = old.provisioned is not None and old.provisioned.is_uncertain
+        code = "deletion-blocked" if _is_blocked(transition, old) else "retargeted"
+        is_possible = is_uncertain or not change.is_certain
+        yield Problem(code, change.origins, old.name, key=change.key, is_possible=is_possible)
 
 
 def _has_refused_replicas(topic: Topic) -> bool:
@@ -135,36 +151,25 @@ def _requested(old: Topic, new: Topic) -> Topic:
 
 def _removal(transition: Transition, old: Topic) -> Iterator[Problem]:
     head = transition.head
-    if not _manager(old).deletes or _is_retained(transition, old) or _has_moved(transition, old):
+    if old.name in head.unmanaged_topics:
         return
-    # prevent_destroy only acts while its block exists, whereas Pulumi stores `protect`.
-    block = old.declared_as.rsplit("[", old.declared_as.endswith("]"))[0]
-    siblings = [
-        new for new in head.declared_topics if f"{new.declared_as}[".startswith(f"{block}[")
-    ]
     names = {topic.name for topic in transition.base.declared_topics}
     is_possible = any(
         old.unnamed or new.unnamed for new in head.declared_topics if new.name not in names
     )
     if old.provisioned and old.provisioned.is_uncertain:
         is_possible = True  # It may never have existed.
-    is_blocked = _is_protected(old, siblings) or not _allows_deletion(old, transition.head)
-    code = "deletion-blocked" if is_blocked else "deleted"
+    code = "deletion-blocked" if _is_blocked(transition, old) else "deleted"
     yield Problem(code, [transition.former_location(old)], old.name, is_possible=is_possible)
 
 
-def _has_moved(transition: Transition, old: Topic) -> bool:
-    """Return whether the topic's resource still exists, outside the cluster's managed topics."""
-    head = transition.head
-    if old.name in head.unmanaged_topics or any(
-        resource.name == old.declared_as for resource in head.resources
-    ):
-        return True
-    adopted = [topic for topic in transition.adopted_topics if topic.name == old.name]
-    if _manager(old).is_operator or not old.declared_as or transition.kind == "removal":
-        return bool(adopted)
-    # Another stack has its own state, so this one still destroys the topic.
-    return any(topic.cluster.path == head.path for topic in adopted)
+def _is_blocked(transition: Transition, old: Topic) -> bool:
+    # prevent_destroy only acts while its block exists, whereas Pulumi stores `protect`.
+    block = old.declared_as.rsplit("[", old.declared_as.endswith("]"))[0]
+    adopted = (new for new in transition.adopted_topics if new.cluster.path == old.cluster.path)
+    declared = (*transition.head.declared_topics, *adopted)
+    siblings = [new for new in declared if f"{new.declared_as}[".startswith(f"{block}[")]
+    return _is_protected(old, siblings) or not _allows_deletion(old, transition.head)
 
 
 def _is_retained(transition: Transition, old: Topic) -> bool:

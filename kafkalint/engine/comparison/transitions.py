@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple, TypeVar
@@ -13,7 +14,10 @@ from kafkalint.engine.findings import Environment
 from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
 from kafkalint.model.cluster import Part
 from kafkalint.model.facts.storage.volumes import holds_data, shares_storage
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
+from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.workspace import disk
 
 _PartT = TypeVar("_PartT", bound=Part | DeclaredResource)
 
@@ -56,10 +60,12 @@ def cluster_changes(
             after = _with_deployed_scripts(base, _applied_parts(comparison, base, head))
         transition = Transition.between(before, after, _excluding(deployed, successor))
         others = _excluding(deployed, head)
+        adopters = list(_adopters(comparison, base, others))
         transition = replace(
             transition,
             must_keep_storage=_must_keep_storage(comparison, base, head, others),
-            adopted_topics=tuple(_adopted_topics(comparison, base, others)),
+            adopted_topics=tuple(_adopted_topics(comparison, adopters)),
+            adopted_resources=frozenset(_adopted_resources(comparison, adopters)),
             base_state=comparison.deployment(base).state,
             head_state=comparison.deployment(head).state if head else "not-deployed",
             is_between_revisions=True,
@@ -172,11 +178,20 @@ def _applied_parts(comparison: Comparison, base: Cluster, head: Cluster) -> Clus
     deployment = comparison.deployment(head)
     if deployment.state != "not-deployed":  # `coverage` reports a cluster that leaves GitOps.
         dropped.update(deployment.undeployed_files)
-    if head.unit is not None:
-        dropped |= _manifest_paths(base, is_built=True) & _manifest_paths(head, is_built=False)
-    if not dropped:
+    has_unit = head.unit is not None or _is_unlisted(head, base)
+    unlisted = _unlisted_files(base, head) if has_unit else set()
+    if not dropped and not unlisted:
         return head
-    return _with_parts(head, is_kept=lambda part: part.anchor.path not in dropped)
+    # What such a file already had is treated as in the base.
+    loose_paths = {manifest.root.path for manifest in _manifests(base) if not manifest.unit}
+    parts = (*base.nodes, *base.declared_topics, *base.acls, *base.resources)
+    loose = {(part.anchor.path, part.name) for part in parts if part.anchor.path in loose_paths}
+
+    def is_applied(part: Part | DeclaredResource) -> bool:
+        path = part.anchor.path
+        return path not in dropped and (path not in unlisted or (path, part.name) in loose)
+
+    return _with_parts(head, is_kept=is_applied)
 
 
 def _with_deployed_scripts(base: Cluster, head: Cluster) -> Cluster:
@@ -202,16 +217,23 @@ def _with_deployed_scripts(base: Cluster, head: Cluster) -> Cluster:
     return replace(copy, nodes=tuple(nodes))
 
 
-def _manifest_paths(cluster: Cluster, is_built: bool) -> set[str]:
-    """Return the files of the manifests that a unit builds, or of those that none builds."""
+def _unlisted_files(base: Cluster, head: Cluster) -> set[str]:
+    """Return the files that no unit builds, although one built them or a resource in them."""
+    built = [manifest for manifest in _manifests(base) if manifest.unit]
+    built_paths = {manifest.root.path for manifest in built}
+    built_names = {(manifest.kind, manifest.name) for manifest in built}
     paths = set()
-    for resource in cluster.resources:
-        if not isinstance(resource, KubernetesResource):
-            continue
-        has_unit = bool(resource.manifest.unit)
-        if has_unit == is_built:
-            paths.add(resource.anchor.path)
+    for manifest in _manifests(head):
+        was_built = (
+            manifest.root.path in built_paths or (manifest.kind, manifest.name) in built_names
+        )
+        if was_built and not manifest.unit:
+            paths.add(manifest.root.path)
     return paths
+
+
+def _manifests(cluster: Cluster) -> list[KubernetesObject]:
+    return [item.manifest for item in cluster.resources if isinstance(item, KubernetesResource)]
 
 
 def _with_parts(cluster: Cluster, is_kept: Callable[[Part | DeclaredResource], bool]) -> Cluster:
@@ -260,18 +282,46 @@ def _takes_over_storage(comparison: Comparison, base: Cluster, other: Cluster) -
     return other_in_base is None or not shares_storage(base, other_in_base)
 
 
-def _adopted_topics(
+def _adopters(
     comparison: Comparison, base: Cluster, others: Sequence[Cluster]
-) -> Iterator[Topic]:
-    """Yield the topics that are new in other clusters of the environment, and may have moved."""
-    if not base.declared_topics:
+) -> Iterator[Cluster]:
+    """Yield the other clusters of the environment, to which topics or users may have moved."""
+    if not base.declared_topics and not base.resources:
         return
     for other in others:
-        if not comparison.has_same_environment(base, other):
-            continue
-        existing_names = set()
-        if other_in_base := comparison.base_of(other):
-            existing_names = {topic.name for topic in other_in_base.declared_topics}
+        if comparison.has_same_environment(base, other) and not _is_unlisted(other, base):
+            yield other
+
+
+def _is_unlisted(other: Cluster, base: Cluster) -> bool:
+    """Return whether loose topics or users are below a remaining kustomization of the base."""
+    if base.unit is None or other.unit or other.nodes:
+        return False
+    for path in base.unit.files:
+        is_above = other.path.startswith(posixpath.join(posixpath.dirname(path), ""))
+        if is_kustomization(path) and is_above and disk.exists(path):
+            return True
+    return False
+
+
+def _adopted_topics(comparison: Comparison, adopters: Sequence[Cluster]) -> Iterator[Topic]:
+    for other in adopters:
+        former = comparison.base_of(other)
+        deployed = former.declared_topics if former else ()
+        existing = {(topic.name, topic.declared_as) for topic in deployed}
+        missing = comparison.deployment(other).missing_parts
         for topic in other.declared_topics:
-            if topic.name not in existing_names:
+            if (topic.name, topic.declared_as) not in existing and topic not in missing:
                 yield topic
+
+
+def _adopted_resources(
+    comparison: Comparison, adopters: Sequence[Cluster]
+) -> Iterator[DeclaredResource]:
+    for other in adopters:
+        former = comparison.base_of(other)
+        existing = {resource.name for resource in former.resources} if former else set()
+        missing = comparison.deployment(other).missing_parts
+        for resource in other.resources:
+            if resource.name not in existing and resource not in missing:
+                yield resource

@@ -15,6 +15,7 @@ from kafkalint.model.inputs import Unit
 from kafkalint.model.kinds import Software, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.resources import KubernetesResource
+from kafkalint.model.target import NAMESPACE, Selector, Target, text_selector
 from kafkalint.syntax.placeholders import FROM_RELEASE, may_be_same_name, placeholder
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
@@ -194,6 +195,30 @@ def _may_watch(kafka: KubernetesObject, member: KubernetesObject) -> bool:
     operator = ENTITY_OPERATORS.get(member.kind, "")
     watched = kafka.root.word("spec", "entityOperator", operator, "watchedNamespace")
     return watched == member.namespace or bool(placeholder(watched))
+
+
+def target_of(member: KubernetesObject, kafka: KubernetesObject | None) -> Target:
+    """Return the namespace and the label of a topic or a user. `kafka` is its owner, if known."""
+    operator = ENTITY_OPERATORS.get(member.kind, "")
+    watched = kafka and kafka.root.word("spec", "entityOperator", operator, "watchedNamespace")
+    label = text_selector(
+        CLUSTER_LABEL,
+        member.labels.get(CLUSTER_LABEL, ""),
+        root(member).get("metadata", "labels", CLUSTER_LABEL).place,
+        of_cluster=kafka.name if kafka else None,
+    )
+    return namespace_selector(member, None if watched else kafka), label
+
+
+def namespace_selector(member: KubernetesObject, kafka: KubernetesObject | None) -> Selector:
+    """Return the namespace of a resource, by default that of the `Kafka` which watches it.
+
+    Kubernetes cannot move a resource to another namespace, so the former one is pruned.
+    """
+    location = root(member).get("metadata", "namespace").place
+    of_cluster = kafka.namespace if kafka else None
+    namespace = member.namespace or of_cluster or ""
+    return text_selector(NAMESPACE, namespace, location, of_cluster=of_cluster, replaces=True)
 
 
 def share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:

@@ -87,6 +87,8 @@ class Resource(Record):
     """The source of unknown arguments, where the same source in a stack gives the same value."""
     destination: dict[str, Value[object]] = field(default_factory=dict)
     """Where it is deployed, by a path such as "provider.region" or "backend.s3.key"."""
+    provider: dict[str, Value[object]] = field(default_factory=dict)
+    """Of a topic or an ACL: its "provider", and arguments such as "provider.kafka_id"."""
 
     @property
     def places(self) -> tuple[Origin, ...]:

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple, Never
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.quoting import split_value
+from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, quotable, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
@@ -25,6 +26,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 _TRUE = frozenset({"true", "1", "yes"})
 _FALSE = frozenset({"false", "0", "no"})
+_MSK_ARN = regex(r"arn:[\w-]+:kafka:[^/]*:cluster/([^/]+)/")
 
 
 def integer(value: Value[object]) -> Value[int]:
@@ -84,6 +86,12 @@ def name(value: Value[object]) -> Value[str]:
     if value.is_known and isinstance(value.data, Reference):
         return value.with_data(value.data.address)
     return text(value)
+
+
+def msk_cluster_name(value: Value[object]) -> str:
+    """Return the name in the ARN of an MSK cluster, or "" for any other value."""
+    arn = _MSK_ARN.match(text(value).or_else(""))
+    return arn[1] if arn else ""
 
 
 def switch(value: Value[object]) -> Value[bool]:

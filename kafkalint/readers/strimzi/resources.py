@@ -41,7 +41,9 @@ from kafkalint.model.kubernetes.strimzi import (
     UnownedResource,
     distance,
     not_ready_condition,
+    target_of,
 )
+from kafkalint.model.target import Target
 from kafkalint.readers.containers.deployments import client_only_cluster
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.helm import helmfile_environment
@@ -243,7 +245,7 @@ def _external_cluster(
         id=f"{origin.path}#{name}",
         platform="strimzi",
         declared_topics=tuple(
-            _declared_topic(member, "strimzi-elsewhere")
+            _declared_topic(member, None, "strimzi-elsewhere")
             for member in members
             if _is_managed(member)
         ),
@@ -253,7 +255,7 @@ def _external_cluster(
             caveats=tuple(chain.from_iterable(map(member_caveats, members))),
         ),
         files=_files(members),
-        acls=tuple(_user_acls(users)),
+        acls=tuple(_user_acls(users, None)),
         client_users=strimzi_clients.users(name, None, index),
         quotas=dict(_user_quotas(users)),
         resources=tuple(_member_resources(name, members, index)),
@@ -317,18 +319,18 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
             *(() if described.is_kraft else (zookeeper_node(described),)),
         ),
         declared_topics=tuple(
-            _declared_topic(member, _topic_manager(described)) for member in topics
+            _declared_topic(member, resource, _topic_manager(described)) for member in topics
         ),
         connector_topics=tuple(connector_topics),
         unmanaged_topics=tuple(
-            _declared_topic(item).name for item in all_topics if not _is_managed(item)
+            _declared_topic(item, resource).name for item in all_topics if not _is_managed(item)
         ),
         related_services=tuple(services),
         client_users=strimzi_clients.users(resource.name, resource, index),
         surroundings=Surroundings(lambda: strimzi_clients.referrers(resource, index)),
         gaps=_gaps(described, index),
         files=tuple(dict.fromkeys((*_files(manifests), *connector_files))),
-        acls=tuple(_user_acls(users)),
+        acls=tuple(_user_acls(users, resource)),
         quotas=dict(_user_quotas(users)),
         metadata={} if namespace.is_absent else {"namespace": namespace},
         resources=tuple(
@@ -353,7 +355,9 @@ def _gaps(kafka: DescribedKafka, index: StrimziIndex) -> Gaps:
     )
 
 
-def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
+def _declared_topic(
+    resource: KubernetesObject, kafka: KubernetesObject | None, manager: str = ""
+) -> Topic:
     """Build the topic that a `KafkaTopic` declares."""
     field = root(resource)
     spec = field.get("spec")
@@ -371,20 +375,22 @@ def _declared_topic(resource: KubernetesObject, manager: str = "") -> Topic:
         incomplete_reason=phrase("template.adds-settings") if config.is_open else NO_REASON,
         manager=manager,
         declared_as=f"KafkaTopic {resource.name}",
+        target=target_of(resource, kafka),
         unapplied=TOPIC_ATTRIBUTES if is_paused else (),
         is_retained=known(resource.is_kept, field.place),
     )
 
 
-def _user_acls(users: Iterable[KubernetesObject]) -> Iterator[Acl]:
+def _user_acls(users: Iterable[KubernetesObject], kafka: KubernetesObject | None) -> Iterator[Acl]:
     """Yield one ACL for each operation that a `KafkaUser` is allowed or denied."""
     for user in users:
         spec = root(user).get("spec")
         kind = spec.get("authentication", "type").word
         name = f"User:{'CN=' if kind in _BY_CERTIFICATE else ''}{user.name}"
+        target = target_of(user, kafka)
         for rule in spec.get("authorization", "acls").items():
             for operation in _operations(rule):
-                yield _acl(known(name, root(user).place), rule, operation)
+                yield _acl(known(name, root(user).place), rule, operation, target)
 
 
 def _user_quotas(users: Iterable[KubernetesObject]) -> Iterator[tuple[str, Value[float]]]:
@@ -405,7 +411,7 @@ def _operations(rule: Field) -> list[Value[str]]:
     return [known("All", rule.place) if operation.is_absent else operation]
 
 
-def _acl(principal: Value[str], rule: Field, operation: Value[str]) -> Acl:
+def _acl(principal: Value[str], rule: Field, operation: Value[str], target: Target) -> Acl:
     resource = rule.get("resource")
     kind = resource.get("type").text().map(_snake_case)
     name = resource.get("name").text()
@@ -424,6 +430,7 @@ def _acl(principal: Value[str], rule: Field, operation: Value[str]) -> Acl:
         resource_name=name,
         pattern=pattern.map(lambda text: _PATTERNS.get(text, text)),
         host=_or_default(rule.get("host"), "*"),
+        target=target,
     )
 
 

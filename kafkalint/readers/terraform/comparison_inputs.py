@@ -16,12 +16,23 @@ from kafkalint.readers.cloud import cloudwatch_alarms
 from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import bodies, remote_modules
-from kafkalint.readers.terraform.module import DeclaredBlock, Module, RootModule
+from kafkalint.readers.terraform.module import DeclaredBlock, Module, RootModule, configuration_name
 from kafkalint.readers.terraform.terragrunt import Unit
 from kafkalint.syntax.hcl.tree import Block
 from kafkalint.syntax.text import Lines
 
 _PROVIDER_LOCATION = ("region", "zone", "project", "subscription_id")
+_CONFLUENT_ADDRESS = ("kafka_id", "kafka_rest_endpoint")
+_PROVIDER_ADDRESSES = {
+    "aiven_kafka_acl": (),
+    "aiven_kafka_topic": (),
+    "aws_msk_topic": (),
+    "confluent_kafka_acl": _CONFLUENT_ADDRESS,
+    "confluent_kafka_topic": _CONFLUENT_ADDRESS,
+    "kafka_acl": ("bootstrap_servers",),
+    "kafka_topic": ("bootstrap_servers",),
+}
+"""The arguments of a provider that select the cluster, by the type of a topic or an ACL."""
 _BACKEND_LOCATION = frozenset(
     """
     address bucket container_name hostname key organization path prefix region schema_name
@@ -39,10 +50,8 @@ def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
     """Return the region of a cluster, machine or alarm, and the location of its state."""
     if resource.labels[0] not in cluster_types() | MACHINE_TYPES | {cloudwatch_alarms.TYPE}:
         return {}
-    selected = resource.body.expression("provider")
-    name = selected.source if selected else resource.labels[0].partition("_")[0]
     values: dict[str, Value[object]] = {}
-    if provider := module.providers.get(name):
+    if provider := module.providers.get(_provider_name(resource)):
         for argument in _PROVIDER_LOCATION:
             values[f"provider.{argument}"] = _argument(provider, argument)
     for block in module.root.configuration.backends:
@@ -53,6 +62,25 @@ def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
     if module.root.unit:
         values.update(_unit_destination(module.root.unit))
     return values
+
+
+def provider_selectors(module: Module, resource: Block) -> dict[str, Value[object]]:
+    """Return the name of the provider of a topic or an ACL, and any address in the files."""
+    arguments = _PROVIDER_ADDRESSES.get(resource.labels[0])
+    if arguments is None:
+        return {}
+    name = _provider_name(resource)
+    selection = resource.body.attributes.get("provider") or resource
+    addresses = {}
+    if provider := module.providers.get(name):
+        name = configuration_name(provider.block)  # A module may know it by another name.
+        addresses = {f"provider.{key}": _argument(provider, key) for key in arguments}
+    return {"provider": Value(name, (selection.origin,)), **addresses}
+
+
+def _provider_name(resource: Block) -> str:
+    selected = resource.body.expression("provider")
+    return selected.source if selected else resource.labels[0].partition("_")[0]
 
 
 def _unit_destination(unit: Unit) -> Iterator[tuple[str, Value[object]]]:

@@ -6,11 +6,10 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from kafkalint.core.limits import BudgetExceeded
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.resource import referenced_name
-from kafkalint.readers.cloud.typed_arguments import text
+from kafkalint.readers.cloud.typed_arguments import msk_cluster_name, text
 from kafkalint.readers.commands import shared_depth
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.module import DeclaredBlock, RootModule
@@ -21,7 +20,6 @@ _SELECTING_ARGUMENTS = {
     "aws_msk_bootstrap_brokers": "cluster_arn",
 }
 """The argument that selects the cluster, by the type of the data source."""
-_MSK_ARN = regex(r"arn:[\w-]+:kafka:[^/]*:cluster/([^/]+)/")
 
 
 def cluster_names(root: RootModule, targets: Iterable[Value[object]]) -> frozenset[str]:
@@ -34,8 +32,8 @@ def cluster_names(root: RootModule, targets: Iterable[Value[object]]) -> frozens
 def _cluster_name(root: RootModule, value: Value[object], depth: int = 0) -> str:
     if depth > len(_SELECTING_ARGUMENTS):
         return ""  # The data sources refer to each other.
-    if arn := _MSK_ARN.match(text(value).or_else("")):
-        return arn[1]
+    if name := msk_cluster_name(value):
+        return name
     address, _, _ = referenced_name(value).rpartition(".")
     source = root.registry.get(address)
     if not isinstance(source, DeclaredBlock) or source.block.type != "data":

@@ -306,9 +306,7 @@ class Module(EvaluationContext):
         """The configurations that it inherits or declares, by a name such as "aws.west"."""
         providers = _passed_providers(self._call) if self._call else {}
         for block in self.configuration.providers:
-            alias = block.body.expression("alias")
-            suffix = f".{alias.value}" if isinstance(alias, Literal) else ""
-            providers[block.labels[0] + suffix] = DeclaredBlock(block, self.scope)
+            providers[configuration_name(block)] = DeclaredBlock(block, self.scope)
         return providers
 
     # Name resolution for expressions.
@@ -697,6 +695,13 @@ def _register_call(
         release=release,
         call=call,
     )
+
+
+def configuration_name(provider: Block) -> str:
+    """Return the name by which resources select a `provider` block: "aws" or "aws.west"."""
+    alias = provider.body.expression("alias")
+    suffix = f".{alias.value}" if isinstance(alias, Literal) else ""
+    return provider.labels[0] + suffix
 
 
 def _passed_providers(call: DeclaredBlock) -> dict[str, DeclaredBlock]:

@@ -227,6 +227,7 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         related=related,
         identities=identities(arguments),
         destination=comparison_inputs.destination(module, block),
+        provider=comparison_inputs.provider_selectors(module, block),
         guards=_guards(module, block, scope),
         module=module.release,
         ignored_changes=_ignored_changes(block),

@@ -15,7 +15,7 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Source, Topic
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
-from kafkalint.model.kubernetes.strimzi import share_namespace
+from kafkalint.model.kubernetes.strimzi import namespace_selector, share_namespace
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, objects
@@ -101,7 +101,7 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         platform="cfk",
         source=Source(deployed_name=kafka.deployed_name),
         nodes=nodes,
-        declared_topics=tuple(map(_topic, topics)),
+        declared_topics=tuple(_topic(topic, kafka) for topic in topics),
         gaps=Gaps(unknown_nodes_reason=reason, has_all_brokers=_FIRST_ID not in kafka.annotations),
         related_services=tuple(map(_connect, workers)),
         files=tuple(dict.fromkeys(member.root.path for member in (*members, *topics, *workers))),
@@ -159,7 +159,7 @@ def _is_for(topic: KubernetesObject, kafka: KubernetesObject) -> bool:
     return root(topic).get("spec", "kafkaClusterRef", "name").word in ("", kafka.name)
 
 
-def _topic(resource: KubernetesObject) -> Topic:
+def _topic(resource: KubernetesObject, kafka: KubernetesObject) -> Topic:
     origin = root(resource).place
     spec = root(resource).get("spec")
     replicas = spec.get("replicas").integer()
@@ -173,6 +173,7 @@ def _topic(resource: KubernetesObject) -> Topic:
         settings=spec.get("configs").texts(),
         manager="cfk",
         declared_as=f"KafkaTopic {resource.name}",
+        target=(namespace_selector(resource, kafka),),
         is_retained=known(resource.is_kept, origin),
     )
 

@@ -290,5 +290,9 @@ def _acl(acl: SeenAcl) -> Acl:
         name += f" from {acl.host}"
     anchor = logical_origin(f"ACL {name}")
     return Acl(
-        name, anchor, provisioned=None, **{key: known(text, anchor) for key, text in fields.items()}
+        name,
+        anchor,
+        provisioned=None,
+        target=(),
+        **{key: known(text, anchor) for key, text in fields.items()},
     )
