@@ -176,7 +176,7 @@ def _may_select(block: Block, node: Node) -> bool:
     definition = definition_of(node)
     if not labels or definition is None:
         return definition is not None
-    if node.pod:
+    if node.pod and definition.kind in ("StatefulSet", "workload"):
         pod_labels = node.pod.selector | _written_labels(definition)
         return labels.items() <= pod_labels.items()
 

@@ -100,7 +100,7 @@ def _successions(transition: Transition) -> list[Succession[Topic]]:
     for succession in topic_successions(transition):
         old = succession.old
         if old.kind != "internal" or not _has_refused_replicas(old):
-            requested = succession.new and _requested(old, succession.new)
+            requested = succession.new and requested_topic(old, succession.new)
             successions.append(replace(succession, new=requested))
     return successions
 
@@ -134,7 +134,7 @@ def _exceeds_brokers(topic: Topic) -> bool:
     return replication_factor(topic).exceeds(count) and count.data > 0
 
 
-def _requested(old: Topic, new: Topic) -> Topic:
+def requested_topic(old: Topic, new: Topic) -> Topic:
     """Return the state that the manager of `new` requests for the existing topic."""
     if not new.manager:
         return old

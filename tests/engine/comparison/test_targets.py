@@ -318,3 +318,26 @@ def test_topic_in_a_new_file_is_pruned_unless_it_is_listed(
     }
 
     assert effects(check_change(base, head)) == expected
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        pytest.param(PROVIDERS + kafka_topic("orders", "us"), id="alias"),
+        pytest.param(provider("eu", "new.example.com") + kafka_topic("orders", "eu"), id="address"),
+    ],
+)
+def test_another_provider_is_unchecked(check_change: CheckChange, head: str) -> None:
+    result = check_stack(check_change, PROVIDERS + kafka_topic("orders", "eu"), head)
+
+    assert [effect for effect, _ in result.effects] == ["unchecked"]
+
+
+def test_another_cluster_label_is_unchecked(check_change: CheckChange) -> None:
+    clusters = KAFKA + "---\n" + KAFKA.replace("events", "audit")
+    base = {"prod/kafka.yaml": clusters, "prod/parts.yaml": topic("eu") + user("eu")}
+    head = {"prod/parts.yaml": topic("eu", cluster="audit") + user("eu", cluster="audit")}
+
+    result = check_change(base, head)
+
+    assert [effect for effect, _ in result.effects] == ["unchecked"]
