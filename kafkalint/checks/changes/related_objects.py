@@ -50,17 +50,9 @@ class RelatedObjects(NamedTuple):
 
 def related_objects(cluster: Cluster, namespaces: set[str]) -> RelatedObjects:
     """Return the objects of a cluster, given its known namespaces in both revisions."""
-    inventory = cluster.source.inventory
-    roots: dict[str, tree_node.Mapping] = {}
-    for text in (*inventory.nearby, *inventory.manifests):
-        candidates = (root for root in yaml.mappings(text) if _may_belong(root, namespaces))
-        roots |= {_label(root, namespaces): root for root in candidates}
-    resources = [item for item in cluster.resources if isinstance(item, KubernetesResource)]
-    roots |= {_label(item.manifest.root, namespaces): item.manifest.root for item in resources}
-    owners = {_label(root, set()): root for root in inventory.owner_manifests}
-    roots |= owners
-
-    node_workloads = (item for item in resources if isinstance(item, NodeWorkload))
+    owners = {_label(root, set()): root for root in cluster.source.inventory.owner_manifests}
+    roots = {_label(root, namespaces): root for root in _manifests(cluster, namespaces)} | owners
+    node_workloads = (item for item in cluster.resources if isinstance(item, NodeWorkload))
     workloads = {_label(item.manifest.root, namespaces) for item in node_workloads}
     blocks = {label: _block(root, label in workloads) for label, root in roots.items()}
     installing = list(_installing_origins(cluster))
@@ -69,6 +61,16 @@ def related_objects(cluster: Cluster, namespaces: set[str]) -> RelatedObjects:
         if _contains_any(root, installing) or _reaches(cluster, root, blocks[label]):
             around.add(label)
     return RelatedObjects(blocks, _with_references(cluster, blocks, around))
+
+
+def _manifests(cluster: Cluster, namespaces: set[str]) -> Iterator[tree_node.Mapping]:
+    """Yield the objects that may belong to a cluster. A later version of one is more exact."""
+    inventory = cluster.source.inventory
+    for text in (*inventory.nearby, *inventory.manifests):
+        yield from (root for root in yaml.mappings(text) if _may_belong(root, namespaces))
+    for resource in cluster.resources:
+        if isinstance(resource, KubernetesResource):
+            yield resource.manifest.root
 
 
 def _label(root: tree_node.Mapping, namespaces: set[str]) -> str:

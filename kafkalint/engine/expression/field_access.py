@@ -17,7 +17,9 @@ from kafkalint.model.facts import settings, topics
 
 Getter = Callable[[Any], Any]
 
-HIDDEN = frozenset({"memo", "anchor", "definition", "surroundings", "identity", "is_alone"})
+HIDDEN = frozenset(
+    {"memo", "anchor", "definition", "blocks", "surroundings", "identity", "is_alone"}
+)
 """The attributes that only the engine uses. Rules cannot read them."""
 _PLAIN = (int, float, str, bool, tuple, list, frozenset, set)
 

@@ -261,6 +261,10 @@ operations:
   - kinds: [kafka_acl, aiven_kafka_acl, confluent_kafka_acl]
     decided: ["*"]
 
+  # The pairing of topics and ACLs compares their target, even if it is unresolved.
+  - kinds: [aws_msk_topic, aiven_kafka_topic, aiven_kafka_acl, confluent_kafka_topic, confluent_kafka_acl]
+    any: [kafka_cluster.id, project, service_name, cluster_arn]
+
   - kinds: [kafka_quota, aiven_kafka_quota, confluent*_kafka_client_quota]
     raised-number: ["*_byte_rate"]
 
