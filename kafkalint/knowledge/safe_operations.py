@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from functools import cache
-from typing import Literal, TypedDict
+from typing import Literal, TypedDict, get_args
 
 import yaml
 
@@ -49,7 +49,9 @@ Group = Literal[
 ]
 KeyList = Literal["per-node-keys", "ordered-keys", "variable-keys"]
 
-_Row = Mapping[Operation | Literal["kinds", "narrow"], Sequence[str]]
+_OPERATIONS: tuple[Operation, ...] = get_args(Operation)
+
+_Row = Mapping[Operation | Literal["kinds", "narrow", "unsafe"], Sequence[str]]
 _Table = TypedDict(
     "_Table",
     {
@@ -59,6 +61,7 @@ _Table = TypedDict(
         "ordered-keys": Sequence[str],
         "variable-keys": Sequence[str],
         "equivalent-keys": Sequence[str],
+        "defaults": Mapping[str, str],
         "tiers": Sequence[str],
     },
 )
@@ -68,16 +71,20 @@ def operations_of(kind: str, path: str) -> set[Operation]:
     """Return the operations under which the table lists a key of a kind of object."""
     operations: set[Operation] = set()
     for row in _rows(kind):
-        for name, keys in row.items():
-            if name != "kinds" and name != "narrow" and _is_within_any(path, keys):
-                operations.add(name)
+        operations |= {name for name in _OPERATIONS if _is_within_any(path, row.get(name, ()))}
     return operations
 
 
-def is_narrow_value(kind: str, text: str) -> bool:
-    """Return whether a role, an action or a scope only lets a client use the cluster."""
-    patterns = (pattern for row in _rows(kind) for pattern in row.get("narrow", ()))
+def is_listed_value(kind: str, text: str, name: Literal["narrow", "unsafe"]) -> bool:
+    """Return whether a value is a narrow grant, or makes every operation unsafe."""
+    patterns = (pattern for row in _rows(kind) for pattern in row.get(name, ()))
     return any(fnmatchcase(text.lower(), pattern.lower()) for pattern in patterns)
+
+
+def default_amount(path: str) -> str:
+    """Return the amount that applies if a key is not set, or "" if none is listed."""
+    defaults = _table()["defaults"].items()
+    return next((amount for key, amount in defaults if _is_within_any(path, [key])), "")
 
 
 @cache

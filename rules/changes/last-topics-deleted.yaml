@@ -28,6 +28,7 @@ problems:
       - when: is_possible
         text: The change to {key} deletes topic {item} if the resulting value differs.
       - The change to {key} deletes topic {item} and declares an empty one elsewhere.
+    outcome: deletes topic {item} by changing its `{key}`
     fix: Keep the value of {key}. To migrate, declare a second topic, and move the data and clients first.
 ko:
   title: 변경으로 선언된 모든 토픽이 삭제됩니다
@@ -45,6 +46,7 @@ ko:
       message:
         - "{key} 변경의 결과 값이 다르면 {item} 토픽이 삭제됩니다."
         - "{key} 변경으로 {item} 토픽이 삭제되고 다른 곳에 빈 토픽이 선언됩니다."
+      outcome: "`{key}` 변경으로 {item} 토픽 삭제"
       fix: 기존 {key} 값을 유지합니다. 이전하려면 먼저 두 번째 토픽을 선언하고 데이터와 클라이언트를 옮깁니다.
 examples:
   - bad: topics.yaml

@@ -42,12 +42,12 @@ class _Key(NamedTuple):
     Attributes:
         path: Its dotted path without list indexes.
         outer_list: The path of the list that holds it, which stands for an added or removed item.
-        items: The names of the list items on the path.
+        item_names: The names of the list items on the path.
     """
 
     path: str
     outer_list: str
-    items: tuple[str, ...]
+    item_names: tuple[str, ...]
 
 
 _Values = defaultdict[_Key, list[Value[str]]]
@@ -107,7 +107,7 @@ def changed_keys(
     new = with_named_variables(new)
     before = _values_by_key(old)
     after = _values_by_key(new)
-    common_items = {()} | ({key.items for key in before} & {key.items for key in after})
+    common_items = {()} | ({key.item_names for key in before} & {key.item_names for key in after})
     common_lists = {key.outer_list for key in before} & {key.outer_list for key in after}
     differences = list(_regrouped_lists(kind, old, new))
     for key in sorted(_with_requests({*before, *after})):
@@ -115,7 +115,7 @@ def changed_keys(
         if _is_safe_key(edit, adds_nodes):
             continue
         difference = _key_difference(edit, key, before, after)
-        path = key.path if key.items in common_items else key.outer_list
+        path = key.path if key.item_names in common_items else key.outer_list
         if path in common_lists and difference.action in ("added", "removed"):
             difference = difference._replace(action="changed")  # Only one of its items is.
         name = path.removeprefix("spec.template.").removeprefix("spec.")

@@ -20,13 +20,13 @@ from kafkalint.model.facts.nodes import operator_of
 from kafkalint.model.facts.storage.volumes import definition_of
 from kafkalint.model.fingerprint import Block
 from kafkalint.model.kubernetes.resources import HelmRelease, KubernetesResource, NodeWorkload
+from kafkalint.model.kubernetes.strimzi import CLUSTER_LABEL
 from kafkalint.syntax import tree_node, yaml
 
 _MODELLED_KINDS = ("Kafka", "KafkaNodePool", "KafkaTopic", "KafkaUser")
 """The kinds of which the model knows to which cluster they belong."""
 _NODE_KINDS = ("Kafka", "KafkaNodePool", "KRaftController", "Zookeeper")
 _IGNORED_KEYS = ("apiVersion", "kind", "metadata", "status", "sops", "spec")
-_CLUSTER_LABEL = "strimzi.io/cluster"
 
 _LAST_WORD = regex(r"[A-Z][a-z]++\Z")
 _SELECTOR = regex(r"(?:\w*+(?<=[Ss]elector))(?:\.matchLabels|\.labels)?(?:\.(?P<label>.++))?")
@@ -66,8 +66,11 @@ def related_objects(cluster: Cluster, namespaces: set[str]) -> RelatedObjects:
 def _manifests(cluster: Cluster, namespaces: set[str]) -> Iterator[tree_node.Mapping]:
     """Yield the objects that may belong to a cluster. A later version of one is more exact."""
     inventory = cluster.source.inventory
+    installing = list(_installing_origins(cluster))
     for text in (*inventory.nearby, *inventory.manifests):
-        yield from (root for root in yaml.mappings(text) if _may_belong(root, namespaces))
+        for root in yaml.mappings(text):
+            if _may_belong(root, namespaces) or _contains_any(root, installing):
+                yield root
     for resource in cluster.resources:
         if isinstance(resource, KubernetesResource):
             yield resource.manifest.root
@@ -105,11 +108,13 @@ def _may_belong(root: tree_node.Mapping, namespaces: set[str]) -> bool:
 def _block(root: tree_node.Mapping, is_node_workload: bool) -> Block:
     """Return an object without the fields that the definitions of the nodes have."""
     fields: dict[str, Value[str]] = {}
-    for key in ("labels", "annotations"):
+    for key in ("labels", "annotations", "finalizers"):
         fields |= flatten(root.get("metadata", key), f"metadata.{key}")
     for entry in root:
         if entry.key.text not in _IGNORED_KEYS:
             fields |= flatten(entry.value, entry.key.text)
+    for path in [path for path in fields if path.startswith("stringData.")]:
+        fields.pop(path.replace("stringData.", "data.", 1), None)  # The API server overwrites it.
 
     kind = root.word("kind")
     spec = flatten(root.get("spec"))
@@ -149,7 +154,7 @@ def _reaches(cluster: Cluster, root: tree_node.Mapping, block: Block) -> bool:
     if is_in_group(block.kind, "applications"):
         return False
     names = {definition.name for definition in _definitions(cluster)}
-    label = root.word("metadata", "labels", _CLUSTER_LABEL)
+    label = root.word("metadata", "labels", CLUSTER_LABEL)
     if label and label in names:
         return True
     if any(_is_generated_service(name, names) for name in _references(block.fields, "Service")):
@@ -208,18 +213,26 @@ def _with_references(cluster: Cluster, blocks: Mapping[str, Block], around: set[
         for label, block in blocks.items()
         if label not in around and not is_in_group(block.kind, "applications")
     }
-    pending = [blocks[label].fields for label in sorted(around)]
+    by_name: dict[tuple[str, str], list[str]] = {}
+    for label, block in others.items():
+        for name in _provided_names(label, block):
+            by_name.setdefault(name, []).append(label)
+
+    reached = set(around)
+    kinds = {kind for kind, _ in by_name}
+    pending = [blocks[label].fields for label in around]
     pending += [_unobserved(definition) for definition in _definitions(cluster)]
     for fields in pending:  # grows while it runs
-        found = [label for label in others if _is_referred_to(label, others[label], fields)]
-        pending += [others.pop(label).fields for label in found]
-        around = around.union(found)
+        for name in _referenced_names(fields, kinds):
+            found = by_name.pop(name, [])
+            reached.update(found)
+            pending += [blocks[label].fields for label in found]
 
-    targets = [label for label in around if blocks[label].kind in ("Service", "StatefulSet")]
+    targets = {(blocks[label].kind, _name(label)) for label in reached}
     for label, block in others.items():
-        if any(_is_referred_to(target, blocks[target], block.fields) for target in targets):
-            around.add(label)
-    return around
+        if not targets.isdisjoint(_referenced_names(block.fields, ("Service", "StatefulSet"))):
+            reached.add(label)
+    return reached
 
 
 def _unobserved(definition: Definition) -> Fields:
@@ -232,13 +245,18 @@ def _unobserved(definition: Definition) -> Fields:
     }
 
 
-def _is_referred_to(label: str, block: Block, fields: Fields) -> bool:
-    if _name(label) in _references(fields, block.kind):
-        return True
-    secrets = {
-        value.or_else("") for path, value in block.fields.items() if _SECRET_NAME.match(path)
-    }
-    return bool(secrets) and not secrets.isdisjoint(_references(fields, "Secret"))
+def _provided_names(label: str, block: Block) -> Iterator[tuple[str, str]]:
+    """Yield the kind and the name of an object, and of the Secret that it creates."""
+    yield block.kind, _name(label)
+    for path, value in block.fields.items():
+        if _SECRET_NAME.fullmatch(path):
+            yield "Secret", value.or_else("")
+    if block.kind.endswith("Secret"):  # By default, that has the same name.
+        yield "Secret", _name(label)
+
+
+def _referenced_names(fields: Fields, kinds: Iterable[str]) -> Iterator[tuple[str, str]]:
+    return ((kind, name) for kind in kinds for name in _references(fields, kind))
 
 
 def _references(fields: Fields, kind: str) -> Iterator[str]:

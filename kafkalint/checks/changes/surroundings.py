@@ -10,6 +10,7 @@ from kafkalint.checks.changes.operations import is_narrow_grant
 from kafkalint.checks.changes.related_objects import related_objects
 from kafkalint.checks.changes.related_resources import related_resources
 from kafkalint.checks.changes.transitions import adds_nodes, chart_values
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_origins
 from kafkalint.knowledge.safe_operations import is_in_group, operations_of
 from kafkalint.model import Cluster, Transition
@@ -18,6 +19,9 @@ from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.fingerprint import Block
 
 _META_ARGUMENTS = ("count", "for_each", "module", "prevent_destroy", "protect", "retain")
+_ANY_RESOURCE = "any_resource"
+"""A type to which only the operations for all resources apply."""
+_STATEMENT = regex(r"(?i)(?:.*\.)?statement(?:\.\d++)?(?=\.)")
 _UNMOVED = StackState()
 
 
@@ -127,8 +131,31 @@ def _changed_resource(old: Block, new: Block, has_compared_arguments: bool) -> l
     skipped = ("all",) if has_compared_arguments else new.ignored
     # Other rules do not see the instances of such a block, so they decide nothing.
     is_hidden = (old.is_repeated or new.is_repeated) and is_in_group(new.kind, "decided")
-    kind = "repeated_block" if is_hidden else new.kind
-    return changed_keys(kind, _without_arguments(old, skipped), _without_arguments(new, skipped))
+    kind = _ANY_RESOURCE if is_hidden else new.kind
+    before = _without_arguments(old, skipped)
+    after = _without_arguments(new, skipped)
+    return changed_keys(kind, before, after) or list(_wide_statements(kind, before, after))
+
+
+def _wide_statements(kind: str, before: Fields, after: Fields) -> Iterator[Difference]:
+    """Yield the edited IAM statements that are not narrow, such as a denial with a new action."""
+    deployed = [_grants(statement) for statement in _statements(before).values()]
+    for path, statement in _statements(after).items():
+        if _grants(statement) not in deployed and not _is_narrow(kind, statement):
+            yield Difference(without_indexes(path), "changed", all_origins(statement.values()))
+
+
+def _statements(fields: Fields) -> dict[str, dict[str, Value[str]]]:
+    statements: dict[str, dict[str, Value[str]]] = {}
+    for path, value in fields.items():
+        if statement := _STATEMENT.match(path):
+            statements.setdefault(statement[0], {})[path] = value
+    return statements
+
+
+def _grants(statement: Fields) -> set[tuple[str, str]]:
+    paths = (path for path in statement if not path.lower().endswith(".sid"))
+    return {(without_indexes(path), statement[path].data) for path in paths}
 
 
 def _without_arguments(block: Block, arguments: tuple[str, ...]) -> Fields:
@@ -165,13 +192,14 @@ def _is_safe_to_add(transition: Transition, block: Block, blocks: Mapping[str, B
         return True
     used = (blocks[address] for address in block.uses & blocks.keys())
     policies = [other for other in used if other.is_policy]
-    return is_in_group(block.kind, "addable") and all(map(_is_narrow, [block, *policies]))
+    is_narrow = all(_is_narrow(item.kind, item.fields) for item in (block, *policies))
+    return is_narrow and is_in_group(block.kind, "addable")
 
 
-def _is_narrow(block: Block) -> bool:
-    for indexed_path, value in block.fields.items():
+def _is_narrow(kind: str, fields: Fields) -> bool:
+    for indexed_path, value in fields.items():
         path = without_indexes(indexed_path)
-        is_negated = block.is_policy and "except" in operations_of(block.kind, path)
-        if is_negated or not is_narrow_grant(block.kind, path, value.data):
+        is_negated = _STATEMENT.match(path) and "except" in operations_of(kind, path)
+        if is_negated or not is_narrow_grant(kind, path, value.data):
             return False
     return True

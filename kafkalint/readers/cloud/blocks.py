@@ -8,13 +8,13 @@ from contextlib import suppress
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model.cluster import without_keys
 from kafkalint.model.fingerprint import Block
 from kafkalint.readers.cloud import fingerprints
 from kafkalint.readers.cloud.assembled_text import Encoded
 from kafkalint.readers.cloud.resource import (
     Resource,
     Stack,
+    data_source_type,
     is_data_source,
     snake,
     walk_values,
@@ -23,9 +23,11 @@ from kafkalint.readers.cloud.resource import (
 
 _SECRET_MAP = regex(r"(?i)(?<!non)sensitive|secret|password")
 """The name of a map whose keys may be secrets too, so that it is compared as a whole."""
-_KAFKA_PERMISSION = regex(r"(?i)\Akafka[\w-]*+:|:policy/AmazonMSK")
-"""An IAM action on MSK, its data or its connectors, or one of AWS's policies for them."""
-_ACTION_PATH = regex(r"(?i)\.statement\.\d++\.(?:not_?)?actions?(?:\.\d++)?\Z")
+_KAFKA_ACTION = regex(r"(?i)kafka[\w-]*+:|\*\Z")
+"""The start of an IAM action that covers MSK, its data or its connectors."""
+_KAFKA_POLICY = regex(r"arn:[\w-]++:iam::aws:policy/AmazonMSK")
+_ACTION_KEY = regex(r"(?i)(?:not_?)?actions?")
+_ACTION_PATH = regex(r"(?i)(?:\A|\.)statement(?:\.\d++)?\.(?:not_?)?actions?(?:\.\d++)?\Z")
 
 
 def block_of(
@@ -46,14 +48,16 @@ def block_of(
     is_iam = kind.startswith("aws_iam_")
     fields = {}
     uses: set[str] = set()
+    is_policy = False
     for path, value in _scalars(resource, is_iam):
         scalar = fingerprints.scalar_of(value, resource, stack)
-        is_action = is_iam and _ACTION_PATH.search(f".{path}")
-        if is_action and not _KAFKA_PERMISSION.search(scalar.text):
+        is_action = is_iam and _ACTION_PATH.search(path) is not None
+        if is_action and not _KAFKA_ACTION.match(scalar.text):
             continue
+        if is_action or _KAFKA_POLICY.match(scalar.text):
+            is_policy = is_iam
         fields[path] = Value(scalar.text, value.origins)
         uses.update(scalar.references, mentioned(scalar.expressions))
-    has_permission = any(_KAFKA_PERMISSION.search(value.data) for value in fields.values())
     return Block(
         kind,
         resource.anchor,
@@ -62,15 +66,15 @@ def block_of(
         ignored=ignored,
         is_repeated=bool(resource.repetitions),
         is_data_source=is_data_source(resource.address),
-        is_policy=is_iam and has_permission,
+        is_policy=is_policy,
     )
 
 
 def _kind(resource: Resource) -> str:
     """Return a type in Terraform's style: "aws_ec2_route" for "AWS::EC2::Route"."""
     if is_data_source(resource.address):
-        return without_keys(resource.address).split(".")[-2]
-    *namespaces, name = filter(None, resource.type.split(":") if resource.type else ["unknown"])
+        return data_source_type(resource.address)
+    *namespaces, name = resource.type.replace("::", ":").split(":")
     prefixes = [namespace.partition("/")[0].lower() for namespace in namespaces]
     return "_".join([*(prefix for prefix in prefixes if prefix != "index"), snake(name)])
 
@@ -118,5 +122,7 @@ def _decoded(value: Value[object]) -> Value[object]:
 
 
 def _may_concern_kafka(statement: Value[object]) -> bool:
-    parts = (item.known_part for item in walk_values(statement))
-    return any(_KAFKA_PERMISSION.search(part) for part in parts if isinstance(part, str))
+    members = statement.known_part if isinstance(statement.known_part, dict) else {}
+    lists = (value for key, value in members.items() if _ACTION_KEY.fullmatch(key))
+    actions = (item.known_part for value in lists for item in walk_values(value))
+    return any(_KAFKA_ACTION.match(action) for action in actions if isinstance(action, str))

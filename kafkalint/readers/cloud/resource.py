@@ -223,6 +223,11 @@ def is_data_source(address: str) -> bool:
     return _DATA_SOURCE.match(without_keys(address)) is not None
 
 
+def data_source_type(address: str) -> str:
+    """Return the type of the Terraform data source at an address."""
+    return without_keys(address).split(".")[-2]
+
+
 def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
     """Yield the value and all nested values, depth first."""
     pending = [value]

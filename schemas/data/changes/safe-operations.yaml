@@ -18,12 +18,14 @@
 #   raised-duration  the same for a duration such as "1m30s"
 #   raised-heap      the same for the heap in options of Java, if the other options stay
 #   raised-tier      the same for a named size within its family, such as "kafka.m5.xlarge"
-#   first-set        a key that was not set
+#   first-set        a key that was not set, unless it falls below its entry in `defaults`
 #   removable        a key that is no longer set
 #   switched-on      a protection that becomes true
 #   switched-off     a risk that becomes false
 #   appended         a list that only gains items, which grant nothing wide
 #   except           none of the above
+#
+# Nor is any of them safe if it adds a value that `unsafe` lists.
 #
 # A grant is narrow if its `granted` keys have `narrow` values, and its `scoped` keys have either
 # such a value or one that does not end in a wildcard for a whole name.
@@ -37,7 +39,7 @@
 #   worker                              the settings of Connect or a registry in a container
 operations:
   - kinds: [kafka/setting]
-    any: [metric.reporters, metrics, kafka.metrics, confluent.metrics, metricsProvider]
+    any: [metrics, kafka.metrics, confluent.metrics, metricsProvider]
     decided: [inter.broker.protocol.version, log.message.format.version, node.id, broker.id]
     raised-number: [
       num.*.threads, num.recovery.threads.per.data.dir, background.threads, log.cleaner.threads,
@@ -80,6 +82,7 @@ operations:
     ]
     first-set: [restart, mem_reservation, deploy.resources.reservations, stop_grace_period]
     except: [labels.traefik.*]
+    unsafe: [never]
 
   # Pods
   - kinds: [
@@ -88,8 +91,9 @@ operations:
     ]
     any: [
       "*.imagePullPolicy", "*.pullPolicy", "*.revisionHistoryLimit", "*annotations.prometheus.io/*",
-      "*annotations.checksum/*", "*annotations.*/restartedAt", "*labels.app.kubernetes.io/version",
-      "*labels.helm.sh/chart", "*labels.chart",
+      "*annotations.checksum/*", "*annotations.*/restartedAt", "*annotations.*description",
+      "*annotations.*owner", "*annotations.*team", "*annotations.*contact",
+      "*labels.app.kubernetes.io/version", "*labels.helm.sh/chart", "*labels.chart",
     ]
     raised-number: [
       "*.resources.requests", "*.resources.limits", "*.resourceRequirements", "*Probe.*Seconds",
@@ -100,7 +104,11 @@ operations:
       "*.commonLabels",
     ]
     removable: ["*.resources.limits.cpu"]
-    except: ["*labels.*istio.io/*"]
+    except: [
+      "*labels.*istio.io/*", "*.podLabels.app.kubernetes.io/name",
+      "*.podLabels.app.kubernetes.io/instance", "*.podLabels.app.kubernetes.io/component",
+    ]
+    unsafe: [Never]
 
   - kinds: [node/StatefulSet, node/workload]
     decided: [
@@ -128,7 +136,7 @@ operations:
     appended: ["*.users", "*.clientUsers", "*passwords"]
 
   - kinds: [node/strimzi]
-    decided: [replicas, config, metadataVersion]
+    decided: [replicas, config, metadataVersion, template.podDisruptionBudget]  # the last with Kafka
     decided-version: [version, image]
     raised-number: [storage.size, storage.volumes.size]
     switched-off: ["*.deleteClaim"]
@@ -137,6 +145,11 @@ operations:
     any: ["*.metricsConfig", enableMetrics, jmxOptions, kafkaExporter]
     logs: ["*.logging"]
     raised-size: ["*.jvmOptions.-Xmx", "*.jvmOptions.-Xms"]
+
+  - kinds: [Kafka]
+    appended: ["*.podDisruptionBudget.maxUnavailable"]
+    granted: ["*.podDisruptionBudget.maxUnavailable"]
+    narrow: ["1"]
 
   - kinds: [node/cfk]
     any: [spec.metrics]
@@ -162,19 +175,34 @@ operations:
   - kinds: [worker]
     version: [image]
     logs: [log4j]
+    first-set: [volumes]
 
   # Kubernetes objects
   - kinds: ["[A-Z]*"]
     any: [
-      metadata.labels, metadata.annotations.*description, metadata.annotations.*owner*,
-      metadata.annotations.*team*, metadata.annotations.prometheus.io/*,
+      metadata.labels, metadata.annotations.*description, metadata.annotations.*owner,
+      metadata.annotations.*team, metadata.annotations.*contact, metadata.annotations.prometheus.io/*,
       metadata.annotations.argocd.argoproj.io/sync-wave,
     ]
     # These select the cluster, or admit, inject into or prune its objects.
     except: [
-      metadata.labels.strimzi.io/*, metadata.labels.*istio*, metadata.labels.pod-security*,
-      metadata.labels.*fluxcd.io/*, metadata.labels.eventstreams.ibm.com/*,
+      metadata.labels.strimzi.io/*, metadata.labels.*istio*, metadata.labels.*fluxcd.io/*,
+      metadata.labels.eventstreams.ibm.com/*,
     ]
+    # Protections against pruning
+    appended: &pruning [
+      metadata.annotations.kustomize.toolkit.fluxcd.io/prune,
+      metadata.annotations.argocd.argoproj.io/sync-options,
+      metadata.annotations.helm.sh/resource-policy,
+    ]
+    granted: *pruning
+    narrow: [
+      disabled, keep, Prune=false, Delete=false, "Prune=false,Delete=false",
+      "Delete=false,Prune=false",
+    ]
+
+  - kinds: [Namespace]
+    except: [metadata.labels]  # Policies and Pod Security select by them.
 
   - kinds: [KafkaTopic]
     decided: [topicName, name, partitions, partitionCount, replicas, replicationFactor, config*]
@@ -200,7 +228,10 @@ operations:
 
   - kinds: [Kustomization, HelmRelease, "*Repository"]
     any: [interval, retryInterval, timeout, dependsOn, healthChecks, chart.spec.interval]
-    decided: [path, patches*, postBuild, images, components, values, valuesFrom, chart.spec.version]
+    decided: [
+      path, targetNamespace, patches*, postBuild, images, components, values, valuesFrom,
+      chart.spec.version,
+    ]
     decided-version: [ref.tag, ref.semver]
     switched-off: [prune]
 
@@ -241,7 +272,7 @@ operations:
     raised-number: [dedicated.cku, "*.max_ecku"]
 
   - kinds: [confluent*]
-    any: [credentials, rest_endpoint]  # how Terraform connects
+    any: [credentials]  # those of Terraform
 
   - kinds: [aiven_kafka]
     raised-tier: [plan]
@@ -351,5 +382,7 @@ equivalent-keys: [
   mem_limit deploy.resources.limits.memory, cpus deploy.resources.limits.cpus,
   mem_reservation deploy.resources.reservations.memory,
 ]
+# The amounts that apply if a key is not set (Kubernetes, Strimzi and Compose)
+defaults: {"*.terminationGracePeriodSeconds": "30", stop_grace_period: 10s}
 # The names of sizes, each twice the previous one (EC2, and about so in Bitnami's presets)
 tiers: [nano, micro, small, medium, large, xlarge]

@@ -285,6 +285,17 @@ spec: {minAvailable: 1, selector: {matchLabels: {tier: data, app: redis}}}
             "maxUnavailable: 2",
             "changing maxUnavailable (PodDisruptionBudget data)",
         ),
+        ("      volumes:", "      terminationGracePeriodSeconds: 120\n      volumes:", SAFE),
+        (
+            "      volumes:",
+            "      terminationGracePeriodSeconds: 5\n      volumes:",
+            "adding terminationGracePeriodSeconds",
+        ),
+        (
+            "kafka:4.0.0",
+            "kafka:4.0.0\n          imagePullPolicy: Never",
+            "adding containers.imagePullPolicy",
+        ),
         ("minAvailable: 1", "minAvailable: 2", SAFE),
         ("kafka, tier: data}", "kafka, tier: data, team: shop}", SAFE),
         ("kafka, tier: data}", "kafka, tier: queue}", "changing metadata.labels.tier"),
@@ -368,6 +379,7 @@ provider "aws" { region = "eu-west-1" }
             'Data", "kafka-cluster:*"]',
             "changing aws_iam_policy.shop.policy.Statement.Action",
         ),
+        ('Data"]', 'Data", "*"]', "changing aws_iam_policy.shop.policy.Statement.Action"),
         ("*/orders", "*/*", "changing aws_iam_policy.shop.policy.Statement.Resource"),
     ],
 )
@@ -456,3 +468,50 @@ def test_expressions_of_the_base_come_from_its_own_files(check_change: CheckChan
     result = check_change(base, {"prod/main.tf": CONFLUENT + route, "prod/routes.tf": ""})
 
     assert "✅" in result.comment
+
+
+def test_denial_gains_an_action(review: Review) -> None:
+    denying = {
+        path: text.replace('Effect   = "Allow"', 'Effect = "Deny"') for path, text in MSK.items()
+    }
+
+    edits = review(denying, 'ReadData"]', 'ReadData", "kafka-cluster:WriteData"]')
+
+    assert edits == "changing aws_iam_policy.shop.policy.Statement"
+
+
+def test_application_that_installs_the_chart(review: Review) -> None:
+    application = """\
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: bus, namespace: argocd}
+spec:
+  destination: {server: "https://kubernetes.default.svc", namespace: streams}
+  source:
+    repoURL: https://charts.bitnami.com/bitnami
+    chart: kafka
+    targetRevision: 32.4.2
+    helm: {valuesObject: {controller: {replicaCount: 3}}}
+  syncPolicy: {syncOptions: [CreateNamespace=true]}
+"""
+
+    edits = review({"prod/bus.yaml": application}, "CreateNamespace=true", "Replace=true")
+
+    assert edits == "changing syncPolicy.syncOptions (Application argocd/bus)"
+
+
+def test_heap_of_connect_in_compose(review: Review) -> None:
+    services = """\
+services:
+  kafka:
+    image: apache/kafka:4.0.0
+  connect:
+    image: confluentinc/cp-kafka-connect:7.9.2
+    environment:
+      CONNECT_BOOTSTRAP_SERVERS: kafka:9092
+      KAFKA_HEAP_OPTS: -Xmx4g
+"""
+
+    edits = review({"prod/compose.yaml": services}, "-Xmx4g", "-Xmx64m")
+
+    assert edits == "lowering KAFKA_HEAP_OPTS (connect)"

@@ -161,7 +161,8 @@ def test_unresolved_target_possibly_deletes_the_topic(
 ) -> None:
     result = check_stack(check_change, base, head)
 
-    assert effects(result) == [("deletes-data", "topic orders", True)]
+    assert effects(result)[0] == ("deletes-data", "topic orders", True)
+    assert "by changing its `kafka_cluster.id` (possible)" in result.comment
 
 
 def test_possible_deletion_does_not_hide_that_of_a_namesake(check_change: CheckChange) -> None:

@@ -9,7 +9,7 @@ from typing import TypeVar
 from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Acl, Cluster, Topic
-from kafkalint.model.cluster import Provisioned, without_keys
+from kafkalint.model.cluster import Provisioned
 from kafkalint.model.fingerprint import Fingerprint, digest
 from kafkalint.model.target import Selector
 from kafkalint.readers.cloud import fingerprints
@@ -17,6 +17,7 @@ from kafkalint.readers.cloud.resource import (
     Reference,
     Resource,
     Stack,
+    data_source_type,
     default_variables,
     is_data_source,
     referenced_name,
@@ -121,13 +122,9 @@ def _data_source(value: Value[object], stack: Stack) -> Resource | None:
     return load() if load and is_data_source(address) else None
 
 
-def _data_source_type(source: Resource) -> str:
-    return without_keys(source.address).split(".")[-2]
-
-
 def _lookup(source: Resource, stack: Stack) -> Iterator[object]:
     """Yield the type and the arguments of a data source, in a comparable form."""
-    yield _data_source_type(source)
+    yield data_source_type(source.address)
     for path, argument in fingerprints.arguments_of(source, stack).items():
         fingerprint = argument.fingerprint
         yield path, fingerprint.literal, fingerprint.unresolved
@@ -136,9 +133,9 @@ def _lookup(source: Resource, stack: Stack) -> Iterator[object]:
 def _resolved(value: Value[object], stack: Stack) -> Value[object]:
     """Return a reference in place of a data source that looks up a cluster of the same stack."""
     source = _data_source(value, stack)
-    if source is None or _data_source_type(source) not in cluster_types():
+    if source is None or data_source_type(source.address) not in cluster_types():
         return value
     for argument in _NAME_ARGUMENTS:
-        if cluster := stack.find(source.value(argument), _data_source_type(source)):
+        if cluster := stack.find(source.value(argument), data_source_type(source.address)):
             return Value(Reference(cluster.address), value.origins)
     return value
