@@ -70,7 +70,11 @@ operations:
     raised-size: [-Xmx, -Xms, MemoryMax]
     first-set: [Restart]
 
+  # Only Swarm replaces a container that is unhealthy. A rule reports a check that cannot pass.
   - kinds: [node/service]
+    any: [healthcheck]
+
+  - kinds: [node/service, node/swarm-service]
     any: [labels, x-*, extends, depends_on, pull_policy]
     logs: [logging]
     decided: [environment, scale, deploy.replicas]

@@ -515,3 +515,25 @@ services:
     edits = review({"prod/compose.yaml": services}, "-Xmx4g", "-Xmx64m")
 
     assert edits == "lowering KAFKA_HEAP_OPTS (connect)"
+
+
+@pytest.mark.parametrize(
+    ("deploy", "edits"),
+    [
+        ("{}", SAFE),
+        ("{placement: {constraints: [node.hostname == a]}}", "lowering healthcheck.retries"),
+    ],
+    ids=["compose", "swarm"],
+)
+def test_health_check_only_observes_outside_swarm(review: Review, deploy: str, edits: str) -> None:
+    service = f"""\
+services:
+  kafka:
+    image: apache/kafka:4.0.0
+    volumes: [data:/tmp/kraft-combined-logs]
+    healthcheck: {{test: nc -z localhost 9092, retries: 30}}
+    deploy: {deploy}
+volumes: {{data: {{}}}}
+"""
+
+    assert review({"prod/compose.yaml": service}, "retries: 30", "retries: 3") == edits
