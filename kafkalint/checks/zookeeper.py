@@ -88,7 +88,8 @@ def ensemble_config(node: Node) -> Problems:
         if (match := SERVER.match(key))
     }
     yield from _client_port(node, lines)
-    if joined := [value for value in lines.values() if _NEXT_SERVER.search(value.data)]:
+    joined = [value for value in lines.values() if _NEXT_SERVER.search(value.data)]
+    if joined and not _is_ignored_entry(node, lines):
         # The list cannot be parsed, so anything else about it would be a consequence.
         yield Problem("servers-not-separated", all_origins(joined), family=_image_family(node))
     elif len(lines) > 1:
@@ -98,6 +99,19 @@ def ensemble_config(node: Node) -> Problems:
         yield from _own_entry(node, lines)
     elif not may_list_servers(node):
         yield from _standalone_servers(node)
+
+
+def _is_ignored_entry(node: Node, lines: Mapping[str, Value[str]]) -> bool:
+    """Return whether the only entry repeats `server.N=`, which a standalone server never uses.
+
+    It parses as a part of the host name (run on ZooKeeper 3.8).
+    """
+    is_standalone = _is_true(zookeeper_setting(node, "standaloneEnabled", "true").or_else("true"))
+    if len(lines) != 1 or not is_standalone:
+        return False
+    (entry,) = lines.values()
+    prefix = _NEXT_SERVER.match(entry.data)
+    return prefix is not None and not _NEXT_SERVER.search(entry.data, prefix.end())
 
 
 def _image_family(node: Node) -> str | None:

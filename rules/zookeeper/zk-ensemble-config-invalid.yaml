@@ -266,6 +266,16 @@ examples:
             # finding: servers-not-separated
             ZOO_SERVERS: server.1=zk1:2888:3888;2181,server.2=zk2:2888:3888;2181
   - good: compose
+    name: a standalone server ignores its only entry
+    text: |
+      services:
+        zk1:
+          image: confluentinc/cp-zookeeper:7.9.0
+          environment:
+            ZOOKEEPER_SERVER_ID: 1
+            ZOOKEEPER_CLIENT_PORT: 2181
+            ZOOKEEPER_SERVERS: server.1=127.0.0.1:2888:3888
+  - good: compose
     name: the official image with a client port
     text: |
       services:
