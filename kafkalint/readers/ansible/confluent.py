@@ -13,6 +13,7 @@ from typing import Any
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, unknown
+from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.tasks import RoleDirectory
@@ -279,12 +280,22 @@ class _Server(Host):
                     reason = phrase("ansible.modified-copy")
                     self._file.settings[key] = unknown(reason, self._file.anchor)
 
+    def _broker_id(self, default: int) -> None:
+        """Set the ID, for which `node_id` counts since 8.1 (`enable_node_id` of the collection)."""
+        reads_node_id = versions.at_least(versions.minor_of(self._file.release), "4.1")
+        if reads_node_id.is_false or self.decide("node_id is defined") is False:
+            self._set("broker.id", f"{{{{ broker_id | default({default}) }}}}")
+        elif reads_node_id.is_true or self.decide("broker_id is defined"):
+            self._set("broker.id", "{{ broker_id | default(node_id) }}")
+        else:
+            self._generated("broker.id")
+
     def _quorum(self) -> list[dict[str, Any]]:
         """Set the node's identity and its quorum, and return the controller listeners."""
         members = self.site.inventory.members
         index = members[self._group].index(self.name)
         if self._group == BROKERS:
-            self._set("broker.id", f"{{{{ broker_id | default({index + 1}) }}}}")
+            self._broker_id(default=index + 1)
         else:
             self._set("node.id", f"{{{{ node_id | default({index + _FIRST_CONTROLLER_ID}) }}}}")
         if not members.get(CONTROLLERS):

@@ -238,3 +238,15 @@ def test_template_is_recognized_by_its_destination(target, is_rendered):
 def test_voters_with_placeholder_hosts_are_counted():
     (cluster,), _ = read(PROJECT | {HOSTS: "[kafka]\n<a>\n<b>\n<c>\n"})
     assert quorum(cluster).size.data == 3
+
+
+@pytest.mark.parametrize(("version", "broker_id"), [("7.9.1", "1"), ("8.1.0", "7"), ("", None)])
+def test_confluent_collection_gives_node_id_to_brokers_since_8_1(version, broker_id):
+    line = f"confluent_package_version: {version}" if version else ""
+    hosts = CONFLUENT.replace("confluent_package_version: 7.9.1", line)
+    hosts = hosts.replace("    b1:\n", "    b1:\n      node_id: 7\n")
+
+    (cluster,), _ = read({"hosts.yml": hosts})
+
+    broker = next(node for node in cluster.nodes if node.name == "b1")
+    assert broker.settings["broker.id"].or_else(None) == broker_id
