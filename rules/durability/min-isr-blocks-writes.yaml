@@ -74,6 +74,12 @@ problems:
     title: min.insync.replicas exceeds the replication factor
     impact: broken
     severity: {production: critical, test: critical, development: critical}
+    escalate:
+      - when: "!topic.is_used"
+        severity: {production: low, test: low, development: low}
+      - when: topic.is_avoidable
+        severity: {production: high, test: medium, development: low}
+        impact: outage
     message: With RF {replicas} and min ISR {min_isr}, every acks=all write to {topic.name} fails.
     why: >-
       Before Kafka 3.7, a topic with fewer replicas than min.insync.replicas rejects every acks=all

@@ -41,6 +41,9 @@ problems:
     escalate:
       - when: topic.name in ["__transaction_state", "__share_group_state"]  # other clients work
         severity: {development: medium}
+      - when: topic.is_avoidable
+        severity: {production: medium, test: low, development: low}
+        impact: outage
     message: &message >-
       Kafka cannot create {topic.name} with {replicas} {replica|replicas} on {count}
       {broker|brokers}.

@@ -229,6 +229,10 @@ problems:
       effect: rolling-restart
   not-advertised:
     title: Client listener is not advertised
+    escalate:
+      - when: is_unpublished  # The cluster works through its other listeners.
+        severity: {production: medium, test: low, development: low}
+        impact: outage
     message: >-
       Listener {item} on {broker.name} listens on port {listener.port}, but is not in
       advertised.listeners.

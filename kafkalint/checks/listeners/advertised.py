@@ -298,7 +298,15 @@ def _not_advertised(node: Node) -> Problems:
                 "not-advertised",
                 all_origins((listener.advertised_host, listener.port)),
                 listener.name,
+                is_unpublished=_is_unpublished(node, listener.port.data),
             )
+
+
+def _is_unpublished(node: Node, port: int) -> bool:
+    """Return whether a container does not publish a port, so that nothing shows a client of it."""
+    if node.container is None:
+        return False
+    return all(published.target.or_else(port) != port for published in node.container.ports)
 
 
 def _repaired_advertised(node: Node, problems: list[Problem]) -> str:

@@ -117,6 +117,18 @@ def is_used(topic: Topic) -> bool:
     return _uses_transactions(topic.cluster)
 
 
+@fact
+def is_avoidable(topic: Topic) -> bool:
+    """Return whether it stands for the brokers' defaults, and they create no topic by themselves.
+
+    Whoever creates a topic may then give it other settings.
+    """
+    if topic.kind != "default":
+        return False
+    creates_topics = common_broker_value(topic.cluster, "auto.create.topics.enable")
+    return creates_topics.is_false
+
+
 def _enables_share_groups(cluster: Cluster) -> bool:
     for broker in brokers(cluster):
         for key, enabling_word in _SHARE_GROUP_SWITCHES.items():
