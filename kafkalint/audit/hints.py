@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 from collections.abc import Iterator, Sequence
 
 from kafkalint.audit.options import Options
@@ -28,7 +27,7 @@ def hints(
     """Return the commands for the files that were seen, and what kafkalint looks for.
 
     Files whose notice has a command get no second one. If something could not be read, that is the
-    likely cause, so no other sources are suggested.
+    likely cause, so only the sources of other deployments get a hint.
 
     Args:
         units: The parts of all units of the audit.
@@ -36,19 +35,19 @@ def hints(
         options: The options of the audit.
     """
     advised = {notice.path for notice in notices if advised_pipeline(notice)}
-    has_failure = any(notice.kind in ("unreadable", "bug") for notice in notices)
+    failures = [notice for notice in notices if notice.kind in ("unreadable", "bug")]
+    reported = advised | {notice.path for notice in failures}
     requested = [parts for parts in units if parts.unit.is_requested]
 
     result: list[Notice] = []
     for parts in requested:
         output_hints = list(_output_hints(parts, advised, options))
         result += output_hints
-        if not has_failure:
-            searches_parents = not output_hints and not advised
-            result += _source_hints(parts, advised, searches_parents)
+        searches_parents = not output_hints and not reported
+        result += _source_hints(parts, reported, searches_parents)
     if not requested:
         result.append(hint(phrase("nothing.undeclared"), options.configuration.path))
-    elif not has_failure:
+    elif not failures:
         result += [hint(phrase("nothing.looks-for")), hint(phrase("nothing.running-cluster"))]
     return tuple(dict.fromkeys(result))
 
@@ -85,10 +84,9 @@ def _possible_outputs(parts: Parts, options: Options) -> Iterator[tuple[str, byt
             continue
 
 
-def _source_hints(parts: Parts, advised: set[str], searches_parents: bool) -> list[Notice]:
+def _source_hints(parts: Parts, reported: set[str], searches_parents: bool) -> list[Notice]:
     """Return the hints for the unit's files, or else for the project that contains them."""
-    directories = {posixpath.dirname(path) for path in advised}
-    paths = [path for path in parts.seen_files if posixpath.dirname(path) not in directories]
+    paths = list(input_hints.unreported_sources(parts.seen_files, reported))
     charts = chart_index(parts.files)
     found = list(input_hints.source_hints(paths, charts))
     if found or not searches_parents or not parts.unit.paths:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core import render_commands as commands
@@ -74,6 +74,7 @@ def _mentions_kafka(directory: str, charts: ChartIndex) -> bool:
 _YAML = (".yaml", ".yml", "Kustomization")
 _FETCHES = regex(r"(?m)^helmCharts:|^ *+- +[\"']?(?:\w+://|git[@:]|github\.com/)")
 """The parts of a kustomization that only Kustomize can build."""
+_COMPOSE_FILE = regex(r"(?:docker-)?compose\.ya?ml")
 _PLAN = commands.plan_command()
 _TOOLS = (
     _Tool("Terragrunt", r"terragrunt\.hcl", commands.plan_command("terragrunt")),
@@ -91,12 +92,33 @@ _TOOLS = (
         commands.KUSTOMIZE_WITH_HELM,
         _overlay_may_fetch_kafka,
     ),
-    _Tool("Compose", r"(?:docker-)?compose\.ya?ml", commands.COMPOSE),
+    _Tool("Compose", _COMPOSE_FILE.pattern, commands.COMPOSE),
     _Tool("Jsonnet", r".+\.jsonnet", commands.JSONNET),
     _Tool("CUE", r".+\.cue", commands.CUE),
 )
 _REUSED = regex(r"(?:^|/)(?:modules|bases?|components|examples?)/")
 """Directories whose sources are usually not entry points."""
+
+
+def unreported_sources(paths: Iterable[str], reported: Collection[str]) -> Iterator[str]:
+    """Yield the paths that are not part of a project which already has a notice.
+
+    The files of a directory form one project, and a chart includes its templates. A Compose file
+    is a project by itself.
+    """
+    directories = {posixpath.dirname(path) for path in reported}
+    for path in paths:
+        directory, name = posixpath.split(path)
+        if _COMPOSE_FILE.fullmatch(name):
+            is_reported = path in reported
+        elif name == "Chart.yaml":
+            templates = posixpath.join(directory, "templates/")
+            has_template = any(other.startswith(templates) for other in reported)
+            is_reported = has_template or directory in directories
+        else:
+            is_reported = directory in directories
+        if not is_reported:
+            yield path
 
 
 def source_hints(paths: Sequence[str], charts: ChartIndex) -> Iterator[Notice]:

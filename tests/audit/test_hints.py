@@ -118,6 +118,18 @@ def test_command_of_a_notice_is_not_repeated(tree: Tree) -> None:
     assert commands() == [PREVIEW]
 
 
+@pytest.mark.parametrize(("chart", "compose"), [("bus/", "app/"), ("", "")])
+def test_unreadable_chart_leaves_the_hints_for_other_sources(
+    audit: Audit, chart: str, compose: str
+) -> None:
+    files = {
+        f"{chart}Chart.yaml": TestHelmPrerequisites.CHART,
+        f"{chart}templates/bus.yaml": "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\n{{ if }}",
+        f"{compose}compose.yaml": "services: {bus: {image: acme/bus}}",
+    }
+    assert [hint.path for hint in audit(files).hints] == [f"{compose}compose.yaml"]
+
+
 def test_directory_name_cannot_inject_a_command(tree: Tree) -> None:
     tree({"`id`/cdk.json": "{}"})
     assert commands() == ["(cd DIR && cdk synth --quiet) && kafkalint check DIR/cdk.out"]
