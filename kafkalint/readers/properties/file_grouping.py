@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 import re
+from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from typing import NamedTuple, TypeVar
 
@@ -133,6 +134,12 @@ def grouped(members: Sequence[M]) -> list[list[M]]:
         for group in connected_components(members, lambda member: member.links())
         for part in _without_alternatives(group)
     ]
+
+
+def duplicate_ids(members: Iterable[Member]) -> set[str]:
+    """Return the IDs that several of the files have."""
+    counts = Counter(member.id for member in members if member.id)
+    return {node_id for node_id, count in counts.items() if count > 1}
 
 
 def _node_order(member: Member) -> tuple[float, str]:

@@ -6,6 +6,7 @@ from collections import ChainMap
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import chain
 from posixpath import basename, dirname, splitext
 
 from kafkalint.core.errors import InputError
@@ -153,6 +154,11 @@ def cluster(
     """Build a cluster from the broker files `members` and the ZooKeeper nodes `zookeepers`."""
     name, names = file_grouping.names(members)
     nodes = [member.node(node_name, host) for member, node_name in zip(members, names, strict=True)]
+    shared_ids = file_grouping.duplicate_ids(members)
+    for index, member in enumerate(members):
+        if member.id in shared_ids and not member.has_only_local_voters:
+            # The voter with this ID is at most one of these nodes.
+            nodes[index] = replace(nodes[index], host=member.listener_host())
     property_files = [member.file for member in members]
     related_services = (*host.services(property_files), *programs)
     topics = host.topics(property_files)
@@ -434,9 +440,28 @@ class BrokerFile(Member):
             return absent(self.file.anchor)
         return unknown(phrase("template.per-node"), self.file.anchor)
 
+    @cached_property
+    def _voter_hosts(self) -> dict[str, str]:
+        """The host of each voter, by ID."""
+        matches = (_VOTER.fullmatch(entry) for entry in self.peers)
+        return {str(int(match[1])): match[2] for match in matches if match}
+
+    @property
+    def has_only_local_voters(self) -> bool:
+        """Whether several voters are all on loopback, so that the nodes share one machine."""
+        hosts = self._voter_hosts.values()
+        return len(hosts) > 1 and all(map(is_loopback, hosts))
+
     def _host(self) -> Value[str]:
         """Return the node's host from its voter entry or its listeners."""
-        for host, value in self._addresses():
+        return self._first_host(chain(self._voter_addresses(), self._listener_addresses()))
+
+    def listener_host(self) -> Value[str]:
+        """Return the node's host from its listeners; absent if they show none."""
+        return self._first_host(self._listener_addresses())
+
+    def _first_host(self, addresses: Iterable[tuple[str, Value[str]]]) -> Value[str]:
+        for host, value in addresses:
             unresolved = placeholder(host)
             if unresolved is not None:
                 return unknown(no_value(unresolved), *value.origins)
@@ -444,14 +469,14 @@ class BrokerFile(Member):
                 return Value(host.strip("[]").lower(), value.origins, Provenance.DERIVED)
         return absent(self.file.anchor)
 
-    def _addresses(self) -> Iterator[tuple[str, Value[str]]]:
-        voters = self.file.settings.get("controller.quorum.voters")
-        matches = (_VOTER.fullmatch(entry) for entry in self.peers)
-        hosts = {str(int(match[1])): match[2] for match in matches if match}
-        everywhere_local = len(hosts) > 1 and all(map(is_loopback, hosts.values()))
-        voter_host = hosts.get(self.id)
-        if voters is not None and voter_host and (everywhere_local or not is_loopback(voter_host)):
-            yield ("localhost" if everywhere_local else voter_host), voters
+    def _voter_addresses(self) -> Iterator[tuple[str, Value[str]]]:
+        host = self._voter_hosts.get(self.id)
+        if host and self.has_only_local_voters:
+            yield "localhost", self.file.settings["controller.quorum.voters"]
+        elif host and not is_loopback(host):
+            yield host, self.file.settings["controller.quorum.voters"]
+
+    def _listener_addresses(self) -> Iterator[tuple[str, Value[str]]]:
         for key in ("advertised.listeners", "listeners"):
             if host := self._agreed_host(self.file.text(key)):
                 yield host, self.file.settings[key]

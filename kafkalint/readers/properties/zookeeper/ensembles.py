@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 
 from kafkalint.core import paths
@@ -54,13 +55,18 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 def _ensemble(servers: Sequence[Server]) -> Cluster:
     name, names = file_grouping.names(servers)
-    nodes = tuple(server.node(label) for server, label in zip(servers, names, strict=True))
+    shared_ids = file_grouping.duplicate_ids(servers)
+    nodes = []
+    for server, label in zip(servers, names, strict=True):
+        node = server.node(label)
+        # The `server.N` line of a shared ID has the host of at most one of these servers.
+        nodes.append(replace(node, host=absent(node.anchor)) if server.id in shared_ids else node)
     return Cluster(
         name=name,
         anchor=nodes[0].anchor,
         id=name,
         unit=servers[0].file.unit,
-        nodes=nodes,
+        nodes=tuple(nodes),
         gaps=Gaps(unknown_nodes_reason=_unknown_nodes_reason(servers)),
         files=tuple(path for server in servers for path in server.files),
     )
