@@ -42,7 +42,7 @@ scrape_configs:
     [
         (["mq1.example.com"], "not-met"),
         (["mq1.example.com", "mq2.example.com", "mq3.example.com"], "met"),
-        (["mq1.example.com", "10.0.0.2", "10.0.0.3"], "met"),
+        (["mq1.example.com", "10.0.0.2", "10.0.0.3"], "unknown"),
     ],
 )
 def test_prometheus_scrapes_every_machine(tree: Tree, hosts: list[str], status: str) -> None:
@@ -50,6 +50,82 @@ def test_prometheus_scrapes_every_machine(tree: Tree, hosts: list[str], status: 
     tree({**MACHINES, "rules.yml": RULES, "prometheus.yml": PROMETHEUS.replace("BROKERS", targets)})
 
     assert statuses("monitoring") == [status]
+
+
+def scraping(*jobs: tuple[str, str]) -> dict[str, str]:
+    """Return alerts and a Prometheus with further jobs, each given by its name and its targets."""
+    text = PROMETHEUS.replace("BROKERS", '"mq1.example.com:7071", "mq2:7071"')
+    for name, targets in jobs:
+        text += f"  - job_name: {name}\n    static_configs: [{{targets: {targets.split()}}}]\n"
+    return {"rules.yml": RULES, "prometheus.yml": text}
+
+
+@pytest.mark.parametrize(
+    ("job", "targets", "status"),
+    [
+        ("kafka-controller", "mq3.example.com:7071", "met"),
+        ("zookeeper-hosts", "mq3.example.com:7071", "met"),
+        ("third-zone", "mq3.example.com:8080", "met"),
+        ("third-zone", "ip-10-0-3-17.ec2.internal:7071", "unknown"),
+        ("kafka-local", "localhost:7072", "unknown"),
+        ("agents", "mq1.example.com:8080 mq3.example.com:8080", "unknown"),
+        ("shop", "shop.example.com:8080", "not-met"),
+        ("kafka-again", "mq1.example.com:7072 mq2.example.com:7071", "not-met"),
+    ],
+)
+def test_host_of_a_target_decides_rather_than_its_job(
+    tree: Tree, job: str, targets: str, status: str
+) -> None:
+    tree({**MACHINES, **scraping((job, targets))})
+
+    assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize(("target", "status"), [("mq3:7071", "met"), ("shop:80", "not-met")])
+def test_zookeeper_mode_brokers_are_counted_by_their_listeners(
+    tree: Tree, target: str, status: str
+) -> None:
+    server = (
+        "broker.id={id}\nzookeeper.connect=z1:2181,z2:2181,z3:2181\nlog.dirs=/srv/kafka\n"
+        "listeners=PLAINTEXT://mq{id}.example.com:9092\n"
+        "advertised.listeners=PLAINTEXT://public{id}.example.org:9092\n"
+    )
+    brokers = {f"mq{id_}/server.properties": server.format(id=id_) for id_ in (1, 2, 3)}
+    tree({**brokers, **scraping(("more", target))})
+
+    assert statuses("monitoring") == [status]
+
+
+@pytest.mark.parametrize(
+    ("hosts", "is_shared"),
+    [(("mq2", "mq3"), False), (("public2", "public3"), False), (("mq2", "mq2"), True)],
+)
+def test_nodes_with_one_id_share_a_directory_only_on_one_host(
+    audit: Audit, hosts: tuple[str, str], is_shared: bool
+) -> None:
+    files = dict(MACHINES)
+    for number, host in zip((2, 3), hosts, strict=True):
+        server = SERVER.format(id=2).replace("//mq2.", f"//{host}.")
+        files[f"mq{number}/server.properties"] = server.replace("9092", f"909{number + 2}")
+
+    rules = {finding.rule.id for finding in audit(files).findings}
+
+    assert "node-id-duplicate" in rules
+    assert ("storage-shared-between-brokers" in rules) is is_shared
+
+
+def test_zookeeper_servers_with_one_id_are_not_placed_on_one_host(audit: Audit) -> None:
+    peers = "".join(f"server.{id_}=z{id_}:2888:3888\n" for id_ in (1, 2, 3))
+    files = {}
+    for number, node_id in ((1, "1"), (2, "2"), (3, "2")):
+        files[f"z{number}/zoo.cfg"] = f"dataDir=/srv/zk\nclientPort=218{number}\n{peers}"
+        files[f"z{number}/myid"] = node_id
+
+    report = audit(files, paths=[path for path in files if path.endswith(".cfg")])
+
+    rules = {finding.rule.id for finding in report.findings}
+    assert "node-id-duplicate" in rules
+    assert "storage-shared-between-brokers" not in rules
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from kafkalint.checks.listeners.clients import bootstrap_failure
 from kafkalint.checks.monitoring.jmx import open_jmx_port, runs_on_machine
 from kafkalint.checks.monitoring.selection import is_selected
 from kafkalint.core import bounded_patterns
-from kafkalint.core.hosts import is_address, is_loopback
+from kafkalint.core.hosts import is_loopback, is_same_host
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -25,6 +25,7 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Container, Node, ScrapeTarget
+from kafkalint.model.addresses import voter_host
 from kafkalint.model.facts import fact, managed, once, subject
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.monitoring import (
@@ -37,7 +38,14 @@ from kafkalint.model.facts.monitoring import (
     unscraped_exporters,
     watches,
 )
-from kafkalint.model.facts.nodes import anchors_of, broker_count, brokers
+from kafkalint.model.facts.nodes import (
+    anchors_of,
+    broker_count,
+    brokers,
+    copies,
+    shown_broker_count,
+)
+from kafkalint.model.facts.settings import text_of
 from kafkalint.model.kubernetes.selectors import selects
 from kafkalint.model.kubernetes.strimzi import described_kafka
 from kafkalint.syntax.placeholders import literal, may_be_same_name, placeholder
@@ -52,7 +60,7 @@ _NUMBERED_HOST = regex(r"[\w-]*\d(?:\.[\w-]+)*(?::\d+)?")
 _NODE_EXPORTER_PORT = 9100
 _JMX_EXPORTER_PORTS = (5556, 7071, 9404)  # the usual ones
 _BROKER_JOB = regex(r"(?i)kafka|broker|jmx")
-_OTHER_JOB = regex(r"(?i)zookeeper|connect|registry|controller")
+_OTHER_JOB = regex(r"(?i)zookeeper|connect|registry")
 
 _POD_LABEL_PREFIXES = ("strimzi.io/", "app.kubernetes.io/", "statefulset.kubernetes.io/")
 _STRIMZI_PORTS = frozenset({"tcp-prometheus", "9404"})
@@ -74,7 +82,7 @@ def broker_coverage(alert: Alert) -> Problems:
     watched = _watched_count(cluster)
     if watched.is_absent:
         return
-    total = broker_count(cluster)
+    total = shown_broker_count(cluster)
     misses_brokers = derive(lambda count, needed: count < needed, watched, total)
     if misses_brokers.is_false:
         return
@@ -147,47 +155,100 @@ def _watched_brokers(alert: Alert) -> Value[set[str]]:
     reporting = _reporting_brokers(alert.cluster)
     if 0 < len(reporting) < len(brokers(alert.cluster)):
         return known(reporting)
-    scraped = _scraped_hosts(alert.cluster)
-    if 0 < len(scraped) < broker_count(alert.cluster).or_else(0):
-        return known(scraped)
-    return absent()
+    return _scraped_addresses(alert.cluster)
 
 
 @once
-def _scraped_hosts(cluster: Cluster) -> set[str]:
-    """Return the hosts in the scrape jobs for brokers on machines; none if that is not certain.
+def _scraped_addresses(cluster: Cluster) -> Value[set[str]]:
+    """Return one target for each scraped broker on a machine; absent if none is seen to lack one.
 
-    A job counts if it scrapes a broker's advertised host, or an address that may be a broker's.
+    Unknown if another target may be a further broker, such as under its private name.
     """
-    if any(broker.container for broker in brokers(cluster)):
-        return set()
-    targets = list(filter(_is_for_broker_metrics, cluster.monitoring.scrape_targets))
-    broker_hosts = _advertised_hosts(cluster)
-    jobs = {target.job for target in targets if _is_on(target, broker_hosts)}
-    if not jobs or not all(target.address.is_known for target in targets):
-        return set()
-    return {target.host for target in targets if target.job in jobs or is_address(target.host)}
+    nodes = brokers(cluster)
+    if any(broker.container for broker in nodes):
+        return absent()
+    targets = list(filter(_may_be_jmx, cluster.monitoring.scrape_targets))
+    likely = list(filter(_is_likely_jmx, targets))
+    on_brokers = [target for target in targets if any(_is_on(target, node) for node in nodes)]
+    if set(likely).isdisjoint(on_brokers) or any(target.address.is_unknown for target in likely):
+        return absent()
+
+    certain = _without_other_programs(on_brokers)
+    scraped = _one_address_each(nodes, certain)
+    total = shown_broker_count(cluster).or_else(0)
+    if len(scraped) >= total:
+        return absent()
+
+    scraped_hosts = {target.host for target in certain}
+    for target in targets:
+        if target.host not in scraped_hosts and _may_be_broker(target, on_brokers):
+            reason = phrase(
+                "monitoring.some-brokers", count=len(scraped), total=total, name=target.name
+            )
+            return unknown(reason, target.anchor)
+    return known(scraped)
 
 
-def _is_for_broker_metrics(target: ScrapeTarget) -> bool:
-    if target.port == _NODE_EXPORTER_PORT or is_other_program(target):
+def _may_be_jmx(target: ScrapeTarget) -> bool:
+    if target.port == _NODE_EXPORTER_PORT:
         return False
+    if kafka_signals.exporter_called(target.name) not in ("", "jmx"):
+        return False
+    return target.port in _JMX_EXPORTER_PORTS or not is_other_program(target)
+
+
+def _is_likely_jmx(target: ScrapeTarget) -> bool:
+    """Return whether its port or its job suggests a broker's exporter, which proves nothing."""
     if _OTHER_JOB.search(target.job):
         return False
     return target.port in _JMX_EXPORTER_PORTS or _BROKER_JOB.search(target.job) is not None
 
 
-def _is_on(target: ScrapeTarget, hosts: Iterable[str]) -> bool:
-    """Return whether a target has one of these host names, with or without its domain."""
-    name = target.host.lower()
-    return any(host == name or host.startswith(f"{name}.") for host in hosts)
+def _without_other_programs(targets: Sequence[ScrapeTarget]) -> list[ScrapeTarget]:
+    """Drop the targets on a port that some host has beside the likely exporter of its broker."""
+    likely = list(filter(_is_likely_jmx, targets))
+    hosts = {target.host for target in likely}
+    ports = {target.port for target in targets if target.host in hosts}
+    second_ports = ports - {target.port for target in likely}
+    return [target for target in targets if target.port not in second_ports]
 
 
-def _advertised_hosts(cluster: Cluster) -> set[str]:
-    hosts: set[str] = set()
-    for broker in brokers(cluster):
-        hosts.update(listener.advertised_host.or_else("").lower() for listener in listeners(broker))
-    return {host for host in hosts if host and not is_loopback(host)}
+def _one_address_each(nodes: Iterable[Node], targets: Sequence[ScrapeTarget]) -> set[str]:
+    """Return an address for each broker that has one. Brokers on one host need one each."""
+    taken: set[str] = set()
+    for node in nodes:
+        addresses = {target.address.data for target in targets if _is_on(target, node)}
+        taken.update(sorted(addresses - taken)[: copies(node).or_else(1)])
+    return taken
+
+
+def _may_be_broker(target: ScrapeTarget, on_brokers: Sequence[ScrapeTarget]) -> bool:
+    if target in on_brokers or target.address.is_unknown:
+        return True
+    if any(_is_on(target, node) for node in target.cluster.nodes):
+        return False  # a dedicated controller or a ZooKeeper server
+    ports = {*_JMX_EXPORTER_PORTS, *(other.port for other in on_brokers)}
+    return target.port in ports or _is_likely_jmx(target)
+
+
+def _is_on(target: ScrapeTarget, node: Node) -> bool:
+    """Return whether a target has one of a node's host names, with or without its domain."""
+    if not target.host or is_loopback(target.host):
+        return False
+    return any(is_same_host(target.host, host) for host in host_names(node) if host)
+
+
+@once
+def host_names(node: Node) -> list[str]:
+    """Return the hosts of a node, its listeners and its voter entry; "" for an unknown one."""
+    names = [node.host.or_else("")]
+    for listener in listeners(node):
+        names += listener.advertised_host.or_else(""), listener.host.or_else("")
+    node_id = text_of(node, "node.id").or_else("")
+    for voter in text_of(node, "controller.quorum.voters").or_else("").split(","):
+        if voter.strip().startswith(f"{node_id}@"):
+            names.append(voter_host(voter))
+    return names
 
 
 def _reporting_brokers(cluster: Cluster) -> set[str]:

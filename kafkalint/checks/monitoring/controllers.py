@@ -8,16 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from kafkalint.checks.monitoring.collection import may_scrape
+from kafkalint.checks.monitoring.collection import host_names, may_scrape
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Node, ScrapeTarget
-from kafkalint.model.addresses import voter_host
 from kafkalint.model.cluster import Observer
 from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.monitoring import (
     agent_port,
     exporter_of,
@@ -33,7 +31,6 @@ from kafkalint.model.facts.nodes import (
     is_controller,
     is_kraft,
 )
-from kafkalint.model.facts.settings import text_of
 from kafkalint.model.kubernetes.selectors import selects
 
 
@@ -169,15 +166,4 @@ def _is_target_of(node: Node, target: ScrapeTarget) -> bool:
     if node.container is not None:
         return node.cluster.member(target.host) is node
     host = target.host.lower()
-    return bool(host) and not is_loopback(host) and host in map(str.lower, _host_names(node))
-
-
-def _host_names(node: Node) -> Iterator[str]:
-    yield node.host.or_else("")
-    for listener in listeners(node):
-        yield listener.advertised_host.or_else("")
-        yield listener.host.or_else("")
-    node_id = text_of(node, "node.id").or_else("")
-    for voter in text_of(node, "controller.quorum.voters").or_else("").split(","):
-        if voter.strip().startswith(f"{node_id}@"):
-            yield voter_host(voter)
+    return bool(host) and not is_loopback(host) and host in map(str.lower, host_names(node))
