@@ -141,6 +141,8 @@ class Reading(Record):
     that were loaded as part of another, such as a mounted server.properties, and that no other
     reader should audit. `mounted_paths` has a service that mounts each file or directory.
     `script_edits` has the unread script of a machine that edits a property file, by its base name.
+    `undeployed` lists files that are shown to configure no node. No other reader audits them, even
+    if this result has no cluster.
     """
 
     clusters: list[Cluster] = field(default_factory=list)
@@ -151,6 +153,7 @@ class Reading(Record):
     commands: list[DeployedEffect] = field(default_factory=list)
     notices: list[Notice] = field(default_factory=list)
     consumed: set[str] = field(default_factory=set)
+    undeployed: set[str] = field(default_factory=set)
     mounted_paths: dict[str, str] = field(default_factory=dict)
     script_edits: dict[str, UnreadInput] = field(default_factory=dict)
 
@@ -164,6 +167,7 @@ class Reading(Record):
         self.commands.extend(other.commands)
         self.notices.extend(other.notices)
         self.consumed.update(other.consumed)
+        self.undeployed.update(other.undeployed)
         self.mounted_paths.update(other.mounted_paths)
         self.script_edits.update(other.script_edits)
 

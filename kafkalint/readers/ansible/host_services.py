@@ -21,7 +21,7 @@ from kafkalint.readers.ansible.inventory import Play, Projects
 from kafkalint.readers.ansible.role_variables import RoleVariables
 from kafkalint.readers.ansible.tasks import COMMANDS, SOURCE_DIRECTORIES, Step, Tasks, words
 from kafkalint.readers.ansible.variables import Variables
-from kafkalint.readers.commands import SERVER, STORAGE_TOOL, is_illustration
+from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.properties.brokers.host_files import ROLE, HostFiles
 from kafkalint.readers.properties.file import PropertyFile
@@ -29,7 +29,6 @@ from kafkalint.readers.properties.file_grouping import Member
 from kafkalint.syntax.tree_node import Node
 
 _SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")
-_UNRESOLVED = regex(r"[$%{]")
 _MAY_BE_ONE_HOST = regex(r"\{\{|\[-?\d+\]")
 
 
@@ -42,7 +41,7 @@ def attach_inventory_services(
     services: list[RelatedService] = []
     restarts: dict[str, list[Node]] = {}
     for host, file in servers:
-        installation = _run_playbooks(separate_site, host)
+        installation = run_playbooks(separate_site, host)
         services += _attach(file, installation, host_files)
         for lines in installation.files.values():
             for origin in all_origins(line.value for line in lines):
@@ -55,37 +54,6 @@ def attach_inventory_services(
     return _distinct(services)
 
 
-def files_only_for_formatting(
-    site: Site, host: str, files: Sequence[PropertyFile]
-) -> list[PropertyFile]:
-    """Return the files that a host gives to `kafka-storage`, but provably does not start.
-
-    The proof is that its commands and units start one of the other `files`, and no unknown file.
-    """
-    installation = _run_playbooks(replace(site, budget=Budget(), files={}), host)
-    arguments: dict[str, list[str]] = {STORAGE_TOOL: [], SERVER: []}
-    for script in (*installation.task_scripts, *installation.scripts.values()):
-        for call in script.invocations:
-            if call.program in arguments:
-                arguments[call.program] += call.arguments
-    for lines in installation.files.values():
-        for line in lines:
-            if line.key == "ExecStart":
-                arguments[SERVER] += (line.value.known_part or "$").split()
-
-    started = arguments[SERVER]
-    starts_one = any(_is_passed(file, started) for file in files)
-    if not starts_one or any(map(_UNRESOLVED.search, started)):
-        return []
-    formatted = (file for file in files if _is_passed(file, arguments[STORAGE_TOOL]))
-    return [file for file in formatted if not _is_passed(file, started)]
-
-
-def _is_passed(file: PropertyFile, arguments: Iterable[str]) -> bool:
-    """Return whether an argument is the installed path of a file, or relative to a parent of it."""
-    return any(file.target == path or file.target.endswith(f"/{path}") for path in arguments)
-
-
 def _common_plays(plays_by_host: Iterable[list[Node]]) -> list[Node]:
     common, *others = plays_by_host
     for plays in others:
@@ -93,13 +61,20 @@ def _common_plays(plays_by_host: Iterable[list[Node]]) -> list[Node]:
     return common
 
 
-def _run_playbooks(site: Site, name: str) -> Installation:
-    installation = Installation(site.project.tasks)
+def host_plays(site: Site, name: str) -> Iterator[tuple[Host, Sequence[Play]]]:
+    """Yield each playbook with a new state of the host; first those that write server files."""
     playbooks = [playbook for playbook in site.project.playbooks if playbook]
     playbooks.sort(key=lambda playbook: not any(play.may_write_servers for play in playbook))
     for playbook in playbooks:
         with suppress(InputError):
-            host = Host(site, name, dirname(playbook[0].node.path))
+            yield Host(site, name, dirname(playbook[0].node.path)), playbook
+
+
+def run_playbooks(site: Site, name: str) -> Installation:
+    """Return the effects of all playbooks on a host."""
+    installation = Installation(site.project.tasks)
+    for host, playbook in host_plays(site, name):
+        with suppress(InputError):
             for play in playbook:
                 steps = host.walk(play, site.hosts(play))
                 installation.run(play.node, ((step, host) for step in steps))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from posixpath import dirname, join
 
 from kafkalint.core.errors import LimitExceeded
@@ -43,6 +43,10 @@ class Site:
     budget: Budget = field(default_factory=Budget)
     files: dict[str, None] = field(default_factory=dict)
     undefined: set[str] = field(default_factory=set)
+
+    def separate(self) -> Site:
+        """Return a copy that neither uses up the budget of the cluster nor adds to its inputs."""
+        return replace(self, budget=Budget(), files={}, undefined=set())
 
     def layers(self, host: str, playbook_directory: str) -> list[Layer]:
         """Return the inventory variables of a host by rising precedence."""

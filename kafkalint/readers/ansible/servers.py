@@ -11,19 +11,18 @@ from typing import Literal, NamedTuple
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.graphs import connected_components
-from kafkalint.core.hosts import is_loopback
+from kafkalint.core.hosts import is_loopback, is_same_host
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
-from kafkalint.model import Cluster, Gaps, Node, Unit
+from kafkalint.model import Cluster, Gaps, Node, Unit, addresses
+from kafkalint.model.addresses import Address
 from kafkalint.readers.ansible import confluent, is_confluent_file, is_inventory, is_server_template
-from kafkalint.readers.ansible.host_services import (
-    attach_inventory_services,
-    files_only_for_formatting,
-)
+from kafkalint.readers.ansible.host_services import attach_inventory_services
 from kafkalint.readers.ansible.hosts import Host, Layer, Site
 from kafkalint.readers.ansible.inventory import Inventory, Projects
+from kafkalint.readers.ansible.started_files import files_only_for_formatting, may_start_zookeeper
 from kafkalint.readers.ansible.tasks import EDITS, Step
 from kafkalint.readers.ansible.variables import definitions
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
@@ -151,7 +150,8 @@ def _unreadable_notice(inventory: str, problem: InputError) -> Notice:
 
 def _read_site(site: Site, host_files: HostFiles) -> Reading:
     reading = Reading()
-    servers = _distinct(_rendered_files(site))
+    rendered, unstarted = _started_servers(site)
+    servers = _distinct(rendered)
     if not servers and confluent.is_confluent(site):
         servers = _distinct(
             _HostedServer(host, file) for host, file in confluent.server_files(site)
@@ -160,7 +160,8 @@ def _read_site(site: Site, host_files: HostFiles) -> Reading:
         raise LimitExceeded(phrase("limit.steps"), path=site.inventory.path)
     if all(_kind(file) == "zookeeper" for _, file in servers):
         reading.notices.extend(_unevaluated(site))
-    groups = _grouped(servers)
+    groups = _grouped(site, servers)
+    reading.add(_left_out(site, [*unstarted, *servers], groups))
     for group in groups:
         unit = _unit(site, group[0].host)
         name = _group_name(site.inventory, group) if len(groups) > 1 else "kafka"
@@ -178,25 +179,50 @@ def _read_site(site: Site, host_files: HostFiles) -> Reading:
     return reading
 
 
-def _rendered_files(site: Site) -> Iterator[_HostedServer]:
+def _started_servers(site: Site) -> tuple[list[_HostedServer], list[_HostedServer]]:
+    """Return the servers that may be started, and the files that only format a directory."""
+    started: list[_HostedServer] = []
+    unstarted: list[_HostedServer] = []
+    for host, files in _rendered_files(site):
+        kafka = [file for file in files if _kind(file) != "zookeeper"]
+        for_formatting = files_only_for_formatting(site, host, kafka)
+        for file in files:
+            is_unstarted = any(file is other for other in for_formatting)
+            (unstarted if is_unstarted else started).append(_HostedServer(host, file))
+    return started, unstarted
+
+
+def _left_out(
+    site: Site, servers: Iterable[_HostedServer], groups: Iterable[list[_HostedServer]]
+) -> Reading:
+    """Report the files that are no node on any host, and keep them from other readers."""
+    reading = Reading()
+    used_paths = {file.path for group in groups for _, file in group}
+    unused = {file.path: file for _, file in servers if file.path not in used_paths}
+    for path, file in unused.items():
+        if _kind(file) == "zookeeper":
+            reason = phrase("ansible.other-ensemble", inventory=site.inventory.path)
+        else:
+            reason = phrase("ansible.only-formatted", inventory=site.inventory.path)
+        reading.notices.append(Notice("skipped", path, 0, reason))
+        if not path.endswith((".yml", ".yaml")):  # Other readers need the file of a task.
+            reading.undeployed.add(path)
+    return reading
+
+
+def _rendered_files(site: Site) -> Iterator[tuple[str, list[PropertyFile]]]:
+    """Yield each host of each playbook with its files for Kafka and ZooKeeper."""
     for playbook in site.project.playbooks:
         if any(play.may_write_servers for play in playbook):
             plays = [(play, site.hosts(play)) for play in playbook]
             hosts = (host for play, hosts in plays if play.may_write_servers for host in hosts)
             for host in dict.fromkeys(hosts):
                 files = Host(site, host, dirname(playbook[0].node.path)).run(plays)
-                for file in _server_files(site, host, files):
-                    yield _HostedServer(host, file)
+                yield host, list(filter(_is_server, files))
 
 
-def _server_files(site: Site, host: str, files: Iterable[PropertyFile]) -> list[PropertyFile]:
-    """Return the files from which a host starts Kafka or ZooKeeper."""
-    servers = [file for file in files if _kind(file) == "zookeeper" or classify(file).is_broker]
-    kafka = [file for file in servers if _kind(file) != "zookeeper"]
-    if len({file.target for file in kafka}) < 2:
-        return servers
-    unstarted = files_only_for_formatting(site, host, kafka)
-    return [file for file in servers if all(file is not other for other in unstarted)]
+def _is_server(file: PropertyFile) -> bool:
+    return _kind(file) == "zookeeper" or classify(file).is_broker
 
 
 def _unevaluated(site: Site) -> Iterator[Notice]:
@@ -253,7 +279,7 @@ def _quorum_addresses(server: _HostedServer) -> list[str]:
     return controllers + [address + member.zookeeper[-1] for address in member.zookeeper[:-1]]
 
 
-def _grouped(servers: Sequence[_HostedServer]) -> list[list[_HostedServer]]:
+def _grouped(site: Site, servers: Sequence[_HostedServer]) -> list[list[_HostedServer]]:
     """Split the servers into clusters by the quorum that they use."""
     ensemble = [server for server in servers if _kind(server.file) == "zookeeper"]
     kafka = [server for server in servers if _kind(server.file) != "zookeeper"]
@@ -266,7 +292,7 @@ def _grouped(servers: Sequence[_HostedServer]) -> list[list[_HostedServer]]:
         if not any("zookeeper.connect" in server.file.settings for server in group):
             clusters.append(group)
         elif len(groups) == 1:
-            clusters.append(group + ensemble)
+            clusters.append(group + _possible_servers(site, group, ensemble))
         else:
             clusters.append(group + _addressed_servers(group, ensemble))
     return clusters
@@ -298,6 +324,67 @@ def _addressed_servers(
     for server in kafka:
         hosts.update(address.partition(":")[0] for address in _quorum_addresses(server))
     return [server for server in ensemble if server.host in hosts]
+
+
+def _possible_servers(
+    site: Site, kafka: Sequence[_HostedServer], ensemble: Sequence[_HostedServer]
+) -> list[_HostedServer]:
+    """Return the ZooKeeper servers that the only Kafka cluster may use.
+
+    An address that matches no host may be an alias of any server. Even so, a standalone file on a
+    broker's host needs something that starts it: Kafka's distribution has one, which roles copy.
+    """
+    dialled = {address for server in kafka for address in _zookeeper_addresses(server)}
+    if not ensemble or not all(address.is_literal for address in dialled):
+        return list(ensemble)
+
+    names = _host_names(site, kafka)
+    hosts = {host for host in names for address in dialled if _is_among(address, names[host])}
+    addressed = [server for server in ensemble if server.host in hosts]
+    peers = {host for _, file in addressed for host in _peer_hosts(file)}
+    known_names = peers.union(*names.values())
+    has_alias = not all(_is_among(address, known_names) for address in dialled)
+    kafka_hosts = {server.host for server in kafka}
+
+    def may_be_used(server: _HostedServer) -> bool:
+        own_peers = _peer_hosts(server.file)
+        is_peer = own_peers & peers or any(_is_among(address, own_peers) for address in dialled)
+        if server.host in hosts or is_peer:
+            return True
+        if not has_alias:
+            return False
+        is_sample = not own_peers and server.host in kafka_hosts
+        return not is_sample or may_start_zookeeper(site, server.host)
+
+    return list(filter(may_be_used, ensemble))
+
+
+def _zookeeper_addresses(server: _HostedServer) -> list[Address]:
+    """Return the addresses of zookeeper.connect, with the server's host in place of loopback."""
+    listed, _ = addresses.servers(server.file.text("zookeeper.connect") or "{{ unknown }}")
+    return [item._replace(host=server.host) if is_loopback(item.host) else item for item in listed]
+
+
+def _host_names(site: Site, kafka: Iterable[_HostedServer]) -> dict[str, set[str]]:
+    """Return the names and addresses of each host of the inventory."""
+    separate_site = site.separate()
+    names = {}
+    for host in site.inventory.hosts:
+        variables = Host(separate_site, host, dirname(site.inventory.path))
+        names[host] = {host, variables.text("{{ ansible_host }}")}
+    for host, file in kafka:
+        names[host].add(BrokerFile(file).listener_host().or_else(host))
+    return names
+
+
+def _is_among(address: Address, hosts: Iterable[str]) -> bool:
+    return any(is_same_host(address.host, host) for host in hosts)
+
+
+def _peer_hosts(file: PropertyFile) -> set[str]:
+    """Return the hosts of the `server.N` lines, without those that stand for the own machine."""
+    hosts = {line.partition(":")[0] for line in Server(file).peers.values()}
+    return {host for host in hosts if host != "0.0.0.0" and not is_loopback(host)}
 
 
 def _group_name(inventory: Inventory, servers: Sequence[_HostedServer]) -> str:

@@ -1,0 +1,226 @@
+"""Which of the server files on a host its tasks, units and containers start."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from posixpath import basename, join, normpath
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.readers.ansible.host_services import host_plays, run_playbooks
+from kafkalint.readers.ansible.hosts import Host, Site
+from kafkalint.readers.ansible.installation import source_paths
+from kafkalint.readers.ansible.tasks import (
+    SERVICE_MODULES,
+    SOURCE_DIRECTORIES,
+    Step,
+    elements,
+    words,
+)
+from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL
+from kafkalint.readers.commands.invocations import Script
+from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.jinja.templates import render_script
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node, Scalar
+
+_UNRESOLVED = regex(r"[$%{]")
+_MOUNT = regex(r"([^\s:=\"']{1,300}+):(/[^\s:\"']*)")
+_ID_VARIABLE = regex(r"KAFKA_(?:CFG_)?(?:NODE|BROKER)_ID=(\d+)")
+_STARTS_ZOOKEEPER = regex(r"(?i)(?<!--)zookeeper|\bzk|QuorumPeer")
+_DEFAULT_FILE = "server.properties"
+
+
+@dataclass
+class _Uses:
+    """The arguments that a host gives to Kafka's programs, with the paths of the host."""
+
+    formatted: list[str] = field(default_factory=list)
+    started: list[str] = field(default_factory=list)
+    container_ids: list[str] = field(default_factory=list)  # set by environment variables
+
+    def add_script(self, script: Script, volumes: Mapping[str, str]) -> None:
+        mounts = {**volumes, **_mounts(script.text.content)}
+        for call in script.invocations:
+            arguments = (_host_path(argument, mounts) for argument in call.arguments)
+            if call.program == STORAGE_TOOL:
+                self.formatted += arguments
+            elif call.program == SERVER:
+                self.started += arguments
+
+    def add_service(self, service: Node) -> None:
+        """Record a service of a Compose file."""
+        volumes = _mounts(" ".join(map(_volume, elements(service.get("volumes")))))
+        command = " ".join(_text(service.get(key)) for key in ("entrypoint", "command"))
+        own = _Uses()
+        own.add_script(Script(Text(service.path, command)), volumes)
+        self.formatted += own.formatted
+        self.container_ids += _container_ids(service)
+        if own.started:
+            self.started += own.started
+            return
+        # The image chooses the file.
+        files = [source for target, source in volumes.items() if basename(target) in SERVER_FILES]
+        mounted = files or volumes.values()
+        candidates = (path for path in mounted if path.endswith(".properties"))
+        self.started += (path for path in candidates if path not in own.formatted)
+
+
+def files_only_for_formatting(
+    site: Site, host: str, files: Sequence[PropertyFile]
+) -> list[PropertyFile]:
+    """Return the files that a host gives to `kafka-storage`, but does not start.
+
+    No command, unit or Compose service may start such a file, and the node with its ID has
+    another configuration: a file that is started, `server.properties`, or a container's variables.
+    """
+    has_one_file = len({file.target for file in files}) < 2
+    if not files or (has_one_file and not _installs_compose(site)):
+        return []
+    uses = _uses(site, host)
+    if any(_UNRESOLVED.search(basename(argument)) for argument in uses.started):
+        return []
+
+    node_ids = _configured_ids(files, uses)
+    formatted = (file for file in files if _is_passed(file, uses.formatted, files))
+    unstarted = (file for file in formatted if not _is_passed(file, uses.started, files))
+    return [file for file in unstarted if _may_be_among(_node_id(file), node_ids)]
+
+
+def _configured_ids(files: Sequence[PropertyFile], uses: _Uses) -> set[str]:
+    """Return the IDs of the nodes that run on a host."""
+    started = [file for file in files if _is_passed(file, uses.started, files)]
+    if not started:
+        # Packages and images start this file unless they are given another.
+        defaults = (file for file in files if basename(file.installed_path) == _DEFAULT_FILE)
+        started = [file for file in defaults if not _is_passed(file, uses.formatted, files)]
+    return {*uses.container_ids, *map(_node_id, started)}
+
+
+def _may_be_among(node_id: str, node_ids: Collection[str]) -> bool:
+    """Return whether one of the IDs is equal to `node_id`, or cannot be compared with it."""
+    if not node_id.isdecimal():
+        return bool(node_ids)
+    return any(other == node_id or not other.isdecimal() for other in node_ids)
+
+
+def may_start_zookeeper(site: Site, name: str) -> bool:
+    """Return whether a command, a unit, a service or a Compose file of a host names ZooKeeper."""
+    installation = run_playbooks(site.separate(), name)
+    scripts = (*installation.task_scripts, *installation.scripts.values())
+    texts = [script.text.content for script in scripts]
+    for lines in installation.files.values():
+        texts += (line.value.known_part or "" for line in lines if line.key == "ExecStart")
+    for step, host in _steps(site, name):
+        texts += (service.word("image") for service in _compose_services(step, host))
+        if step.action in SERVICE_MODULES:
+            service = step.argument("name", "service", "unit")
+            texts += (host.text(service, local) for local, _ in step.passes(host))
+    return any(map(_STARTS_ZOOKEEPER.search, texts))
+
+
+def _steps(site: Site, name: str) -> Iterator[tuple[Step, Host]]:
+    separate_site = site.separate()
+    for host, plays in host_plays(separate_site, name):
+        with suppress(InputError):
+            for play in plays:
+                yield from ((step, host) for step in host.walk(play, separate_site.hosts(play)))
+
+
+def _uses(site: Site, name: str) -> _Uses:
+    uses = _Uses()
+    installation = run_playbooks(site.separate(), name)
+    for script in (*installation.task_scripts, *installation.scripts.values()):
+        uses.add_script(script, {})
+    for lines in installation.files.values():
+        for line in lines:
+            if line.key == "ExecStart":
+                uses.started += (line.value.known_part or "$").split()
+    for step, host in _steps(site, name):
+        for service in _compose_services(step, host):
+            uses.add_service(service)
+    return uses
+
+
+def _installs_compose(site: Site) -> bool:
+    plays = (play for playbook in site.project.playbooks for play in playbook)
+    return any(_may_install_compose(step) for play in plays for step in play.steps)
+
+
+def _may_install_compose(step: Step) -> bool:
+    if step.action not in SOURCE_DIRECTORIES:
+        return False
+    return "compose" in step.argument("src") + step.argument("dest") + _text(step.task.get("loop"))
+
+
+def _compose_services(step: Step, host: Host) -> Iterator[Node]:
+    """Yield the services of the Compose files that a task installs."""
+    if not _may_install_compose(step):
+        return
+    content = step.arguments.get("content")
+    for local, _ in step.passes(host):
+        paths = source_paths(host.site.project.tasks, step, host, local)
+        texts = [read_or_none(host.workspace, path) for path in paths]
+        if isinstance(content, Scalar):
+            texts = [content.embedded_text()]
+        for text in filter(None, texts):
+            documents = []
+            with suppress(InputError), host.bound(local), host.rendering(step.whitespace(host)):
+                documents = yaml.read(render_script(text, host).text)
+            for document in documents:
+                services = document.root.mapping("services") if document.root else None
+                yield from (entry.value for entry in services or ())
+
+
+def _container_ids(service: Node) -> list[str]:
+    variables = words(service.get("environment"))
+    for entry in service.mapping("environment") or ():
+        variables.append(f"{entry.key.text}={_text(entry.value)}")
+    return [match[1] for match in map(_ID_VARIABLE.fullmatch, variables) if match]
+
+
+def _text(node: Node | None) -> str:
+    """Return the scalars in a node, joined by spaces."""
+    parts = node.all() if node else ()
+    return " ".join(part.text for part in parts if isinstance(part, Scalar))
+
+
+def _volume(node: Node) -> str:
+    """Return a volume of Compose in the short syntax."""
+    return node.text if isinstance(node, Scalar) else f"{node.word('source')}:{node.word('target')}"
+
+
+def _mounts(text: str) -> dict[str, str]:
+    """Return the host's path for each path in a container, from the `source:target` in a text."""
+    return {normpath(target): normpath(source) for source, target in _MOUNT.findall(text)}
+
+
+def _host_path(argument: str, mounts: Mapping[str, str]) -> str:
+    path = argument.removeprefix("--config=")
+    for target in sorted(mounts, key=len, reverse=True):
+        if f"{path}/".startswith(f"{target}/"):
+            return normpath(join(mounts[target], path[len(target) + 1 :]))
+    return path
+
+
+def _is_passed(file: PropertyFile, arguments: Iterable[str], files: Iterable[PropertyFile]) -> bool:
+    """Return whether an argument is the installed path of a file, or relative to a parent of it.
+
+    A container may see it in another directory, so its name is enough if none of the other `files`
+    has that name.
+    """
+    installed = file.installed_path
+    name = basename(installed)
+    namesakes = {other.installed_path for other in files if basename(other.installed_path) == name}
+    paths = [path for path in arguments if basename(path) == name]
+    if len(namesakes) == 1 or any(map(_UNRESOLVED.search, paths)):
+        return bool(paths)
+    return any(installed == path or installed.endswith(f"/{path}") for path in paths)
+
+
+def _node_id(file: PropertyFile) -> str:
+    return file.text("node.id") or file.text("broker.id")

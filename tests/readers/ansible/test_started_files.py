@@ -1,0 +1,188 @@
+"""A server file that Ansible installs is a node only if the cluster may run on it."""
+
+from __future__ import annotations
+
+import pytest
+from invocation import Audit
+
+TEMPLATES = "roles/kafka/templates"
+INVENTORY = """\
+[kafka]
+k1 id=1 ansible_host=10.0.0.1
+k2 id=2 ansible_host=10.0.0.2
+k3 id=3 ansible_host=10.0.0.3
+[ensemble]
+z1 ansible_host=10.0.1.1
+z2 ansible_host=10.0.1.2
+z3 ansible_host=10.0.1.3
+"""
+STANDALONE = "dataDir=/tmp/zookeeper\nclientPort=2181\n"
+PEERS = "".join(f"server.{id_}=z{id_}:2888:3888\n" for id_ in (1, 2, 3))
+ENSEMBLE = ["z1", "z2", "z3"]
+BROKERS = ["k1", "k2", "k3"]
+
+
+def install(name: str) -> str:
+    return f"- template: {{src: {name}.j2, dest: /etc/kafka/{name}}}\n"
+
+
+def zookeeper_project(connect: str, *, has_ensemble: bool, task: str = "") -> dict[str, str]:
+    playbook = "- hosts: kafka\n  roles: [kafka]\n"
+    files = {
+        "hosts.ini": INVENTORY,
+        "site.yml": playbook,
+        "roles/kafka/tasks/main.yml": (
+            install("server.properties") + install("zookeeper.properties") + task
+        ),
+        f"{TEMPLATES}/zookeeper.properties.j2": STANDALONE,
+        f"{TEMPLATES}/server.properties.j2": (
+            f"broker.id={{{{ id }}}}\nlog.dirs=/srv/kafka\nzookeeper.connect={connect}\n"
+        ),
+    }
+    if has_ensemble:
+        files["site.yml"] += "- hosts: ensemble\n  roles: [zk]\n"
+        files["roles/zk/tasks/main.yml"] = install("zoo.cfg")
+        files["roles/zk/templates/zoo.cfg.j2"] = f"dataDir=/srv/zk\nclientPort=2181\n{PEERS}"
+    return files
+
+
+def zookeeper_hosts(audit: Audit, files: dict[str, str]) -> list[str]:
+    (cluster,) = audit(files).clusters
+    return sorted(node.host.data for node in cluster.nodes if node.software == "zookeeper")
+
+
+class TestZooKeeper:
+    @pytest.mark.parametrize(
+        ("connect", "hosts"),
+        [
+            ("z1:2181,z2:2181,z3:2181/kafka", ENSEMBLE),
+            ("z1.example.com:2181", ENSEMBLE),
+            ("10.0.1.1:2181,10.0.1.2:2181", ENSEMBLE),
+            ("zookeeper.example.com:2181", ENSEMBLE),
+            ("localhost:2181", BROKERS),
+            ("10.0.0.1:2181", ["k1"]),
+            ("{{ lookup('env', 'ZK') }}", BROKERS + ENSEMBLE),
+        ],
+    )
+    def test_cluster_has_the_servers_that_it_may_dial(
+        self, audit: Audit, connect: str, hosts: list[str]
+    ) -> None:
+        assert zookeeper_hosts(audit, zookeeper_project(connect, has_ensemble=True)) == hosts
+
+    @pytest.mark.parametrize(
+        ("task", "hosts"),
+        [
+            ("", []),
+            ("- command: kafka-topics.sh --zookeeper a.example:2181 --list\n", []),
+            ("- service: {name: confluent-zookeeper, state: started}\n", BROKERS),
+            ("- command: zookeeper-server-start.sh /etc/kafka/zookeeper.properties\n", BROKERS),
+        ],
+    )
+    def test_standalone_file_under_a_possible_alias_needs_a_start(
+        self, audit: Audit, task: str, hosts: list[str]
+    ) -> None:
+        files = zookeeper_project("a.example:2181,b.example:2181", has_ensemble=False, task=task)
+
+        assert zookeeper_hosts(audit, files) == hosts
+
+    def test_file_that_is_left_out_gets_a_notice(self, audit: Audit) -> None:
+        report = audit(zookeeper_project("z1:2181", has_ensemble=True))
+
+        skipped = [notice.path for notice in report.notices if notice.kind == "skipped"]
+        assert skipped == [f"{TEMPLATES}/zookeeper.properties.j2"]
+
+
+QUORUM = """\
+node.id={{ id }}
+controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
+controller.listener.names=CONTROLLER
+log.dirs=/srv/kafka
+"""
+FORMAT = "kafka-storage.sh format -t ID -c"
+ON_HOST = f"- command: {FORMAT} /etc/kafka/format.properties\n"
+IN_CONTAINER = (
+    "- command: docker run -v /etc/kafka/format.properties:/tmp/server.properties acme/bus"
+    f" {FORMAT} /tmp/server.properties\n"
+)
+DIRECTORY = "volumes: ['/etc/kafka:/config']"
+MOUNTED = "{volumes: ['./server.properties:/mnt/shared/config/server.properties']}"
+
+
+def compose_project(task: str, *services: str) -> dict[str, str]:
+    names = ("format.properties", "server.properties", "compose.yml")
+    entries = "".join(f"  s{index}: {service}\n" for index, service in enumerate(services))
+    return {
+        "hosts.ini": INVENTORY,
+        "site.yml": "- hosts: kafka\n  roles: [kafka]\n",
+        "roles/kafka/tasks/main.yml": "".join(map(install, names)) + task,
+        f"{TEMPLATES}/format.properties.j2": f"process.roles=controller\n{QUORUM}",
+        f"{TEMPLATES}/server.properties.j2": f"process.roles=broker,controller\n{QUORUM}",
+        f"{TEMPLATES}/compose.yml.j2": f"services:\n{entries}",
+    }
+
+
+def starting(name: str) -> str:
+    return f"{{{DIRECTORY}, command: [kafka-server-start.sh, /config/{name}.properties]}}"
+
+
+class TestFormatting:
+    @pytest.mark.parametrize(
+        ("task", "services"),
+        [
+            (ON_HOST, [MOUNTED]),
+            (ON_HOST, [MOUNTED.replace("./", "${CONFIG}/")]),
+            (ON_HOST, [f"{{{DIRECTORY}}}"]),
+            (IN_CONTAINER, [starting("server")]),
+            ("", [f"{{{DIRECTORY}, command: '{FORMAT} /config/format.properties'}}", MOUNTED]),
+            (
+                "",
+                [
+                    f"{{{DIRECTORY}, command: [sh, -c, '{FORMAT} /config/format.properties"
+                    " && kafka-server-start.sh /config/server.properties']}"
+                ],
+            ),
+        ],
+    )
+    def test_file_for_formatting_is_no_node_beside_compose(
+        self, audit: Audit, task: str, services: list[str]
+    ) -> None:
+        clusters = audit(compose_project(task, *services)).clusters
+
+        (cluster,) = (cluster for cluster in clusters if cluster.platform != "compose")
+        assert [node.name for node in cluster.nodes] == BROKERS
+
+    @pytest.mark.parametrize(
+        "service",
+        [
+            starting("format"),
+            starting("$ROLE"),
+            "{volumes: [{type: bind, source: ./format.properties, target: /c/server.properties}]}",
+        ],
+    )
+    def test_file_that_another_service_may_start_is_a_duplicate(
+        self, audit: Audit, service: str
+    ) -> None:
+        report = audit(compose_project(ON_HOST, MOUNTED, service), select=("node-id-duplicate",))
+
+        assert report.findings
+
+    def test_file_with_an_id_of_its_own_is_a_node(self, audit: Audit) -> None:
+        files = compose_project(ON_HOST, MOUNTED)
+        broker = QUORUM.replace("node.id=", "node.id=1")
+        files[f"{TEMPLATES}/server.properties.j2"] = f"process.roles=broker\n{broker}"
+
+        (cluster,) = audit(files).clusters
+
+        assert len(cluster.nodes) == 6
+
+    @pytest.mark.parametrize(("node_id", "is_node"), [("{{ id }}", False), ("1{{ id }}", True)])
+    def test_container_with_the_same_id_is_the_node(
+        self, audit: Audit, node_id: str, is_node: bool
+    ) -> None:
+        service = f"{{image: apache/kafka, environment: {{KAFKA_NODE_ID: '{node_id}'}}}}"
+        files = compose_project(ON_HOST, service)
+        del files[f"{TEMPLATES}/server.properties.j2"]
+
+        paths = [node.anchor.path for cluster in audit(files).clusters for node in cluster.nodes]
+
+        assert (f"{TEMPLATES}/format.properties.j2" in paths) is is_node
