@@ -13,7 +13,7 @@ from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps
 from kafkalint.model.managed import Managed
 from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.readers.cloud.resource import Resource, Stack, snake
 from kafkalint.readers.cloud.typed_arguments import boolean, paths, read_settings, refers_to, text
 
 TYPES = frozenset({"aiven_kafka", "aiven_kafka_topic", "aiven_kafka_acl"})
@@ -89,9 +89,11 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
 
 
 def _dotted(resource: Resource, *path: str) -> Value[Any]:
-    """Return a settings block with underscores in its keys replaced by dots."""
+    """Return a settings block with Kafka's keys for Terraform's or Pulumi's names."""
     for block in resource.blocks(*path):
-        return block.map(lambda members: {key.replace("_", "."): members[key] for key in members})
+        return block.map(
+            lambda members: {snake(key).replace("_", "."): members[key] for key in members}
+        )
     return absent(resource.anchor)
 
 
