@@ -15,6 +15,7 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.reading import ClustersByUnit
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Topic
@@ -173,10 +174,16 @@ class _Commands:
         created = topics.merged(self._topics.get(cluster, ()))
         added = [topic for topic in created if topic.name not in declared_names]
         acl_scripts = {effect.origin.path for effect in effects if effect.program == "kafka-acls"}
+        gaps = replace(
+            cluster.gaps,
+            commands=(),
+            acl_scripts=tuple(sorted(acl_scripts)),
+            unread_overrides=_unread_overrides(effects, cluster),
+        )
         cluster = replace(
             with_script_edits(cluster, self._boot_edits.get(cluster, {})),
             declared_topics=(*cluster.declared_topics, *added),
-            gaps=replace(cluster.gaps, commands=(), acl_scripts=tuple(sorted(acl_scripts))),
+            gaps=gaps,
         )
         (cluster,) = configuration.applied_to([cluster])
         return cluster.with_caveats(caveats.caveats_of(effects, cluster))
@@ -213,6 +220,19 @@ def _broker_file_names(clusters: Iterable[Cluster]) -> set[str]:
     for cluster in clusters:
         names.update(map(basename, caveats.broker_files(cluster)))
     return names
+
+
+def _unread_overrides(effects: Iterable[CommandEffect], cluster: Cluster) -> dict[str, Reason]:
+    """Return the keys that unread scripts override, unless the cluster's own start is known."""
+    has_known_start = any(effect.program == SERVER for effect in cluster.gaps.commands)
+    if has_known_start or cluster.source.scripts or cluster.platform != "vm" or cluster.unit:
+        return {}
+    overrides: dict[str, Reason] = {}
+    for effect in effects:
+        for key in sorted(effect.overridden_keys):
+            reason = phrase("script.may-override", path=effect.origin.path, key=key)
+            overrides.setdefault(key, reason)
+    return overrides
 
 
 def _task_effects(file: SourceFile, workspace: Workspace) -> list[DeployedEffect]:

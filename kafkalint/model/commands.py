@@ -28,6 +28,7 @@ class CommandEffect:
         min_isr: The min.insync.replicas that it sets.
         public_operations: The operations on all topics that it allows to everybody, in lower case.
         breaks: The requirements that it may break in any cluster.
+        overridden_keys: The settings that it passes to the server with `--override`.
         edited_files: The paths of the files that it changes, as it spells them.
         copied_file: The file with which it replaces those.
         may_add_host: Whether it appends a line that, in an Ansible inventory, only adds a host.
@@ -43,6 +44,7 @@ class CommandEffect:
     min_isr: int | None = None
     public_operations: frozenset[str] = frozenset()
     breaks: tuple[RequirementId, ...] = ()
+    overridden_keys: frozenset[str] = frozenset()
     edited_files: tuple[str, ...] = ()
     copied_file: str = ""
     may_add_host: bool = False

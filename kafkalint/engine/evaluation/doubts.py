@@ -5,15 +5,16 @@ A report states only what the inputs prove. See `UnreadInput` in `kafkalint.mode
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.problems import Problem
-from kafkalint.core.values import Origin, Value
+from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Entity, Node, Quorum, Topic, Transition
 from kafkalint.model.data_coverage import uncovered_program
+from kafkalint.model.entity import owning_node
 from kafkalint.model.inputs import UnreadInput
 
 _SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
@@ -75,6 +76,23 @@ class Doubts:
         if self._cluster.gaps.unread:
             return _with_hint(self._cluster.gaps.unread[0])
         return NO_REASON
+
+    def with_unread_overrides(self, entity: Entity) -> Iterator[tuple[Cluster, Reason]]:
+        """Yield the cluster as a script may start it, first with each key and then with all.
+
+        Only the keys that the entity's node lacks count. Their values are unknown.
+        """
+        node = entity if isinstance(entity, Node) else owning_node(entity)
+        overrides = self._cluster.gaps.unread_overrides
+        if not isinstance(node, Node) or node.software != "kafka":
+            return
+        missing = [key for key in overrides if key not in node.settings]
+        if not missing:
+            return
+        for keys in dict.fromkeys((*((key,) for key in missing), tuple(missing))):
+            supplied = {key: unknown(overrides[key], node.anchor) for key in keys}
+            reason = _with_hint(UnreadInput(overrides[keys[0]]))
+            yield self._cluster.with_settings(node, supplied), reason
 
     @cached_property
     def _overriding_inputs(self) -> dict[Origin, UnreadInput]:

@@ -64,7 +64,10 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
         return _with_acls(effect, invocation)
     if invocation.program == "kafka-topics" or topics.topic_name(invocation):
         return _with_topic(effect, invocation)
-    if invocation.program == SERVER or _alters_brokers(invocation):
+    if invocation.program == SERVER:
+        effect = replace(effect, overridden_keys=frozenset(topics.settings(invocation)))
+        return _with_broker_settings(effect, invocation)
+    if _alters_brokers(invocation):
         return _with_broker_settings(effect, invocation)
     if invocation.program in ("kubectl", "oc"):
         return _with_kubernetes_edit(effect, invocation)
