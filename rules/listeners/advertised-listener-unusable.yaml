@@ -46,6 +46,10 @@ problems:
       - when: "!broker.is_containerised && size(cluster.brokers) == 1 && is_only_address"
         severity: {production: medium, test: low}
         impact: outage
+      # The cluster works through its other listener, and this one serves programs on the host.
+      - when: "!is_only_address"
+        severity: {production: medium}
+        impact: outage
     message: >-
       Listener {item} on {broker.name} advertises {host}, which clients on other machines cannot
       use.
