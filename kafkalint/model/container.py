@@ -33,6 +33,11 @@ class Image(Record):
     family: str = ""
     is_base: bool = False
 
+    @property
+    def pulled_tag(self) -> str:
+        """Its tag: "latest" if none is written, and "" if it is unknown."""
+        return "" if self.tag.is_unknown else self.tag.or_else("latest")
+
 
 class Mount(Record):
     """A container mount.

@@ -154,7 +154,8 @@ def mounted_settings(mount: NamedMount) -> Problems:
     if family is None or not family.config_files or not _runs_start_script(node.container):
         return
     path = target_path(mount)
-    if _LOGGING_FILE.search(path) and any(re.fullmatch(pattern, path) for pattern in family.writes):
+    image = node.container.image
+    if _LOGGING_FILE.search(path) and family.writes_file(path, image.pulled_tag if image else ""):
         yield Problem("logging-overwritten", image=family.title)
     if _SETTINGS_FILES[node.software].search(path) and not node.incomplete_reason:
         yield from _ignored_settings_file(path, node, node.container, family)
@@ -373,7 +374,8 @@ def _unreachable_addresses(node: Node, container: Container, text: str) -> Probl
         if _listener_on(node, int(number)):
             yield Problem("http-to-kafka", container.healthcheck.origins, number)
     for match in _PROBED.finditer(text):
-        yield from _probed_address(node, container, match)
+        if not _MAY_IGNORE_FAILURE.search(text, match.end()):
+            yield from _probed_address(node, container, match)
 
 
 def _probed_address(node: Node, container: Container, match: re.Match[str]) -> Problems:
@@ -382,7 +384,6 @@ def _probed_address(node: Node, container: Container, match: re.Match[str]) -> P
     host = match[1].lower()
     port = int(match[2])
     address = f"{match[1]}:{match[2]}"
-    is_kafka_tool = match[0].startswith("--")
     target = node if is_loopback(host) or host in names else _node_named(host, node)
     if target is None:
         return
@@ -392,8 +393,18 @@ def _probed_address(node: Node, container: Container, match: re.Match[str]) -> P
             yield Problem("port-closed", origins, address)
     elif is_loopback(host) and listener.host.or_else("").lower() in names:
         yield Problem("bound-elsewhere", origins, address, listener=listener)
-    elif is_kafka_tool and _advertises_closed_port(node, listener):
+    elif _needs_advertised_address(match) and _advertises_closed_port(node, listener):
         yield Problem("redirected", origins, address, listener=listener)
+
+
+def _needs_advertised_address(probe: re.Match[str]) -> bool:
+    """Return whether the program of a probe fails if it cannot reach the advertised address.
+
+    kafka-broker-api-versions prints the error, but exits with 0 (run with Kafka 3.9.2 and 4.4.0).
+    """
+    calls = _TOOL_CALL.findall(probe.string, 0, probe.end())
+    is_tolerant = bool(calls) and calls[-1].startswith("kafka-broker-api-versions")
+    return probe[0].startswith("--") and not is_tolerant
 
 
 def _waiting_voters(node: Node, container: Container) -> Problems:

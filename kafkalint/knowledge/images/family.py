@@ -28,6 +28,7 @@ _NOTHING: Mapping[str, str] = MappingProxyType({})
 _SCALA = regex(r"^2\.\d+-(\d+\.\d+)")
 _STRIMZI = regex(r"kafka-(\d+\.\d+)")
 _CONFLUENT_TAG = regex(r"^cp-?(\d+\.\d+)")
+_TAG_LIMIT = regex(r"(<|>=)(\d+\.\d+)\Z")
 _MAX_MAJORS_AHEAD = 10
 """A tag that is further ahead, such as "24.04", is the date or the number of a private build."""
 
@@ -52,7 +53,7 @@ class Family(NamedTuple):
     latest_tag: str = ""  # the tag that `latest` stands for in `config_files`
     replaces: tuple[str, ...] = ()
     """Patterns of files that its start script replaces, which therefore must not be mount points.
-    "A<3.3" applies before 3.3."""
+    "A<3.3" applies to tags before 3.3, and "A>=3.3" to the others."""
     writes: tuple[str, ...] = ()  # files that its start script writes; they must not be read-only
     starts: tuple[str, ...] = ()  # a command with one of these still runs the image's own start
     tools: str = ""  # the directory of Kafka's tools; "" where it has none, or it is unknown
@@ -112,6 +113,20 @@ class Family(NamedTuple):
         end = versions.parts(self.discontinued_at)
         return bool(version and end and version >= end)
 
+    def replaces_file(self, path: str, tag: str) -> bool:
+        """Return whether the start script of a tag ("" if unknown) replaces a file."""
+        return any(_matches_file(entry, path, tag) for entry in self.replaces)
+
+    def writes_file(self, path: str, tag: str) -> bool:
+        """Return whether the start script of a tag ("" if unknown) writes to a file."""
+        return any(_matches_file(entry, path, tag) for entry in self.writes)
+
+    @property
+    def written_directory(self) -> str:
+        """The directory to which the start script of every tag writes, or ""."""
+        entry = next(iter(self.writes), "")
+        return "" if _TAG_LIMIT.search(entry) else posixpath.dirname(entry)
+
     def runs_start_script(self, command: str) -> bool:
         """Return whether this command (or entrypoint) still runs the image's own start."""
         words = command.split()
@@ -120,6 +135,19 @@ class Family(NamedTuple):
             if script in words or (is_path and script in command):
                 return True
         return False
+
+
+def _matches_file(entry: str, path: str, tag: str) -> bool:
+    limit = _TAG_LIMIT.search(entry)
+    if limit is None:
+        return re.fullmatch(entry, path) is not None
+    if not re.fullmatch(entry[: limit.start()], path):
+        return False
+    version = versions.parts(tag)
+    if version is None:
+        return tag == "latest" and limit[1] == ">="
+    is_older = version < versions.release_numbers(limit[2])
+    return is_older == (limit[1] == "<")
 
 
 @lru_cache(maxsize=512)

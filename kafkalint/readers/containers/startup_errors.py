@@ -6,13 +6,11 @@ confluentinc/common-docker, start-kafka.sh of wurstmeister/kafka-docker.
 
 from __future__ import annotations
 
-import posixpath
-import re
 from collections.abc import Iterable, Iterator, Mapping
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
-from kafkalint.knowledge import jaas, versions
+from kafkalint.knowledge import jaas
 from kafkalint.knowledge.images import confluent_security
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.readers.containers.roles import DescribedContainer
@@ -74,38 +72,23 @@ def _delegates_to_image(line: str) -> bool:
 def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for files that the start script cannot write."""
     family = described.family
-    tag = _tag(described)
+    tag = described.image.pulled_tag if described.image else ""
     if family is None:
         return
     for mount in described.mounts:
         target = mount.target.or_else("")
-        if _is_one_of(family.replaces, target, tag):
+        if family.replaces_file(target, tag):
             yield StartupError("file-not-replaceable", target, (mount.origin,))
-        elif mount.read_only and _is_one_of(family.writes, target, tag):
+        elif mount.read_only and family.writes_file(target, tag):
             yield StartupError("mount-read-only", target, (mount.origin,))
-    directory = posixpath.dirname(next(iter(family.writes), ""))
-    if not described.read_only.or_else(False) or not directory or "(" in directory:
+    directory = family.written_directory
+    if not described.read_only.or_else(False) or not directory:
         return
     writable = tuple(
         mount.target.or_else("") + "/" for mount in described.mounts if not mount.read_only
     )
     if not f"{directory}/".startswith(writable):
         yield StartupError("filesystem-read-only", directory, described.read_only.origins)
-
-
-def _tag(described: DescribedContainer) -> str:
-    """Return the image's tag: "latest" if omitted, "" if unknown."""
-    image = described.image
-    return image.tag.or_else("latest") if image and not image.tag.is_unknown else ""
-
-
-def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
-    """Return whether a pattern matches `path`; "PATTERN<3.3" applies to tags before 3.3."""
-    limited = (pattern.partition("<") for pattern in patterns)
-    return any(
-        re.fullmatch(pattern, path) and (not end or (tag and _is_older(tag, end)))
-        for pattern, _, end in limited
-    )
 
 
 def missing_store_errors(
@@ -223,8 +206,3 @@ def _ignored_store_location(described: DescribedContainer, file: str) -> Value[s
     value = described.environment.get(f"KAFKA_CFG_{key}")
     path = str(value.or_else("")) if value else ""
     return value if path.startswith("/") and not path.startswith(_CERTIFICATES) else None
-
-
-def _is_older(tag: str, release: str) -> bool:
-    number = versions.parts(tag)
-    return tag != "latest" if number is None else number < (versions.parts(release) or (0, 0))

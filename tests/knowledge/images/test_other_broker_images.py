@@ -38,6 +38,16 @@ class TestWurstmeister:
         explicit = run_container(self.image, KAFKA_LOG_DIRS="/data")
         assert explicit.settings["log.dirs"].data == "/data"
 
+    def test_early_tags_find_zookeeper_through_links(self) -> None:
+        assert run_container("wurstmeister/kafka:1.0.0").settings["zookeeper.connect"].is_unknown
+
+    def test_early_tags_overwrite_listeners_without_a_protocol_map(self) -> None:
+        variables = {"KAFKA_LISTENERS": "A://:1", "KAFKA_ADVERTISED_LISTENERS": "A://0.0.0.0:1"}
+        settings = run_container("wurstmeister/kafka:1.0.0", **variables).settings
+        assert "listeners" not in settings
+        assert settings["advertised.listeners"].is_unknown
+        assert "listeners" in run_container("wurstmeister/kafka:0.10.2.1", **variables).settings
+
     def test_early_tags_put_listeners_together(self) -> None:
         names = {"KAFKA_ADVERTISED_PROTOCOL_NAME": "OUTSIDE", "KAFKA_PROTOCOL_NAME": "INSIDE"}
         assert run_container("wurstmeister/kafka:1.0.0", **names).settings["listeners"].is_unknown

@@ -238,6 +238,9 @@ def _configure_legacy(draft: ImageConfiguration) -> None:
         _refuse_zookeeper(draft)
 
     _configure_tls(draft, _mentions_protocol(draft, "SSL"))
+    # Before 2.5, kafka_validate looks for the stores only if a listener has SASL_SSL.
+    if draft.at_least("2.5").is_false and not _mentions_protocol(draft, "SASL_SSL").is_true:
+        draft.needed_files.clear()
     _write_logins(draft)
     if draft.at_least("2.5").is_false or _EARLY_2_5.search(draft.tag):
         _secure_brokers(draft)
@@ -283,7 +286,9 @@ def _refuse_plaintext(draft: ImageConfiguration, is_kraft: bool) -> None:
     if allowed is not None and (allowed.is_unknown or _YES.match(allowed.data)):
         return
 
-    secure_protocols = ("SASL_SSL",) if draft.at_least("2.5").is_false else ("SSL", "SASL")
+    # Before 2.2.1-debian-9-r17, the validation is in a program whose source is not published.
+    needs_both = draft.at_least("2.3").is_true and draft.at_least("2.5").is_false
+    secure_protocols = ("SASL_SSL",) if needs_both else ("SSL", "SASL")
     if _mentions_protocol(draft, *secure_protocols).is_false:
         cause = allowed or setting(draft, "LISTENERS")
         draft.refuse("plaintext-not-allowed", "KAFKA_CFG_LISTENERS", cause)

@@ -111,7 +111,8 @@ def _validate(draft: ImageConfiguration) -> None:
     roles = literal(draft.settings.get("process.roles", absent()))
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if roles.is_known and roles.data == "controller":
-        if advertised is not None:
+        # Before Confluent Platform 7.4, `configure` requires the variable on every node.
+        if advertised is not None and draft.at_least("3.4").or_else(True):
             draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
     elif advertised is None and not roles.is_unknown and not _needs_no_variables(draft.family):
         draft.fail_missing_variable("KAFKA_ADVERTISED_LISTENERS")

@@ -1,17 +1,20 @@
 """The image wurstmeister/kafka: ZooKeeper mode only, up to Kafka 2.8.1.
 
-Source: wurstmeister/kafka-docker, start-kafka.sh as it is since April 2018.
+Source: wurstmeister/kafka-docker, start-kafka.sh as it is since April 2018. The tags up to 1.0.1
+have earlier scripts. Those with Scala's version, such as 2.11-0.11.0.3, all have the current one.
 """
 
 from __future__ import annotations
 
 from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.definitions import variable_names
 from kafkalint.knowledge.images import configuration, distribution, jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
 
+_SCALA_TAG = regex(r"2\.\d+-")
 _COMMANDS = {"HOSTNAME_COMMAND": "_{HOSTNAME_COMMAND}", "PORT_COMMAND": "_{PORT_COMMAND}"}
 
 
@@ -32,7 +35,10 @@ def apply(draft: ImageConfiguration) -> None:
             draft.supply(variable_names.dotted(variable[len("KAFKA_") :]), text)
     _mark_computed(draft)
     _store_logs(draft)
-    _validate(draft)
+    if _has_early_script(draft):
+        _mark_derived(draft)
+    else:
+        _validate(draft)
     created = draft.first_set("KAFKA_CREATE_TOPICS")
     if created is not None:
         separator = draft.first_set("KAFKA_CREATE_TOPICS_SEPARATOR")
@@ -60,11 +66,6 @@ def _mark_computed(draft: ImageConfiguration) -> None:
         value = draft.first_set(command)
         if value is not None and draft.first_set(variable) is None:
             draft.set_unknown(key, phrase("image.computed", name=command), *value.origins)
-    # Only older builds assemble listeners from these variables (CHANGELOG.md, 3 April 2018).
-    protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
-    if protocol is not None and not draft.at_least("1.1").or_else(True):
-        for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
-            draft.set_unknown(key, phrase("image.assembled"), *protocol.origins)
     command_value = draft.first_set("HOSTNAME_COMMAND")
     if command_value is not None and not draft.first_set(
         "KAFKA_ADVERTISED_HOST_NAME", "KAFKA_LISTENERS"
@@ -74,6 +75,29 @@ def _mark_computed(draft: ImageConfiguration) -> None:
             phrase("image.computed", name="HOSTNAME_COMMAND"),
             *command_value.origins,
         )
+
+
+def _has_early_script(draft: ImageConfiguration) -> bool:
+    """Return whether the script is from before April 2018, and so requires no variable."""
+    return draft.at_least("1.1").is_false and not _SCALA_TAG.match(draft.tag)
+
+
+def _mark_derived(draft: ImageConfiguration) -> None:
+    """Mark the settings that the early scripts derive from other variables as unknown."""
+    if draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
+        draft.set_unknown("zookeeper.connect", phrase("image.from-links"))
+    # CHANGELOG.md, 3 April 2018
+    protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
+    if protocol is not None:
+        for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
+            draft.set_unknown(key, phrase("image.assembled"), *protocol.origins)
+    elif draft.at_least("0.11").is_true and "listener.security.protocol.map" not in draft.settings:
+        # The script overwrites both variables with one plaintext listener.
+        draft.settings.pop("listeners", None)
+        if advertised := draft.first_set("KAFKA_ADVERTISED_LISTENERS"):
+            draft.set_unknown(
+                "advertised.listeners", phrase("image.assembled"), *advertised.origins
+            )
 
 
 def _store_logs(draft: ImageConfiguration) -> None:
