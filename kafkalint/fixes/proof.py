@@ -26,7 +26,7 @@ _EntityKind = Literal["alert", "argument", "topic", "process"]
 
 _IGNORED_FIELDS = frozenset(
     {"definition", "memo", "anchor", "origin", "cluster", "node", "supplied", "mirrors"}
-    | {"provisioned", "stacks", "infrastructure", "configured_settings", "replaced"}
+    | {"provisioned", "stacks", "blocks", "infrastructure", "configured_settings", "replaced"}
     | {"surroundings", "compose_options", "manifests_digest", "inventory", "operator_values"}
     # These contain line numbers, and the caveats of commands depend on the edited settings.
     | {"caveats", "commands", "unknown_cluster_reason", "dropped_reason", "spread_constraints"}
