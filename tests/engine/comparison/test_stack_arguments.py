@@ -251,9 +251,10 @@ def test_any_edit_of_the_script_replaces_machines_of_other_clouds(
         ("ami-1", "ami-2", "deletes-data", 0),
         ("= false", "= true", "deletes-data", 1),
         (VOLUMES, "", "deletes-data unchecked", 1),
-        ("= 100", "= 200", "unchecked", 0),
+        ("= 100", "= 200", "", 0),
+        ("= 100", "= 50", "unchecked", 0),
     ],
-    ids=["machine", "replaced", "removed", "resized"],
+    ids=["machine", "replaced", "removed", "larger", "smaller"],
 )
 def test_separate_volumes(
     check_change: CheckChange, old: str, new: str, expected: str, status: int
@@ -401,7 +402,7 @@ inputs = { ami = dependency.images.outputs.id }
             'resource "aws_security_group" "a" {\nname = "a"\nvpc_id = data.aws_vpc.a.id\n}',
             "",
         ),
-        ("iam_instance_profile = data.aws_vpc.a.id", "", ""),
+        ("iam_instance_profile = data.aws_vpc.a.id", "", "unchecked"),
         ("subnet_id = data.aws_vpc.a.id\nlifecycle { ignore_changes = [subnet_id] }", "", ""),
         ("subnet_id = data.aws_vpc.a.id\nlifecycle { prevent_destroy = true }", "", "refused"),
     ],
