@@ -10,7 +10,6 @@ from posixpath import basename, dirname, join
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
-from kafkalint.core.limits import Budget
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins
 from kafkalint.model import RelatedService
@@ -36,8 +35,7 @@ def attach_inventory_services(
     site: Site, servers: Sequence[tuple[str, PropertyFile]], host_files: HostFiles
 ) -> list[RelatedService]:
     """Give the file on each host its service files, and return the relevant plays and tasks."""
-    # Other playbooks must not use up the budget of the cluster or add to its inputs.
-    separate_site = replace(site, budget=Budget(), files={})
+    separate_site = site.separate()
     services: list[RelatedService] = []
     restarts: dict[str, list[Node]] = {}
     for host, file in servers:

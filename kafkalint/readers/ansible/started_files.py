@@ -13,11 +13,11 @@ from kafkalint.readers.ansible.host_services import host_plays, run_playbooks
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.installation import source_paths
 from kafkalint.readers.ansible.tasks import (
+    CONTAINER_MODULES,
     SERVICE_MODULES,
     SOURCE_DIRECTORIES,
     Step,
     elements,
-    words,
 )
 from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL
 from kafkalint.readers.commands.invocations import Script
@@ -30,8 +30,7 @@ from kafkalint.syntax.tree_node import Node, Scalar
 
 _UNRESOLVED = regex(r"[$%{]")
 _MOUNT = regex(r"([^\s:=\"']{1,300}+):(/[^\s:\"']*)")
-_ID_VARIABLE = regex(r"KAFKA_(?:CFG_)?(?:NODE|BROKER)_ID=(\d+)")
-_STARTS_ZOOKEEPER = regex(r"(?i)(?<!--)zookeeper|\bzk|QuorumPeer")
+_STARTS_ZOOKEEPER = regex(r"(?i)(?<!--)zookeeper(?!-shell)|zkServer|\Azk\Z|QuorumPeer")
 _DEFAULT_FILE = "server.properties"
 
 
@@ -41,7 +40,6 @@ class _Uses:
 
     formatted: list[str] = field(default_factory=list)
     started: list[str] = field(default_factory=list)
-    container_ids: list[str] = field(default_factory=list)  # set by environment variables
 
     def add_script(self, script: Script, volumes: Mapping[str, str]) -> None:
         mounts = {**volumes, **_mounts(script.text.content)}
@@ -59,7 +57,6 @@ class _Uses:
         own = _Uses()
         own.add_script(Script(Text(service.path, command)), volumes)
         self.formatted += own.formatted
-        self.container_ids += _container_ids(service)
         if own.started:
             self.started += own.started
             return
@@ -76,10 +73,9 @@ def files_only_for_formatting(
     """Return the files that a host gives to `kafka-storage`, but does not start.
 
     No command, unit or Compose service may start such a file, and the node with its ID has
-    another configuration: a file that is started, `server.properties`, or a container's variables.
+    another configuration: a file that is started, or `server.properties`.
     """
-    has_one_file = len({file.target for file in files}) < 2
-    if not files or (has_one_file and not _installs_compose(site)):
+    if len({file.target for file in files}) < 2:
         return []
     uses = _uses(site, host)
     if any(_UNRESOLVED.search(basename(argument)) for argument in uses.started):
@@ -98,7 +94,7 @@ def _configured_ids(files: Sequence[PropertyFile], uses: _Uses) -> set[str]:
         # Packages and images start this file unless they are given another.
         defaults = (file for file in files if basename(file.installed_path) == _DEFAULT_FILE)
         started = [file for file in defaults if not _is_passed(file, uses.formatted, files)]
-    return {*uses.container_ids, *map(_node_id, started)}
+    return set(map(_node_id, started))
 
 
 def _may_be_among(node_id: str, node_ids: Collection[str]) -> bool:
@@ -109,7 +105,7 @@ def _may_be_among(node_id: str, node_ids: Collection[str]) -> bool:
 
 
 def may_start_zookeeper(site: Site, name: str) -> bool:
-    """Return whether a command, a unit, a service or a Compose file of a host names ZooKeeper."""
+    """Return whether a command, unit, service, container or unread role of a host names ZooKeeper."""
     installation = run_playbooks(site.separate(), name)
     scripts = (*installation.task_scripts, *installation.scripts.values())
     texts = [script.text.content for script in scripts]
@@ -117,7 +113,11 @@ def may_start_zookeeper(site: Site, name: str) -> bool:
         texts += (line.value.known_part or "" for line in lines if line.key == "ExecStart")
     for step, host in _steps(site, name):
         texts += (service.word("image") for service in _compose_services(step, host))
-        if step.action in SERVICE_MODULES:
+        if step.action in CONTAINER_MODULES:
+            texts.append(step.argument("image"))
+        if step.action == "missing_role":
+            texts.append(step.argument(""))
+        if step.action in SERVICE_MODULES and step.argument("state") != "stopped":
             service = step.argument("name", "service", "unit")
             texts += (host.text(service, local) for local, _ in step.passes(host))
     return any(map(_STARTS_ZOOKEEPER.search, texts))
@@ -146,11 +146,6 @@ def _uses(site: Site, name: str) -> _Uses:
     return uses
 
 
-def _installs_compose(site: Site) -> bool:
-    plays = (play for playbook in site.project.playbooks for play in playbook)
-    return any(_may_install_compose(step) for play in plays for step in play.steps)
-
-
 def _may_install_compose(step: Step) -> bool:
     if step.action not in SOURCE_DIRECTORIES:
         return False
@@ -174,13 +169,6 @@ def _compose_services(step: Step, host: Host) -> Iterator[Node]:
             for document in documents:
                 services = document.root.mapping("services") if document.root else None
                 yield from (entry.value for entry in services or ())
-
-
-def _container_ids(service: Node) -> list[str]:
-    variables = words(service.get("environment"))
-    for entry in service.mapping("environment") or ():
-        variables.append(f"{entry.key.text}={_text(entry.value)}")
-    return [match[1] for match in map(_ID_VARIABLE.fullmatch, variables) if match]
 
 
 def _text(node: Node | None) -> str:

@@ -34,6 +34,7 @@ SOURCE_DIRECTORIES: dict[str, RoleDirectory] = {"template": "templates", "copy":
 """The modules that install a file, and the directory of a role in which they find it."""
 SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervisorctl")
 COMMANDS = ("command", "shell", "raw", "script")
+CONTAINER_MODULES = ("docker_container", "podman_container")
 _ACTIONS = (
     *("set_fact", "include_vars", "get_url", "unarchive", "notify"),
     *(*SOURCE_DIRECTORIES, *EDITS, *SERVICE_MODULES, *COMMANDS, *TOPIC_MODULES),
@@ -360,7 +361,9 @@ class Tasks:
                 action = key.rpartition(".")[2]
                 if action in ("block", "always"):
                     yield from self._tasks(node, step)
-                elif action in (*_ACTIONS, "register") or _is_link(action, node):
+                elif action in (*_ACTIONS, *CONTAINER_MODULES, "register") or _is_link(
+                    action, node
+                ):
                     yield replace(step, action=action, arguments=_arguments(node), module=node)
                 elif action.startswith(("include", "import_")):
                     yield from self._include(replace(step, arguments=_arguments(node)), action)

@@ -73,7 +73,11 @@ class TestZooKeeper:
         ("task", "hosts"),
         [
             ("", []),
-            ("- command: kafka-topics.sh --zookeeper a.example:2181 --list\n", []),
+            ("- command: kafka-topics.sh --zookeeper zk1.example:2181 --list\n", []),
+            ("- command: zookeeper-shell.sh a.example:2181 ls /brokers/ids\n", []),
+            ("- service: {name: confluent-zookeeper, state: stopped}\n", []),
+            ("- docker_container: {name: coordinator, image: 'zookeeper:3.8'}\n", BROKERS),
+            ("- include_role: {name: acme.zookeeper}\n", BROKERS),
             ("- service: {name: confluent-zookeeper, state: started}\n", BROKERS),
             ("- command: zookeeper-server-start.sh /etc/kafka/zookeeper.properties\n", BROKERS),
         ],
@@ -175,14 +179,11 @@ class TestFormatting:
 
         assert len(cluster.nodes) == 6
 
-    @pytest.mark.parametrize(("node_id", "is_node"), [("{{ id }}", False), ("1{{ id }}", True)])
-    def test_container_with_the_same_id_is_the_node(
-        self, audit: Audit, node_id: str, is_node: bool
-    ) -> None:
-        service = f"{{image: apache/kafka, environment: {{KAFKA_NODE_ID: '{node_id}'}}}}"
+    def test_only_file_of_a_host_stays_its_node(self, audit: Audit) -> None:
+        service = "{image: apache/kafka, environment: {KAFKA_NODE_ID: '{{ id }}'}}"
         files = compose_project(ON_HOST, service)
         del files[f"{TEMPLATES}/server.properties.j2"]
 
         paths = [node.anchor.path for cluster in audit(files).clusters for node in cluster.nodes]
 
-        assert (f"{TEMPLATES}/format.properties.j2" in paths) is is_node
+        assert f"{TEMPLATES}/format.properties.j2" in paths
