@@ -65,7 +65,8 @@ def scraping(*jobs: tuple[str, str]) -> dict[str, str]:
     [
         ("kafka-controller", "mq3.example.com:7071", "met"),
         ("zookeeper-hosts", "mq3.example.com:7071", "met"),
-        ("third-zone", "mq3.example.com:8080", "met"),
+        ("kafka-third-zone", "mq3.example.com:8080", "met"),
+        ("cadvisor", "mq3.example.com:8080", "unknown"),
         ("third-zone", "ip-10-0-3-17.ec2.internal:7071", "unknown"),
         ("kafka-local", "localhost:7072", "unknown"),
         ("agents", "mq1.example.com:8080 mq3.example.com:8080", "unknown"),

@@ -160,9 +160,10 @@ def _watched_brokers(alert: Alert) -> Value[set[str]]:
 
 @once
 def _scraped_addresses(cluster: Cluster) -> Value[set[str]]:
-    """Return one target for each scraped broker on a machine; absent if none is seen to lack one.
+    """Return the address of each scraped broker on a machine, if some broker is not scraped.
 
-    Unknown if another target may be a further broker, such as under its private name.
+    The result is absent if the targets show no such broker. It is unknown if another target may be
+    that broker, such as under its private name.
     """
     nodes = brokers(cluster)
     if any(broker.container for broker in nodes):
@@ -173,7 +174,9 @@ def _scraped_addresses(cluster: Cluster) -> Value[set[str]]:
     if set(likely).isdisjoint(on_brokers) or any(target.address.is_unknown for target in likely):
         return absent()
 
-    certain = _without_other_programs(on_brokers)
+    # Any other port of a broker's host may be that of another program.
+    jmx_ports = {*_JMX_EXPORTER_PORTS, *(target.port for target in likely if target in on_brokers)}
+    certain = [target for target in on_brokers if target.port in jmx_ports]
     scraped = _one_address_each(nodes, certain)
     total = shown_broker_count(cluster).or_else(0)
     if len(scraped) >= total:
@@ -202,15 +205,6 @@ def _is_likely_jmx(target: ScrapeTarget) -> bool:
     if _OTHER_JOB.search(target.job):
         return False
     return target.port in _JMX_EXPORTER_PORTS or _BROKER_JOB.search(target.job) is not None
-
-
-def _without_other_programs(targets: Sequence[ScrapeTarget]) -> list[ScrapeTarget]:
-    """Drop the targets on a port that some host has beside the likely exporter of its broker."""
-    likely = list(filter(_is_likely_jmx, targets))
-    hosts = {target.host for target in likely}
-    ports = {target.port for target in targets if target.host in hosts}
-    second_ports = ports - {target.port for target in likely}
-    return [target for target in targets if target.port not in second_ports]
 
 
 def _one_address_each(nodes: Iterable[Node], targets: Sequence[ScrapeTarget]) -> set[str]:
