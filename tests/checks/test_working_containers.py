@@ -31,6 +31,7 @@ def problems(audit):
     ("repository", "starts", "exits", "environment", "code"),
     [
         ("wurstmeister/kafka", "1.0.0", "1.1.0", ZOOKEEPER | ADVERTISED, "variable-missing"),
+        ("wurstmeister/kafka", "${TAG}", "latest", ZOOKEEPER, "variable-missing"),
         ("wurstmeister/kafka", "1.0.1", "latest", ZOOKEEPER, "variable-missing"),
         ("wurstmeister/kafka", "0.10.2.1", "2.11-0.10.2.2", ADVERTISED, "variable-missing"),
         ("confluentinc/cp-kafka", "7.3.0", "7.4.0", CONTROLLER, "controller-advertises"),
@@ -83,6 +84,8 @@ def test_mounted_file_stops_only_the_tags_that_write_it(problems, image, target,
             {"redirected"},
         ),
         ("kafka-topics --bootstrap-server localhost:9092 --list || exit 0", set()),
+        ("nc -z localhost 9092 || nc -z localhost 9099", set()),
+        ("set -e; nc -z localhost 9099; echo ok", {"port-closed"}),
         (
             "kafka-broker-api-versions --bootstrap-server localhost:9092 && "
             "kafka-topics --list --bootstrap-server localhost:9092",

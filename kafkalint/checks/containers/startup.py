@@ -70,7 +70,7 @@ _PROBED = regex(
     r"([A-Za-z][\w.-]*|127\.0\.0\.1)[: /](\d{2,5})\b"
 )
 _HTTP = regex(r"\bhttps?://[\w.-]{1,99}:(\d{2,5})\b")
-_OR_ELSE = r"\|\|(?!\s*(?:exit(?! 0)|false))"
+_OR_ELSE = r"\|\|(?!\s*(?:exit(?! 0)|false|[{(][^})]{0,99}exit 1))"
 _FALLBACK = regex(_OR_ELSE)
 _MAY_IGNORE_FAILURE = regex(rf"{_OR_ELSE}|[;\n][ \t]*+\S|(?<!\|)\|(?!\||\s*grep\b)")
 """A fallback, a later command or a filter, whose exit status replaces that of a probe."""
@@ -370,12 +370,13 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
 
 def _unreachable_addresses(node: Node, container: Container, text: str) -> Problems:
     """Yield the addresses in a health check at which no suitable listener responds."""
+    if _FALLBACK.search(text):
+        return  # Either side of it may succeed.
     for number in _HTTP.findall(text):
         if _listener_on(node, int(number)):
             yield Problem("http-to-kafka", container.healthcheck.origins, number)
     for match in _PROBED.finditer(text):
-        if not _MAY_IGNORE_FAILURE.search(text, match.end()):
-            yield from _probed_address(node, container, match)
+        yield from _probed_address(node, container, match)
 
 
 def _probed_address(node: Node, container: Container, match: re.Match[str]) -> Problems:

@@ -304,7 +304,7 @@ def _not_advertised(node: Node) -> Problems:
 
 def _is_unpublished(node: Node, port: int) -> bool:
     """Return whether a container does not publish a port, so that nothing shows a client of it."""
-    if node.container is None:
+    if node.container is None or node.container.network_mode.or_else("") == "host":
         return False
     return all(published.target.or_else(port) != port for published in node.container.ports)
 

@@ -119,7 +119,7 @@ def is_used(topic: Topic) -> bool:
 
 @fact
 def is_avoidable(topic: Topic) -> bool:
-    """Return whether it stands for the brokers' defaults, and they create no topic by themselves.
+    """Return whether a topic stands for the brokers' defaults, and auto-creation is off.
 
     Whoever creates a topic may then give it other settings.
     """

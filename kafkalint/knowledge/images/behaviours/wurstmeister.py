@@ -78,8 +78,8 @@ def _mark_computed(draft: ImageConfiguration) -> None:
 
 
 def _has_early_script(draft: ImageConfiguration) -> bool:
-    """Return whether the script is from before April 2018, and so requires no variable."""
-    return draft.at_least("1.1").is_false and not _SCALA_TAG.match(draft.tag)
+    """Return whether the script may be from before April 2018, and so require no variable."""
+    return not draft.at_least("1.1").is_true and not _SCALA_TAG.match(draft.tag)
 
 
 def _mark_derived(draft: ImageConfiguration) -> None:
