@@ -174,9 +174,7 @@ def _scraped_addresses(cluster: Cluster) -> Value[set[str]]:
     if set(likely).isdisjoint(on_brokers) or any(target.address.is_unknown for target in likely):
         return absent()
 
-    # Any other port of a broker's host may be that of another program.
-    jmx_ports = {*_JMX_EXPORTER_PORTS, *(target.port for target in likely if target in on_brokers)}
-    certain = [target for target in on_brokers if target.port in jmx_ports]
+    certain = _on_jmx_ports(on_brokers)
     scraped = _one_address_each(nodes, certain)
     total = shown_broker_count(cluster).or_else(0)
     if len(scraped) >= total:
@@ -205,6 +203,12 @@ def _is_likely_jmx(target: ScrapeTarget) -> bool:
     if _OTHER_JOB.search(target.job):
         return False
     return target.port in _JMX_EXPORTER_PORTS or _BROKER_JOB.search(target.job) is not None
+
+
+def _on_jmx_ports(targets: Sequence[ScrapeTarget]) -> list[ScrapeTarget]:
+    """Return the targets on the port of an exporter. Any other may be that of another program."""
+    ports = {*_JMX_EXPORTER_PORTS, *(target.port for target in targets if _is_likely_jmx(target))}
+    return [target for target in targets if target.port in ports]
 
 
 def _one_address_each(nodes: Iterable[Node], targets: Sequence[ScrapeTarget]) -> set[str]:

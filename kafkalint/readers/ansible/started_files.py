@@ -105,7 +105,7 @@ def _may_be_among(node_id: str, node_ids: Collection[str]) -> bool:
 
 
 def may_start_zookeeper(site: Site, name: str) -> bool:
-    """Return whether a command, unit, service, container or unread role of a host names ZooKeeper."""
+    """Return whether a command, service, container or unread role of a host names ZooKeeper."""
     installation = run_playbooks(site.separate(), name)
     scripts = (*installation.task_scripts, *installation.scripts.values())
     texts = [script.text.content for script in scripts]
