@@ -14,7 +14,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_origins
 from kafkalint.knowledge.safe_operations import is_in_group, operations_of
 from kafkalint.model import Cluster, Transition
-from kafkalint.model.cluster import StackState, is_within, without_keys
+from kafkalint.model.cluster import StackState, is_ignored, without_keys
 from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.fingerprint import Block
 
@@ -163,8 +163,7 @@ def _without_arguments(block: Block, arguments: tuple[str, ...]) -> Fields:
     fields = {}
     for path, value in block.fields.items():
         key = without_indexes(path)
-        is_skipped = any(parent == "all" or is_within(key, parent) for parent in arguments)
-        if not is_skipped or key.partition(".")[0] in _META_ARGUMENTS:
+        if not is_ignored(key, arguments) or key.partition(".")[0] in _META_ARGUMENTS:
             fields[path] = value
     return fields
 

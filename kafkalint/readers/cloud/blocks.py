@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model.cluster import is_within
+from kafkalint.model.cluster import is_ignored
 from kafkalint.model.fingerprint import Block
 from kafkalint.readers.cloud import fingerprints
 from kafkalint.readers.cloud.assembled_text import Encoded
@@ -58,7 +58,7 @@ def block_of(
         if is_action or _KAFKA_POLICY.match(scalar.text):
             is_policy = is_iam
         fields[path] = Value(scalar.text, value.origins)
-        if not any(parent == "all" or is_within(path, parent) for parent in ignored):
+        if not is_ignored(path, ignored):
             uses.update(scalar.references, mentioned(scalar.expressions))
     return Block(
         kind,
