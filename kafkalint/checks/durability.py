@@ -7,6 +7,7 @@ from itertools import product
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import is_loopback
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Node, Topic, platform_of
 from kafkalint.model.facts import fact, once, once_per_key
@@ -120,6 +121,7 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Return the keys that controllers use and that a broker sets to a different value."""
     keys: list[str] = []
     values: list[Value[object]] = []
+    unknown_values: list[Value[object]] = []
     for controller, broker in product(dedicated_controllers(cluster), brokers(cluster)):
         if controller.is_from_files and cluster.described and is_operated(cluster.described):
             return unknown(
@@ -130,19 +132,29 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
                 continue
             on_broker = effective(broker, key)
             on_controller = effective(controller, key)
-            for value in (on_broker, on_controller):
-                if value.is_unknown:
-                    return unknown(value.reason, *value.origins)
-            if on_broker.get() != on_controller.get():
+            if on_broker.is_unknown:
+                unknown_values.append(on_broker)
+            elif on_controller.is_unknown:
+                unknown_values.append(on_controller)
+            elif on_broker.get() != on_controller.get():
                 keys.append(key)
                 values += [on_broker, on_controller]
 
-    if cluster.running and not keys:
-        for broker in brokers(cluster):
-            if broker.incomplete_reason:
-                return unknown(broker.incomplete_reason, cluster.anchor)
-    origins = all_origins(values) or (cluster.anchor,)
-    return known(tuple(keys), *origins)
+    if keys:
+        return known(tuple(keys), *(all_origins(values) or (cluster.anchor,)))
+    if unknown_values:
+        return unknown(unknown_values[0].reason, *unknown_values[0].origins)
+    if reason := _unread_settings_reason(cluster):
+        return unknown(reason, cluster.anchor)
+    return known((), cluster.anchor)
+
+
+def _unread_settings_reason(cluster: Cluster) -> Reason:
+    """Return why the settings of a running broker could not be read, if there is such a broker."""
+    if not cluster.running:
+        return NO_REASON
+    reasons = (broker.incomplete_reason for broker in brokers(cluster))
+    return next(filter(None, reasons), NO_REASON)
 
 
 def _static_controller_keys(broker: Node) -> list[str]:

@@ -11,8 +11,8 @@ references:
   - https://kafka.apache.org/documentation/#security_authz
 why: >-
   In KRaft, the active controller creates topics and enforces policies with its own configuration.
-  New topics can get one replica although the brokers default to three, and a controller without an
-  authorizer accepts every request.
+  New topics can get one replica although the brokers default to three, a controller without an
+  authorizer accepts every request, and one without tiered storage rejects topics that use it.
 fix:
   summary: Set the same values on the controllers as on the brokers
   set:
@@ -23,6 +23,7 @@ fix:
     log.retention.ms: '{cluster.topic_defaults["log.retention.ms"]}'
     log.retention.hours: '{cluster.topic_defaults["log.retention.hours"]}'
     log.retention.bytes: '{cluster.topic_defaults["log.retention.bytes"]}'
+    remote.log.storage.system.enable: '{cluster.topic_defaults["remote.log.storage.system.enable"]}'
   effect: rolling-restart
   note:
     - when: cluster.mismatched_on_controllers.exists(key, key.endsWith(".class.name"))
@@ -34,7 +35,8 @@ ko:
   message: 컨트롤러와 브로커의 {cluster.mismatched_on_controllers} 값이 다릅니다.
   why: >-
     KRaft에서는 활성 컨트롤러가 자신의 설정으로 토픽을 만들고 정책을 적용합니다. 브로커 기본값이 3이어도 새 토픽의 복제본이
-    하나일 수 있고, 인가자가 없는 컨트롤러는 모든 요청을 허용합니다.
+    하나일 수 있고, 인가자가 없는 컨트롤러는 모든 요청을 허용하며, 계층형 스토리지가 꺼진 컨트롤러는 이를 사용하는 토픽을
+    거부합니다.
   fix:
     summary: 컨트롤러에 브로커와 같은 값을 설정합니다
     note:
@@ -62,6 +64,36 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://:9092
             # finding:
             KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+  - bad: server.properties
+    name: tiered storage that only the broker enables
+    files:
+      controller.properties: &controller-without-tiering |
+        process.roles=controller
+        node.id=1
+        controller.quorum.voters=1@controller:9093
+        controller.listener.names=CONTROLLER
+        listeners=CONTROLLER://:9093
+      broker.properties: |
+        process.roles=broker
+        node.id=2
+        controller.quorum.voters=1@controller:9093
+        controller.listener.names=CONTROLLER
+        # finding:
+        remote.log.storage.system.enable=true
+        remote.log.storage.manager.class.name=com.example.BucketManager
+  - bad: server.properties
+    name: an unknown value does not hide a known difference
+    by-hand: the file does not show the intended value
+    files:
+      controller.properties: *controller-without-tiering
+      broker.properties: |
+        process.roles=broker
+        node.id=2
+        controller.quorum.voters=1@controller:9093
+        controller.listener.names=CONTROLLER
+        # finding:
+        num.partitions=6
+        remote.log.storage.system.enable=${TIERING}
   - undecided: compose
     text: |
       services:

@@ -79,8 +79,8 @@ problems:
         strimzi: Configure `spec.kafka.tieredStorage`, or remove `remote.storage.enable`
         vm, compose, kubernetes, helm:
           summary: >-
-            Configure a storage plug-in and remote.log.storage.system.enable=true on the brokers, or
-            remove remote.storage.enable
+            Configure a storage plug-in on the brokers and remote.log.storage.system.enable=true on
+            brokers and controllers, or remove remote.storage.enable
           short: Configure tiered storage on the brokers, or remove `remote.storage.enable`
 ko:
   title: Kafka가 토픽 정의를 거부합니다
@@ -140,8 +140,8 @@ ko:
           strimzi: "`spec.kafka.tieredStorage`를 설정하거나 `remote.storage.enable`을 제거합니다"
           vm, compose, kubernetes, helm:
             summary: >-
-              브로커에 스토리지 플러그인과 remote.log.storage.system.enable=true를 설정하거나 remote.storage.enable을
-              제거합니다
+              브로커에 스토리지 플러그인을, 브로커와 컨트롤러에 remote.log.storage.system.enable=true를 설정하거나
+              remote.storage.enable을 제거합니다
             short: 브로커에 계층형 스토리지를 설정하거나 `remote.storage.enable`을 제거합니다
 examples:
   - bad: compose

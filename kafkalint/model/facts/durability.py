@@ -34,12 +34,14 @@ CONTROLLER_KEYS = (
     "log.retention.ms",
     "log.retention.hours",
     "log.retention.bytes",
+    "remote.log.storage.system.enable",
     "authorizer.class.name",
     "create.topic.policy.class.name",
     "alter.config.policy.class.name",
 )
 """Keys that a KRaft controller reads itself: ReplicationControlManager, ConfigurationControlManager
-(topic defaults), ControllerServer (authorizer and policies)."""
+(topic defaults), ControllerConfigurationValidator (tiered storage), ControllerServer (authorizer
+and policies)."""
 
 AUXILIARY_KEYS = {
     "config.storage.replication.factor": 3,
