@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import string
 from collections.abc import Iterable
 
 from kafkalint.core.hosts import is_loopback
@@ -33,13 +34,18 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.kinds import QuorumKind
-from kafkalint.syntax.placeholders import is_placeholder, no_value, placeholder, split_list
+from kafkalint.syntax.placeholders import (
+    is_placeholder,
+    no_value,
+    partition,
+    placeholder,
+    split_list,
+)
 
 UNSET_ID = -1
 """Kafka's default for node.id and broker.id."""
 
 VOTER = regex(r"^\s*(?P<id>\d{1,10})@(?P<host>\[[^\]]+\]|[^:@\s]+):(?P<port>\d+)\s*$")
-_NUMBERED_VOTER = regex(r"\s*\d+@[^,]+:\d+\s*")
 SERVER = regex(r"^server\.(\d{1,10})$")
 
 
@@ -145,9 +151,23 @@ def _static_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]]
     text = setting_text(node, VOTERS_KEY)
     if setting.is_unknown and placeholder(text):
         entries = split_list(text)
-        if all(map(_NUMBERED_VOTER.fullmatch, entries)):  # Only their hosts are unknown.
+        if all(map(_is_one_voter, entries)):
             size = known(len(entries), *setting.origins)
     return _build_quorum(cluster, "kraft-static", size, voters, anchor)
+
+
+def _is_one_voter(entry: str) -> bool:
+    """Return whether an entry is ID@HOST:PORT, so that no placeholder in it stands for a list."""
+    voter_id, _, address = partition(entry.strip(), "@")
+    host, _, port = address.rpartition(":")
+    if not host or "," in host:
+        return False
+    return _may_be_number(voter_id) and _may_be_number(port)
+
+
+def _may_be_number(text: str) -> bool:
+    """Return whether a text consists of digits and at most one placeholder."""
+    return text.isdecimal() or is_placeholder(text.strip(string.digits))
 
 
 def _dynamic_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]]) -> Quorum:
