@@ -102,6 +102,19 @@ examples:
         listeners=PLAINTEXT://:9093
         log.dirs=/var/lib/kafka-1
         zookeeper.connect=localhost:2181
+  - bad: server.properties
+    name: a copy for another host
+    files:
+      broker1/server.properties: |
+        # finding: id-shared
+        broker.id=1
+        listeners=PLAINTEXT://kafka1:9092
+        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      broker2/server.properties: |
+        # finding: id-shared
+        broker.id=1
+        listeners=PLAINTEXT://kafka2:9092
+        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
   - bad: compose
     text: |
       services:

@@ -21,7 +21,7 @@ SED_MARK = "#init#"
 """A marker that init containers replace with sed: `#init#broker.id=#init#`."""
 _KEY_PLACEHOLDER = regex(r"\$?[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
 _VALUE_PLACEHOLDER = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
-_IN_ROLE = regex(r"(?:\A|/)roles/[^/]+/(?:files|templates)/")
+_IN_ROLE = regex(r"(?:\A|/)roles/[^/]+(?=/(?:files|templates)/)")
 _MAX_ORIGINS = 20
 
 
@@ -39,6 +39,7 @@ class PropertyFile:
     settings: dict[str, Value[str]] = field(default_factory=dict)
     replaced: dict[str, tuple[Value[str], ...]] = field(default_factory=dict)  # by a later line
     switched_off: dict[str, Origin] = field(default_factory=dict)  # by a template's condition
+    source_lines: dict[str, tuple[str, ...]] = field(default_factory=dict)  # before rendering
     release: Value[str] = field(default_factory=absent)
     unit: Unit | None = None  # the role whose defaults were used
     incomplete_reason: Reason = NO_REASON
@@ -64,6 +65,14 @@ class PropertyFile:
     def installed_path(self) -> str:
         """Its path on the host if a task shows it, otherwise that in the repository."""
         return installed_path(self.path, self.target)
+
+    @property
+    def role(self) -> str:
+        """The directory of the Ansible role that has the file, or ""."""
+        if self.unit is not None:
+            return self.unit.path
+        match = _IN_ROLE.search(self.path)
+        return self.path[: match.end()] if match else ""
 
     @property
     def is_deployed_by_tool(self) -> bool:

@@ -85,10 +85,11 @@ _MAX_DEPTH = 5
 
 
 class Footprint(NamedTuple):
-    """The settings that must differ between nodes on one host; "" if they are not set."""
+    """The settings in which the nodes of a cluster differ; "" if they are not set."""
 
     address: str
     data_directory: str
+    host: str = ""
 
 
 class Member:
@@ -115,8 +116,13 @@ class Member:
         raise NotImplementedError
 
     @property
+    def quorum(self) -> tuple[str, ...]:
+        """An entry for each voter of the quorum that it uses; empty if they identify none."""
+        return tuple(self.peers)
+
+    @property
     def footprint(self) -> Footprint:
-        """The listen address and data directory, which distinguish nodes on one host."""
+        """The listen address, data directory and host, which distinguish nodes."""
         raise NotImplementedError
 
     def links(self) -> Iterable[Hashable]:
@@ -180,21 +186,51 @@ def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
         if len(parts) > 1:
             groups = [group for part in parts for group in _without_alternatives(part, depth + 1)]
             best = min(best, groups, key=len)
-    return best
+    return best if _repeat_an_id(best) else [members]
+
+
+def _repeat_an_id(groups: Iterable[Sequence[Member]]) -> bool:
+    """Return whether an ID occurs in several groups, which makes them alternatives."""
+    counts: Counter[str] = Counter()
+    for group in groups:
+        counts.update({member.id for member in group if member.id})
+    return any(count > 1 for count in counts.values())
 
 
 def _are_numbered_nodes(members: Sequence[Member]) -> bool:
     """Return whether files with duplicate IDs are distinct nodes of a numbered series.
 
-    Their paths differ in exactly one number, and their addresses or data directories differ.
+    A series may also have a file for each site, or for each release of one node. Sites name
+    different quorums or a local one, and releases keep the node's ID and host.
     """
+    if not _is_numbered_series(members):
+        return False
+    footprints = [member.footprint for member in members]
+    if len(members[0].peers) > 1 and len(set(footprints)) == len(members):
+        return True
+
+    quorum = members[0].quorum
+    if len(quorum) < 2 or any(member.quorum != quorum for member in members):
+        return False
+    if _are_distinct([footprint.host for footprint in footprints]):
+        return True
+    ids = {member.id for member in members if member.id}
+    has_own_addresses = _are_distinct([footprint.address for footprint in footprints])
+    return len(ids) > 1 and (has_own_addresses or len(members) == len(quorum))
+
+
+def _is_numbered_series(members: Sequence[Member]) -> bool:
+    """Return whether the paths differ in exactly one number."""
     shapes = {mask_numbers(member.path) for member in members}
     numbers = {tuple(_NUMBER.findall(member.path)) for member in members}
-    footprints = {member.footprint for member in members}
-    are_distinct = len(numbers) == len(footprints) == len(members)
-    if len(shapes) > 1 or len(members[0].peers) < 2 or not are_distinct:
+    if len(shapes) > 1 or len(numbers) < len(members):
         return False
     return sum(len(set(column)) > 1 for column in zip(*numbers, strict=True)) == 1
+
+
+def _are_distinct(values: Sequence[str]) -> bool:
+    """Return whether all values are set, and no two are equal."""
+    return all(values) and len(set(values)) == len(values)
 
 
 def _are_copies(members: Sequence[Member]) -> bool:
@@ -205,9 +241,9 @@ def _are_copies(members: Sequence[Member]) -> bool:
     """
     stems = {_SUFFIX.sub("", member.path) for member in members}
     footprints = [member.footprint for member in members]
-    addresses = {footprint.address for footprint in footprints} - {""}
-    directories = {footprint.data_directory for footprint in footprints} - {""}
-    return len(stems) == 1 and len(addresses) == len(directories) == len(members)
+    addresses = [footprint.address for footprint in footprints]
+    directories = [footprint.data_directory for footprint in footprints]
+    return len(stems) == 1 and _are_distinct(addresses) and _are_distinct(directories)
 
 
 def mask_numbers(path: str) -> str:

@@ -48,11 +48,16 @@ def read_template(
         name = "the template" if origin.path == text.path else origin.path
         file.incomplete_reason = phrase("template.include", line=origin.line, source=name)
         file.is_open = True
+    lines = text.content.split("\n")
     entries = []
     for setting in template.settings:
         entry = setting.entry
         if entry.origin.path == text.path:
             entries.append(entry)
+            if span := entry.origin.span:
+                first = span.line - text.line
+                last = span.end_line - text.line
+                file.source_lines[entry.key] = tuple(lines[first : last + 1])
         if has_placeholder_in_key(entry):
             file.record_placeholder(entry.line, entry.key)
         elif setting.is_generated:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import ChainMap
+from collections import ChainMap, Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -10,6 +10,7 @@ from itertools import chain
 from posixpath import basename, dirname, splitext
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
@@ -17,7 +18,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
-from kafkalint.model.addresses import MEMBERSHIP_KEYS
+from kafkalint.model.addresses import MEMBERSHIP_KEYS, QUORUM_KEYS
 from kafkalint.model.cluster import Surroundings
 from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
@@ -78,7 +79,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
     roles = RoleServices(workspace, host)
-    for group in _with_unresolved_joined(file_grouping.grouped(members)):
+    groups = _with_templates_joined(file_grouping.grouped(members))
+    for group in _with_unresolved_joined(groups):
         if len(group) > MAX_NODES:
             message = phrase("limit.first-nodes-of-cluster", limit=MAX_NODES)
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
@@ -91,6 +93,23 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
     return reading
+
+
+def _with_templates_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
+    """Join the templates of an Ansible role that have the same quorum text.
+
+    Templates for the same ID, or without one for the same process.roles, are alternatives,
+    such as one with TLS and one without. Nothing shows which is used, so they stay apart.
+    """
+    joined = []
+    for linked in connected_components(groups, lambda group: group[0].role_links()):
+        members = list(chain.from_iterable(linked))
+        identities = {member.id or member.file.text("process.roles") for member in members}
+        if len(identities) == len(members):
+            joined.append(members)
+        else:
+            joined.extend(linked)
+    return joined
 
 
 def _with_unresolved_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
@@ -152,6 +171,7 @@ def cluster(
     programs: Iterable[RelatedService] = (),
 ) -> Cluster:
     """Build a cluster from the broker files `members` and the ZooKeeper nodes `zookeepers`."""
+    _doubt_shared_default_ids(members)
     name, names = file_grouping.names(members)
     nodes = [member.node(node_name, host) for member, node_name in zip(members, names, strict=True)]
     shared_ids = file_grouping.duplicate_ids(members)
@@ -181,6 +201,18 @@ def cluster(
         files=tuple(dict.fromkeys(files)),
         surroundings=surroundings_of(property_files),
     )
+
+
+def _doubt_shared_default_ids(members: Sequence[BrokerFile]) -> None:
+    """Mark an ID as unknown if several templates get it from a default, which hosts override."""
+    templates = [member.file for member in members if member.file.is_rendered and not member.id]
+    for key in ("node.id", "broker.id"):
+        counts = Counter(file.text(key) for file in templates)
+        for file in templates:
+            text = file.text(key)
+            if text.isdecimal() and counts[text] > 1:
+                origins = file.settings[key].origins
+                file.settings[key] = unknown(phrase("template.per-node"), *origins)
 
 
 def surroundings_of(files: Iterable[PropertyFile]) -> Surroundings:
@@ -291,11 +323,22 @@ class BrokerFile(Member):
         return (*_entries(hosts), slash + chroot.strip("/ "))
 
     @property
+    def quorum(self) -> tuple[str, ...]:
+        """The static voters, or else several remote controllers or ZooKeeper servers."""
+        if self.peers:
+            return self.peers
+        if _is_distinctive(self.zookeeper):
+            *servers, chroot = self.zookeeper
+            return tuple(server + chroot for server in servers)
+        return self.bootstrap if _is_distinctive(self.bootstrap) else ()
+
+    @property
     def footprint(self) -> Footprint:
-        """The listener addresses and the log directories."""
+        """The listener addresses, the log directories and the listeners' host."""
         address_keys = ("advertised.listeners", "listeners", "port", "host.name")
         addresses = " ".join(filter(None, map(self.file.text, address_keys)))
-        return Footprint(addresses, self.file.text("log.dirs") or self.file.text("log.dir"))
+        directories = self.file.text("log.dirs") or self.file.text("log.dir")
+        return Footprint(addresses, directories, self.listener_host().or_else(""))
 
     def _literal_list(self, key: str) -> tuple[str, ...]:
         text = self.file.text(key)
@@ -333,6 +376,14 @@ class BrokerFile(Member):
                     yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
                     if masked_path:
                         yield (kind, "of brokers", masked_path, *map(_mask_host_number, addresses))
+
+    def role_links(self) -> Iterator[Hashable]:
+        """Yield the text of a template's quorum, which means the same throughout its role."""
+        if not self.file.is_rendered or not self.file.role:
+            return
+        for key in QUORUM_KEYS:
+            if text := self.file.text(key) or self.file.source_lines.get(key):
+                yield (self.file.role, key, text)
 
     @property
     def is_unresolved(self) -> bool:

@@ -187,6 +187,121 @@ class TestAlternatives:
         assert clusters(read(files)) == [[path] for path in sorted(files)]
 
 
+def series(*texts, path="broker{}/server.properties"):
+    return {path.format(number): text for number, text in enumerate(texts, start=1)}
+
+
+def advertising(number, address, connect=ENSEMBLE):
+    return (
+        f"broker.id={number}\nadvertised.listeners=PLAINTEXT://{address}\n"
+        f"zookeeper.connect={connect}\nlog.dirs=/data\n"
+    )
+
+
+class TestCopiedFiles:
+    """A repeated ID is an error in one cluster if the files are meant to run together."""
+
+    @pytest.mark.parametrize("ids", [(1, 2, 2), (0, 0), (1, 2, 3, 3)])
+    def test_brokers_with_own_hosts_and_one_ensemble(self, read, ids):
+        files = series(*(advertising(number, f"k{n}:9092") for n, number in enumerate(ids)))
+        assert clusters(read(files)) == [sorted(files)]
+
+    def test_brokers_with_own_ports_and_one_ensemble(self, read):
+        ids = (1, 2, 3, 3)
+        files = series(*(advertising(number, f"k:909{n}") for n, number in enumerate(ids)))
+        assert clusters(read(files)) == [sorted(files)]
+
+    def test_brokers_with_own_hosts_and_one_dynamic_quorum(self, read):
+        text = (
+            "process.roles=broker\nnode.id=7\nlisteners=PLAINTEXT://{}:9092\nlog.dirs=/data\n"
+            "controller.quorum.bootstrap.servers=c1:9093,c2:9093,c3:9093\n"
+        )
+        files = series(text.format("k1"), text.format("k2"))
+        assert clusters(read(files)) == [sorted(files)]
+
+    def test_unedited_copy_among_as_many_files_as_voters(self, read):
+        files = series(*(combined(number, THREE) for number in (1, 2, 2)))
+        assert clusters(read(files)) == [sorted(files)]
+
+    def test_unedited_copy_among_as_many_files_as_zookeeper_servers(self, read):
+        files = series(*(in_zookeeper(number, ENSEMBLE) for number in (1, 2, 2)))
+        assert clusters(read(files)) == [sorted(files)]
+
+    def test_copied_broker_stays_with_its_controllers(self, read):
+        files = series(*(dedicated("broker", number, THREE) for number in (11, 12, 12)))
+        controllers = (dedicated("controller", number, THREE) for number in (1, 2, 3))
+        files |= series(*controllers, path="controller{}/server.properties")
+        assert clusters(read(files)) == [sorted(files)]
+
+    @pytest.mark.parametrize(
+        "connect", ["localhost:2181", "localhost:2181,localhost:2182", "zk:2181"]
+    )
+    def test_sites_with_a_zookeeper_of_their_own_stay_apart(self, read, connect):
+        texts = (advertising(0, f"kafka.site{n}.example.com:9092", connect) for n in (1, 2, 3))
+        assert len(read(series(*texts, path="site{}/server.properties")).clusters) == 3
+
+    def test_series_with_different_ensembles_stays_apart(self, read):
+        ensembles = (ENSEMBLE, ENSEMBLE, ENSEMBLE.replace("/kafka", "/other"))
+        texts = (advertising(0, f"k{n}:9092", connect) for n, connect in enumerate(ensembles))
+        files = series(*(f"cluster.id=shared\n{text}" for text in texts))
+        assert len(read(files).clusters) == 3
+
+    @pytest.mark.parametrize("text", [combined(1, THREE), advertising(1, "k1:9092")])
+    def test_one_file_for_each_release_stays_apart(self, read, text):
+        files = series(text, text, text, path="kafka-3.{}/server.properties")
+        assert len(read(files).clusters) == 3
+
+    def test_steps_that_change_the_listener_of_one_broker_stay_apart(self, read):
+        texts = (advertising(1, f"k1:{port}") for port in (9092, 9093, 9094))
+        assert len(read(series(*texts, path="step{}/server.properties")).clusters) == 3
+
+    def test_identical_files_that_outnumber_the_voters_stay_apart(self, read):
+        files = series(*(combined(number, THREE) for number in (1, 1, 2, 2)))
+        assert len(read(files).clusters) == 4
+
+
+class TestTemplatesOfARole:
+    BROKER = "roles/kafka/templates/broker.properties.j2"
+    CONTROLLER = "roles/kafka/templates/controller.properties.j2"
+    VOTERS = "1@{{ first }}:9093,2@{{ second }}:9093,3@{{ third }}:9093"
+    LOOP = "{% for host in groups.voters %}{{ loop.index }}@{{ host }}:9093,{% endfor %}"
+
+    def templates(self, broker_voters, controller_voters):
+        return {
+            self.BROKER: dedicated("broker", "{{ kafka_id }}", broker_voters),
+            self.CONTROLLER: dedicated("controller", "{{ kafka_id }}", controller_voters),
+        }
+
+    @pytest.mark.parametrize("voters", [VOTERS, LOOP, "{{ voters }}"])
+    def test_same_voter_text_is_one_cluster(self, read, voters):
+        assert clusters(read(self.templates(voters, voters))) == [[self.BROKER, self.CONTROLLER]]
+
+    def test_role_at_the_root_of_its_repository(self, read):
+        templates = self.templates(self.VOTERS, self.VOTERS)
+        files = {path.removeprefix("roles/kafka/"): text for path, text in templates.items()}
+        assert len(read(files).clusters) == 2
+        assert len(read({**files, "defaults/main.yml": "kafka_port: 9092\n"}).clusters) == 1
+
+    def test_loops_over_different_groups_stay_apart(self, read):
+        files = self.templates(self.LOOP, self.LOOP.replace("groups.voters", "groups.others"))
+        assert len(read(files).clusters) == 2
+
+    def test_different_roles_stay_apart(self, read):
+        files = self.templates(self.VOTERS, self.VOTERS)
+        files["roles/other/templates/controller.properties.j2"] = files.pop(self.CONTROLLER)
+        assert len(read(files).clusters) == 2
+
+    def test_templates_for_the_same_process_roles_are_alternatives(self, read):
+        text = dedicated("broker", "{{ kafka_id }}", self.VOTERS)
+        files = {self.BROKER: text, "roles/kafka/templates/broker-tls.properties.j2": text}
+        assert len(read(files).clusters) == 2
+
+    def test_default_id_of_both_templates_is_no_duplicate(self, read):
+        files = self.templates(self.VOTERS, self.VOTERS)
+        (cluster,) = read({**files, "roles/kafka/defaults/main.yml": "kafka_id: 1\n"}).clusters
+        assert [node.settings["node.id"].is_unknown for node in cluster.nodes] == [True, True]
+
+
 class TestHosts:
     def hosts(self, reading):
         return [
