@@ -14,6 +14,7 @@ from kafkalint.audit.declarations import is_within
 from kafkalint.audit.log_messages import log_report
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import files_of
+from kafkalint.audit.replaced_outputs import contradictions
 from kafkalint.audit.solutions import with_assignments, with_outlines
 from kafkalint.core import crashes, log
 from kafkalint.core.environments import EnvironmentName
@@ -87,6 +88,7 @@ def evaluate(
     notices: Iterable[Notice],
     options: Options,
     files: UsedFiles,
+    replaced_outputs: Sequence[Cluster] = (),
 ) -> Report:
     """Evaluate the rules and the readiness requirements.
 
@@ -96,6 +98,7 @@ def evaluate(
         notices: The notices of the earlier stages, which the report includes.
         options: The options of the audit.
         files: The files from which the clusters were read.
+        replaced_outputs: The clusters in stack outputs for which `clusters` stand.
 
     Returns:
         The redacted report, without edits. If redaction crashes, the report has nothing but the
@@ -103,7 +106,7 @@ def evaluate(
     """
     options.progress("checking the clusters")
     with log.timed(_logger, "stage evaluate"):
-        report = _redacted_report(rules, clusters, list(notices), options, files)
+        report = _redacted_report(rules, clusters, list(notices), options, files, replaced_outputs)
     log_report(report)
     return report
 
@@ -114,6 +117,7 @@ def _redacted_report(
     notices: Sequence[Notice],
     options: Options,
     files: UsedFiles,
+    replaced_outputs: Sequence[Cluster],
 ) -> Report:
     crash_report = Report(options.environment, options.environment_chosen_by)
     redaction = None
@@ -124,6 +128,7 @@ def _redacted_report(
 
     def report_on(checked: Sequence[Cluster]) -> Report:
         report = _unredacted_report(rules, tuple(checked), notices, options, files)
+        report.notices.extend(contradictions(replaced_outputs, report))
         report = with_assignments(report, _var_file_texts(options, files))
         report = with_addresses(report)
         with crashes.contained(crash_report.notices, "hiding secrets"):

@@ -22,18 +22,23 @@ from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly import invalid_files, join, report_scope
 from kafkalint.readers.assembly.mounts import with_mounting_service, with_script_edits
-from kafkalint.readers.assembly.outputs import without_replaced_outputs
+from kafkalint.readers.assembly.outputs import describes, without_replaced_outputs
 from kafkalint.readers.assembly.owners import merge_into_owners
 from kafkalint.workspace.used_files import UsedFiles
 from kafkalint.workspace.workspace import Files
 
 
 class Linked(NamedTuple):
-    """The clusters to evaluate, notices about their files, and the files that were used."""
+    """The clusters to evaluate, notices about their files, and the files that were used.
+
+    `replaced_outputs` are the clusters in stack outputs that are not audited, because the files of
+    one of `clusters` describe them.
+    """
 
     clusters: tuple[Cluster, ...]
     notices: tuple[Notice, ...]
     files: UsedFiles
+    replaced_outputs: tuple[Cluster, ...] = ()
 
 
 def link(units: Sequence[Parts], options: Options) -> Linked:
@@ -84,7 +89,22 @@ def _link(units: Sequence[Parts], options: Options, unlinked: Sequence[Cluster])
     audited, sample_notices = report_scope.without_samples(audited, named_files)
     notices += sample_notices
     notices = report_scope.without_foreign_zookeepers(notices, audited)
-    return Linked(tuple(audited), tuple(notices), _used_files(units))
+    replaced = _replaced_outputs(units, audited, options)
+    return Linked(tuple(audited), tuple(notices), _used_files(units), tuple(replaced))
+
+
+def _replaced_outputs(
+    units: Sequence[Parts], audited: Sequence[Cluster], options: Options
+) -> Iterator[Cluster]:
+    audited_ids = {cluster.configured.discovered_id or cluster.id for cluster in audited}
+    for parts in units:
+        if not parts.unit.is_requested:
+            continue
+        for cluster in parts.reading.clusters:
+            if not cluster.source.outputs or cluster.id in audited_ids:
+                continue
+            if parts.selects(cluster) and any(describes(other, cluster) for other in audited):
+                yield from join.assemble([cluster], options.kafka_version)
 
 
 def _with_invalid_files(by_unit: ClustersByUnit) -> ClustersByUnit:

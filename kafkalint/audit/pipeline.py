@@ -67,7 +67,9 @@ def audit_with_sources(
         options.progress("reading files")
         parts = _read_units(paths, options)
         linked = _link_units(parts, options)
-        report = evaluate(rules, linked.clusters, linked.notices, options, linked.files)
+        report = evaluate(
+            rules, linked.clusters, linked.notices, options, linked.files, linked.replaced_outputs
+        )
 
         if not report.all_clusters:
             from kafkalint.audit.hints import hints  # most audits do not need it

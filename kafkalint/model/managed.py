@@ -155,6 +155,7 @@ class Outputs(Record):
         files: The files of outputs that describe the cluster.
         cluster_name: Its name, only for comparisons, because it can be sensitive.
         is_name_from_host: Whether the name is only the label in an MSK host name.
+        region: The AWS region in its ARN or hosts, only for comparisons; "" if there is none.
         broker_addresses: The addresses of self-managed brokers that are not local, only for
             comparisons. The port is "" if the outputs have only the host.
         names: The outputs that count because of their name, by location.
@@ -169,6 +170,7 @@ class Outputs(Record):
     files: tuple[str, ...]
     cluster_name: str = ""
     is_name_from_host: bool = False
+    region: str = ""
     broker_addresses: frozenset[Address] = frozenset()
     names: Mapping[Origin, str] = field(default_factory=dict)
     cited: Mapping[RequirementId, tuple[str, ...]] = field(default_factory=dict)

@@ -42,14 +42,26 @@ def _is_replaced(cluster: Cluster, audited: Sequence[Cluster]) -> bool:
             # Discovery has joined a declared file with others, and would report it again.
             if other.configured.declaration and set(other.files) < set(outputs.files):
                 return True
-            continue
-        if not other.nodes or _are_of_different_environments(cluster, other):
-            continue
-        if cluster.managed is None and _shares_broker_address(outputs, other):
-            return True
-        if _service(other) == _service(cluster) and _has_same_name(outputs, other):
+        elif describes(other, cluster):
             return True
     return False
+
+
+def describes(other: Cluster, cluster: Cluster) -> bool:
+    """Return whether `cluster` is read from outputs, and `other` from its other files."""
+    outputs = cluster.source.outputs
+    if outputs is None or other.source.outputs or not other.nodes:
+        return False
+    if _are_of_different_environments(cluster, other) or _is_in_other_region(outputs, other):
+        return False
+    if cluster.managed is None and _shares_broker_address(outputs, other):
+        return True
+    return _service(other) == _service(cluster) and _has_same_name(outputs, other)
+
+
+def _is_in_other_region(outputs: Outputs, other: Cluster) -> bool:
+    region = other.provisioned.region.or_else("") if other.provisioned else ""
+    return bool(region and outputs.region) and region != outputs.region
 
 
 def _has_same_name(outputs: Outputs, other: Cluster) -> bool:

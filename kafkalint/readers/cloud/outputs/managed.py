@@ -131,6 +131,7 @@ def _source(description: Description, identified: Identified, parts: Sequence[Re
         files=tuple(dict.fromkeys(paths)),
         cluster_name=cluster_names[0].data if cluster_names else "",
         is_name_from_host=identified.first.kind is Kind.MSK_HOST,
+        region=identified.first.region,
     )
 
 
