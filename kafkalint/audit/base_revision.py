@@ -66,7 +66,7 @@ class BaseAuditor:
         checked: The paths of the head's audit.
         options: The options of that audit.
         var_files: The paths given to `--var-file`. A commit uses its own versions of them.
-        tf_var_env: Whether the `TF_VAR_*` environment variables count.
+        tf_var_env: Whether the environment variables `TF_VAR_*` and `TF_WORKSPACE` count.
     """
 
     def __init__(

@@ -363,7 +363,7 @@ class Configuration(Record):
 
         entries = {}
         for name, entry in self.clusters.items():
-            has_inputs = bool(entry.variables or entry.input_files)
+            has_inputs = bool(entry.variables or entry.input_files or entry.workspace)
             if name in base.clusters or entry.patterns or not has_inputs:
                 continue
             if any(is_within(path, declared_in_base) for path in entry.paths):
@@ -541,6 +541,7 @@ class Configuration(Record):
             is_list=is_list or bool(patterns),
             environment=entry.get("environment"),
             var_files=self._resolve_all((*where, "var-files"), entry.get("var-files", ())),
+            workspace=entry.get("workspace", ""),
             values=self._resolve_all((*where, "values"), entry.get("values", ())),
             variables=_typed_mapping(entry.get("variables", {})),
             alerts=self._resolve_all((*where, "alerts"), entry.get("alerts", ())),
@@ -701,9 +702,9 @@ def parse(path: str, directory: str, content: bytes) -> Configuration:
 
 
 def _pop_renamed(deleted: list[Declaration], added: Declaration) -> Declaration | None:
-    """Remove and return the deleted entry that has the same files as an added one."""
+    """Remove and return the deleted entry that has the files and the workspace of an added one."""
     for entry in deleted:
-        if entry.files == added.files:
+        if entry.files == added.files and entry.workspace == added.workspace:
             deleted.remove(entry)
             return entry
     return None

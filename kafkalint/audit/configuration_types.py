@@ -33,6 +33,7 @@ ClusterEntry = TypedDict(
         "path": str | list[str],
         "environment": EnvironmentName,
         "var-files": Sequence[str],
+        "workspace": str,
         "values": Sequence[str],
         "variables": Mapping[str, object],
         "alerts": Sequence[str],

@@ -24,6 +24,7 @@ class Declaration(Record):
         is_list: Whether all files at `paths` form one cluster.
         environment: The environment, if the entry sets one.
         var_files: Env files and Terraform variable files, in increasing precedence.
+        workspace: The name of the Terraform workspace, or "".
         values: Helm values files, in increasing precedence.
         variables: Values by variable name, with booleans and integers converted from text.
         alerts: The paths of the alerting rules that count only for this cluster.
@@ -38,6 +39,7 @@ class Declaration(Record):
     is_list: bool = False
     environment: EnvironmentName | None = None
     var_files: tuple[str, ...] = ()
+    workspace: str = ""
     values: tuple[str, ...] = ()
     variables: Mapping[str, object] = field(default_factory=dict)
     alerts: tuple[str, ...] = ()

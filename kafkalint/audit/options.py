@@ -11,6 +11,7 @@ from kafkalint.core.environments import EnvironmentChoice
 from kafkalint.core.errors import InputError, UnreadableError, UsageError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record
+from kafkalint.core.render_commands import TF_WORKSPACE
 from kafkalint.engine.findings import Environment
 from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.readers.terraform.layout import TFVARS_ENDINGS
@@ -33,12 +34,14 @@ class Inputs(Record):
         var_files: The paths of Terraform variable files.
         env_files: The paths of the files that supplied `variables`.
         values: The paths of Helm values files, in increasing precedence.
+        workspace: The name of the Terraform workspace, or "".
     """
 
     variables: Mapping[str, str] = field(default_factory=dict)
     var_files: tuple[str, ...] = ()
     env_files: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
+    workspace: str = ""
 
 
 class Options(Record):
@@ -110,14 +113,16 @@ def with_variables(options: Options, paths: Sequence[str], tf_var_env: bool = Fa
     Args:
         options: The options whose variables are replaced.
         paths: Env files and Terraform variable files, in increasing precedence.
-        tf_var_env: Whether the `TF_VAR_*` environment variables count too.
+        tf_var_env: Whether the environment variables `TF_VAR_*` and `TF_WORKSPACE` count too.
 
     Raises:
         UsageError: A file is missing, unreadable or invalid.
     """
     variables = {}
+    workspace = ""
     if tf_var_env:
         variables = environment_variables(options.suppressions_from)
+        workspace = os.environ.get(TF_WORKSPACE, "")
     variables |= read_var_file(paths, options.suppressions_from)
 
     var_files = []
@@ -127,7 +132,7 @@ def with_variables(options: Options, paths: Sequence[str], tf_var_env: bool = Fa
             var_files.append(path)
         else:
             env_files.append(path)
-    inputs = Inputs(variables, tuple(var_files), tuple(env_files), options.inputs.values)
+    inputs = Inputs(variables, tuple(var_files), tuple(env_files), options.inputs.values, workspace)
     return replace(options, inputs=inputs)
 
 

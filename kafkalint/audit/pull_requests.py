@@ -60,7 +60,7 @@ class PullRequestOptions:
         allow_incomplete: Whether an incomplete audit passes.
         baseline: The baseline, which comes from `Options.suppressions_from` if that is set.
         var_files: The paths given to `--var-file`. The base uses its own versions of them.
-        tf_var_env: Whether the `TF_VAR_*` environment variables count.
+        tf_var_env: Whether the environment variables `TF_VAR_*` and `TF_WORKSPACE` count.
     """
 
     fails: Callable[[Finding], bool]

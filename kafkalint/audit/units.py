@@ -169,6 +169,7 @@ class _DeclaredUnits:
             supplied,
             variables={**supplied.variables, **variables},
             values=(*declaration.values, *supplied.values),
+            workspace=declaration.workspace or supplied.workspace,
         )
         context = list(declaration.alerts)
         if not declaration.is_list:

@@ -209,6 +209,10 @@ def _keys(entry: _Entry, report: Report) -> Iterator[str]:
     for key, paths in (("var-files", entry.var_files), ("values", entry.values)):
         if paths:
             yield f"{key}: {_yaml(paths)}  # guess: by name and location"
+    unit = entry.clusters[0].unit
+    if unit and unit.suggested_workspace:
+        workspace = report.hide(_yaml(unit.suggested_workspace))
+        yield f"# workspace: {workspace}  # guess: the module depends on terraform.workspace"
     first, *others = map(report.environment_of, entry.clusters)
     if all(other.name == first.name for other in others):
         # Declaring it would turn an advertised localhost into a finding.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -11,6 +12,7 @@ from kafkalint.cli.group import kafkalint
 from kafkalint.cli.local_path import LocalPath
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
+from kafkalint.core.render_commands import TF_WORKSPACE, in_workspace
 from kafkalint.core.requirement_ids import SECURITY_REQUIREMENTS
 
 _KEY = "kafkalint.cli.invocation"
@@ -69,8 +71,12 @@ class Invocation:
                 options += _words(option, values)
         # A path that looks like an option can only have followed the same separator.
         if any(argument.startswith("-") for argument in self.arguments):
-            return shell_words.join([*start, *options, "--", *self.arguments])
-        return shell_words.join([*start, *self.arguments, *options])
+            line = shell_words.join([*start, *options, "--", *self.arguments])
+        else:
+            line = shell_words.join([*start, *self.arguments, *options])
+        if "--tf-var-env" in options:  # The variable may have been set for this run only.
+            return in_workspace(line, os.environ.get(TF_WORKSPACE, ""))
+        return line
 
 
 def record(ctx: click.Context, words: Sequence[str]) -> None:

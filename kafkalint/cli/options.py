@@ -231,7 +231,7 @@ input_options = combine_options(
     click.option(
         "--tf-var-env",
         is_flag=True,
-        help="Read Terraform variables from TF_VAR_NAME in the environment, as Terraform does.",
+        help="Read TF_VAR_NAME and TF_WORKSPACE from the environment, as Terraform does.",
     ),
 )
 

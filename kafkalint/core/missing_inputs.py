@@ -12,6 +12,7 @@ class InputKind(Enum):
     PARAMETER = auto()  # declared by a Terraform root module or a CloudFormation template
     SHELL_VARIABLE = auto()
     JINJA_VARIABLE = auto()
+    WORKSPACE = auto()  # the name of the Terraform workspace
     HELM_VALUES = auto()
     DEPENDENCY = auto()  # the outputs of another Terragrunt unit, by the label of its block
     FILE = auto()  # or a resource such as a ConfigMap

@@ -20,6 +20,9 @@ WORKLOAD_KINDS = "statefulset,deployment,configmap,service"
 KUBECTL = f"kubectl get {STRIMZI_KINDS} -A -o yaml"
 KUBECTL_WORKLOADS = f"kubectl get {WORKLOAD_KINDS} -A -o yaml"
 PULUMI_PREVIEW = "pulumi preview --json --show-sames"
+TF_WORKSPACE = "TF_WORKSPACE"
+ANY_WORKSPACE = "NAME"
+ANY_STACK = "STACK"
 CDK = "cdk synth --quiet"
 CDK8S = "cdk8s synth --stdout"
 COMPOSE = "docker compose --profile '*' config"
@@ -95,10 +98,23 @@ def split_pipeline(message: str) -> tuple[str, str]:
     return (text, command) if CHECK_COMMAND.fullmatch(command) else (message, "")
 
 
-def plan_command(program: str = "terraform", var_files: Iterable[str] = ()) -> str:
-    """Return the command that prints a plan as JSON."""
+def in_workspace(command: str, workspace: str) -> str:
+    """Return a simple command with the variable that names a Terraform workspace, if any."""
+    if not workspace:
+        return command
+    return f"{TF_WORKSPACE}={word(workspace, ANY_WORKSPACE)} {command}"
+
+
+def plan_command(
+    program: str = "terraform", var_files: Iterable[str] = (), workspace: str = ""
+) -> str:
+    """Return the command that prints a plan as JSON.
+
+    Only `plan` gets the workspace: with it, `init` of a backend can select it for later commands.
+    """
     options = "".join(f" -var-file={word(path, 'FILE')}" for path in var_files)
-    command = f"{program} plan{options} -out=tfplan >&2 && {program} show -json tfplan"
+    planning = in_workspace(f"{program} plan{options} -out=tfplan", workspace)
+    command = f"{planning} >&2 && {program} show -json tfplan"
     if program == "terragrunt":  # It initializes the module by itself.
         return command
     return f"{program} init >&2 && {command}"
@@ -112,6 +128,16 @@ def cdktf_command() -> str:
 def plan(directory: str, program: str = "terraform") -> Reason:
     """Return the advice for a root module or a Terragrunt unit."""
     return run(plan_command(program), directory)
+
+
+def check_in_workspace(path: str, workspace: str) -> str:
+    """Return the command that checks a root module or its variable file in a workspace."""
+    return in_workspace(f"kafkalint check {word(path, 'PATH')} --tf-var-env", workspace)
+
+
+def preview_command(stack: str) -> str:
+    """Return the command that previews a Pulumi stack, or the selected one if `stack` is ""."""
+    return PULUMI_PREVIEW + _options(stack=stack)
 
 
 def check_chart(chart: str, values: Iterable[str]) -> Reason:

@@ -142,10 +142,11 @@ def of_workflow(cluster: Cluster) -> Environment | None:
 def _named_environments(cluster: Cluster) -> Iterator[Environment]:
     """Yield the environments that the cluster's unit declares, or its paths or name contain."""
     unit = cluster.unit
-    word = environment_word(unit.environment) if unit else ""
-    if name := environment_of(word):
-        name = "test" if word.lower() == "test" else name
-        yield Environment(name, phrase("detection.unit", word=word))
+    for declared in (unit.environment, unit.workspace) if unit else ():
+        word = environment_word(declared)
+        if name := environment_of(word):
+            name = "test" if word.lower() == "test" else name
+            yield Environment(name, phrase("detection.unit", word=word))
     yield from _environments_in_path(cluster)
     word = cluster_name_word(cluster.source.deployed_name)
     if name := environment_of(word):

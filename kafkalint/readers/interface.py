@@ -125,6 +125,9 @@ class Workspace(Protocol):
     def var_files(self) -> Sequence[str]:
         """Return the paths of the Terraform .tfvars files supplied with --var-file."""
 
+    def terraform_workspace(self) -> str:
+        """Return the Terraform workspace of the declaration or of --tf-var-env, or ""."""
+
 
 def read_or_none(workspace: Workspace, path: str) -> Text | None:
     """Return the text at `path`, or None if the file is missing or unreadable."""

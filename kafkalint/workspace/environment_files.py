@@ -127,6 +127,14 @@ def for_production(paths: Iterable[str], directory: str) -> list[str]:
     return [path for path, word in _words(paths, directory).items() if word in PRODUCTION_NAMES]
 
 
+def production_name(names: Iterable[str], placeholder: str) -> str:
+    """Return the workspace or stack for production, `placeholder` for several, or "" for none."""
+    candidates = {name for name in names if environment_word(name).lower() in PRODUCTION}
+    if len(candidates) > 1:
+        return placeholder
+    return candidates.pop() if candidates else ""
+
+
 def without_environment(paths: Iterable[str], directory: str) -> list[str]:
     """Return the paths that name no environment, relative to `directory`."""
     return [path for path, word in _words(paths, directory).items() if not word]

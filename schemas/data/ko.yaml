@@ -117,6 +117,7 @@ hints:
   variables: .kafkalint.yaml에 `{entry}` 설정
   more-variables: .kafkalint.yaml의 클러스터 {cluster}에 `{entry}` 추가
   var-file: 파일에 한 줄씩 {entry} 작성 후 --var-file로 전달
+  workspace: "`{command}` 실행"
   plan: "`{command}` 또는 `kafkalint live` 실행"
   live: "`{live}` 실행"
   state-or-live: "`{state}` 또는 `{live}` 실행"

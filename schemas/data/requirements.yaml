@@ -271,6 +271,7 @@ hints:
   variables: in .kafkalint.yaml, set `{entry}`
   more-variables: in .kafkalint.yaml, add `{entry}` to the cluster {cluster}
   var-file: write {entry} to a file, one per line, and pass it with --var-file
+  workspace: run `{command}`
   plan: run `{command}`, or `kafkalint live`
   live: run `{live}`
   state-or-live: run `{state}`, or `{live}`

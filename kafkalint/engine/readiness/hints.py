@@ -16,7 +16,7 @@ from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import is_piped
 from kafkalint.engine.readiness.sources import as_code
 from kafkalint.engine.requirements import Assessment, Checklist, Status
-from kafkalint.model import Cluster, platform_of
+from kafkalint.model import Cluster, Unit, platform_of
 from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id, quorum
@@ -214,6 +214,9 @@ def _with_input_hint(
     assessment: Assessment, cluster: Cluster, variables: Sequence[str], directory: str
 ) -> Assessment | None:
     """Return the assessment with the input to supply or correct, or None if there is none."""
+    if cluster.unit and _depends_on_workspace(assessment):
+        return _with_workspace_hint(assessment, cluster, cluster.unit)
+
     inputs = _missing_inputs(assessment)
     if any(_is_variable(missing, cluster) for missing in inputs):
         return _with_variables_hint(assessment, cluster, variables, directory)
@@ -229,6 +232,23 @@ def _with_input_hint(
             entry = _cluster_entry(cluster, missing.chart, directory, [values_files])
             return _with_hint(assessment, "values", input=missing.name, entry=entry)
     return None
+
+
+def _depends_on_workspace(assessment: Assessment) -> bool:
+    """Return whether any cause is the workspace. A plan would silently use `default` for it."""
+    reason = assessment.values.get("reason")
+    causes = reason.walk() if isinstance(reason, Reason) else ()
+    return any(missing.kind is InputKind.WORKSPACE for cause in causes for missing in cause.inputs)
+
+
+def _with_workspace_hint(assessment: Assessment, cluster: Cluster, unit: Unit) -> Assessment:
+    """Return the assessment with the command or the configuration that names the workspace."""
+    workspace = unit.suggested_workspace or render_commands.ANY_WORKSPACE
+    if declaration := cluster.configured.declaration:
+        entry = f"workspace: {_yaml_scalar(workspace)}"
+        return _with_hint(assessment, "more-variables", entry=entry, cluster=declaration)
+    command = render_commands.check_in_workspace(unit.path, workspace)
+    return _with_hint(assessment, "workspace", command=command)
 
 
 def _with_variables_hint(
@@ -313,11 +333,16 @@ def _plan_pipeline(cluster: Cluster) -> str:
     """Return the command line that checks the Terraform plan of a cluster."""
     directory = posixpath.dirname(cluster.anchor.path)
     var_files = []
+    workspace = ""
     if unit := cluster.unit:
+        workspace = unit.workspace
+        # Run as printed, a placeholder would create a workspace of that name.
+        if unit.suggested_workspace not in ("", render_commands.ANY_WORKSPACE):
+            workspace = unit.suggested_workspace
         directory = cluster.entry_point
         for path in unit.var_files:
             var_files.append(local_paths.relative(path, directory))
-    command = render_commands.plan_command(_plan_program(cluster), var_files)
+    command = render_commands.plan_command(_plan_program(cluster), var_files, workspace)
     return render_commands.pipeline(command, directory)
 
 

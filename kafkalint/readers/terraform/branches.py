@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import fields
 from typing import NamedTuple
@@ -21,7 +21,7 @@ _PASSING_FUNCTIONS = frozenset({"merge", "try", "coalesce", "tomap"})
 """The functions whose results have the members of their arguments."""
 
 
-class _Use(NamedTuple):
+class Use(NamedTuple):
     """An expression that may supply an argument.
 
     Attributes:
@@ -35,6 +35,7 @@ class _Use(NamedTuple):
     is_selected: bool = True
 
     def value_of(self, expression: tree.Expression) -> Value[object]:
+        """Evaluate an expression in the same scope."""
         return evaluate_or_unknown(expression, self.scope)
 
 
@@ -47,12 +48,13 @@ def alternatives(root: RootModule, address: str) -> list[tuple[str, Alternative]
         return []
     found = []
     with suppress(BudgetExceeded):
-        for path, expression in _expressions(declared.block.body):
-            found += [(path, item) for item in _search(_Use(expression, declared.scope))]
+        for path, expression in expressions(declared.block.body):
+            found += [(path, item) for item in _search(Use(expression, declared.scope))]
     return found
 
 
-def _expressions(body: tree.Body, prefix: str = "") -> Iterator[tuple[str, tree.Expression]]:
+def expressions(body: tree.Body, prefix: str = "") -> Iterator[tuple[str, tree.Expression]]:
+    """Yield the path and the expression of each argument of a block, except meta-arguments."""
     for name, attribute in body.attributes.items():
         if name not in bodies.META:
             yield prefix + name, attribute.value
@@ -62,14 +64,14 @@ def _expressions(body: tree.Body, prefix: str = "") -> Iterator[tuple[str, tree.
             if collection := block.body.expression("for_each"):
                 yield path, collection
             for content in block.body.of_type("content"):
-                yield from _expressions(content.body, f"{path}.")
+                yield from expressions(content.body, f"{path}.")
         elif block.type not in bodies.META:
-            yield from _expressions(block.body, f"{prefix}{block.type}.")
+            yield from expressions(block.body, f"{prefix}{block.type}.")
 
 
-def _search(start: _Use) -> Iterator[Alternative]:
-    """Yield the alternatives of an expression and of its inputs. Raises BudgetExceeded."""
-    pending = [start]
+def reachable(starts: Iterable[Use], step: Callable[[Use], list[Use]]) -> Iterator[Use]:
+    """Yield the expressions and all to which `step` leads, each once. Raises BudgetExceeded."""
+    pending = list(starts)
     seen = set()
     while pending:
         use = pending.pop()
@@ -77,7 +79,33 @@ def _search(start: _Use) -> Iterator[Alternative]:
             continue
         seen.add(use)
         use.scope.world.budget.spend(1 + len(use.members))
-        pending += _inputs(use)
+        pending += step(use)
+        yield use
+
+
+def sources(use: Use) -> list[Use]:
+    """Return the definition of a local value or a passed variable, or else all operands."""
+    match use.expression:
+        case tree.GetAttribute(of=tree.Name(name=namespace), name=name):
+            return _definitions(use, namespace, name)
+    return [use._replace(expression=operand) for operand in _operands(use.expression)]
+
+
+def passed_on(use: Use) -> list[Use]:
+    """Return the expressions whose value an expression may have, unchanged."""
+    match use.expression:
+        case tree.GetAttribute(of=tree.Name(name=namespace), name=name):
+            return _definitions(use, namespace, name)
+        case tree.Conditional():
+            return list(_branches(use))
+        case tree.Template(wraps=tree.Expression() as wrapped):
+            return [use._replace(expression=wrapped)]
+    return []
+
+
+def _search(start: Use) -> Iterator[Alternative]:
+    """Yield the alternatives of an expression and of its inputs. Raises BudgetExceeded."""
+    for use in reachable([start], _inputs):
         module = use.scope.world
         if isinstance(module, Module) and module.published:
             continue
@@ -86,7 +114,7 @@ def _search(start: _Use) -> Iterator[Alternative]:
                 yield Alternative(key, part, is_selected and use.is_selected)
 
 
-def _choices(use: _Use) -> Iterator[Alternative]:
+def _choices(use: Use) -> Iterator[Alternative]:
     for case, branch in zip(_cases(use), _branches(use), strict=True):
         value = use.value_of(branch.expression)
         yield Alternative(case, value.at((branch.expression.origin,)), branch.is_selected)
@@ -104,7 +132,7 @@ def _choices(use: _Use) -> Iterator[Alternative]:
         yield Alternative("", default, str(key.known_part) not in entries)
 
 
-def _cases(use: _Use) -> tuple[str, ...]:
+def _cases(use: Use) -> tuple[str, ...]:
     """Return the keys that a map would have for the branches: "prod" and "" for `x == "prod"`."""
     if not isinstance(use.expression, tree.Conditional):
         return ()
@@ -126,7 +154,7 @@ def _cases(use: _Use) -> tuple[str, ...]:
     return ("", key) if is_negated else (key, "")
 
 
-def _branches(use: _Use) -> Iterator[_Use]:
+def _branches(use: Use) -> Iterator[Use]:
     """Yield the branches of a conditional. With an unknown condition, both are evaluated."""
     conditional = use.expression
     if not isinstance(conditional, tree.Conditional):
@@ -151,7 +179,7 @@ def _lookup(expression: tree.Expression) -> _Lookup | None:
     return None
 
 
-def _inputs(use: _Use) -> list[_Use]:
+def _inputs(use: Use) -> list[Use]:
     """Return the expressions from which the used part of a value comes."""
     if lookup := _lookup(use.expression):
         key = str(use.value_of(lookup.key).known_part)
@@ -172,7 +200,7 @@ def _inputs(use: _Use) -> list[_Use]:
     return [use._replace(expression=operand, members=()) for operand in _operands(use.expression)]
 
 
-def _definitions(use: _Use, namespace: str, name: str) -> list[_Use]:
+def _definitions(use: Use, namespace: str, name: str) -> list[Use]:
     module = use.scope.world
     if not isinstance(module, Module):
         return []

@@ -135,6 +135,7 @@ class RootModule:
         self.files: dict[str, None] = {}
         self.directories: set[str] = set()
         self.is_broken = False  # a file of some module could not be read
+        self.lacks_workspace = False  # an expression needed it, and nothing selects one
         self.read: dict[str, None] = {}
         self.computed_paths: set[str] = set()
         self.notices: dict[Notice, None] = {}
@@ -178,15 +179,33 @@ class RootModule:
         configuration = self.loader.load(candidates[0].directory) if candidates else None
         return configuration if configuration is not None and configuration.files else None
 
+    @property
+    def named_workspace(self) -> str:
+        """The workspace that the user names, or ""."""
+        return self.loader.workspace.terraform_workspace()
+
+    def workspace(self, reason: Reason) -> Value[Any]:
+        """Return `terraform.workspace`, or an unknown with `reason` if nothing selects one.
+
+        As in Terraform, a named workspace overrides that of `terraform workspace select`.
+        """
+        if name := self.named_workspace or self._selected_workspace:
+            return Value(name, provenance=Provenance.SUPPLIED)
+        self.lacks_workspace = True
+        return tf.unknown_from(lacking(reason, InputKind.WORKSPACE, "terraform.workspace"))
+
+    def plan_advice(self) -> Reason:
+        """Return the advice to check its plan."""
+        command = render_commands.plan_command(workspace=self.named_workspace)
+        return render_commands.run(command, self.directory)
+
     @cached_property
-    def workspace(self) -> Value[Any] | None:
-        """The workspace that `terraform workspace select` has chosen; None where it has not."""
+    def _selected_workspace(self) -> str:
         try:
             text = self.loader.workspace.read(posixpath.join(self.directory, _CHOSEN_WORKSPACE))
         except InputError:
-            return None
-        name = text.content.strip() if text is not None else ""
-        return Value(name, provenance=Provenance.SUPPLIED) if name else None
+            return ""
+        return text.content.strip() if text is not None else ""
 
     @cached_property
     def _fetched(self) -> list[_FetchedModule]:
@@ -323,8 +342,8 @@ class Module(EvaluationContext):
         if root == "path":
             return self._path(name)
         if root in ("terraform", "tofu"):
-            chosen = self.root.workspace if name == "workspace" else None
-            return chosen or tf.unknown_from(phrase("terraform.reference", root=root, name=name))
+            reason = phrase("terraform.reference", root=root, name=name)
+            return self.root.workspace(reason) if name == "workspace" else tf.unknown_from(reason)
         if root in ("count", "each", "self"):
             return super().name(root, name)
         block = self.configuration.resources.get((root, name))
@@ -784,7 +803,7 @@ def _unreadable(module: Module, block: Block, reason: Reason) -> UnreadableModul
     if _deploys_kafka(module, block):
         message = phrase("terraform.module-not-evaluated", name=block.labels[0], reason=reason)
         if not is_local_source(call_source(block)):
-            message = joined(", or ", (message, render_commands.plan(module.root.directory)))
+            message = joined(", or ", (message, module.root.plan_advice()))
         notice = Notice("unreadable", block.origin.path, block.span.line, message)
         module.root.notices[notice] = None
     return UnreadableModule(reason)

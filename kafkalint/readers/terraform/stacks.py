@@ -12,7 +12,6 @@ from functools import reduce
 from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core import render_commands
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.limits import BudgetExceeded
@@ -20,6 +19,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
+from kafkalint.core.render_commands import ANY_WORKSPACE
 from kafkalint.core.values import Value
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.knowledge.platforms import all_platforms, keywords
@@ -49,9 +49,15 @@ from kafkalint.readers.terraform.module import RootModule
 from kafkalint.readers.terraform.module_files import ModuleLoader, configuration_files
 from kafkalint.readers.terraform.module_resources import Deployment
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, variable_sets
+from kafkalint.readers.terraform.workspace_names import workspace_names
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
-from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
+from kafkalint.workspace.environment_files import (
+    DEVELOPMENT,
+    PRODUCTION,
+    environment_word,
+    production_name,
+)
 
 _RECURSION_LIMIT = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
@@ -94,7 +100,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             roots[stack] = root
             if root.unit:
                 units.append(dependencies.UnitStack(root.unit, stack))
-            deployed += [(_in_unit(cluster, root), stack) for cluster in clusters]
+            in_units = [_in_unit(cluster, root) for cluster in clusters]
+            deployed += [(cluster, stack) for cluster in _with_workspace(in_units, root)]
             reading.alerts.extend(_deployed_alerts(described, root))
             reading.collectors.extend(alerts.collectors(stack))
             reading.script_edits.update(described.script_edits)
@@ -200,6 +207,20 @@ def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
         enabled_by=enabled_by,
     )
     return replace(cluster, unit=unit)
+
+
+def _with_workspace(clusters: Sequence[Cluster], root: RootModule) -> Iterator[Cluster]:
+    """Yield the clusters with their named workspace, or with the one to suggest to the user."""
+    needs_suggestion = bool(clusters) and root.lacks_workspace
+    production = production_name(workspace_names(root), ANY_WORKSPACE) if needs_suggestion else ""
+    for cluster in clusters:
+        assert cluster.unit is not None
+        unit = replace(cluster.unit, workspace=root.named_workspace)
+        if needs_suggestion:
+            may_be_production = not environment_word(unit.path) or _is_production(unit.path)
+            suggested = production if production and may_be_production else ANY_WORKSPACE
+            unit = replace(unit, suggested_workspace=suggested)
+        yield replace(cluster, unit=unit)
 
 
 def _declared_environment(root: RootModule, address: str) -> str:
@@ -395,7 +416,7 @@ def _build_stack(root: RootModule) -> Stack | None:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
         path = (root.configuration.files or [root.directory])[0]
-        message = joined("; ", (problem.reason, render_commands.plan(root.directory)))
+        message = joined("; ", (problem.reason, root.plan_advice()))
         root.notices[Notice("unreadable", path, 0, message)] = None
         return None
 
@@ -559,5 +580,6 @@ def _merge_shared(parts: Sequence[Cluster]) -> Cluster:
             path,
             tuple(dict.fromkeys(file for unit in units for file in unit.files)),
             environments.pop() if len(environments) == 1 else "",
+            workspace=units[0].workspace,
         ),
     )

@@ -194,7 +194,8 @@ def _contains(scope: Scope, of: Value[Any], wanted: Value[Any]) -> Any:
     tf.require_known(of)
     answers = [tf.equal(item, wanted) for item in tf.to_list(of.data)]
     if None in answers and True not in answers:
-        return tf.unknown_from(phrase("terraform.list"), of, wanted)
+        reason = wanted.reason if wanted.is_unknown else phrase("terraform.list")
+        return tf.unknown_from(reason, of, wanted)
     return True in answers
 
 
