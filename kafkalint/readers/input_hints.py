@@ -20,6 +20,7 @@ from kafkalint.readers.cloud import outputs
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.prerequisites import prerequisites
 from kafkalint.readers.pulumi import omits_unchanged_resources
+from kafkalint.readers.pulumi_previews import production_preview
 from kafkalint.readers.terraform.plans import is_plan_file
 from kafkalint.workspace.discovery import looks_like_kafka
 from kafkalint.workspace.exclusion import TEST_DATA
@@ -47,6 +48,9 @@ class _Tool:
             directory = posixpath.dirname(path)
             needs = prerequisites(directory, charts)
             return commands.pipeline(commands.helm_command(directory or ".", needs=needs))
+        if self.command == commands.PULUMI_PREVIEW:
+            directory = posixpath.dirname(path)
+            return commands.pipeline(production_preview(charts.listed(directory)), directory)
         command = commands.for_path(self.command, path)
         has_path = command != self.command
         return commands.pipeline(command, "" if has_path else posixpath.dirname(path))
@@ -173,7 +177,7 @@ _OUTPUTS = (
     _Output(
         phrase("nothing.other-stack"),
         _has(_JSON_OBJECT, rb"::pulumi:pulumi:Stack::"),
-        f"{commands.PULUMI_PREVIEW} --stack STACK",
+        commands.preview_command(commands.ANY_STACK),
     ),
     _Output(
         phrase("nothing.events"),

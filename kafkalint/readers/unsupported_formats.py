@@ -34,6 +34,7 @@ from kafkalint.model.cluster import StackState
 from kafkalint.readers.commands import is_test_or_documentation
 from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
 from kafkalint.readers.nearby_files import mention_of, referring_files
+from kafkalint.readers.pulumi_previews import production_preview
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import is_for_ci
@@ -108,7 +109,10 @@ class _Format:
         command = render_commands.for_path(self.command, path)
         if not self.project or workspace is None:
             return render_commands.run(command)
-        return render_commands.run(command, _project_directory(path, self.project, workspace))
+        directory = _project_directory(path, self.project, workspace)
+        if command == render_commands.PULUMI_PREVIEW:
+            command = production_preview(workspace.list(directory))
+        return render_commands.run(command, directory)
 
     def _deployments(self, path: str, workspace: Workspace | None) -> list[str]:
         """Return the directories of the project or stacks that use a file, or else the file."""

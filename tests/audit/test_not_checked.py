@@ -63,6 +63,28 @@ def test_program_has_one_notice(audit: Audit) -> None:
     assert "(cd events && pulumi preview" in notice.message
 
 
+@pytest.mark.parametrize("program", [PROGRAM, "import kafka_stack\n", "import platform\n"])
+@pytest.mark.parametrize(
+    ("stacks", "option"),
+    [
+        (["dev", "prod"], " --stack prod"),
+        (["non-prod", "preprod", "eu.production"], " --stack eu.production"),
+        (["prod-eu", "prod-us"], " --stack STACK"),
+        (["dev", "products"], ""),
+    ],
+)
+def test_preview_names_the_production_stack(
+    audit: Audit, program: str, stacks: list[str], option: str
+) -> None:
+    settings = {f"events/Pulumi.{stack}.yaml": "config: {}\n" for stack in stacks}
+    report = audit({**PULUMI, **settings, "events/__main__.py": program})
+
+    messages = [notice.message for notice in (*report.notices, *report.hints)]
+    offers = [message for message in messages if "pulumi preview" in message]
+    assert offers
+    assert all(f"--show-sames{option}) |" in message for message in offers)
+
+
 def test_manifests_of_puppet_count_as_one_deployment(tree: Tree) -> None:
     manifest = "include profile::kafka::broker\n"
     tree({"site/roles/a.pp": manifest, "site/nodes/b.pp": manifest})

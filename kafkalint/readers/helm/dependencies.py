@@ -50,6 +50,7 @@ class ChartIndex:
 
     def __init__(self, workspace: Files) -> None:
         self._workspace = workspace
+        self.listed = workspace.list
         self.below = cache(workspace.below)
         self.files = cache(self._files)
         self._mapping = cache(lambda path: yaml.mapping(self.read(path)))

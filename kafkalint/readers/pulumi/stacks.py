@@ -16,6 +16,7 @@ from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.pulumi import exports, is_project, programs
+from kafkalint.readers.pulumi_previews import production_preview
 from kafkalint.readers.terraform import mentions_kafka
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
@@ -75,7 +76,7 @@ def read_stacks(
 
     for project in unevaluated:
         if posixpath.dirname(project.path) not in export_directories:
-            notices.append(_preview_notice(project))
+            notices.append(_preview_notice(project, workspace))
 
 
 def _partial_preview_notice(stack: Stack) -> Notice:
@@ -110,7 +111,8 @@ def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:
     return any(mentions_kafka(text.plain.encode()) for text in chain([project], sources) if text)
 
 
-def _preview_notice(project: _UnevaluatedProject) -> Notice:
-    advice = render_commands.run(render_commands.PULUMI_PREVIEW, posixpath.dirname(project.path))
+def _preview_notice(project: _UnevaluatedProject, workspace: Workspace) -> Notice:
+    directory = posixpath.dirname(project.path)
+    advice = render_commands.run(production_preview(workspace.list(directory)), directory)
     message = joined(": ", (phrase("stack.pulumi-program", runtime=project.runtime), advice))
     return Notice("skipped", project.path, 1, message)
