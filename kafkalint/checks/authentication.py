@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain, product
+from posixpath import basename
 from typing import Final, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
@@ -57,6 +58,7 @@ from kafkalint.model.facts.nodes import (
 from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.releases import exact_release, possible_releases
 from kafkalint.model.facts.settings import effective, effective_for, is_set
+from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import is_placeholder, may_set_option, placeholder
 
 _PASSWORD_LOGIN_MODULES = frozenset({"PlainLoginModule", "ScramLoginModule"})
@@ -422,10 +424,33 @@ def _may_customize_start(container: Container) -> bool:
 
 
 def _may_add_users(node: Node) -> bool:
-    # kafka-configs and kafka-storage both need the mechanism's name to create a SCRAM user.
-    owners: list[Node | RelatedService] = [*node.cluster.nodes, *node.cluster.related_services]
-    commands = [owner.container.command for owner in owners if owner.container]
-    return any(command.is_unknown or "scram" in command.or_else("").lower() for command in commands)
+    # The other services run a known program, which at most logs in.
+    jobs = [service for service in node.cluster.related_services if service.role == "init"]
+    owners: list[Node | RelatedService] = [*node.cluster.nodes, *jobs]
+    for container in filter(None, (owner.container for owner in owners)):
+        parts = (container.entrypoint, container.command)
+        if any(part.is_unknown for part in parts):
+            return True
+        line = " ".join(part.or_else("") for part in parts)
+        if any(map(_may_add_user, shell.commands(line))):
+            return True
+    return False
+
+
+def _may_add_user(command: shell.Command) -> bool:
+    """Return whether a command may pass SCRAM credentials to a tool, or runs an unknown script.
+
+    Kafka: `--add-scram` or `-S` of StorageTool, and `--add-config` of ConfigCommand.
+    """
+    names = [basename(word) for word in command.words]
+    if any(name.endswith(".sh") and not name.startswith("kafka-") for name in names):
+        return True
+    options = {word.partition("=")[0] for word in command.words}
+    if "format" in options and not options.isdisjoint(("--add-scram", "-S")):
+        return True
+    if "--add-config" in options:
+        return "SCRAM-SHA-" in command.text or "$" in command.text
+    return "--add-config-file" in options or command.is_unparsed
 
 
 def _has_only_scram(listener: Listener) -> bool:

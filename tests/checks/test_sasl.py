@@ -226,3 +226,39 @@ def test_scram_users_are_missing_only_if_the_controllers_have_none(
     findings = audit({"compose.yml": files}).findings
 
     assert any(finding.code == "scram-user-missing" for finding in findings) is is_missing
+
+
+TOOLS = "apache/kafka:4.1.0"
+ALTER = "/opt/kafka/bin/kafka-configs.sh --bootstrap-controller controller:9093 --alter"
+
+
+@pytest.mark.parametrize(
+    ("image", "command", "is_missing"),
+    [
+        (
+            "danielqsj/kafka-exporter:v1.9.0",
+            "--kafka.server=broker:9092 --sasl.mechanism=scram-sha512 --sasl.password=${PASSWORD}",
+            True,
+        ),
+        (
+            TOOLS,
+            "kafka-console-producer.sh --bootstrap-server broker:9092 --topic orders"
+            " --producer-property sasl.mechanism=SCRAM-SHA-512",
+            True,
+        ),
+        (TOOLS, f"{ALTER} --topic scram --add-config retention.ms=1000", True),
+        (TOOLS, f"{ALTER} --user admin --add-config SCRAM-SHA-512=[password=s3cr3t]", False),
+        (TOOLS, f"{ALTER} --user admin --add-config $$CREDENTIALS", False),
+        (TOOLS, "kafka-storage.sh format -S SCRAM-SHA-512=[name=admin,password=s3cr3t]", False),
+        (TOOLS, "/scripts/create-users.sh broker:9092", False),
+    ],
+    ids=["exporter", "producer", "topic", "user", "variable", "format", "script"],
+)
+def test_only_a_command_that_may_pass_credentials_adds_scram_users(
+    audit: Audit, image: str, command: str, is_missing: bool
+) -> None:
+    service = f"  other:\n    image: {image}\n    depends_on: [broker]\n    command: {command}\n"
+
+    findings = audit({"compose.yml": SCRAM_BROKER + CONTROLLER + service}).findings
+
+    assert any(finding.code == "scram-user-missing" for finding in findings) is is_missing
