@@ -226,3 +226,26 @@ def test_unknown_field_of_a_resource_that_flux_skips_stops_nothing() -> None:
     files = {MANIFEST: f"{skipped}    jvm_options: {{}}\n", **TOOLS["Flux"]}
 
     assert severity_of_field(files) == "medium"
+
+
+@pytest.mark.parametrize(
+    ("kraft", "node_pools", "is_rejected"),
+    [
+        ("enabled", "enabled", False),
+        ("Enabled", "ENABLED", False),
+        ("migration", "enabled", False),
+        ("${KRAFT}", "enabled", False),
+        ("disabled", "enabled", True),
+        ("true", "enabled", True),
+        ("enabled", "migration", True),
+    ],
+)
+def test_strimzi_takes_an_annotation_that_it_does_not_know_for_disabled(
+    kraft: str, node_pools: str, is_rejected: bool
+) -> None:
+    annotations = f'strimzi.io/kraft: "{kraft}", strimzi.io/node-pools: "{node_pools}"'
+    kafka = KAFKA.replace("owner: shop", annotations).replace("/v1", "/v1beta2")
+
+    findings = audit_files({"kafka.yaml": kafka.replace("4.1.0", "3.8.0")}).findings
+
+    assert any(finding.code == "kraft-not-enabled" for finding in findings) is is_rejected

@@ -26,7 +26,12 @@ from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.settings import text_of
 from kafkalint.model.facts.storage.volumes import may_equal
 from kafkalint.model.kubernetes.resources import HelmRelease
-from kafkalint.model.kubernetes.strimzi import KRAFT, OperatedResource
+from kafkalint.model.kubernetes.strimzi import (
+    KRAFT,
+    MIGRATION_MODES,
+    OperatedResource,
+    annotated_mode,
+)
 
 
 @dataclass(frozen=True)
@@ -217,7 +222,7 @@ def _reverts_unsupported_version(transition: Transition) -> bool:
 
 def _is_migrating(cluster: Cluster) -> Value[bool]:
     if kafka := strimzi_kafka(cluster):
-        return known(kafka.manifest.annotations.get(KRAFT) in ("migration", "rollback"))
+        return known(annotated_mode(kafka.manifest, KRAFT) in MIGRATION_MODES)
     values = (node.settings.get("zookeeper.metadata.migration.enable") for node in cluster.nodes)
     return any_of(value.map(lambda text: text.lower() == "true") for value in values if value)
 

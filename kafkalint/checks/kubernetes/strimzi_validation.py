@@ -23,6 +23,7 @@ from kafkalint.model.kubernetes.strimzi import (
     StrimziKafka,
     StrimziListener,
     StrimziResource,
+    annotated_mode,
     volumes,
 )
 from kafkalint.syntax import scalar
@@ -141,7 +142,7 @@ def _zookeeper(resource: StrimziKafka) -> Problems:
     is_kraft_only = operator.pins and operator.needs_node_pools
     if not cluster.pools and versions.at_least(version, "4.0").or_else(False):
         yield Problem("zookeeper-unsupported", version.origins, software="Kafka", version=version)
-    elif is_kraft_only and replicas.is_known and KRAFT not in cluster.resource.annotations:
+    elif is_kraft_only and replicas.is_known and _is_disabled(cluster, KRAFT):
         origins = (zookeeper.place, *operator.pins)
         yield Problem("zookeeper-unsupported", origins, software="Strimzi", version=str(operator))
     elif operator.follows_latest and _is_disabled(cluster, KRAFT):
@@ -149,7 +150,7 @@ def _zookeeper(resource: StrimziKafka) -> Problems:
 
 
 def _is_disabled(cluster: DescribedKafka, annotation: str) -> bool:
-    return cluster.resource.annotations.get(annotation, "disabled") == "disabled"
+    return annotated_mode(cluster.resource, annotation) == "disabled"
 
 
 def _version_format(cluster: DescribedKafka) -> Problems:
@@ -198,7 +199,7 @@ def _node_pools(cluster: DescribedKafka) -> Problems:
     operator = cluster.operator
     replicas = cluster.kafka.get("replicas")
     # Up to Strimzi 0.39, the CRD requires that field beside the pools.
-    is_enabled = cluster.resource.annotations.get(NODE_POOLS) == "enabled"
+    is_enabled = annotated_mode(cluster.resource, NODE_POOLS) == "enabled"
     needs_pools = operator.needs_node_pools and cluster.is_kraft
     needs_pools |= is_enabled and operator.is_at_least("0.40")
     if needs_pools and replicas.is_known and not cluster.pools:

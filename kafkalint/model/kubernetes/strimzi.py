@@ -34,9 +34,23 @@ ENTITY_OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
 
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"
+MIGRATION_MODES = ("migration", "rollback")
 USE_CONNECTORS = "strimzi.io/use-connector-resources"
 KEPT_BY: dict[str, StorageKind] = {"ephemeral": "pod", "persistent-claim": "volume"}
 """Whether data lives as long as the pod or the volume, by storage type."""
+
+
+def annotated_mode(kafka: KubernetesObject, annotation: str) -> str:
+    """Return what the operator makes of `KRAFT` or `NODE_POOLS`, or "" if the value is unresolved.
+
+    It ignores case, and takes a value that it does not know for "disabled"
+    (KafkaMetadataStateManager and ReconcilerUtils.nodePoolsEnabled).
+    """
+    text = kafka.annotations.get(annotation, "")
+    if placeholder(text):
+        return ""
+    modes = ("enabled", *MIGRATION_MODES) if annotation == KRAFT else ("enabled",)
+    return text.lower() if text.lower() in modes else "disabled"
 
 
 class StrimziIndex:
@@ -363,7 +377,7 @@ class DescribedKafka(NamedTuple):
     def is_kraft(self) -> bool:
         """Whether the cluster runs in KRaft mode."""
         has_zookeeper = self.spec.get("zookeeper").is_known and not self.has_leftover_zookeeper
-        is_switched = self.resource.annotations.get(KRAFT) == "enabled"
+        is_switched = annotated_mode(self.resource, KRAFT) == "enabled"
         return self.resource.version == "v1" or not has_zookeeper or is_switched
 
     @property
@@ -372,7 +386,7 @@ class DescribedKafka(NamedTuple):
         may_ignore = self.operator.needs_node_pools or not self.operator.is_before("0.48")
         if not self.spec.get("zookeeper").is_known or not may_ignore:
             return False
-        if self.resource.annotations.get(KRAFT) in ("migration", "rollback"):
+        if annotated_mode(self.resource, KRAFT) in MIGRATION_MODES:
             return False
         return any("controller" in pool.roles.or_else(()) for pool in self.pools)
 
@@ -425,7 +439,7 @@ class DescribedKafka(NamedTuple):
     @property
     def has_inline_brokers(self) -> bool:
         """Whether `spec.kafka` defines the brokers without node pools, as up to Strimzi 0.45."""
-        uses_pools = self.resource.annotations.get(NODE_POOLS) == "enabled"
+        uses_pools = annotated_mode(self.resource, NODE_POOLS) == "enabled"
         is_supported = not (uses_pools or (self.is_kraft and self.operator.needs_node_pools))
         return is_supported and not self.kafka.get("replicas").is_absent
 
