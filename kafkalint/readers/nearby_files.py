@@ -24,7 +24,7 @@ def referring_files(path: str, candidates: re.Pattern[str], workspace: Workspace
     mention = mention_of(path)
     for candidate in filter(candidates.search, _nearby_files(path, workspace)):
         text = read_or_none(workspace, candidate)
-        if text is not None and mention.search(text.content):
+        if text is not None and mention.search(text.code):
             yield text
 
 

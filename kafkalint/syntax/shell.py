@@ -9,6 +9,7 @@ from functools import cache, lru_cache
 from typing import TYPE_CHECKING
 
 from kafkalint.core.regex import regex
+from kafkalint.syntax import comments
 
 if TYPE_CHECKING:
     from tree_sitter import Node, Parser
@@ -24,7 +25,8 @@ _SHELL_CALL = regex(rf"(?:{_SHELL}\s+|\A)(?:(?:-\w+|pipefail)\s+){{0,5}}-(?=\w*c
 _SHELL_READS_INPUT = regex(rf"(?:{_SHELL}(?: -\w+)?|\bssh(?: -\S+(?: [^\s-]\S*)?){{0,8}} \S+) *\Z")
 _TEMPLATE_TAG = regex(r"\{\{[^{}\n]*\}\}|\$\{[\w-]++(?:[.(]|::)[^{}\n]*+\}")
 """A tag of Jinja or Go, or an expression of Terraform or CloudFormation that has no value."""
-_CONTINUATION = regex(r"\\[ \t\r]*\n|\r")
+_CONTINUATION = regex(r"(?m)(?P<comment>^[ \t]*+#[^\r\n]*+)|\\[ \t\r]*\n|\r")
+"""A backslash at the end of a comment continues nothing."""
 _ASSIGNMENTS = ("variable_assignment", "variable_assignments")
 _COMMANDS = ("command", "declaration_command", "unset_command", "test_command", *_ASSIGNMENTS)
 _COMMAND_SEQUENCES = ("list", "pipeline", "program", "redirected_statement")
@@ -186,6 +188,17 @@ def without_shell_call(line: str) -> str:
     return " " * call.end() + line[call.end() :]
 
 
+@lru_cache(maxsize=64)
+def without_comments(script: str) -> str:
+    """Replace comments with spaces. The interpreter line, strings and here-documents stay."""
+    if "#" not in script or exceeds_limits(script):
+        return comments.without_comments(script)
+    characters = list(script)
+    for comment in _Script(script, 0).comments():
+        characters[comment] = " " * (comment.stop - comment.start)
+    return "".join(characters)
+
+
 def _commands(script: str, nested_shells: int) -> tuple[Command, ...]:
     if exceeds_limits(script):
         return tuple(_unparsed_lines(script))
@@ -222,7 +235,7 @@ class _Script:
         self._nested_shells = nested_shells
         # Every replacement keeps the length, so byte offsets are offsets into `source`.
         masked = _TEMPLATE_TAG.sub(lambda tag: "_" * len(tag[0]), source)
-        masked = _CONTINUATION.sub(lambda match: " " * len(match[0]), masked)
+        masked = _CONTINUATION.sub(lambda match: match["comment"] or " " * len(match[0]), masked)
         self._script_starts: set[int] = set()
         if nested_shells:
             self._script_starts = {call.end() for call in _SHELL_CALL.finditer(masked)}
@@ -259,6 +272,16 @@ class _Script:
                 yield self._command(parts, context)
             context = self._context_inside(node, context)
             pending += [(child, node, context) for child in reversed(node.children)]
+
+    def comments(self) -> Iterator[slice]:
+        """Yield the spans of the comments, except the interpreter line."""
+        pending = [self._tree.root_node]
+        while pending:
+            node = pending.pop()
+            pending += node.children
+            is_interpreter = node.start_byte == 0 and self._source.startswith("#!")
+            if node.type == "comment" and not is_interpreter:
+                yield slice(node.start_byte, node.end_byte)
 
     def _text(self, node: Node) -> str:
         return self._source[node.start_byte : node.end_byte]

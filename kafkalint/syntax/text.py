@@ -10,6 +10,7 @@ from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
+from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.escapes import unescaped
 from kafkalint.syntax.source_map import SourceMap
 
@@ -66,6 +67,11 @@ class Text(NamedTuple):
         if "\\" not in self.content and "!" not in self.content:
             return self.content
         return unescaped(self.content.encode(errors="replace")).decode(errors="replace")
+
+    @property
+    def code(self) -> str:
+        """The content with spaces in place of its comments, for searches that decide an answer."""
+        return without_comments(self.content, self.path)
 
     def span(self, line: int, column: int, end_line: int, end_column: int) -> Span:
         """Convert 1-based positions in this text to a span in the file."""

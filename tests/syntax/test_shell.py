@@ -73,3 +73,24 @@ def test_here_document_has_its_whole_lines():
 def test_indented_delimiter_does_not_end_a_here_document():
     assert shell.commands("cat > f <<E\na\n  E\nb\n")[0].is_unparsed
     assert not shell.commands("cat > f <<-E\na\n\tE\nb\n")[0].is_unparsed
+
+
+@pytest.mark.parametrize(
+    ("script", "kept"),
+    [
+        ("#!/bin/sh\n# für Kafka\nrun # now\n", "#!/bin/sh run"),
+        ('echo "a\n# b" > file', 'echo "a # b" > file'),
+        ("cat <<EOF\n# text\nEOF\necho ${#list} $#", "cat <<EOF # text EOF echo ${#list} $#"),
+        ("# old \\\nrun\r\n# new\r\nstop", "run stop"),
+    ],
+    ids=["comments", "string", "here-document", "backslash"],
+)
+def test_only_comments_are_replaced_with_spaces(script: str, kept: str) -> None:
+    code = shell.without_comments(script)
+
+    assert " ".join(code.split()) == kept
+    assert (len(code), code.count("\n")) == (len(script), script.count("\n"))
+
+
+def test_backslash_in_a_comment_does_not_hide_the_next_command() -> None:
+    assert [command.program for command in shell.commands("# old \\\nrun\n")] == ["run"]

@@ -9,6 +9,7 @@ from kafkalint.readers.interface import reader
 from kafkalint.readers.properties.brokers import may_be_broker
 from kafkalint.readers.properties.file_grouping import has_other_format_name
 from kafkalint.readers.properties.zookeeper import may_be_zookeeper
+from kafkalint.syntax.comments import without_comments
 
 NAME = "ansible"
 
@@ -39,9 +40,15 @@ def is_inventory(path: str, content: bytes) -> bool:
     is_yaml = b" hosts:" in content
     if not is_yaml and (path.endswith((".yml", ".yaml")) or b"[" not in content):
         return False
-    if not may_be_inventory(path) or b"apiVersion" in content:
+    if not may_be_inventory(path) or _is_manifest(path, content):
         return False
     return bool((_YAML_HOST if is_yaml else _INI_HOST).search(content))
+
+
+def _is_manifest(path: str, content: bytes) -> bool:
+    if b"apiVersion" not in content:
+        return False
+    return "apiVersion" in without_comments(content.decode(errors="replace"), path)
 
 
 def is_server_template(path: str, content: bytes) -> bool:

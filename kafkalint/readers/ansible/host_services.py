@@ -89,7 +89,7 @@ def _run_local_play(site: Site, play: Play, broker: str, installation: Installat
     local = Installation(site.project.tasks)
     local.run(play.node, ((step, host) for step in host.walk(play, [play.pattern])))
     for script in local.task_scripts:
-        is_certain = script.is_certain and f"{broker}:" in script.text.content
+        is_certain = script.is_certain and f"{broker}:" in script.text.code
         installation.task_scripts.append(replace(script, is_certain=is_certain))
 
 

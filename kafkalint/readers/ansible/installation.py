@@ -142,7 +142,7 @@ class Installation:
                 target = installed_path(text.path, destination)
                 self._install_script(text, target, step, variables)
                 has_known_path = ".service.d/" in target or ENVIRONMENT_FILE.search(target)
-                if not has_known_path and not _SERVICE_CONTENT.search(text.content):
+                if not has_known_path and not _SERVICE_CONTENT.search(text.code):
                     continue
                 # The order in which separate playbooks run is unknown.
                 is_same_playbook = self._playbooks.setdefault(target, playbook) == playbook

@@ -37,7 +37,7 @@ _MAX_LEVELS = 8
 _MAX_DIRECTORIES = 5_000
 _SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
 _PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
-_LIST = regex(rb"(?:\s|#.*|---)*+-\s")
+_LIST = regex(rb"(?:\s|---)*+-\s")
 _DYNAMIC_NAME = regex(r"(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
 _DYNAMIC_CONTENT = regex(rb"(?m)^plugin: |\A#!(?s:.*?)--list\b")
 """The configuration of an inventory plugin, or a script with the option that Ansible passes."""
@@ -331,7 +331,7 @@ class Projects:
 
     def _content(self, path: str) -> bytes:
         text = read_or_none(self._workspace, path)
-        return text.content.encode(errors="replace") if text else b""
+        return text.code.encode(errors="replace") if text else b""
 
     def _playbooks(self, paths: Iterable[str]) -> Iterator[tuple[str, bytes]]:
         for path in paths:

@@ -31,6 +31,7 @@ from kafkalint.readers.ansible.whitespace import UNKNOWN_OPTIONS
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.jinja.expressions import UNDEFINED, UnresolvedError
 from kafkalint.syntax import yaml
+from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace import environment_files
@@ -201,7 +202,7 @@ class RoleVariables(Variables):
                 for path in self.workspace.list(directory):
                     if f"/{path}".endswith((*_YAML, ".ini", *_INVENTORY_FILES)):
                         text = self._text(path)
-                        names.update(_names_assigned_in(text.content) if text else ())
+                        names.update(_names_assigned_in(text.content, path) if text else ())
         return frozenset(names)
 
     def _variable_set(self, root: str, directory: str, name: str) -> list[str]:
@@ -232,7 +233,7 @@ class RoleVariables(Variables):
         try:
             documents = yaml.read(text) if text else []
         except InputError as problem:
-            self._disputed.update(_names_assigned_in(text.content) if text else ())
+            self._disputed.update(_names_assigned_in(text.content, path) if text else ())
             if local_paths.is_within(path, self._role or "."):
                 self.workspace.leave_out(path, problem)
             return []
@@ -251,8 +252,10 @@ def _is_same_scalar(one: Node, other: Node) -> bool:
 
 
 @lru_cache(maxsize=1024)  # Every role of a project searches the same playbooks.
-def _names_assigned_in(content: str) -> frozenset[str]:
-    return frozenset(_ASSIGNED_NAME.findall(content))
+def _names_assigned_in(content: str, path: str) -> frozenset[str]:
+    # An inventory without an ending is in INI format.
+    name = path if path.endswith(_YAML) else "inventory.ini"
+    return frozenset(_ASSIGNED_NAME.findall(without_comments(content, name)))
 
 
 def _join(directory: str, name: str) -> str:

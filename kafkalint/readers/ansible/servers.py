@@ -66,7 +66,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     has_kafka_files = len(inventories) < len(files)
     for path in inventories or _nearest_inventories(files, projects):
         text = read_or_none(workspace, path)
-        if text is None or not (has_kafka_files or _KAFKA.search(text.content)):
+        if text is None or not (has_kafka_files or _KAFKA.search(text.code)):
             continue
         try:
             inventory = Inventory(text)
@@ -92,7 +92,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def _may_hide_kafka(problem: InputError, inventory: Text, has_kafka_files: bool) -> bool:
     if has_kafka_files and isinstance(problem, SyntaxProblem):
         return True
-    return _KAFKA_GROUP.search(inventory.content) is not None
+    return _KAFKA_GROUP.search(inventory.code) is not None
 
 
 def _dynamic_inventories(

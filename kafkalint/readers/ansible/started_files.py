@@ -42,7 +42,7 @@ class _Uses:
     started: list[str] = field(default_factory=list)
 
     def add_script(self, script: Script, volumes: Mapping[str, str]) -> None:
-        mounts = {**volumes, **_mounts(script.text.content)}
+        mounts = {**volumes, **_mounts(script.text.code)}
         for call in script.invocations:
             arguments = (_host_path(argument, mounts) for argument in call.arguments)
             if call.program == STORAGE_TOOL:
@@ -108,7 +108,7 @@ def may_start_zookeeper(site: Site, name: str) -> bool:
     """Return whether a command, service, container or unread role of a host names ZooKeeper."""
     installation = run_playbooks(site.separate(), name)
     scripts = (*installation.task_scripts, *installation.scripts.values())
-    texts = [script.text.content for script in scripts]
+    texts = [script.text.code for script in scripts]
     for lines in installation.files.values():
         texts += (line.value.known_part or "" for line in lines if line.key == "ExecStart")
     for step, host in _steps(site, name):

@@ -20,7 +20,7 @@ from kafkalint.workspace.environment_files import environment_of, environment_wo
 from kafkalint.workspace.workspace import InvalidFile
 
 _KIND = regex(r"(?m)^kind:\W{0,9}(\w+)")
-_COMMENT_OR_NAMESPACE = regex(r"(?m)(?:^| )#.*|\bnamespace:[ \t\"']*[\w-]+")
+_NAMESPACE = regex(r"\bnamespace:[ \t\"']*[\w-]+")
 _NAME = regex(r"[\w./-]+")
 """A whole name, so that `kafka` is not found in `kafka.strimzi.io` or in an image."""
 _SOURCE_PATH = regex(r"\bpath:[ \t\"'\[]{0,9}([\w./-]+)")
@@ -137,7 +137,7 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
 
 def _refers_to(file: InvalidFile, cluster: Cluster) -> bool:
     """Return whether a file has the name of a cluster, or that of its bootstrap Service."""
-    names = _NAME.findall(_COMMENT_OR_NAMESPACE.sub("", file.content))
+    names = _NAME.findall(_NAMESPACE.sub("", file.content))
     services = (basename(name).partition(".")[0] for name in names)
     return cluster.name in names or f"{cluster.name}-kafka-bootstrap" in services
 

@@ -178,7 +178,7 @@ def parameter_values(directory: str, workspace: Workspace) -> Values:
             return {path: dict(_parameters(text))} if _SETS_PARAMETERS.search(text.plain) else {}
         except SyntaxProblem as problem:
             workspace.leave_out(path, problem)
-            names = _PARAMETER_NAME.findall(text.content) if text else []
+            names = _PARAMETER_NAME.findall(text.code) if text else []
             return {path: supplied_values.unknown_values(names, problem)}
         except InputError as problem:
             workspace.leave_out(path, problem)

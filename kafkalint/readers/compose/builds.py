@@ -134,7 +134,7 @@ def _parsed(
         tuple((join(directory, copy.source), copy.target) for copy in stage.copies),
         _start(reader, stage.entrypoint),
         _start(reader, stage.command),
-        text.content,
+        text.code,
     )
 
 

@@ -119,8 +119,7 @@ class Documents:
         text = self.perhaps(path)
         if text is None or not _TEMPLATE_TAG.search(text.content):
             return False
-        lines = (line.partition("#")[0] for line in text.content.splitlines())
-        return any(map(_FOREIGN_TAG.search, lines))
+        return any(map(_FOREIGN_TAG.search, text.code.splitlines()))
 
     def beside(self, path: str) -> Sequence[str]:
         """Return the files in the directory of `path` whose names allow a Compose file."""

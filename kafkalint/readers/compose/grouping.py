@@ -467,7 +467,7 @@ def _used_hosts(layers: Layers, documents: Documents) -> set[str]:
     hosts: set[str] = set()
     for path, _ in layers:
         if text := documents.perhaps(path):
-            hosts.update(_HOST.findall(text.content))
+            hosts.update(_HOST.findall(text.code))
     return hosts
 
 

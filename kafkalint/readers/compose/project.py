@@ -518,7 +518,7 @@ def _project_variables(project: Project, text: Text | None, outer: Variables) ->
         variables = read_env_file(project, text, outer, {})
     except SyntaxProblem as problem:
         failures.report(text, problem)
-        names = _ASSIGNED_NAME.findall(text.content)
+        names = _ASSIGNED_NAME.findall(text.code)
         return {**_as_variables(supplied_values.unknown_values(names, problem)), **outer}
     except InputError as problem:
         project.documents.workspace.leave_out(text.path, problem)

@@ -177,7 +177,7 @@ def _load_env_file(
         file_variables = _parse_env_file(project, entry, text, variables, inline)
     except InputError as problem:
         notice = Notice("unreadable", text.path, problem.line, problem.reason)
-        if _BROKER_VARIABLE.search(text.content):
+        if _BROKER_VARIABLE.search(text.code):
             project.documents.notices.append(notice)
         else:
             project.env_file_errors.append((entry.service, notice))

@@ -100,7 +100,7 @@ class Start(NamedTuple):
     """The classified start command of a container.
 
     Attributes:
-        text: The command line followed by the scripts that it calls.
+        text: The command line followed by the scripts that it calls, without comments.
         script: The missing script that makes `runs` unknown.
         line: The command line alone.
         scripts: The path in the container and the text of each script.
@@ -129,15 +129,16 @@ def read(
         return Start(
             "unknown", unknown(phrase("container.command-too-long"), *origins), "the command"
         )
-    if _NOTHING.match(line):
-        return Start("nothing", Value(line, origins))
+    code = shell.without_comments(line)
+    if _NOTHING.match(code.strip()):
+        return Start("nothing", Value(code, origins))
 
-    scripts = _scripts(line, script_at)
-    text = "\n".join([line, *scripts.loaded.values()])
+    scripts = _scripts(code, script_at)
+    text = "\n".join([code, *scripts.loaded.values()])
     start = Start("image", Value(text, origins), line=line, scripts=tuple(scripts.loaded.items()))
     if _configures_from_variables(text, scripts.loaded, family):
         return start
-    if program := _program(text) or _one_off(line, text):
+    if program := _program(text) or _one_off(code, text):
         return start._replace(runs=program)
     unknown_script = scripts.missing[0] if scripts.missing else line.split()[0]
     return start._replace(runs="unknown", script=unknown_script)
@@ -164,7 +165,9 @@ def _scripts(line: str, script_at: Callable[[str], str | None]) -> _Scripts:
 
     def load(path: str) -> str | None:
         text = script_at(path)
-        return None if text is None or _is_too_long(text) or is_property_file(text) else text
+        if text is None or _is_too_long(text) or is_property_file(text):
+            return None
+        return shell.without_comments(text)
 
     direct = {path: load(path) for path in _script_paths(line)}
     loaded = {path: script for path, script in direct.items() if script is not None}

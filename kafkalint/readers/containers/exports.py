@@ -14,6 +14,7 @@ from kafkalint.readers.commands.invocations import PRINTERS
 from kafkalint.readers.containers import command_lines
 from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.syntax import shell
+from kafkalint.syntax.comments import without_comments
 
 _MAX_STEPS = 5_000
 _MAX_DEPTH = 8
@@ -25,7 +26,6 @@ _MENTION = regex(
     rf"(?<![\w${{-])(?:(?:export|unset)[ \t]++|(?=(?:{'|'.join(_PREFIXES)})\w*+\+?=))([A-Z_]\w*+)"
 )
 _OPERAND = regex(r"(?s)([A-Za-z_]\w*+)[\"']?(?:(\+?=)(.*))?")
-_COMMENT = regex(r"(?<!\S)#.*")
 _BACKGROUND = regex(r"[ \t]*&(?![&>])")
 _BUILTINS = ("", "export", "declare", "typeset", "readonly", "local", "unset", "read", "set")
 _FILE_PROGRAMS = ("sed", "cp", "mv", "rm", "ln", "ls", "tee", "pgrep")
@@ -112,7 +112,7 @@ class _Trace:
     def unread_names(self) -> Iterator[str]:
         """Yield the variables in other text that may run, such as a line added to a script."""
         for characters in self._unread.values():
-            yield from _MENTION.findall(_COMMENT.sub("", "".join(characters)))
+            yield from _MENTION.findall(without_comments("".join(characters)))
 
     def _add(self, step: _Step, depth: int) -> None:
         command = step.command

@@ -191,7 +191,7 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
         return ()
     scripts = (described.files.text(path) for path in described.files.named(r"\.sh\Z"))
     for text in filter(None, scripts):
-        if match := _RANDOM_ID.search(text.content):
+        if match := _RANDOM_ID.search(text.code):
             return (Lines(text).origin(*match.span()),)
     return described.start.text.origins
 

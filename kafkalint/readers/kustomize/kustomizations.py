@@ -121,7 +121,7 @@ class Loader:
         except InputError as error:
             # Its bases still show whether it deploys Kafka.
             text = read_or_none(self.workspace, path)
-            names = _PARENT_PATH.findall(text.content) if text else []
+            names = _PARENT_PATH.findall(text.code) if text else []
             bases = sequence(empty, (string(name, empty) for name in names))
             return Kustomization(directory, with_field(empty, "resources", bases), error)
 

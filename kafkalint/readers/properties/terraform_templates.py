@@ -45,7 +45,7 @@ def passed_variables(file: PropertyFile, workspace: Workspace) -> dict[str, Reas
 
 def _calls(text: Text, template: str) -> Iterator[tuple[Origin, str]]:
     """Yield the location of each call for a template, and its literal object of variables or ""."""
-    for call in _CALL.finditer(text.content):
+    for call in _CALL.finditer(text.code):
         if mention_of(template).search(call["path"]):
             line = text.content.count("\n", 0, call.start()) + 1
             yield text.origin(line, 1, line, 1), _leading_object(text.content[call.end() :])

@@ -477,7 +477,7 @@ class ModuleGraph:
         variable_texts = (read_or_none(self.workspace, path) for path in variable_paths)
         quoted: dict[tuple[str, str], None] = {}
         for source in filter(None, (*texts, *variable_texts)):
-            quoted.update(dict.fromkeys(_QUOTED_PATH.findall(source.content)))
+            quoted.update(dict.fromkeys(_QUOTED_PATH.findall(source.code)))
         for parent, name in quoted:
             pattern = _INTERPOLATION.sub("*", name)
             if pattern == "*" and not parent:

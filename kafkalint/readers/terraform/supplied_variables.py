@@ -145,7 +145,7 @@ def _parse_file(path: str, workspace: Workspace, is_named: bool = False) -> _Par
         text = workspace.var_file(path) if is_named else workspace.read(path)
         attributes = read_variables(text).attributes if text else {}
     except SyntaxProblem as error:
-        assignments = _ASSIGNED_NAME.findall(text.content) if text else []
+        assignments = _ASSIGNED_NAME.findall(text.code) if text else []
         names = [in_hcl or in_json for in_hcl, in_json in assignments]
         return _ParsedFile(supplied_values.unknown_values(names, error), error)
     except InputError as problem:

@@ -47,7 +47,8 @@ def has_server_image(text: str) -> bool:
 
 def may_run_server(file: SourceFile) -> bool:
     """Return whether a manifest has the image or the configuration of a server."""
-    return SERVER_FILE in (text := file.text.plain) or has_server_image(text)
+    text = file.text._replace(content=file.text.code).plain
+    return SERVER_FILE in text or has_server_image(text)
 
 
 read = reader("kafkalint.readers.kubernetes.workloads.manifests", may_run_server)

@@ -118,7 +118,6 @@ _UNPACKED = regex(
 # Conventional locations relative to a configuration directory, like Kafka's own bin/ and config/.
 _SCRIPT_DIRS = (".", "..", "bin", "scripts", "../bin", "../scripts")
 _SCRIPT = regex(r"(?i)\.(?:sh|bash)(?:\.j2)?\Z|(?:\A|[/.-])(?:entrypoint|Dockerfile)\Z")
-_COMMENT = regex(r"(?m)^[ \t]*#.*")
 _EDITED_KEY = regex(r"(?<![\w.-])([a-z][a-z\d.]{3,80}) ?=")
 
 
@@ -319,7 +318,7 @@ class HostFiles:
         """Return whether a file near `directory` or in `others` has `words` in its path or text."""
         texts = (read_or_none(self._workspace, path) for path in (*self._paths(directory), *others))
         of_brokers = (text for text in texts if text and not _STARTS_CLIENT.search(text.content))
-        return any(words.search(f"{text.path} {text.content}") for text in of_brokers)
+        return any(words.search(f"{text.path} {text.code}") for text in of_brokers)
 
     def units(self) -> set[str]:
         """Return the paths of the Kafka systemd units parsed so far."""
@@ -364,7 +363,7 @@ class HostFiles:
         for nearby in (normpath(join(directory, near)) for near in ("..", *_ROLE_DIRS)):
             for path in filter(_LOGGING.search, self._workspace.list(nearby)):
                 text = read_or_none(self._workspace, path)
-                if nearby != directory and text is not None and "kafka" in text.content:
+                if nearby != directory and text is not None and "kafka" in text.code:
                     yield path
         for nearby in _host_directories(directory):
             for path in self._workspace.list(nearby):
@@ -388,7 +387,7 @@ class HostFiles:
             appenders = dict(_appenders(yaml.mappings(text)))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
         is_unit = UNIT.search(text.path) is not None
-        if is_unit and not STARTS_KAFKA.search(text.content):
+        if is_unit and not STARTS_KAFKA.search(text.code):
             client = _STARTS_CLIENT.search(text.content)
             origins = (Lines(text).origin(*client.span()),) if client else ()
             return _HostFile({"ExecStart": Value(client[0], origins)} if client else {})
@@ -505,7 +504,7 @@ def _editing_script(path: str, workspace: Workspace) -> Text | None:
             if script is None or name not in script.content or is_illustration(candidate, path):
                 continue
             if _changes_settings(script, name) and not broker_setup.has_own_broker(script):
-                return script._replace(content=_COMMENT.sub("", script.content))
+                return script._replace(content=script.code)
     return None
 
 

@@ -134,7 +134,7 @@ def _replacing_template(path: str, workspace: Workspace) -> str:
     role = path[: match.start()]
     name = basename(path)
     tasks = filter(None, (read_or_none(workspace, task) for task in workspace.list(f"{role}tasks")))
-    sources = {basename(source) for task in tasks for source in _SOURCE.findall(task.content)}
+    sources = {basename(source) for task in tasks for source in _SOURCE.findall(task.code)}
     return f"{name}.j2" if f"{name}.j2" in sources and name not in sources else ""
 
 

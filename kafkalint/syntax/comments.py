@@ -1,0 +1,43 @@
+"""Removal of comments from text that is searched for words instead of being parsed."""
+
+from __future__ import annotations
+
+import re
+
+from kafkalint.core.regex import regex
+
+_QUOTED = r"""(?:"(?:[^"\\\r\n]|\\.)*+"|'[^'\r\n]*+')"""
+_HASH = regex(rf"""(?<![^\r\n])(?!\A#!)(?P<code>(?:[^"'#\r\n]++|{_QUOTED}|(?<=\S)#)*+)#[^\r\n]*+""")
+"""A line up to a `#` that begins a word outside quotes. An unclosed quote protects its line."""
+_SLASHES = regex(rf"""(?<![^\r\n])(?P<code>(?:[^"'/\r\n]++|{_QUOTED}|(?<=\S)/)*+)//[^\r\n]*+""")
+_BLOCK = regex(r"(?s)(?<![^\r\n])(?P<code>[ \t]*+)/\*.*?(?:\*/|\Z)")
+"""Only a block that begins a line, because `/*` is also in the paths of embedded scripts."""
+_SEMICOLON = regex(r"(?<![^\r\n])(?P<code>[ \t]*+);[^\r\n]*+")
+_IN_LINE = regex(r"[^\r\n]")
+
+_HCL_ENDINGS = (".tf", ".tofu", ".tfvars", ".hcl")
+_INI_ENDINGS = (".ini", ".cfg", ".service")
+
+
+def without_comments(content: str, path: str = "") -> str:
+    """Replace comments with spaces, so that all positions stay the same.
+
+    `#` begins a comment in every format, and the name in `path` selects the other markers. An
+    interpreter line stays, and so does a comment with a statement that Jinja evaluates.
+
+    Quotes are followed only within a line. The result is therefore for searches, and not for a
+    parser; see `shell.without_comments` for that.
+    """
+    name = path.removesuffix(".j2")
+
+    def blanked(match: re.Match[str]) -> str:
+        comment = match[0].removeprefix(match["code"])
+        if name != path and "{%" in comment:
+            return match[0]
+        return match["code"] + _IN_LINE.sub(" ", comment)
+
+    if name.endswith(_HCL_ENDINGS):
+        content = _SLASHES.sub(blanked, _BLOCK.sub(blanked, content))
+    elif name.endswith(_INI_ENDINGS):
+        content = _SEMICOLON.sub(blanked, content)
+    return _HASH.sub(blanked, content) if "#" in content else content
