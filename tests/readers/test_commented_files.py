@@ -55,7 +55,14 @@ services:
     "setup.sh": "kafka-topics --bootstrap-server kafka:9092 --create --topic orders\n",
 }
 SERVICE_UNIT = {
-    "server.properties": TEMPLATE.replace("{{ kafka_replicas }}", "1"),
+    "server.properties": """\
+broker.id=1
+zookeeper.connect=zookeeper-1:2181
+listeners=SASL_PLAINTEXT://kafka-1:9092
+security.inter.broker.protocol=SASL_PLAINTEXT
+sasl.enabled.mechanisms=PLAIN
+sasl.mechanism.inter.broker.protocol=PLAIN
+""",
     "kafka.service": (
         "[Service]\nExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties\n"
     ),
