@@ -7,6 +7,8 @@ from collections.abc import Mapping
 import pytest
 from invocation import audit_files
 
+from kafkalint.readers.commands.broker_setup import unread_edit
+
 pytestmark = pytest.mark.usefixtures("tree")
 
 REMARKS = (
@@ -90,6 +92,14 @@ def test_comments_in_every_file_change_no_answer(files: Mapping[str, str]) -> No
 
     assert expected
     assert answers({path: text + comments for path, text in files.items()}) == expected
+
+
+def test_comment_in_a_script_names_no_edited_setting() -> None:
+    script = "sed -i s/NODE/1/ /etc/kafka/server.properties\nsystemctl start kafka\n"
+
+    edit = unread_edit("boot.sh", f"{script}# min.insync.replicas=1\n")
+
+    assert "min.insync.replicas" not in edit.edited
 
 
 def test_comment_does_not_tie_an_invalid_file_to_a_cluster() -> None:

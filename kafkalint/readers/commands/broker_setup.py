@@ -12,6 +12,7 @@ from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.commands import SERVER, SERVER_FILES, embedded, setting_keys
 from kafkalint.readers.commands.effects import effect_of
 from kafkalint.readers.commands.invocations import Invocation
+from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.text import Text
 
 _RELEVANT = regex(r"(?i)kafka|confluent|\.properties|\b(?:tar|unzip) ")
@@ -47,7 +48,8 @@ def has_own_broker(text: Text) -> bool:
 def unread_edit(path: str, script: str) -> UnreadInput:
     """Return a machine's script as an input that may set any key, and changes those it names."""
     reason = phrase("container.script-edits", path=path)
-    return UnreadInput(reason, phrase("advice.check-result"), edited=setting_keys(script))
+    edited = setting_keys(without_comments(script))
+    return UnreadInput(reason, phrase("advice.check-result"), edited=edited)
 
 
 def _invocations(text: Text) -> list[Invocation]:
