@@ -337,6 +337,8 @@ def assumptions(cluster: Cluster) -> Iterator[str]:
     """Yield a sentence for each assumption about a cluster's switches, inputs or chart."""
     if source := _chart_source(cluster):
         yield say("cluster.chart-source", path=source)
+    if chart := _application_chart(cluster):
+        yield say("cluster.application-chart", path=chart)
     if cluster.enabled_by:
         yield say("cluster.if-enabled", switches=listed(cluster.enabled_by))
     elif _uses_defaults(cluster):
@@ -351,10 +353,17 @@ def _shared_assumptions(clusters: Sequence[Cluster], names: Mapping[Cluster, str
     for source in dict.fromkeys(filter(None, map(_chart_source, clusters))):
         releases = [names[cluster] for cluster in clusters if _chart_source(cluster) == source]
         yield say("matrix.chart-source", path=source, names=listed(releases))
+    for chart in dict.fromkeys(filter(None, map(_application_chart, clusters))):
+        releases = [names[cluster] for cluster in clusters if _application_chart(cluster) == chart]
+        yield say("matrix.application-chart", path=chart, names=listed(releases))
 
 
 def _chart_source(cluster: Cluster) -> str:
     return visible(cluster.unit.chart_source) if cluster.unit else ""
+
+
+def _application_chart(cluster: Cluster) -> str:
+    return visible(cluster.unit.application_chart) if cluster.unit else ""
 
 
 def _uses_defaults(cluster: Cluster) -> bool:

@@ -75,6 +75,8 @@ def _unit(cluster: Cluster) -> dict[str, Any]:
     if unit is None:
         return {}
     source = {"chart_source": unit.chart_source} if unit.chart_source else {}
+    if unit.application_chart:
+        source["application_chart"] = unit.application_chart
     return {"unit": unit.name, "uses_defaults": unit.uses_defaults, **switches, **source}
 
 

@@ -98,7 +98,7 @@ def may_hold_values(path: str, content: bytes) -> bool:
     if not path.lower().endswith((".yaml", ".yml")):
         return False
     if _TEMPLATE.search(content[:200]):
-        return b"kustomize:" in content and _may_deploy_local_chart(content)  # It may patch Kafka.
+        return _may_deploy_local_chart(content)
     if not any(hint in content for hint in _KAFKA_HINTS) and "kafka" not in path:
         return _may_deploy_local_chart(content)
     if "values" in path and b"enabled: true" in content and _KAFKA_SECTION.search(content):

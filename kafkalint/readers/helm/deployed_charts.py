@@ -34,6 +34,7 @@ from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.go_templates.data import from_node, text_of
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.syntax import TemplateError, parse
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, nested
@@ -253,7 +254,7 @@ def _inline(field: Field) -> Iterator[Layer]:
         if isinstance(values, Mapping):
             yield Layer("", values)
             return
-        if isinstance(node, Scalar) and UNRESOLVED in node.text:
+        if isinstance(node, Scalar) and placeholder(node.text):
             yield Layer(UNRESOLVED, None)
 
 

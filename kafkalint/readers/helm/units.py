@@ -29,6 +29,7 @@ from kafkalint.model.inputs import Caveat, UnreadInput
 from kafkalint.readers import helm
 from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.helm import (
+    application_charts,
     chart_values,
     deployed_charts,
     embedded_brokers,
@@ -303,6 +304,7 @@ class Units:
         self._installed: set[str] = set()
         self._searchable_characters = _MAX_INSTALLER_CHARACTERS
         self._helmfiles: list[Helmfile] = []
+        self._manifests: list[Text] = []  # that may define releases
         self._unevaluated: dict[tuple[ChartReference, str], None] = {}  # with the release's file
 
     def evaluate(
@@ -310,7 +312,8 @@ class Units:
     ) -> Output:
         """Evaluate the charts in `directories`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
-        for release in (*self._declared(discovered), *self._of_overlays(built)):
+        direct = (*self._declared(discovered), *self._of_overlays(built))
+        for release in (*direct, *self._of_application_charts(built)):
             if release.chart.directory is not None:
                 declared.setdefault(release.chart.directory, []).append(release)
         wanted: dict[str, int] = {}
@@ -471,6 +474,7 @@ class Units:
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
                 text = read_or_none(self._files, path) or Text(path, "")
+                self._manifests.append(text)
                 yield from self._of_manifest(text)
 
     def _of_manifest(self, text: Text) -> Iterator[Release]:
@@ -495,6 +499,46 @@ class Units:
                 yield release
             elif release.layers:
                 self._unevaluated[release.chart, text.path] = None
+
+    def _of_application_charts(self, built: Sequence[SourceFile]) -> Iterator[Release]:
+        """Yield the releases that charts of Applications define, if they get no other values."""
+        manifests = [*self._manifests, *(file.text for file in built)]
+        for directory in self._application_charts():
+            with crashes.contained(self._notices, "reading what it installs", directory):
+                if self._may_get_values(directory, manifests):
+                    continue
+                declared = application_charts.default_releases(
+                    directory, self._files, self._is_wanted
+                )
+                if declared:
+                    self._forget_unrendered_releases(directory)
+                yield from declared
+
+    def _application_charts(self) -> list[str]:
+        directories = set()
+        for chart, path in self._unevaluated:
+            if chart.directory is not None and "/templates/" in f"/{path}":
+                directories.add(helm.enclosing_chart(path, self._files))
+        return sorted(directory for directory in directories if directory is not None)
+
+    def _may_get_values(self, directory: str, manifests: Sequence[Text]) -> bool:
+        if self._selection.values or self._conventional_stacks(directory):
+            return True
+        if any(helmfile.may_release(directory) for helmfile in self._helmfiles):
+            return True
+        scripts = self._output.installers
+        return application_charts.may_get_values(directory, scripts, manifests, self._files)
+
+    def _forget_unrendered_releases(self, directory: str) -> None:
+        """Drop what was read from the source of a chart's templates, now that they are rendered."""
+        for chart, path in list(self._unevaluated):
+            if chart.directory is not None and application_charts.is_template_of(directory, path):
+                del self._unevaluated[chart, path]
+        self._output.installers[:] = [
+            installer
+            for installer in self._output.installers
+            if not application_charts.is_template_of(directory, installer.path)
+        ]
 
     def _add_installers(self, text: Text) -> None:
         if len(text.content) <= self._searchable_characters:

@@ -1,0 +1,151 @@
+"""A chart of Argo CD Applications is rendered with its defaults, unless it may get other values."""
+
+from __future__ import annotations
+
+import pytest
+from directories import Tree
+from invocation import audit_files
+from monitored_strimzi import statuses
+
+from kafkalint.reporters import _outline
+
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata: {name: events}
+spec:
+  kafka:
+    listeners:
+      - {name: apps, port: 9093, type: internal, tls: {{ .Values.encrypted }} }
+"""
+APPLICATIONS = """\
+{{- range .Values.apps }}
+---
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  name: {{ .name }}
+spec:
+  source:
+    repoURL: https://git.example.org/platform.git
+    path: apps/{{ .name }}
+    {{- if .values }}
+    helm:
+      valuesObject: {{ toJson .values }}
+    {{- end }}
+  destination:
+    namespace: shop-{{ $.Values.site }}
+{{- end }}
+"""
+TEMPLATE = "apps/root/templates/applications.yaml"
+DEFAULTS = "apps/root/values.yaml"
+REPOSITORY = {
+    "apps/events/Chart.yaml": "apiVersion: v2\nname: events\nversion: 1.0.0\n",
+    "apps/events/values.yaml": "encrypted: true\n",
+    "apps/events/templates/kafka.yaml": KAFKA,
+    "apps/root/Chart.yaml": "apiVersion: v2\nname: root\nversion: 1.0.0\n",
+    DEFAULTS: "site: seoul\napps: [{name: web}, {name: events}]\n",
+    TEMPLATE: APPLICATIONS,
+}
+BOOTSTRAP = """\
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: root}
+spec:
+  source:
+    repoURL: https://git.example.org/platform.git
+    path: apps/root
+"""
+
+
+def with_helm_options(options: str) -> dict[str, str]:
+    return {
+        TEMPLATE: APPLICATIONS.replace(
+            "    {{- if .values }}", f"{options}\n    {{{{- if .values }}}}"
+        )
+    }
+
+
+def test_application_without_values_installs_the_defaults(tree: Tree) -> None:
+    tree({**REPOSITORY, "bootstrap.yaml": BOOTSTRAP})
+
+    assert statuses("tls") == ["met"]
+
+
+def test_name_of_the_release_in_a_label_changes_nothing(tree: Tree) -> None:
+    labels = "metadata:\n  labels:\n    instance: {{ $.Release.Name }}\n"
+    tree({**REPOSITORY, TEMPLATE: APPLICATIONS.replace("metadata:\n", labels)})
+
+    assert statuses("tls") == ["met"]
+
+
+def test_values_of_an_application_apply(tree: Tree) -> None:
+    defaults = "site: seoul\napps: [{name: events, values: {encrypted: false}}]\n"
+    tree({**REPOSITORY, DEFAULTS: defaults})
+
+    assert statuses("tls") == ["not-met"]
+
+
+def test_report_states_that_the_defaults_were_used(tree: Tree) -> None:
+    tree(REPOSITORY)
+
+    (cluster,) = audit_files().clusters
+
+    assert DEFAULTS in cluster.files
+    assert list(_outline.assumptions(cluster)) == [
+        "Checked with the default values of apps/root, which defines its Argo CD Application."
+    ]
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        pytest.param({"apps/root/values-busan.yaml": "site: busan\n"}, id="values file"),
+        pytest.param({"up.sh": "helm install root apps/root --set site=busan\n"}, id="script"),
+        pytest.param(
+            {"up.sh": "helm template apps/root --set site=busan | kubectl apply -f -\n"},
+            id="script that applies the rendered chart",
+        ),
+        pytest.param(
+            {"bootstrap.yaml": f"{BOOTSTRAP}    helm:\n      values: 'site: busan'\n"},
+            id="application",
+        ),
+        pytest.param(
+            {DEFAULTS: "site: a\napps: [{name: events}, {name: root, values: {site: b}}]\n"},
+            id="itself",
+        ),
+    ],
+)
+def test_other_values_leave_the_releases_unevaluated(tree: Tree, changes: dict[str, str]) -> None:
+    tree({**REPOSITORY, **changes})
+
+    assert statuses("tls") == ["unknown"]
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        pytest.param({DEFAULTS: "site: seoul\napps: [{name: web}]\n"}, id="no brokers"),
+        pytest.param({DEFAULTS: "site: dev\napps: [{name: events}]\n"}, id="only development"),
+        pytest.param(
+            with_helm_options('    targetRevision: {{ required "a revision" $.Values.revision }}'),
+            id="required value",
+        ),
+        pytest.param(
+            with_helm_options(
+                '    helm:\n      values: {{ lookup "v1" "Secret" "a" "b" | toYaml }}'
+            ),
+            id="values from the cluster",
+        ),
+        pytest.param(
+            with_helm_options("    helm:\n      values: {{ derivePassword 1 .name }}"),
+            id="values from an unsupported function",
+        ),
+    ],
+)
+def test_defaults_that_do_not_show_production_prove_nothing(
+    tree: Tree, changes: dict[str, str]
+) -> None:
+    tree({**REPOSITORY, **changes})
+
+    assert statuses("tls") == ["unknown"]
