@@ -19,7 +19,7 @@ PRODUCTION = frozenset({*PRODUCTION_NAMES, "prd"})
 STAGING = frozenset("staging stage stg qa uat preprod preproduction nonprod nonproduction".split())
 DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
-    "demo demos sandbox minikube poc playground quickstart tutorial tutorials "
+    "demo demos sandbox sbx minikube poc playground quickstart tutorial tutorials "
     "e2e devenv benchmark benchmarks".split()
 )
 _ENVIRONMENTS: dict[str, EnvironmentName] = {
