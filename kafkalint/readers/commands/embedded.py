@@ -47,7 +47,7 @@ def scripts(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
     name = _TEMPLATE_SUFFIX.sub("", basename(text.path))
     if name.endswith(_TEXT_SUFFIXES):
         return
-    if _MAKEFILE.search(name):
+    if is_makefile(name):
         yield from _recipes(text, is_relevant)
     elif name.endswith((".sh", ".bash")) or text.content.startswith("#!"):
         yield from _shell_scripts(Script(text), is_relevant)
@@ -56,6 +56,11 @@ def scripts(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
             yield from document_scripts(root, is_relevant)
     else:
         yield from _line_scripts(text, is_relevant)
+
+
+def is_makefile(path: str) -> bool:
+    """Return whether a file holds the recipes of Make or just."""
+    return _MAKEFILE.search(basename(path)) is not None
 
 
 def documents(text: Text) -> list[Node]:
@@ -131,7 +136,7 @@ def _as_shell_word(argument: str) -> str:
     return shell_words.quote(word) if " " in word else word
 
 
-def _logical_lines(text: Text) -> Iterator[Text]:
+def logical_lines(text: Text) -> Iterator[Text]:
     """Yield the lines with their continuations, except comments."""
     content = _PROSE_BLOCK.sub(lambda block: "\n" * block[0].count("\n"), text.content)
     number = text.line
@@ -150,7 +155,7 @@ def _recipes(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
         return variables.get(reference[1], reference[0])
 
     is_test = False
-    for line in _logical_lines(text):
+    for line in logical_lines(text):
         content = _MAKE_VARIABLE.sub(value_of, line.content)
         if assignment := _MAKE_ASSIGNMENT.match(content.replace("\\\n", " ")):
             variables[assignment[1]] = assignment[2][:_MAX_MAKE_VALUE]
@@ -162,7 +167,7 @@ def _recipes(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
 
 def _line_scripts(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:
     """Yield the commands of units, Dockerfiles, provisioners and other formats, line by line."""
-    for line in _logical_lines(text):
+    for line in logical_lines(text):
         prefix = _LINE_PREFIX.match(line.content)
         if not is_relevant(line.content) or prefix is None or _is_prose(prefix["key"] or ""):
             continue

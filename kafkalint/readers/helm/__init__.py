@@ -31,7 +31,7 @@ VALUES_FILE_KEYS = (
 _VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
 _HELM_CALL = regex(
     rb'helm_release"|helm (?:-\S+ \S+ ){0,3}"?\$'
-    rb'|(?:helm|HELM\w{0,9}[)}]?"?) [^\n]{0,200}?\b(?:install|upgrade) '
+    rb'|(?:helm|HELM\w{0,9}[)}]?"?) [^\n]{0,200}?\b(?:install|upgrade|template) '
 )
 _INSTALLER_ENDINGS = (
     ".yaml",

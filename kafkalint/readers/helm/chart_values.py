@@ -259,7 +259,7 @@ def commands(script: Text) -> Iterator[Command]:
     """Yield the Helm commands in a script or README that install a known chart."""
     if "helm" not in script.content:
         return
-    content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.content)
+    content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.code)
     assigned = dict(reversed(_ASSIGNMENT.findall(content)))  # the first of each name
     line = script.line
     counted = 0

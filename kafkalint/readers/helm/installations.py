@@ -274,7 +274,7 @@ class _Directory:
             text.path, local_paths.parent(self._workspace.repository(text.path))
         )
         names = (location, raw_values.word("image", "repository"))
-        return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.plain))
+        return any(map(_KAFKA_NAME.search, names)) or bool(_CHART_NAME.search(text.code))
 
     def _standalone(self, text: Text, raw_values: Mapping) -> list[ChartValues]:
         path = text.path
@@ -283,7 +283,7 @@ class _Directory:
             return []
         is_values_file = not _defines_release(raw_values)
         advice = offers.for_values(named or ChartReference(), path, is_values_file=is_values_file)
-        names_chart = bool(named or _CHART_NAME.search(text.plain))
+        names_chart = bool(named or _CHART_NAME.search(text.code))
         is_local = self._has_local_chart_for(raw_values, names_chart=names_chart)
         chart = _PRIVATE if is_local else _infer_chart(raw_values)
         # A public chart is inferred from generic keys, a private one from broker properties.

@@ -19,7 +19,8 @@ from kafkalint.core.values import Span
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers import file_search
-from kafkalint.readers.helm import VALUES_FILE_KEYS, releases
+from kafkalint.readers.commands import embedded
+from kafkalint.readers.helm import VALUES_FILE_KEYS, local_clusters, releases
 from kafkalint.readers.helm.releases import Layer
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.key_tables import key_table
@@ -29,13 +30,15 @@ from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Obj
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 
-_COMMENT = regex(r"(?m)^[ \t]*#.*|\b(?:echo|printf) [^\n;&|]*")
-"""A comment, or a message such as a script's usage."""
-_CONTINUATION = regex(r"\\\r?\n|\n(?=[ \t]+(?:--\w|-[fn] ))")
+_MESSAGE = regex(r"\b(?:echo|printf) [^\n;&|]*")
+_FOLDED_LINE = regex(r"(?<!\\)(?<!\\\r)\n(?=[ \t]+(?:--\w|-[fn] ))")
+"""The line break before an option, in a command that YAML folds."""
+_CONTINUATION = regex(r"\\\r?\n")
 _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
 _PROGRAM_VARIABLE = regex(r'"?\$[({]?HELM(?:_?(?:BIN|CMD|BINARY|3))?\b[)}]?"?(?= )')
 _COMMAND = regex(
-    r'\bhelm (?:[^\n;&|]{0,200}?\b(install|upgrade)|(?:-\S+ \S+ ){0,3}"?\*"?) ([^\n;&|]*)'
+    r"\bhelm (?:[^\n;&|]{0,200}?\b(install|upgrade|template(?= [^\n;&]*\| *kubectl ))"
+    r'|(?:-\S+ \S+ ){0,3}"?\*"?) ([^\n;&|]*)'
 )
 """A command that installs a chart, or whose subcommand is a variable; and its arguments."""
 _FILE_OPTION = regex(r"\s(?:-f|--values)[ =]+(\S+)")
@@ -70,7 +73,7 @@ class Installer:
         local_chart: The directory of the chart, if Terraform installs a local one.
         chart: The chart as written in a command or in Terraform; otherwise "".
         has_literal_values: Whether it certainly installs its chart with nothing but its `files`.
-        is_temporary: Whether its file is for a local cluster or the preview of a pull request.
+        is_temporary: Whether it is for a local cluster or the preview of a pull request.
     """
 
     path: str
@@ -112,8 +115,9 @@ class Installer:
         if script is None or not self.chart or "/" not in chart:
             return False
         is_computed = posixpath.basename(self.chart) == "*"
-        copies = (line for line in script.plain.splitlines() if _COPY.search(line))
-        return chart in (script.plain if is_computed else "\n".join(copies))
+        code = script.code
+        copies = (line for line in code.splitlines() if _COPY.search(line))
+        return chart in (code if is_computed else "\n".join(copies))
 
     def _working_directories(self, workspace: Workspace) -> tuple[str, str]:
         return posixpath.dirname(self.path), file_search.repository_root(self.path, workspace)
@@ -162,28 +166,54 @@ class Installer:
 
 def find(text: Text) -> Iterator[Installer]:
     """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
-    is_temporary = _TEMPORARY_PATH.search(text.path) or _LOCAL_CLUSTER.search(text.plain)
-    for installer in _installers(text):
-        yield replace(installer, is_temporary=bool(is_temporary))
+    lines = _command_lines(text)
+    may_be_local = any(map(_LOCAL_CLUSTER.search, lines.values()))
+    local_lines = local_clusters.local_lines(text) if may_be_local else set()
+    for installer in (*_of_commands(text, lines, local_lines), *_of_definitions(text)):
+        if _TEMPORARY_PATH.search(text.path):
+            yield replace(installer, is_temporary=True)
+        elif may_be_local:
+            # It may install into the local cluster of another branch, or into a real one.
+            yield replace(installer, has_literal_values=False)
+        else:
+            yield installer
 
 
-def _installers(text: Text) -> Iterator[Installer]:
-    source = _PROGRAM_VARIABLE.sub("helm", _COMMENT.sub("", text.plain))
-    source = _VARIABLE.sub("*", source)
-    commands = _COMMAND.findall(_CONTINUATION.sub(" ", source))
-    for subcommand, quoted_arguments in dict.fromkeys(commands):
+def _command_lines(text: Text) -> dict[int, str]:
+    """Return the lines by number, joined with their continuations and without messages."""
+    code = text._replace(content=_FOLDED_LINE.sub("\\\\\n", text.code))
+    lines = {}
+    for line in embedded.logical_lines(code):
+        joined = _CONTINUATION.sub(" ", line.content)
+        lines[line.line] = _MESSAGE.sub("", joined)
+    return lines
+
+
+def _of_commands(text: Text, lines: dict[int, str], local_lines: set[int]) -> Iterator[Installer]:
+    is_local: dict[tuple[str, str], bool] = {}
+    for number, line in lines.items():
+        source = _VARIABLE.sub("*", _PROGRAM_VARIABLE.sub("helm", line))
+        for command in _COMMAND.findall(source):
+            is_local[command] = is_local.get(command, True) and number in local_lines
+
+    for (subcommand, quoted_arguments), is_temporary in is_local.items():
         arguments = " " + quoted_arguments.replace('"', "").replace("'", "")
         if "--dry-run" not in arguments:
             installer = _of_command(text, arguments)
-            is_literal = bool(subcommand) and not installer.inline
             chart = _chart_argument(arguments)
-            yield replace(installer, chart=chart, has_literal_values=is_literal and bool(chart))
+            is_literal = bool(subcommand and chart) and not installer.inline
+            yield replace(
+                installer, chart=chart, has_literal_values=is_literal, is_temporary=is_temporary
+            )
+
+
+def _of_definitions(text: Text) -> Iterator[Installer]:
     if text.path.endswith(".tf"):
         with suppress(InputError):  # Terraform cannot apply an invalid file.
             for block in hcl.read(text).of_type("resource"):
                 if block.labels[:1] == ("helm_release",):
                     yield _of_terraform(text.path, block.body)
-    if any(key in source for key in VALUES_FILE_KEYS):
+    if any(key in text.plain for key in VALUES_FILE_KEYS):
         for document in yaml.roots(text):
             for node in document.all():
                 if isinstance(node, Mapping) and any(key in node for key in VALUES_FILE_KEYS):
@@ -216,7 +246,7 @@ def _of_command(script: Text, arguments: str) -> Installer:
     installer = _installer(script.path, arguments, files, inline)
     if _POST_RENDERER not in arguments:
         return installer
-    start = max(script.content.find(_POST_RENDERER), 0)
+    start = max(script.code.find(_POST_RENDERER), 0)
     origin = Lines(script).origin(start, start + len(_POST_RENDERER))
     return replace(installer, caveats=(Caveat(_POST_RENDERER, origin),))
 

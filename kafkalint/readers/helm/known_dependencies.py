@@ -351,7 +351,7 @@ def broker_sources(directory: str, index: ChartIndex) -> Iterator[str]:
         for path in index.below(chart):
             is_template = path.startswith(posixpath.join(chart, "templates/"))
             text = index.read(path) if is_template and path.endswith((".yaml", ".yml")) else None
-            if text and BROKER.search(text.content):
+            if text and BROKER.search(text.code):
                 yield path
         if any(map(is_kafka, index.dependencies(chart))):
             yield posixpath.join(chart, "Chart.yaml")
@@ -365,6 +365,6 @@ def _conditions(directory: str, index: ChartIndex) -> Iterator[Sequence[str]]:
         if not path.startswith(posixpath.join(directory, "templates/")):
             continue
         text = index.read(path)
-        if text and BROKER.search(text.content):
+        if text and BROKER.search(text.code):
             header = text.content.partition("apiVersion")[0]
             yield _VALUE.findall(" ".join(_CONDITION.findall(header)))

@@ -432,7 +432,7 @@ class _Renderer:
             return "", installer.missing or [reason_of(problem)]
 
     def _report(self, path: str, problem: Reason) -> None:
-        source = text.plain if (text := self._index.read(path)) else ""
+        source = text.code if (text := self._index.read(path)) else ""
         if _DEPLOYMENT.search(source) or (_WORKLOAD.search(source) and _BROKER_PATH.search(path)):
             if path in self.failed:
                 reason = phrase("chart.template-not-rendered", problem=problem)

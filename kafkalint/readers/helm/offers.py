@@ -104,7 +104,7 @@ class LocalOffers:
         """Return the next step for a chart that an object of Argo CD or Flux in `path` installs."""
         text = self._index.read(path)
         obstacle = self._base_obstacle(release)
-        if text is None or _OTHER_VALUES.search(text.plain):
+        if text is None or _OTHER_VALUES.search(text.code):
             return obstacle.offer()
         if not self._is_complete(release):
             return self.for_rendering(release, rendered)

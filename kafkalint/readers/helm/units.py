@@ -95,16 +95,17 @@ class _Result(NamedTuple):
 
     @property
     def has_brokers(self) -> bool:
-        contents = (text.content for text in self.rendered.texts.values())
+        contents = (text.code for text in self.rendered.texts.values())
         return bool(self.known) or any(map(known_dependencies.BROKER.search, contents))
 
     @property
     def alerting_rules(self) -> list[str]:
-        return [text.content for text in self.rendered.texts.values() if "alert:" in text.content]
+        contents = (text.code for text in self.rendered.texts.values())
+        return [content for content in contents if "alert:" in content]
 
     def fingerprint(self) -> list[object]:
         """Return the Kafka manifests and values of the release, for comparison with another."""
-        contents = (text.content for text in self.rendered.texts.values())
+        contents = (text.code for text in self.rendered.texts.values())
         fields = (field for values in self.known for field in (values.root, values.ensemble))
         return [
             *filter(_CLUSTER_PART.search, contents),
@@ -696,7 +697,7 @@ class Units:
         if pattern != UNRESOLVED:
             return fnmatchcase(actual, pattern.replace(UNRESOLVED, "*"))
         text = read_or_none(self._files, path)
-        return text is not None and bool(chart_name) and _has_word(text.plain, chart_name)
+        return text is not None and bool(chart_name) and _has_word(text.code, chart_name)
 
     def _differing_installation(self, result: _Result) -> Release | None:
         """Return a conventional release as an installer creates it, if that changes the result."""
@@ -870,7 +871,7 @@ class Units:
         def are_alternatives(base: str, path: str) -> bool:
             passing = [item for item in self._output.installers if item.passes(path, directory)]
             for text in filter(None, (self._index.read(item.path) for item in passing)):
-                if posixpath.basename(base) in text.plain:  # A variable may pass it too.
+                if posixpath.basename(base) in text.code:  # A variable may pass it too.
                     return False
             return bool(passing) and all(item.chooses_between(base, path) for item in passing)
 
@@ -1152,7 +1153,7 @@ class Units:
 
 
 def _configures_brokers(manifest: Text) -> bool:
-    content = manifest.content
+    content = manifest.code
     return workloads.SERVER_FILE in content or bool(known_dependencies.BROKER.search(content))
 
 

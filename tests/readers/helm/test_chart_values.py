@@ -182,10 +182,10 @@ def test_values_within_a_flux_release(audit: Audit) -> None:
 
 
 def test_keys_of_two_generations_are_for_the_newer_chart(audit: Audit) -> None:
-    values = "offsetsTopicReplicationFactor: 1\noverrideConfiguration: {}\n# bitnami/kafka\n"
+    values = "offsetsTopicReplicationFactor: 1\noverrideConfiguration: {}\n"
     (ignored,) = (
         finding
-        for finding in audit({"values.yaml": values}).findings
+        for finding in audit({"kafka/values.yaml": values}).findings
         if finding.rule.id == "helm-values-ignored"
     )
 

@@ -18,7 +18,7 @@ DEPENDENCY = "- {{name: kafka, version: 32.4.3, repository: '{}', alias: a{}}}\n
 DEPENDENCIES = "".join(
     DEPENDENCY.format("https://charts.bitnami.com/bitnami", number) for number in range(1_000)
 )
-VALUES = "# bitnami/kafka\nkraft: {enabled: true}\ncontroller: {replicaCount: 3}\n"
+VALUES = "image: {repository: bitnami/kafka}\nkraft: {}\ncontroller: {replicaCount: 3}\n"
 LAYERS = {
     f"values-{layer}.yaml": "# kafka\nreplicaCount: 3\n"
     + "".join(f"a{number}: {{replicaCount: 3}}\n" for number in range(100))

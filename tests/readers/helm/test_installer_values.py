@@ -75,3 +75,76 @@ def test_script_that_also_installs_the_defaults_has_two_releases(tree: Tree) -> 
     tree({**CHART, "up.sh": script})
 
     assert sorted(statuses("tls")) == ["met", "not-met"]
+
+
+INSTALL = "helm upgrade --install ev services/events -f site/plant.yaml"
+WORKFLOW = ".github/workflows/chart.yml"
+
+
+def workflow(**jobs: list[str]) -> str:
+    lines = ["jobs:"]
+    for name, steps in jobs.items():
+        lines += [f"  {name}:", "    steps:", *(f"      - {step}" for step in steps)]
+    return "\n".join(lines)
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("Makefile", f"# Try it on minikube first.\nup:\n\t{INSTALL}"),
+        ("up.sh", f"{INSTALL} # or after kind create cluster, with --dry-run"),
+        ("up.sh", f'echo "Try it on minikube first."\n{INSTALL}'),
+        ("Jenkinsfile", f"// not for k3d\nsh '{INSTALL}'"),
+        ("up.sh", "helm template ev services/events -f site/plant.yaml | kubectl apply -f -"),
+    ],
+)
+def test_comment_or_message_does_not_hide_an_installation(tree: Tree, path: str, text: str) -> None:
+    tree({**CHART, path: f"{text}\n"})
+
+    assert statuses("tls") == ["not-met"]
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("up.sh", f"true # {INSTALL}"),
+        ("up.sh", "helm template ev services/events -f site/plant.yaml | less"),
+        ("up.sh", f"minikube start \\\n  --cpus 4\n{INSTALL}"),
+        ("Makefile", f"try:\n\t@k3d cluster create\n\t{INSTALL}"),
+        (WORKFLOW, workflow(lint=["uses: helm/kind-action@v1", f"run: {INSTALL}"])),
+        (WORKFLOW, workflow(lint=[f"run: |\n          kind create cluster\n          {INSTALL}"])),
+    ],
+)
+def test_values_that_reach_no_real_cluster_do_not_count(tree: Tree, path: str, text: str) -> None:
+    tree({**CHART, path: f"{text}\n"})
+
+    assert statuses("tls") == ["met"]
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("up.sh", f'if [ "$1" = laptop ]; then minikube start; else {INSTALL}; fi'),
+        ("up.sh", f"case $1 in\n  laptop) kind create cluster;;\nesac\n{INSTALL}"),
+        ("up.sh", f"laptop() {{\n  kind create cluster\n}}\n{INSTALL}"),
+        ("up.sh", f"{INSTALL}\nkind create cluster"),
+        ("up.sh", f"kind create cluster\nkubectl config use-context seoul\n{INSTALL}"),
+        ("up.sh", f"kind create cluster\nkind delete cluster\n{INSTALL} --kube-context seoul"),
+        ("Makefile", f"laptop:\n\tminikube start\n\nup:\n\t{INSTALL}"),
+        (
+            WORKFLOW,
+            workflow(lint=["run: |\n          kind create cluster"], up=[f"run: {INSTALL}"]),
+        ),
+        (WORKFLOW, workflow(up=["{run: kind create cluster, if: inputs.try}", f"run: {INSTALL}"])),
+        (
+            WORKFLOW,
+            workflow(lint=["uses: helm/kind-action@v1", f"run: {INSTALL}"], up=[f"run: {INSTALL}"]),
+        ),
+    ],
+)
+def test_local_cluster_of_another_branch_leaves_the_values_unknown(
+    tree: Tree, path: str, text: str
+) -> None:
+    tree({**CHART, path: f"{text}\n"})
+
+    assert statuses("tls") == ["unknown"]

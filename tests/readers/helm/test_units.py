@@ -241,18 +241,23 @@ def test_missing_values_of_a_rendered_chart_are_an_unread_input(audit: Audit) ->
 
 
 @pytest.mark.parametrize(
-    ("name", "comment", "is_public"),
-    [("kafka", "", False), ("kafka", "# for bitnami/kafka\n", True), ("events", "", True)],
+    ("name", "header", "is_public"),
+    [
+        ("kafka", "", False),
+        ("kafka", "# for bitnami/kafka\n", False),
+        ("kafka", "image: {repository: bitnami/kafka}\n", True),
+        ("events", "", True),
+    ],
 )
 def test_example_of_a_local_kafka_chart_is_not_taken_for_a_public_one(
-    audit: Audit, name: str, comment: str, is_public: bool
+    audit: Audit, name: str, header: str, is_public: bool
 ) -> None:
     roles = "broker:\n  replicaCount: 3\ncontroller:\n  replicaCount: 1\n"
     files = {
         "charts/mq/Chart.yaml": DESCRIPTION.replace("events", name),
         "charts/mq/values.yaml": roles + "bus: {replicaCount: 3}\n",
         "charts/mq/templates/kafka.yaml": TEMPLATE,
-        "examples/kafka/small.yml": comment + roles + "commonLabels: {team: data}\n",
+        "examples/kafka/small.yml": header + roles + "commonLabels: {team: data}\n",
     }
 
     platforms = {cluster.platform for cluster in audit(files).clusters}
