@@ -304,11 +304,15 @@ def _keeps_published_chart(old: _Identity, head: Report, edited: Set[str]) -> bo
 
     Edits of the chart do not reach that cluster.
     """
+    if (unit := old.cluster.unit) and unit.application_chart:
+        return False  # Its chart of Applications may have received other values instead.
     files = old.cluster.used_files - {""}
     pins = files.intersection(map(unread_release, head.notices))
     if not pins or not pins.isdisjoint(edited):
         return False
     edited_charts = [path for path in edited if posixpath.basename(path) == _CHART_FILE]
+    if not edited_charts:
+        return False
     release_files = {path for path in files if not _is_in_chart(path, *edited_charts)}
     return release_files.isdisjoint(edited) and all(map(disk.exists, release_files))
 
