@@ -75,12 +75,12 @@ def fake_readers(monkeypatch: pytest.MonkeyPatch) -> FakeReaders:
 
 
 def clusters_of(*paths: str) -> list[tuple[str, ...]]:
-    clusters, _, _ = read_clusters(paths, Options())
+    clusters = read_clusters(paths, Options()).clusters
     return [cluster.files for cluster in clusters]
 
 
 def notices_of(*paths: str) -> list[tuple[str, str]]:
-    _, notices, _ = read_clusters(paths, Options())
+    notices = read_clusters(paths, Options()).notices
     return [(notice.path, notice.message) for notice in notices]
 
 
@@ -199,7 +199,7 @@ class TestNotices:
         here = tree({})
         (here / path).write_bytes(content)
 
-        clusters, notices, _ = read_clusters(["."], Options())
+        clusters, notices, *_ = read_clusters(["."], Options())
 
         assert clusters == ()
         assert [(notice.kind, notice.path) for notice in notices] == [(kind, path)]
@@ -212,7 +212,7 @@ class TestStandardInput:
         tree({"in/a.outer": "say old", "in/b.outer": ""})
         options = Options(stdin=b"say new", stdin_filename="in/a.outer")
 
-        clusters, notices, files = read_clusters(["-"], options)
+        clusters, notices, files, _ = read_clusters(["-"], options)
 
         assert [cluster.files for cluster in clusters] == [("in/a.outer",)]
         assert [notice.message for notice in notices] == ["new"]
@@ -229,7 +229,7 @@ class TestStandardInput:
     def test_stdin_is_audited_only_on_request(self, tree: Tree, fake_readers: FakeReaders) -> None:
         tree({})
 
-        clusters, _, _ = read_clusters(["."], Options(stdin=b"", stdin_filename="a.outer"))
+        clusters = read_clusters(["."], Options(stdin=b"", stdin_filename="a.outer")).clusters
 
         assert clusters == ()
 

@@ -75,7 +75,7 @@ def _clean_environment(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def node(version: str | None = None) -> Node:
     """Return the only Kafka node of the deployment in the working directory."""
-    clusters, _, _ = read_clusters(["."], Options(kafka_version=version))
+    clusters = read_clusters(["."], Options(kafka_version=version)).clusters
     [found] = [each for cluster in clusters for each in cluster.nodes if each.software == "kafka"]
     return found
 

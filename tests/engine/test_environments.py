@@ -44,7 +44,7 @@ def environment_of_compose(path: str, *advertised: str) -> environments.Environm
         BROKER.format(name=f"kafka{n or ''}", advertised=a) for n, a in enumerate(advertised)
     ]
     write(Path(), {path: "services:\n" + "".join(brokers)})
-    (cluster,), _, _ = read_clusters(["."], Options())
+    (cluster,) = read_clusters(["."], Options()).clusters
     return environment_of(cluster)
 
 
@@ -142,7 +142,7 @@ def test_env_file_of_a_broker_is_evidence() -> None:
     Path("prod.env").write_text("KAFKA_NUM_PARTITIONS=6\n")
     broker = BROKER.format(name="kafka", advertised="INTERNAL://kafka:29092")
     Path("compose.yml").write_text(f"services:\n{broker}    env_file: prod.env\n")
-    (cluster,), _, _ = read_clusters(["."], Options())
+    (cluster,) = read_clusters(["."], Options()).clusters
     assert environment_of(cluster).name == "production"
 
 
@@ -189,7 +189,7 @@ def test_values_for_ci_do_not_replace_the_defaults(tree: Tree) -> None:
         "values-ci.yaml": "kafka: {controller: {replicaCount: 1}}\n",
     }
     tree(chart)
-    clusters, _, _ = read_clusters(["."], Options())
+    clusters = read_clusters(["."], Options()).clusters
     by_path = {cluster.path: environment_of(cluster).name for cluster in clusters}
     assert by_path == {"values.yaml": "production", "values-ci.yaml": "development"}
 
@@ -262,7 +262,7 @@ CHART = {
 
 def environment_of_files(files: dict[str, str]) -> str:
     write(Path(), files)
-    (cluster,), _, _ = read_clusters(["."], Options())
+    (cluster,) = read_clusters(["."], Options()).clusters
     return environment_of(cluster).name
 
 
@@ -332,7 +332,7 @@ def test_other_names_leave_a_cluster_in_production(files: dict[str, str]) -> Non
 def test_values_file_can_supply_the_name(tree: Tree) -> None:
     template = STRIMZI.replace("NAME", "{{ .Values.name }}")
     tree({**CHART, "templates/kafka.yaml": template, "values-eu.yaml": "name: qa\n"})
-    clusters, _, _ = read_clusters(["."], Options())
+    clusters = read_clusters(["."], Options()).clusters
     assert {cluster.name: environment_of(cluster).name for cluster in clusters}["qa"] == "test"
 
 

@@ -95,9 +95,9 @@ def summary(cluster: Cluster) -> tuple[Any, ...]:
 def read_with_and_without_prefilter(directory: Path) -> tuple[list[Any], list[Any]]:
     """Return summaries of the clusters in `directory`, with and without the prefilter."""
     with chdir(directory):
-        filtered, _, _ = read_clusters(["."], Options())
+        filtered = read_clusters(["."], Options()).clusters
         with prefilter_disabled():
-            unfiltered, _, _ = read_clusters(["."], Options())
+            unfiltered = read_clusters(["."], Options()).clusters
     return list(map(summary, filtered)), list(map(summary, unfiltered))
 
 

@@ -100,7 +100,7 @@ def test_overlay_reaches_kafka_in_its_base(tree: Tree, base: str, reference: str
 def test_top_level_scalar_hides_no_compose_service(tree: Tree, content: str) -> None:
     tree({"compose.yml": content})
 
-    clusters, notices, _ = read_clusters(["."], Options())
+    clusters, notices, *_ = read_clusters(["."], Options())
     is_template = content.startswith(("{{", "{#"))
     assert len(notices if is_template else clusters) == 1
 

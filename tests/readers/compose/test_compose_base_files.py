@@ -18,7 +18,7 @@ VOLUME = "volumes: ['data:/data']"
 
 
 def files_by_cluster(path="."):
-    clusters, _, _ = read_clusters([path], Options())
+    clusters = read_clusters([path], Options()).clusters
     return sorted(sorted(cluster.files) for cluster in clusters)
 
 

@@ -165,7 +165,7 @@ def test_partly_rendered_chart_is_one_cluster(home: str, failing: str, values_fi
     }
     files[failing] += NOT_RENDERED
     write(Path("kafka"), files)
-    clusters, _, _ = read_clusters(["."], Options())
+    clusters = read_clusters(["."], Options()).clusters
     assert len(clusters) == 1, [cluster.id for cluster in clusters]
 
 
@@ -182,6 +182,6 @@ def test_template_that_does_not_render_stays_in_its_release(failing: str) -> Non
     }
     files[failing] += NOT_RENDERED
     write(Path("ledger"), files)
-    (cluster,), _, _ = read_clusters(["."], Options())
+    (cluster,) = read_clusters(["."], Options()).clusters
     assert cluster.path == "ledger/values-prod.yaml"
     assert [topic.name for topic in cluster.declared_topics] == ["fees"]
