@@ -81,6 +81,7 @@ _NUMBER = regex(r"\d+")
 # Nodes are conventionally configured in numbered copies: server-1.properties, node2/.
 _SUFFIX = regex(r"[-_.]?\d+")
 # Our limit on the search for a split, which branches three ways at each level.
+_DOTTED_VERSION = regex(r"(?<![\d.])\d++\.\d++(?:\.\d++)?(?!\.\d)")
 _MAX_DEPTH = 5
 
 
@@ -212,11 +213,31 @@ def _are_numbered_nodes(members: Sequence[Member]) -> bool:
     quorum = members[0].quorum
     if len(quorum) < 2 or any(member.quorum != quorum for member in members):
         return False
-    if _are_distinct([footprint.host for footprint in footprints]):
-        return True
+    return _are_nodes_of_one_quorum(members, voters=len(quorum))
+
+
+def _are_nodes_of_one_quorum(members: Sequence[Member], voters: int) -> bool:
+    """Return whether numbered files with one quorum are for different nodes."""
     ids = {member.id for member in members if member.id}
-    has_own_addresses = _are_distinct([footprint.address for footprint in footprints])
-    return len(ids) > 1 and (has_own_addresses or len(members) == len(quorum))
+    hosts = [member.footprint.host for member in members]
+    if len(ids) < 2:
+        return _are_distinct(hosts) and not _may_be_sites_or_releases(members, hosts)
+    if _are_distinct([member.footprint.address for member in members]):
+        return True
+    has_one_copy = len(ids) == len(members) - 1
+    return has_one_copy or len(members) == voters
+
+
+def _may_be_sites_or_releases(members: Sequence[Member], hosts: Sequence[str]) -> bool:
+    """Return whether the paths differ in a version, or the hosts in their domain.
+
+    The same short name of a ZooKeeper server means another machine in each domain.
+    """
+    versions = {tuple(_DOTTED_VERSION.findall(member.path)) for member in members}
+    names = (host for host in hosts if not host.replace(".", "").isdecimal())
+    domains = {name.partition(".")[2] for name in names}
+    has_short_names = any("." not in server for server in members[0].quorum)
+    return len(versions) > 1 or (len(domains) > 1 and has_short_names)
 
 
 def _is_numbered_series(members: Sequence[Member]) -> bool:

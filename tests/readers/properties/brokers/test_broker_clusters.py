@@ -240,6 +240,19 @@ class TestCopiedFiles:
         texts = (advertising(0, f"kafka.site{n}.example.com:9092", connect) for n in (1, 2, 3))
         assert len(read(series(*texts, path="site{}/server.properties")).clusters) == 3
 
+    def test_sites_with_the_same_short_zookeeper_names_stay_apart(self, read):
+        connect = "zk1:2181,zk2:2181,zk3:2181"
+        texts = (advertising(1, f"kafka.dc{n}.example.com:9092", connect) for n in (1, 2))
+        assert len(read(series(*texts, path="dc{}/server.properties")).clusters) == 2
+
+    def test_releases_on_different_machines_stay_apart(self, read):
+        texts = (advertising(1, f"10.0.0.{n}:9092") for n in (6, 7))
+        assert len(read(series(*texts, path="kafka-3.{}/server.properties")).clusters) == 2
+
+    def test_unedited_copy_that_adds_a_fourth_node(self, read):
+        files = series(*(combined(number, THREE) for number in (1, 2, 3, 3)))
+        assert clusters(read(files)) == [sorted(files)]
+
     def test_series_with_different_ensembles_stays_apart(self, read):
         ensembles = (ENSEMBLE, ENSEMBLE, ENSEMBLE.replace("/kafka", "/other"))
         texts = (advertising(0, f"k{n}:9092", connect) for n, connect in enumerate(ensembles))
