@@ -61,6 +61,10 @@ from kafkalint.model.facts.settings import effective, effective_for, is_set
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import is_placeholder, may_set_option, placeholder
 
+_KAFKA_TOOL = regex(
+    r"kafka-(?:acls|broker-api-versions|cluster|configs|console-(?:consumer|producer)"
+    r"|metadata-quorum|server-start|storage|topics)(?:\.sh)?"
+)
 _PASSWORD_LOGIN_MODULES = frozenset({"PlainLoginModule", "ScramLoginModule"})
 _MECHANISM_PREFIXES = ("SCRAM", "OAUTH", "SASL")
 _LOGIN_MODULES = {
@@ -427,14 +431,23 @@ def _may_add_users(node: Node) -> bool:
     # The other services run a known program, which at most logs in.
     jobs = [service for service in node.cluster.related_services if service.role == "init"]
     owners: list[Node | RelatedService] = [*node.cluster.nodes, *jobs]
-    for container in filter(None, (owner.container for owner in owners)):
-        parts = (container.entrypoint, container.command)
+    for owner in owners:
+        if owner.container is None:
+            continue
+        parts = (owner.container.entrypoint, owner.container.command)
         if any(part.is_unknown for part in parts):
             return True
-        line = " ".join(part.or_else("") for part in parts)
-        if any(map(_may_add_user, shell.commands(line))):
+        commands = shell.commands(" ".join(part.or_else("") for part in parts))
+        if any(map(_may_add_user, commands)):
+            return True
+        if isinstance(owner, RelatedService) and any(map(_runs_custom_program, commands)):
             return True
     return False
+
+
+def _runs_custom_program(command: shell.Command) -> bool:
+    is_file = "/" in command.program and not command.program.startswith(("/bin/", "/usr/bin/"))
+    return is_file and not _KAFKA_TOOL.fullmatch(basename(command.program))
 
 
 def _may_add_user(command: shell.Command) -> bool:
@@ -443,7 +456,7 @@ def _may_add_user(command: shell.Command) -> bool:
     Kafka: `--add-scram` or `-S` of StorageTool, and `--add-config` of ConfigCommand.
     """
     names = [basename(word) for word in command.words]
-    if any(name.endswith(".sh") and not name.startswith("kafka-") for name in names):
+    if any(name.endswith((".sh", ".py")) and not _KAFKA_TOOL.fullmatch(name) for name in names):
         return True
     options = {word.partition("=")[0] for word in command.words}
     if "format" in options and not options.isdisjoint(("--add-scram", "-S")):

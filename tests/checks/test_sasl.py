@@ -251,8 +251,10 @@ ALTER = "/opt/kafka/bin/kafka-configs.sh --bootstrap-controller controller:9093 
         (TOOLS, f"{ALTER} --user admin --add-config $$CREDENTIALS", False),
         (TOOLS, "kafka-storage.sh format -S SCRAM-SHA-512=[name=admin,password=s3cr3t]", False),
         (TOOLS, "/scripts/create-users.sh broker:9092", False),
+        (TOOLS, "/scripts/create-users broker:9092", False),
+        (TOOLS, "kafka-create-users.sh broker:9092", False),
     ],
-    ids=["exporter", "producer", "topic", "user", "variable", "format", "script"],
+    ids="exporter producer topic user variable format script program own-tool".split(),
 )
 def test_only_a_command_that_may_pass_credentials_adds_scram_users(
     audit: Audit, image: str, command: str, is_missing: bool
