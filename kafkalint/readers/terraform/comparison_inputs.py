@@ -12,6 +12,7 @@ from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.platforms import cluster_types
+from kafkalint.model.fingerprint import WORKSPACE_PATH
 from kafkalint.readers.cloud import cloudwatch_alarms
 from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.machines import MACHINE_TYPES
@@ -59,6 +60,8 @@ def destination(module: Module, resource: Block) -> dict[str, Value[object]]:
         for argument in _BACKEND_LOCATION.intersection(bodies.argument_names(block.body)):
             path = ".".join((block.type, *block.labels, argument))
             values[path] = _argument(backend, argument)
+    if module.root.named_workspace and resource.labels[0] != cloudwatch_alarms.TYPE:
+        values[WORKSPACE_PATH] = Value(module.root.named_workspace, (resource.origin,))
     if module.root.unit:
         values.update(_unit_destination(module.root.unit))
     return values

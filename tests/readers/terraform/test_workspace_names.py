@@ -171,3 +171,21 @@ def test_each_revision_has_its_own_workspace(cli: Cli) -> None:
 
 def test_first_entries_describe_what_is_deployed(cli: Cli) -> None:
     assert not new_findings(cli, module(), {".kafkalint.yaml": TWO_ENTRIES})
+
+
+@pytest.mark.parametrize(
+    ("before", "effects"), [(", workspace: prod", [("deletes-data", True)]), ("", [])]
+)
+def test_another_workspace_may_replace_the_cluster(
+    cli: Cli, before: str, effects: list[tuple[str, bool]]
+) -> None:
+    entry = "clusters: {a: {path: msk, environment: production WORKSPACE}}\n"
+    source = CLUSTER.replace("-${terraform.workspace}", "").replace("TRANSPORT", '"TLS"')
+    write(Path(), {"msk/main.tf": source, ".kafkalint.yaml": entry.replace(" WORKSPACE", before)})
+    revision = commit()
+    write(Path(), {".kafkalint.yaml": entry.replace(" WORKSPACE", ", workspace: blue")})
+    commit()
+
+    report = json.loads(cli("check", "--since", revision, "--format", "json").stdout)
+
+    assert [(item["effect"], item["possible"]) for item in report["changes"]] == effects
