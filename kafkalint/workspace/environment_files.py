@@ -34,7 +34,7 @@ _CLUSTER_NAMES = frozenset({"dev", "development", "staging", "stg", "qa", "uat"}
 _GENERIC_NAMES = frozenset({"kafka", "msk", "cluster"})
 _NAME_WORDS = regex(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|[^\W_]+")
 _WORDS = regex(
-    r"(?i:(?:non|pre)[-_.]?prod(?:uction)?)|(?<!\d)(?i:e2e)(?![a-f\d])"  # not within a hash
+    r"(?i:(?:non|not|pre)[-_.]?prod(?:uction)?)|(?<!\d)(?i:e2e)(?![a-f\d])"  # not within a hash
     r"|(?i:dev(?:sec)?ops)"  # a team, not an environment
     r"|[A-Z]?[a-z]+|[A-Z]+(?![a-z])"
 )
