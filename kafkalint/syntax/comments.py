@@ -15,7 +15,7 @@ _BLOCK = regex(r"(?s)(?<![^\r\n])(?P<code>[ \t]*+)/\*.*?(?:\*/|\Z)")
 _SEMICOLON = regex(r"(?<![^\r\n])(?P<code>[ \t]*+);[^\r\n]*+")
 _IN_LINE = regex(r"[^\r\n]")
 
-_HCL_ENDINGS = (".tf", ".tofu", ".tfvars", ".hcl")
+_SLASH_ENDINGS = (".tf", ".tofu", ".tfvars", ".hcl", "Jenkinsfile")
 _INI_ENDINGS = (".ini", ".cfg", ".service")
 
 
@@ -36,7 +36,7 @@ def without_comments(content: str, path: str = "") -> str:
             return match[0]
         return match["code"] + _IN_LINE.sub(" ", comment)
 
-    if name.endswith(_HCL_ENDINGS):
+    if name.endswith(_SLASH_ENDINGS):
         content = _SLASHES.sub(blanked, _BLOCK.sub(blanked, content))
     elif name.endswith(_INI_ENDINGS):
         content = _SEMICOLON.sub(blanked, content)

@@ -37,7 +37,7 @@ _CONTINUATION = regex(r"\\\r?\n")
 _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
 _PROGRAM_VARIABLE = regex(r'"?\$[({]?HELM(?:_?(?:BIN|CMD|BINARY|3))?\b[)}]?"?(?= )')
 _COMMAND = regex(
-    r"\bhelm (?:[^\n;&|]{0,200}?\b(install|upgrade|template(?= [^\n;&]*\| *kubectl ))"
+    r"\bhelm (?:[^\n;&|]{0,200}?\b(install|upgrade|template(?= [^\n;&]*\| *(?:kubectl|oc) ))"
     r'|(?:-\S+ \S+ ){0,3}"?\*"?) ([^\n;&|]*)'
 )
 """A command that installs a chart, or whose subcommand is a variable; and its arguments."""
@@ -48,7 +48,6 @@ _OPTION = regex(
 )
 """An option of `helm install`, with its value if it is one of the usual options that have one."""
 _REPOSITORY_CHART = regex(r"oci://.*|\w[\w-]*/[\w-]+")
-_LOCAL_CLUSTER = regex(r"\b(?:kind create|kind-action|minikube|k3d)\b")
 _TEMPORARY_PATH = regex(r"(?<![a-z])(?:hack|kind|minikube|k3d|devcontainer|pr|preview)(?![a-z])")
 _COPY = regex(r"\b(?:cp|ln|mv|rsync|helm package) ")
 _TEMPLATE_LINE = regex(r"\s*\{\{(?!-?\s*end\b)")
@@ -167,7 +166,7 @@ class Installer:
 def find(text: Text) -> Iterator[Installer]:
     """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
     lines = _command_lines(text)
-    may_be_local = any(map(_LOCAL_CLUSTER.search, lines.values()))
+    may_be_local = any(map(local_clusters.MENTION.search, lines.values()))
     local_lines = local_clusters.local_lines(text) if may_be_local else set()
     for installer in (*_of_commands(text, lines, local_lines), *_of_definitions(text)):
         if _TEMPORARY_PATH.search(text.path):

@@ -1,7 +1,6 @@
-"""The parts of a script, Makefile or CI job that certainly run on a local Kubernetes cluster.
+"""The Helm commands of a script, Makefile or CI job that certainly reach a local cluster.
 
-kind, minikube and k3d make the cluster that they create the current context, so the Helm commands
-that follow install into it.
+kind, minikube and k3d make the Kubernetes cluster that they create the current context.
 
 https://kind.sigs.k8s.io/docs/user/quick-start/#interacting-with-your-cluster
 """
@@ -11,99 +10,115 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 from posixpath import basename
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
+from kafkalint.core.regex import regex
 from kafkalint.readers.commands import embedded
 from kafkalint.syntax import shell
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
+MENTION = regex(r"\b(?:kind create|kind-action|minikube|k3d)\b")
+"""A use of a local cluster, which by itself proves nothing about the other commands of a file."""
+
 _START_COMMANDS = (("kind", "create"), ("minikube", "start"), ("k3d", "cluster", "create"))
 _START_ACTIONS = ("helm/kind-action@", "medyagh/setup-minikube@", "absaoss/k3d-action@")
+# Any other command or action may select another cluster. An assignment has no program.
+_NEUTRAL_PROGRAMS = frozenset(
+    {"", *"helm kubectl kind minikube k3d ct docker cd echo printf set sleep test [ [[".split()}
+)
+_NEUTRAL_ACTIONS = ("actions/", "azure/setup-", "docker/", "helm/")
+_SWITCHING_WORDS = frozenset({"config", "delete", "stop"})
 _SCRIPT_KEYS = ("run", "script", "bash", "shell", "command", "cmd")
-_CONDITION_KEYS = ("if", "when", "condition")
-_CONTEXT_SWITCHES = ("kube-context", "use-context", "kubectx", "kubeconfig", "get-credentials")
-_SHELL_SUFFIXES = (".sh", ".bash")
+_CONDITION_KEYS = ("if", "when", "condition", "tags")
 
 
-class _Script(NamedTuple):
-    """Commands that begin at `first_line`, and whose context lasts until `last_line`."""
+class _Step(NamedTuple):
+    """The first line of a command or an action, and what it does to the current context."""
 
-    content: str
-    first_line: int
-    last_line: int
+    line: int
+    effect: Literal["creates", "keeps", "may-switch"]
 
 
 def local_lines(text: Text) -> set[int]:
-    """Return the numbers of the lines that run only after a local cluster has been created.
+    """Return the numbers of the lines whose commands run only on a local cluster.
 
-    That is the rest of a script, recipe or list of steps, up to a line that may select another
-    cluster. A cluster that is created under a condition proves nothing.
+    The same script, recipe or list of steps must have created that cluster, unconditionally.
     """
-    lines = text.code.lower().split("\n")
-    local = set()
-    for script in _scripts(text):
-        start = _start_line(script)
-        if start is None:
-            continue
-        for number, line in enumerate(lines[start : script.last_line], start + 1):
-            if any(switch in line for switch in _CONTEXT_SWITCHES):
-                break
-            local.add(number)
+    local: set[int] = set()
+    for steps in _sequences(text):
+        is_local = False
+        for step in steps:
+            if step.effect != "keeps":
+                is_local = step.effect == "creates"
+            if is_local:
+                local.add(step.line)
+            else:
+                local.discard(step.line)
     return local
 
 
-def _start_line(script: _Script) -> int | None:
-    """Return the last line of the first unconditional command that creates a local cluster."""
-    for command in shell.commands(script.content):
-        if _creates_cluster(command) and not command.is_conditional:
-            return script.first_line + script.content.count("\n", 0, command.end)
-    return None
-
-
-def _creates_cluster(command: shell.Command) -> bool:
-    words = (basename(command.program), *command.words[1:])
-    return any(words[: len(start)] == start for start in _START_COMMANDS)
-
-
-def _scripts(text: Text) -> Iterator[_Script]:
-    if text.path.endswith(_SHELL_SUFFIXES):
-        yield _Script(text.content, 1, text.content.count("\n") + 1)
+def _sequences(text: Text) -> Iterator[Iterator[_Step]]:
+    if text.path.endswith((".sh", ".bash")):
+        yield _commands(text.content, 1)
     elif embedded.is_makefile(text.path):
         yield from _recipes(text)
     for document in embedded.documents(text):
         for node in document.all():
             if isinstance(node, Sequence):
-                yield from _steps(node)
+                yield _job_steps(node)
 
 
-def _recipes(makefile: Text) -> Iterator[_Script]:
+def _recipes(makefile: Text) -> Iterator[Iterator[_Step]]:
     numbered = enumerate(makefile.code.split("\n"), 1)
     for is_recipe, group in groupby(numbered, key=lambda line: not line[1][:1].strip()):
         lines = dict(group)
         if is_recipe:
-            content = "\n".join(line.lstrip("\t @+-") for line in lines.values())
-            yield _Script(content, min(lines), max(lines))
+            script = "\n".join(line.lstrip("\t @+-") for line in lines.values())
+            yield _commands(script, min(lines))
 
 
-def _steps(steps: Sequence) -> Iterator[_Script]:
-    for step in steps:
-        is_conditional = any(step.get(key) is not None for key in _CONDITION_KEYS)
-        last_line = _last_line(step if is_conditional else steps)
-        if _is_cluster_action(step):
-            yield _Script("kind create cluster", _last_line(step), last_line)
-        for node in (step, *map(step.get, _SCRIPT_KEYS)):
-            if isinstance(node, Scalar):
-                yield _Script(node.text, node.embedded_text().line, last_line)
+def _job_steps(job: Sequence) -> Iterator[_Step]:
+    for item in job:
+        is_conditional = any(item.get(key) is not None for key in _CONDITION_KEYS)
+        for step in _item_steps(item):
+            if is_conditional and step.effect == "creates":
+                yield step._replace(effect="keeps")
+            else:
+                yield step
 
 
-def _is_cluster_action(step: Node) -> bool:
-    only_installs = step.word("with", "install_only") == "true"
-    return step.word("uses").lower().startswith(_START_ACTIONS) and not only_installs
+def _item_steps(item: Node) -> Iterator[_Step]:
+    nodes = (item, *map(item.get, _SCRIPT_KEYS))
+    scripts = [node.embedded_text() for node in nodes if isinstance(node, Scalar)]
+    for script in scripts:
+        yield from _commands(script.content, script.line)
+    if scripts:
+        return
+
+    action = item.word("uses").lower()
+    if action.startswith(_START_ACTIONS) and item.word("with", "install_only") != "true":
+        yield _Step(item.span.line, "creates")
+    elif not action.startswith(_NEUTRAL_ACTIONS):
+        yield _Step(item.span.line, "may-switch")
 
 
-def _last_line(node: Node) -> int:
-    """Return the last line with a value. The span of a block ends where the next one begins."""
-    values = (part for part in node.all() if isinstance(part, Scalar))
-    ends = (value.span.end_line - (value.span.end_column == 1) for value in values)
-    return max(ends, default=node.span.line)
+def _commands(script: str, first_line: int) -> Iterator[_Step]:
+    for command in shell.commands(script):
+        line = first_line + script.count("\n", 0, command.start)
+        words = (basename(command.program), *command.words[1:])
+        creates = any(words[: len(start)] == start for start in _START_COMMANDS)
+        if creates and not command.is_conditional:
+            yield _Step(line, "creates")
+        elif words[0] in _NEUTRAL_PROGRAMS and not _may_select_cluster(command):
+            yield _Step(line, "keeps")
+        else:
+            yield _Step(line, "may-switch")
+
+
+def _may_select_cluster(command: shell.Command) -> bool:
+    if any(word.startswith("--kube") for word in command.words):
+        return True
+    if any("KUBE" in assignment.partition("=")[0] for assignment in command.assignments):
+        return True
+    return not _SWITCHING_WORDS.isdisjoint(command.words)

@@ -94,7 +94,7 @@ def workflow(**jobs: list[str]) -> str:
         ("Makefile", f"# Try it on minikube first.\nup:\n\t{INSTALL}"),
         ("up.sh", f"{INSTALL} # or after kind create cluster, with --dry-run"),
         ("up.sh", f'echo "Try it on minikube first."\n{INSTALL}'),
-        ("Jenkinsfile", f"// not for k3d\nsh '{INSTALL}'"),
+        ("Jenkinsfile", f"// not for k3d\nsh '{INSTALL}' // but tried on minikube"),
         ("up.sh", "helm template ev services/events -f site/plant.yaml | kubectl apply -f -"),
     ],
 )
@@ -129,7 +129,19 @@ def test_values_that_reach_no_real_cluster_do_not_count(tree: Tree, path: str, t
         ("up.sh", f"laptop() {{\n  kind create cluster\n}}\n{INSTALL}"),
         ("up.sh", f"{INSTALL}\nkind create cluster"),
         ("up.sh", f"kind create cluster\nkubectl config use-context seoul\n{INSTALL}"),
-        ("up.sh", f"kind create cluster\nkind delete cluster\n{INSTALL} --kube-context seoul"),
+        ("up.sh", f"kind create cluster\nkind delete cluster\n{INSTALL}"),
+        ("up.sh", f"kind create cluster\n{INSTALL} --kube-context seoul"),
+        ("up.sh", f"kind create cluster\n./connect.sh\n{INSTALL}"),
+        (
+            WORKFLOW,
+            workflow(
+                up=[
+                    "uses: helm/kind-action@v1",
+                    "uses: azure/aks-set-context@v4",
+                    f"run: {INSTALL}",
+                ]
+            ),
+        ),
         ("Makefile", f"laptop:\n\tminikube start\n\nup:\n\t{INSTALL}"),
         (
             WORKFLOW,
