@@ -14,6 +14,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.readers.helm import chart_values
 from kafkalint.syntax import semver, yaml
+from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.go_templates.data import DependencyValues, from_node
 from kafkalint.syntax.source_map import Marks
@@ -99,7 +100,7 @@ class ChartIndex:
                 continue
             # Many charts share a library, and few of them use its helpers for topics or users.
             evidence = _CLUSTER if "/_" in path else _CLUSTER_PART
-            if evidence.search(text.plain):
+            if evidence.search(without_comments(text.plain)):
                 return True
         return False
 

@@ -25,6 +25,7 @@ from kafkalint.readers.helm.dependencies import (
 )
 from kafkalint.readers.helm.unknown_results import hidden_resources_reason, with_open_keys
 from kafkalint.syntax import failures, yaml
+from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.go_templates.data import (
     UNRESOLVED,
     DependencyValues,
@@ -260,15 +261,15 @@ def _is_manifest(path: str) -> bool:
 
 
 def _names_server(text: Text | None) -> bool:
-    plain = text.plain if text else ""
-    if not any(word in plain for word in _WORDS):
+    if text is None or not any(word in text.plain for word in _WORDS):
         return False
-    if _SERVER.search(plain):
+    code = without_comments(text.plain)
+    if _SERVER.search(code):
         return True
     # Applications also name their credentials, roles and autoscalers after Kafka.
-    kinds = _KIND.findall(plain) if text and _TEMPLATE.search(f"/{text.path}") else []
-    is_relevant = any(map(_RELEVANT_KIND.search, kinds)) if kinds else not _UNIT_TEST.search(plain)
-    return bool(_SERVER_NAME.search(plain) and (is_relevant or _DEPLOYMENT.search(plain)))
+    kinds = _KIND.findall(code) if _TEMPLATE.search(f"/{text.path}") else []
+    is_relevant = any(map(_RELEVANT_KIND.search, kinds)) if kinds else not _UNIT_TEST.search(code)
+    return bool(_SERVER_NAME.search(code) and (is_relevant or _DEPLOYMENT.search(code)))
 
 
 @lru_cache(maxsize=2)
