@@ -13,14 +13,25 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from fnmatch import fnmatchcase
 
-from kafkalint.readers.helm import deployed_charts, known_dependencies, local_charts, releases
+from kafkalint.core.regex import regex
+from kafkalint.readers.helm import (
+    deployed_charts,
+    enclosing_chart,
+    known_dependencies,
+    local_charts,
+    releases,
+)
 from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.readers.helm.deployed_charts import UNRESOLVED, Filter
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.releases import ChartReference, Release
+from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import environment_of
 from kafkalint.workspace.workspace import Files
+
+_RELEASE_IN_NAME = regex(r"(?m)^[ \t]*+(?:name|namespace|[\w.-]++/[\w.-]++): .*")
+"""A line with the name, the namespace or a label of an object, on which no value depends."""
 
 
 def is_template_of(directory: str, path: str) -> bool:
@@ -28,27 +39,50 @@ def is_template_of(directory: str, path: str) -> bool:
     return path.startswith(posixpath.join(directory, "templates/"))
 
 
+def directories(unevaluated: Iterable[tuple[ChartReference, str]], files: Files) -> list[str]:
+    """Return the charts whose templates define releases of local charts.
+
+    Args:
+        unevaluated: The chart and the file of each release that could not be evaluated.
+        files: The files of the audit.
+    """
+    charts = set()
+    for chart, path in unevaluated:
+        if chart.directory is not None and "/templates/" in f"/{path}":
+            charts.add(enclosing_chart(path, files))
+    return sorted(chart for chart in charts if chart is not None)
+
+
 def may_get_values(
     directory: str, installers: Iterable[Installer], manifests: Iterable[Text], files: Files
 ) -> bool:
-    """Return whether a script or a release outside a chart's templates may pass values to it."""
-    for installer in installers:
-        has_values = installer.files or installer.inline
-        is_own = is_template_of(directory, installer.path)
-        if has_values and not is_own and installer.may_install(directory, files):
-            return True
+    """Return whether a script or a release may pass values to a chart."""
+    outside = (item for item in installers if not is_template_of(directory, item.path))
+    if any(_may_pass_values(installer, directory, files) for installer in outside):
+        return True
+    others = (text for text in manifests if not is_template_of(directory, text.path))
+    return any(_may_release_with_values(text, directory, files) for text in others)
 
+
+def _may_pass_values(installer: Installer, directory: str, files: Files) -> bool:
+    if not installer.files and not installer.inline:
+        return False
+    if installer.chart == ".":  # The script may have changed to the chart's directory.
+        script = read_or_none(files, installer.path)
+        if script is not None and directory in script.code:
+            return True
+    return installer.may_install(directory, files)
+
+
+def _may_release_with_values(manifest: Text, directory: str, files: Files) -> bool:
     def may_be_chart(chart: ChartReference) -> bool:
         if chart.directory is None:
             return False
         return fnmatchcase(directory, chart.directory.replace(UNRESOLVED, "*"))
 
-    for text in manifests:
-        if is_template_of(directory, text.path):
-            continue
-        if any(release.layers for release in deployed_charts.read(text, files, [], may_be_chart)):
-            return True
-    return False
+    is_template = "/templates/" in f"/{manifest.path}"  # Its logic may add values.
+    declared = deployed_charts.read(manifest, files, [], may_be_chart)
+    return any(release.layers or is_template for release in declared)
 
 
 def default_releases(directory: str, files: Files, is_wanted: Filter) -> list[Release]:
@@ -82,8 +116,16 @@ def _rendered_releases(directory: str, files: Files) -> list[Release]:
 
     declared: list[Release] = []
     for text in chart.texts.values():
-        declared += deployed_charts.read(text, files, [], _is_local)
+        defined = deployed_charts.read(text, files, [], _is_local)
+        if defined and _depends_on_release(read_or_none(files, text.path)):
+            return []
+        declared += defined
     return declared
+
+
+def _depends_on_release(template: Text | None) -> bool:
+    """Return whether values may depend on the name or namespace that the installer chooses."""
+    return template is None or ".Release." in _RELEASE_IN_NAME.sub("", template.code)
 
 
 def _is_local(chart: ChartReference) -> bool:

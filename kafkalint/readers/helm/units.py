@@ -314,7 +314,7 @@ class Units:
         """Evaluate the charts in `directories`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
         direct = (*self._declared(discovered), *self._of_overlays(built))
-        for release in (*direct, *self._of_application_charts(built)):
+        for release in (*direct, *self._of_application_charts(discovered, built)):
             if release.chart.directory is not None:
                 declared.setdefault(release.chart.directory, []).append(release)
         wanted: dict[str, int] = {}
@@ -501,12 +501,14 @@ class Units:
             elif release.layers:
                 self._unevaluated[release.chart, text.path] = None
 
-    def _of_application_charts(self, built: Sequence[SourceFile]) -> Iterator[Release]:
+    def _of_application_charts(
+        self, discovered: Discovery, built: Sequence[SourceFile]
+    ) -> Iterator[Release]:
         """Yield the releases that charts of Applications define, if they get no other values."""
         manifests = [*self._manifests, *(file.text for file in built)]
-        for directory in self._application_charts():
+        for directory in application_charts.directories(self._unevaluated, self._files):
             with crashes.contained(self._notices, "reading what it installs", directory):
-                if self._may_get_values(directory, manifests):
+                if self._may_get_values(directory, discovered, manifests):
                     continue
                 declared = application_charts.default_releases(
                     directory, self._files, self._is_wanted
@@ -515,15 +517,12 @@ class Units:
                     self._forget_unrendered_releases(directory)
                 yield from declared
 
-    def _application_charts(self) -> list[str]:
-        directories = set()
-        for chart, path in self._unevaluated:
-            if chart.directory is not None and "/templates/" in f"/{path}":
-                directories.add(helm.enclosing_chart(path, self._files))
-        return sorted(directory for directory in directories if directory is not None)
-
-    def _may_get_values(self, directory: str, manifests: Sequence[Text]) -> bool:
+    def _may_get_values(
+        self, directory: str, discovered: Discovery, manifests: Sequence[Text]
+    ) -> bool:
         if self._selection.values or self._conventional_stacks(directory):
+            return True
+        if any(self._parents({directory}, discovered)):
             return True
         if any(helmfile.may_release(directory) for helmfile in self._helmfiles):
             return True

@@ -36,7 +36,7 @@ def test_application_without_values_installs_the_defaults(tree: Tree) -> None:
 
 
 def test_name_of_the_release_in_a_label_changes_nothing(tree: Tree) -> None:
-    labels = "metadata:\n  labels:\n    instance: {{ $.Release.Name }}\n"
+    labels = "metadata:\n  labels:\n    app.kubernetes.io/instance: {{ $.Release.Name }}\n"
     tree({**REPOSITORY, TEMPLATE: APPLICATIONS.replace("metadata:\n", labels)})
 
     assert statuses("tls") == ["met"]
@@ -77,6 +77,25 @@ def test_report_states_that_the_defaults_were_used(tree: Tree) -> None:
             {DEFAULTS: "site: a\napps: [{name: events}, {name: root, values: {site: b}}]\n"},
             id="itself",
         ),
+        pytest.param(
+            {"up.sh": "cd apps/root\nhelm install bootstrap . --set site=busan\n"},
+            id="script in its directory",
+        ),
+        pytest.param(
+            {
+                "top/Chart.yaml": "apiVersion: v2\nname: top\nversion: 1.0.0\ndependencies:\n"
+                "  - {name: root, version: 1.0.0, repository: 'file://../apps/root'}\n"
+            },
+            id="parent chart",
+        ),
+        pytest.param(
+            {
+                "top/Chart.yaml": "apiVersion: v2\nname: top\nversion: 1.0.0\n",
+                "top/values.yaml": "site: a\napps: [{name: root, values: {site: b}}]\n",
+                "top/templates/applications.yaml": APPLICATIONS,
+            },
+            id="another chart of Applications",
+        ),
     ],
 )
 def test_other_values_leave_the_releases_unevaluated(tree: Tree, changes: dict[str, str]) -> None:
@@ -103,6 +122,13 @@ def test_other_values_leave_the_releases_unevaluated(tree: Tree, changes: dict[s
         pytest.param(
             with_helm_options("    helm:\n      values: {{ derivePassword 1 .name }}"),
             id="values from an unsupported function",
+        ),
+        pytest.param(
+            with_helm_options(
+                "    helm:\n      valuesObject:\n"
+                '        encrypted: {{ ne $.Release.Namespace "argocd" }}'
+            ),
+            id="values that depend on the release",
         ),
     ],
 )
