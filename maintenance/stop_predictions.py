@@ -95,7 +95,7 @@ NO_LEADER = -1
 ROW = "{:>3}  {:<9}{:<30}{:<6}{:<9}{:<10}{}"
 
 
-class Verdict(StrEnum):
+class StopAnswer(StrEnum):
     """The answer of can-stop."""
 
     SAFE = "safe"
@@ -103,7 +103,7 @@ class Verdict(StrEnum):
     UNKNOWN = "unknown"
 
 
-VERDICT_BY_EXIT_STATUS = {0: Verdict.SAFE, 1: Verdict.NOT_SAFE, 3: Verdict.UNKNOWN}
+ANSWER_BY_EXIT_STATUS = {0: StopAnswer.SAFE, 1: StopAnswer.NOT_SAFE, 3: StopAnswer.UNKNOWN}
 
 
 @dataclass(frozen=True, order=True)
@@ -157,7 +157,7 @@ class Damage:
 class Prediction:
     """The exit status, the output and the standard error (`notice`) of can-stop."""
 
-    verdict: Verdict
+    answer: StopAnswer
     damage: Damage
     notice: str
 
@@ -208,10 +208,10 @@ class Round:
 
     @property
     def is_wrong(self) -> bool:
-        """Whether can-stop gave a verdict, and it or any detail differs from Kafka."""
-        if self.prediction.verdict is Verdict.UNKNOWN:
+        """Whether can-stop gave an answer, and it or any detail differs from Kafka."""
+        if self.prediction.answer is StopAnswer.UNKNOWN:
             return False
-        if self.damage.safe or self.prediction.verdict is Verdict.SAFE:
+        if self.damage.safe or self.prediction.answer is StopAnswer.SAFE:
             return self.prediction.damage != self.damage
         if self.damage.quorum_lost:
             return not self._predicts_lost_quorum()
@@ -368,14 +368,14 @@ def observe(cluster: Cluster) -> Observation:
 
 
 def predict(kafkalint: Sequence[str], cluster: Cluster, target: int) -> Prediction:
-    """Run can-stop for a node; exit if it gives no verdict."""
+    """Run can-stop for a node; exit if it gives no answer."""
     command = [*kafkalint, "can-stop", "--no-config", "--format", "json"]
     command += ["--bootstrap", cluster.bootstrap_servers, str(target)]
     done = subprocess.run(command, capture_output=True, text=True)
-    if done.returncode not in VERDICT_BY_EXIT_STATUS or not done.stdout:
+    if done.returncode not in ANSWER_BY_EXIT_STATUS or not done.stdout:
         raise SystemExit(f"can-stop {target} exited with {done.returncode}: {done.stderr}")
     damage = msgspec.json.decode(done.stdout, type=Damage)
-    return Prediction(VERDICT_BY_EXIT_STATUS[done.returncode], damage, done.stderr.strip())
+    return Prediction(ANSWER_BY_EXIT_STATUS[done.returncode], damage, done.stderr.strip())
 
 
 class Scenario:
@@ -547,13 +547,13 @@ def run_rounds(
 
 def print_round(number: int, result: Round) -> None:
     """Print the row of a round, and the measurements if the prediction is wrong."""
-    verdict = result.prediction.verdict
-    status = "-" if verdict is Verdict.UNKNOWN else "ok"
+    answer = result.prediction.answer
+    status = "-" if answer is StopAnswer.UNKNOWN else "ok"
     if result.is_wrong:
         status = "DIFFERS"
     down = _comma_separated(sorted(result.already_down)) or "-"
     stop = _describe_stop(result.target, is_kill=result.is_kill)
-    lines = [ROW.format(number, status, result.operation, down, stop, verdict, result.damage)]
+    lines = [ROW.format(number, status, result.operation, down, stop, answer, result.damage)]
     details = result.prediction.notice.splitlines()
     if result.is_wrong:
         details.append(f"predicted: {result.prediction.damage}")
@@ -567,12 +567,12 @@ def print_round(number: int, result: Round) -> None:
 
 def summarize(results: Sequence[Round], seconds: float) -> bool:
     """Print the totals; return whether no prediction is wrong and enough of them are "safe"."""
-    verdicts = Counter(result.prediction.verdict for result in results)
-    wrong = Counter(result.prediction.verdict for result in results if result.is_wrong)
+    answers = Counter(result.prediction.answer for result in results)
+    wrong = Counter(result.prediction.answer for result in results if result.is_wrong)
     print(f"\n{len(results)} predictions in {seconds:.0f} s")
-    for verdict in (Verdict.SAFE, Verdict.NOT_SAFE):
-        print(f"  {verdict}: {verdicts[verdict]} ({wrong[verdict]} wrong)")
-    print(f"  {Verdict.UNKNOWN}: {verdicts[Verdict.UNKNOWN]}")
+    for answer in (StopAnswer.SAFE, StopAnswer.NOT_SAFE):
+        print(f"  {answer}: {answers[answer]} ({wrong[answer]} wrong)")
+    print(f"  {StopAnswer.UNKNOWN}: {answers[StopAnswer.UNKNOWN]}")
 
     coverage = {
         "kills": sum(result.is_kill for result in results),
@@ -582,7 +582,7 @@ def summarize(results: Sequence[Round], seconds: float) -> bool:
         "quorum lost": sum(result.damage.quorum_lost for result in results),
     }
     print("Rounds with " + ", ".join(f"{name}: {count}" for name, count in coverage.items()))
-    has_enough_safe = 3 * verdicts[Verdict.SAFE] >= len(results)
+    has_enough_safe = 3 * answers[StopAnswer.SAFE] >= len(results)
     if not has_enough_safe:
         print('Fewer than a third of the predictions are "safe".')
     return has_enough_safe and not wrong

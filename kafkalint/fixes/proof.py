@@ -170,16 +170,16 @@ class EntityIndex:
         return sorted(entities, key=lambda indexed: indexed.cluster != change.cluster)
 
 
-class Verdict(NamedTuple):
+class Verification(NamedTuple):
     """The verification result; `suspects` are changes that failed or had side effects."""
 
     is_proven: bool
     suspects: frozenset[Change]
 
 
-def verdict(
+def verify(
     changes: Collection[Change], index: EntityIndex, before: Facts, after: Facts
-) -> Verdict:
+) -> Verification:
     """Verify that `after` differs from `before` only by `changes` and their consequences.
 
     Startup errors of images may disappear, but no new ones may appear.
@@ -203,7 +203,7 @@ def verdict(
 
     side_effects = difference.side_effects(allowed)
     suspects = missing or _changes_near(side_effects, changes, index)
-    return Verdict(not missing and not side_effects, frozenset(suspects))
+    return Verification(not missing and not side_effects, frozenset(suspects))
 
 
 class _Effects(NamedTuple):

@@ -9,9 +9,9 @@ from kafkalint.engine import evaluation
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 
-_Problem = tuple[str, Identity]
+_Problem = tuple[str, EntityIdentity]
 """The problem key of a finding, and the identity of one of its subjects."""
 
 

@@ -568,7 +568,7 @@ class EditProver:
         if contents:
             self._reads += 1
             after = proof.flatten_model(self._solver.read(self.paths, contents))
-        is_proven, self._suspects = proof.verdict(plan, self._index, self._before, after)
+        is_proven, self._suspects = proof.verify(plan, self._index, self._before, after)
         if is_proven:
             self._proven.append(plan)
         else:

@@ -11,7 +11,7 @@ from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
 
 
-class Identity(NamedTuple):
+class EntityIdentity(NamedTuple):
     """What identifies an entity among those of its kind in a cluster, from one run to the next.
 
     It has no position, version or wording, and no value that an edit may narrow. So several
@@ -43,10 +43,10 @@ class Entity(Record):
         object.__setattr__(self, "name", visible(self.name))
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """The key for matching its findings in baselines, fingerprints and pull requests."""
         node = owning_node(self)
-        return Identity(self.name, node.name if node else "")
+        return EntityIdentity(self.name, node.name if node else "")
 
     @property
     def title(self) -> str:

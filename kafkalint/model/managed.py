@@ -10,7 +10,7 @@ from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.addresses import Address
-from kafkalint.model.entity import Entity, Identity
+from kafkalint.model.entity import Entity, EntityIdentity
 from kafkalint.model.kinds import CredentialKind, GrantKind
 
 # Our choice: MSK does not document where it truncates, and "orders" is not "orders-archive".
@@ -32,9 +32,9 @@ class Ingress(Entity):
     zookeeper: Value[bool] = absent()
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its resource, in which the order of the rules means nothing."""
-        return Identity(owner=self.address)
+        return EntityIdentity(owner=self.address)
 
 
 class Grant(Entity):
@@ -56,9 +56,9 @@ class Grant(Entity):
     """The placeholders that stand for the ARN of an MSK cluster in `resources`."""
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its resource, in which the order of the statements means nothing."""
-        return Identity(owner=self.address)
+        return EntityIdentity(owner=self.address)
 
 
 class Credential(Entity):

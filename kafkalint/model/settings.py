@@ -6,7 +6,7 @@ from dataclasses import field
 
 from kafkalint.core.values import Value, absent
 from kafkalint.model.cluster import Node
-from kafkalint.model.entity import Entity, Identity
+from kafkalint.model.entity import Entity, EntityIdentity
 
 
 class Setting(Entity):
@@ -59,6 +59,6 @@ class Secret(Entity):
         return f"secret {self.name} of {self.owner.name}"
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its key or variable, and the process that has it."""
-        return Identity(self.name, self.owner.name)
+        return EntityIdentity(self.name, self.owner.name)

@@ -13,7 +13,7 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.engine.findings import Solution
 from kafkalint.fixes.editing import edits
 from kafkalint.fixes.editing.source_text import Replacement, SourceText
-from kafkalint.fixes.proof import Verdict
+from kafkalint.fixes.proof import Verification
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -85,11 +85,11 @@ def test_failed_verification_is_not_repeated_while_its_files_are_unchanged(
 ) -> None:
     attempts: list[str] = []
 
-    def reject(changes, *models) -> Verdict:
+    def reject(changes, *models) -> Verification:
         attempts.extend(change.key for change in changes)
-        return Verdict(is_proven=False, suspects=frozenset())
+        return Verification(is_proven=False, suspects=frozenset())
 
-    monkeypatch.setattr("kafkalint.fixes.proof.verdict", reject)
+    monkeypatch.setattr("kafkalint.fixes.proof.verify", reject)
 
     # The edits are sought once to write them, and again to explain why there are none.
     fix_file(BROKER + UNCLEAN, "--unsafe", "--select", "unclean-leader-election-enabled")

@@ -32,7 +32,7 @@ from kafkalint.model import (
     platform_of,
 )
 from kafkalint.model.addresses import QUORUM_KEYS
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.availability.failure_formulas import quorum_continues
 from kafkalint.model.facts.listeners.container_ports import (
@@ -529,9 +529,9 @@ class NamedMount(Entity):
     owner: Node | RelatedService
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its path in the container, and its service."""
-        return Identity(self.mount.target.or_else(""), self.name)
+        return EntityIdentity(self.mount.target.or_else(""), self.name)
 
 
 @subject("mount")

@@ -12,7 +12,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, collect, derive, known, unknown
 from kafkalint.model import Cluster, Container, Entity, Node, RelatedService, platform_of
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import uses_tls
@@ -180,9 +180,9 @@ class HostContainer(Entity):
     container: Container
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its service."""
-        return Identity(owner=self.name)
+        return EntityIdentity(owner=self.name)
 
 
 @subject("host-container")

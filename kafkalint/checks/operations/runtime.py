@@ -18,7 +18,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Entity, Node, RelatedService, platform_of
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings import effective
@@ -317,9 +317,9 @@ class SystemLimit(Entity):
     needed: int = _MIN_OPEN_FILES
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """The limit, and the node or unit that has it."""
-        return Identity(self.name, self.owner.name)
+        return EntityIdentity(self.name, self.owner.name)
 
 
 @subject("system-limit")

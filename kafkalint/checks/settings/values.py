@@ -31,7 +31,7 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.images.family import recognise
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Cluster, Entity, Node, RelatedService, Setting
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.broker_differences import INTER_BROKER, ConfigMismatch, origin_of
 from kafkalint.model.facts.listeners.resolution import listeners
@@ -292,9 +292,9 @@ class ConfigReference(Entity):
         return f"config provider {self.name} of {self.owner.name}"
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """The provider, and the process that refers to it."""
-        return Identity(self.name, self.owner.name)
+        return EntityIdentity(self.name, self.owner.name)
 
 
 @subject("config-reference")

@@ -16,7 +16,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Status
 from kafkalint.knowledge.versions import release_numbers
 from kafkalint.model import Cluster, Entity, RelatedService, Topic
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts.listeners.container_ports import PublishedPort
 from kafkalint.model.facts.managed import has_supported_version
 from kafkalint.model.facts.nodes import brokers
@@ -34,7 +34,7 @@ class _ProblemKey(NamedTuple):
     rule_id: str
     problem: str
     is_public: bool
-    subject: Identity | None
+    subject: EntityIdentity | None
 
 
 class _Cause(NamedTuple):
@@ -80,7 +80,7 @@ class FindingMatcher:
                 highest = self._base_severities.get(key, _NOT_FOUND)
                 self._base_severities[key] = max(highest, finding.severity)
 
-    def _after_moves(self, finding: Finding, entity: Entity) -> Identity:
+    def _after_moves(self, finding: Finding, entity: Entity) -> EntityIdentity:
         """Return the identity of a subject of the base, following the head's `moved` blocks."""
         identity = entity.identity
         head = self._comparison.head_of(finding.cluster)
@@ -121,7 +121,9 @@ class FindingMatcher:
 
         return all(self._is_inherited_from_peers(finding, base, new) for new in new_subjects)
 
-    def _is_inherited_from_peers(self, finding: Finding, base: Cluster, subject: Identity) -> bool:
+    def _is_inherited_from_peers(
+        self, finding: Finding, base: Cluster, subject: EntityIdentity
+    ) -> bool:
         """Return whether a subject belongs to an added node, and all its peers had the problem."""
         peers = _peer_subjects(subject, base, finding.cluster)
         return bool(peers) and not self._unmatched(finding, peers)
@@ -137,7 +139,7 @@ class FindingMatcher:
             return True  # The base's finding was reported in its place.
         return finding.rule.is_about_release and _is_no_worse_release(base, head)
 
-    def _is_further_subject(self, finding: Finding, subject: Identity) -> bool:
+    def _is_further_subject(self, finding: Finding, subject: EntityIdentity) -> bool:
         """Return whether more subjects of one identity have the problem, and it is an added one."""
         bases = self._bases(finding)
         before: list[Entity] = []
@@ -170,7 +172,9 @@ class FindingMatcher:
     def _bases(self, finding: Finding) -> Sequence[Cluster]:
         return self._comparison.pairing.bases[finding.cluster]
 
-    def _unmatched(self, finding: Finding, subjects: Iterable[Identity]) -> set[Identity]:
+    def _unmatched(
+        self, finding: Finding, subjects: Iterable[EntityIdentity]
+    ) -> set[EntityIdentity]:
         """Return the subjects that did not have a finding's problem with at least its severity."""
         is_public = _is_public(finding)
         unmatched = set()
@@ -179,7 +183,9 @@ class FindingMatcher:
                 unmatched.add(subject)
         return unmatched
 
-    def _base_severity(self, finding: Finding, is_public: bool, subject: Identity | None) -> int:
+    def _base_severity(
+        self, finding: Finding, is_public: bool, subject: EntityIdentity | None
+    ) -> int:
         highest = _NOT_FOUND
         for base in self._bases(finding):
             key = _ProblemKey(base, finding.rule.id, finding.problem_key, is_public, subject)
@@ -207,7 +213,9 @@ class FindingMatcher:
             return False
         return _node_settings(base) == _node_settings(finding.cluster)
 
-    def _improved_subjects(self, finding: Finding, subjects: Iterable[Identity]) -> set[Identity]:
+    def _improved_subjects(
+        self, finding: Finding, subjects: Iterable[EntityIdentity]
+    ) -> set[EntityIdentity]:
         """Return the subjects for which a violation replaces a more severe one."""
         if not finding.requirements:
             return set()
@@ -218,7 +226,7 @@ class FindingMatcher:
                     improved.add(subject)
         return improved
 
-    def _resolved_violations(self, finding: Finding, subject: Identity) -> Iterator[Finding]:
+    def _resolved_violations(self, finding: Finding, subject: EntityIdentity) -> Iterator[Finding]:
         """Yield a subject's violations in the base that are gone or milder in the head."""
         remaining = self._head_violations.of(finding.cluster, subject)
         for base in self._bases(finding):
@@ -241,12 +249,14 @@ class _SubjectIndex:
     def __init__(self) -> None:
         self._groups: defaultdict[Hashable, dict[Entity, Finding]] = defaultdict(dict)
 
-    def add(self, finding: Finding, subjects: Mapping[Entity, Identity]) -> None:
+    def add(self, finding: Finding, subjects: Mapping[Entity, EntityIdentity]) -> None:
         for entity, identity in subjects.items():
             key = (finding.cluster, finding.rule.id, finding.problem_key, identity)
             self._groups[key][entity] = finding
 
-    def of(self, cluster: Cluster, finding: Finding, subject: Identity) -> Mapping[Entity, Finding]:
+    def of(
+        self, cluster: Cluster, finding: Finding, subject: EntityIdentity
+    ) -> Mapping[Entity, Finding]:
         """Return a cluster's subjects that have a finding's problem, with their own findings."""
         return self._groups.get((cluster, finding.rule.id, finding.problem_key, subject), {})
 
@@ -255,7 +265,7 @@ class _ViolationIndex:
     """All violations of a report: replacing a suppressed or ignored one is an improvement too."""
 
     def __init__(self, report: Report) -> None:
-        self._by_cluster: dict[Cluster, dict[Identity, list[Finding]]] = {}
+        self._by_cluster: dict[Cluster, dict[EntityIdentity, list[Finding]]] = {}
         for finding in _per_cluster(report.findings + report.deselected):
             if not finding.requirements:
                 continue
@@ -263,7 +273,7 @@ class _ViolationIndex:
             for subject in _subjects(finding):
                 by_subject.setdefault(subject, []).append(finding)
 
-    def of(self, cluster: Cluster, subject: Identity) -> Sequence[Finding]:
+    def of(self, cluster: Cluster, subject: EntityIdentity) -> Sequence[Finding]:
         by_subject = self._by_cluster.get(cluster, {})
         return by_subject.get(subject, ())
 
@@ -273,7 +283,7 @@ def _per_cluster(findings: Iterable[Finding]) -> Iterator[Finding]:
         yield from finding.per_cluster()
 
 
-def _covered_keys(finding: Finding, identities: Iterable[Identity]) -> Iterator[_ProblemKey]:
+def _covered_keys(finding: Finding, identities: Iterable[EntityIdentity]) -> Iterator[_ProblemKey]:
     """Yield the problems that are not new if the base has this finding."""
     is_public = _is_public(finding)
     subjects = (*identities, _ANY_SUBJECT)
@@ -321,7 +331,7 @@ def _entities(finding: Finding) -> list[Entity]:
     return finding.entities(finding.rule.kind)
 
 
-def _subjects(finding: Finding) -> set[Identity]:
+def _subjects(finding: Finding) -> set[EntityIdentity]:
     return {entity.identity for entity in _entities(finding)}
 
 
@@ -344,7 +354,7 @@ def _is_on_each_host(entity: Entity) -> bool:
     return isinstance(service, RelatedService) and service.role == "host"
 
 
-def _peer_subjects(subject: Identity, base: Cluster, head: Cluster) -> list[Identity]:
+def _peer_subjects(subject: EntityIdentity, base: Cluster, head: Cluster) -> list[EntityIdentity]:
     """For the subject of an added node, return the same subject of its peers in the base."""
     node = next((node for node in head.nodes if node.name == subject.owner), None)
     if node is None or any(peer.name == node.name for peer in base.nodes):
@@ -368,7 +378,7 @@ def _node_settings(cluster: Cluster) -> dict[str, set[str | None]]:
     return settings
 
 
-def _inheriting_topics(finding: Finding, base: Cluster, head: Cluster) -> set[Identity]:
+def _inheriting_topics(finding: Finding, base: Cluster, head: Cluster) -> set[EntityIdentity]:
     """Return the added topics of a finding to which they contribute no value of their own.
 
     A value that older topics of the finding share, as through `for_each`, is not their own.
@@ -389,7 +399,7 @@ def _inheriting_topics(finding: Finding, base: Cluster, head: Cluster) -> set[Id
     return inheriting
 
 
-def _topics_by_subject(cluster: Cluster) -> dict[Identity, Topic]:
+def _topics_by_subject(cluster: Cluster) -> dict[EntityIdentity, Topic]:
     return {topic.identity: topic for topic in cluster.declared_topics}
 
 

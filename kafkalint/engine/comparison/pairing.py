@@ -46,7 +46,7 @@ class Pairing:
 
 
 @dataclass(frozen=True, eq=False)
-class _Identity:
+class _ClusterTraits:
     """The properties that identify a cluster. Paths are those of the base, before any renaming.
 
     Attributes:
@@ -82,11 +82,13 @@ class _Matching:
         bases: The base version of each paired cluster of the head.
     """
 
-    def __init__(self, in_base: Iterable[_Identity]) -> None:
+    def __init__(self, in_base: Iterable[_ClusterTraits]) -> None:
         self.unpaired = list(in_base)
         self.bases: dict[Cluster, tuple[Cluster, ...]] = {}
 
-    def pair(self, criteria: Iterable[_Criterion], in_head: list[_Identity]) -> list[_Identity]:
+    def pair(
+        self, criteria: Iterable[_Criterion], in_head: list[_ClusterTraits]
+    ) -> list[_ClusterTraits]:
         """Pair the clusters of the head that meet a criterion, and return the others."""
         for is_same in criteria:
             for new in in_head:
@@ -94,13 +96,13 @@ class _Matching:
             in_head = [new for new in in_head if new.cluster not in self.bases]
         return in_head
 
-    def withdraw(self, is_withdrawn: Callable[[_Identity], bool]) -> list[_Identity]:
+    def withdraw(self, is_withdrawn: Callable[[_ClusterTraits], bool]) -> list[_ClusterTraits]:
         """Return the available clusters of the base that meet a test, and pair them with none."""
         withdrawn = list(filter(is_withdrawn, self.unpaired))
         self.unpaired = [old for old in self.unpaired if old not in withdrawn]
         return withdrawn
 
-    def _pair_one(self, is_same: _Criterion, new: _Identity) -> None:
+    def _pair_one(self, is_same: _Criterion, new: _ClusterTraits) -> None:
         for old in self.unpaired:
             if new.cluster.source.outputs and not old.cluster.source.outputs:
                 continue  # Outputs that are left behind do not keep a cluster deployed.
@@ -117,8 +119,8 @@ def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
 
     `renames` has the path in the base of every changed file, by its path in the head.
     """
-    in_base = [_identify(cluster, base, {}) for cluster in base.clusters]
-    in_head = [_identify(cluster, head, renames) for cluster in head.clusters]
+    in_base = [_traits_of(cluster, base, {}) for cluster in base.clusters]
+    in_head = [_traits_of(cluster, head, renames) for cluster in head.clusters]
     deployed = [old for old in in_base if is_deployed(old.cluster)]
     undeployed = [old for old in in_base if not is_deployed(old.cluster)]
 
@@ -154,8 +156,8 @@ def pair(base: Report, head: Report, renames: Mapping[str, str]) -> Pairing:
     )
 
 
-def _clusters(identities: Iterable[_Identity]) -> frozenset[Cluster]:
-    return frozenset(identity.cluster for identity in identities)
+def _clusters(group: Iterable[_ClusterTraits]) -> frozenset[Cluster]:
+    return frozenset(traits.cluster for traits in group)
 
 
 def _edited_paths(base: Report, head: Report, renames: Mapping[str, str]) -> set[str]:
@@ -166,8 +168,8 @@ def _edited_paths(base: Report, head: Report, renames: Mapping[str, str]) -> set
 
 def _with_joined_stacks(
     bases: Mapping[Cluster, tuple[Cluster, ...]],
-    in_base: Sequence[_Identity],
-    in_head: Iterable[_Identity],
+    in_base: Sequence[_ClusterTraits],
+    in_head: Iterable[_ClusterTraits],
 ) -> dict[Cluster, tuple[Cluster, ...]]:
     """Add the clusters of the base that share a stack with a cluster of the head."""
     extended = dict(bases)
@@ -179,14 +181,14 @@ def _with_joined_stacks(
 
 
 def _is_absent_without_removal(
-    old: _Identity, added: Iterable[_Identity], in_head: Iterable[_Identity]
+    old: _ClusterTraits, added: Iterable[_ClusterTraits], in_head: Iterable[_ClusterTraits]
 ) -> bool:
     if old.cluster.source.outputs or any(_is_switched_on(old, new) for new in added):
         return True
     return any(_calls_as_module(new, old) for new in in_head)
 
 
-def _calls_as_module(new: _Identity, old: _Identity) -> bool:
+def _calls_as_module(new: _ClusterTraits, old: _ClusterTraits) -> bool:
     """Return whether a cluster of the head is that of a base's root module, which it calls."""
     if {old.cluster.source.reader, new.cluster.source.reader} != {"terraform"}:
         return False
@@ -200,7 +202,7 @@ def _calls_as_module(new: _Identity, old: _Identity) -> bool:
     return all(map(disk.exists, var_files)) and _has_resources_in_module(new, old)
 
 
-def _has_resources_in_module(new: _Identity, old: _Identity) -> bool:
+def _has_resources_in_module(new: _ClusterTraits, old: _ClusterTraits) -> bool:
     """Return whether `new` has the resource of `old`, or else its topics and ACLs, in a module."""
     if old.cluster.nodes:
         return new.address.endswith(f".{old.address}")
@@ -231,7 +233,7 @@ def stack_ids(cluster: Cluster) -> set[str]:
     return {stack.id for stack in cluster.source.stacks}
 
 
-def _identify(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> _Identity:
+def _traits_of(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> _ClusterTraits:
     unit = cluster.unit
     (path,) = _base_paths([unit.path if unit else cluster.path], renames)
     units = {path}
@@ -244,7 +246,7 @@ def _identify(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> _
         name = ""
     files = (*cluster.files, *(unit.inherited if unit else ()))
     entry_files = unit.files if unit and unit.files else cluster.own_files
-    return _Identity(
+    return _ClusterTraits(
         cluster,
         report.environment_of(cluster),
         frozenset(units),
@@ -275,7 +277,7 @@ def _advertised_hosts(cluster: Cluster) -> set[str]:
     return {host for host in hosts if "." in host and not is_loopback(host)}
 
 
-def _is_switched_on(old: _Identity, new: _Identity) -> bool:
+def _is_switched_on(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     """Return whether the head deploys what was only an option or a module in the base."""
     if old.files.isdisjoint(new.files):
         return False
@@ -287,7 +289,7 @@ def _is_switched_on(old: _Identity, new: _Identity) -> bool:
     return is_first_use and new.environment.is_production
 
 
-def _stays_undeployed(undeployed: Iterable[_Identity], new: _Identity) -> bool:
+def _stays_undeployed(undeployed: Iterable[_ClusterTraits], new: _ClusterTraits) -> bool:
     """Return whether a cluster is not deployed, or only loses the object that was omitted."""
     if not is_deployed(new.cluster):
         return True
@@ -299,7 +301,7 @@ def _stays_undeployed(undeployed: Iterable[_Identity], new: _Identity) -> bool:
     return False
 
 
-def _keeps_published_chart(old: _Identity, head: Report, edited: Set[str]) -> bool:
+def _keeps_published_chart(old: _ClusterTraits, head: Report, edited: Set[str]) -> bool:
     """Return whether a local chart gets a new version, while an unchanged cluster pins the old one.
 
     Edits of the chart do not reach that cluster.
@@ -317,7 +319,7 @@ def _keeps_published_chart(old: _Identity, head: Report, edited: Set[str]) -> bo
     return release_files.isdisjoint(edited) and all(map(disk.exists, release_files))
 
 
-def _was_unread_release(new: _Identity, base: Report, renames: Mapping[str, str]) -> bool:
+def _was_unread_release(new: _ClusterTraits, base: Report, renames: Mapping[str, str]) -> bool:
     """Return whether a release of an existing local chart could not be evaluated in the base."""
     pins = new.entry_files.intersection(map(unread_release, base.notices))
     has_added_file = any(renames.get(path) == "" for path in new.cluster.files)
@@ -333,8 +335,8 @@ def _was_unread_release(new: _Identity, base: Report, renames: Mapping[str, str]
     return not all(_is_in_chart(path, umbrella) for path in new.files.difference(unit.values))
 
 
-def _is_published_release(identity: _Identity) -> bool:
-    unit = identity.cluster.unit
+def _is_published_release(traits: _ClusterTraits) -> bool:
+    unit = traits.cluster.unit
     return unit is not None and bool(unit.chart_source)
 
 
@@ -349,7 +351,9 @@ def _is_in_chart(path: str, *descriptions: str) -> bool:
     return any(path.startswith(item.removesuffix(_CHART_FILE)) for item in descriptions)
 
 
-def _is_leftover_of_any(in_base: Iterable[_Identity], new: _Identity, head: Report) -> bool:
+def _is_leftover_of_any(
+    in_base: Iterable[_ClusterTraits], new: _ClusterTraits, head: Report
+) -> bool:
     """Return whether `new` is a module, base or chart that a unit of the base used to deploy."""
     source = new.cluster.source
     if new.cluster.configured.declaration or (new.cluster.unit and source.gitops):
@@ -357,7 +361,7 @@ def _is_leftover_of_any(in_base: Iterable[_Identity], new: _Identity, head: Repo
     return any(_is_leftover(old, new, head) for old in in_base)
 
 
-def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
+def _is_leftover(old: _ClusterTraits, new: _ClusterTraits, head: Report) -> bool:
     # A parent chart uses only the templates of a dependency.
     new_files = new.files if new.is_unused else new.entry_files
     if old.is_standalone or old.is_unused or old.files.isdisjoint(new_files):
@@ -377,7 +381,7 @@ def _is_leftover(old: _Identity, new: _Identity, head: Report) -> bool:
 
 
 def _is_dropped(
-    in_base: Sequence[_Identity], new: _Identity, head: Report, edited: Set[str]
+    in_base: Sequence[_ClusterTraits], new: _ClusterTraits, head: Report, edited: Set[str]
 ) -> bool:
     """Return whether `new` is only audited because a unit of the base no longer uses it."""
     if _is_leftover_of_any(in_base, new, head):
@@ -388,7 +392,7 @@ def _is_dropped(
 
 
 def _pinning_clusters(
-    pinned: Iterable[_Identity], new: _Identity, edited: Set[str]
+    pinned: Iterable[_ClusterTraits], new: _ClusterTraits, edited: Set[str]
 ) -> tuple[Cluster, ...]:
     """Return the clusters that show which findings an edited chart had in its previous version."""
     if not _has_edited_content(new, edited):
@@ -396,15 +400,15 @@ def _pinning_clusters(
     return tuple(old.cluster for old in pinned if _is_former_dependency(old, new))
 
 
-def _has_edited_content(chart: _Identity, edited: Set[str]) -> bool:
+def _has_edited_content(chart: _ClusterTraits, edited: Set[str]) -> bool:
     return not edited.isdisjoint(chart.files - {_chart_description(chart)})
 
 
-def _is_installed_by_any(releases: Iterable[_Identity], old: _Identity) -> bool:
+def _is_installed_by_any(releases: Iterable[_ClusterTraits], old: _ClusterTraits) -> bool:
     return any(_is_former_dependency(release, old) for release in releases)
 
 
-def _is_former_dependency(old: _Identity, new: _Identity) -> bool:
+def _is_former_dependency(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     """Return whether `new` is a chart that `old` installs as a dependency or by its version.
 
     The conventional values files of a chart are audited once nothing else installs it.
@@ -419,25 +423,25 @@ def _is_former_dependency(old: _Identity, new: _Identity) -> bool:
     return _known_charts(old.cluster) == _known_charts(new.cluster)
 
 
-def _is_chart(identity: _Identity) -> bool:
+def _is_chart(traits: _ClusterTraits) -> bool:
     """Return whether a cluster is a local chart with its defaults or conventional values."""
-    cluster = identity.cluster
+    cluster = traits.cluster
     if cluster.unit is None or cluster.configured.declaration or cluster.source.gitops:
         return False
     if not cluster.unit.values and not cluster.unit.uses_defaults:
         return False
-    return _chart_description(identity) in identity.files | identity.entry_files
+    return _chart_description(traits) in traits.files | traits.entry_files
 
 
-def _chart_description(identity: _Identity) -> str:
-    return local_paths.relative(posixpath.join(identity.cluster.entry_point, _CHART_FILE))
+def _chart_description(traits: _ClusterTraits) -> str:
+    return local_paths.relative(posixpath.join(traits.cluster.entry_point, _CHART_FILE))
 
 
 def _known_charts(cluster: Cluster) -> list[Chart]:
     return [resource.chart for resource in cluster.resources if isinstance(resource, HelmRelease)]
 
 
-def _is_joined(old: _Identity, new: _Identity) -> bool:
+def _is_joined(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     """Return whether a stack of a cluster with several stacks belongs to the other one too."""
     before = old.cluster
     after = new.cluster
@@ -455,31 +459,31 @@ def _stack_resources(cluster: Cluster) -> set[tuple[str, str]]:
     return {(stack_of(part), part.provisioned.address) for part in parts if part.provisioned}
 
 
-def _includes(outer: _Identity, inner: _Identity) -> bool:
+def _includes(outer: _ClusterTraits, inner: _ClusterTraits) -> bool:
     return bool(inner.entry_files) and inner.entry_files <= outer.files
 
 
 # The criteria by which two clusters are the same.
 
-_Criterion = Callable[[_Identity, _Identity], bool]
+_Criterion = Callable[[_ClusterTraits, _ClusterTraits], bool]
 
 
-def _same_declaration(old: _Identity, new: _Identity) -> bool:
+def _same_declaration(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return bool(new.cluster.configured.declaration) and old.cluster.id == new.cluster.id
 
 
-def _same_unit(old: _Identity, new: _Identity) -> bool:
+def _same_unit(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return not old.units.isdisjoint(new.units)
 
 
-def _same_unit_name(old: _Identity, new: _Identity) -> bool:
+def _same_unit_name(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     # The units of one helmfile or ApplicationSet have the same path.
     before = old.cluster.unit
     after = new.cluster.unit
     return before is not None and after is not None and before.name == after.name
 
 
-def _same_address(old: _Identity, new: _Identity) -> bool:
+def _same_address(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     before = old.cluster.provisioned
     after = new.cluster.provisioned
     if before is None or after is None:
@@ -489,38 +493,38 @@ def _same_address(old: _Identity, new: _Identity) -> bool:
     return old_address == after.address.replace("[*]", "[0]").removesuffix("[0]")
 
 
-def _same_name(old: _Identity, new: _Identity) -> bool:
+def _same_name(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return bool(old.name) and old.name == new.name
 
 
-def _same_environment(old: _Identity, new: _Identity) -> bool:
+def _same_environment(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     if old.is_unused != new.is_unused and not _share_file(old, new):
         return False  # An unrelated module is in no environment.
     return old.environment.name == new.environment.name
 
 
-def _same_directory(old: _Identity, new: _Identity) -> bool:
+def _same_directory(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return not set(map(_directory, old.entry_files)).isdisjoint(map(_directory, new.entry_files))
 
 
-def _share_host(old: _Identity, new: _Identity) -> bool:
+def _share_host(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return not old.hosts.isdisjoint(new.hosts)
 
 
-def _share_file(old: _Identity, new: _Identity) -> bool:
+def _share_file(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return not old.files.isdisjoint(new.files)
 
 
-def _share_node(old: _Identity, new: _Identity) -> bool:
+def _share_node(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     names = {node.name for node in old.cluster.nodes}
     return any(node.name in names for node in new.cluster.nodes)
 
 
-def _are_standalone(old: _Identity, new: _Identity) -> bool:
+def _are_standalone(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     return old.is_standalone and new.is_standalone
 
 
-def _differ_in_inputs(old: _Identity, new: _Identity) -> bool:
+def _differ_in_inputs(old: _ClusterTraits, new: _ClusterTraits) -> bool:
     """Return whether one unit is the other with an override file, variables or an overlay."""
     return not _same_unit(old, new) and (_includes(old, new) or _includes(new, old))
 

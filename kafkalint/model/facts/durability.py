@@ -10,7 +10,7 @@ from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Part, RelatedService, Topic
 from kafkalint.model.addresses import find_addresses
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.availability.failure_outcomes import (
     stays_replicated_after_zone_loss,
@@ -104,9 +104,9 @@ class AuxiliaryTopic(Part):
     is_mirrored: bool = False  # it stands for the topics that MirrorMaker copies
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """The key of its replication factor, and the process that creates it."""
-        return Identity(self.key, self.owner)
+        return EntityIdentity(self.key, self.owner)
 
 
 @subject("auxiliary-topic")

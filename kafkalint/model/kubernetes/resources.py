@@ -8,7 +8,7 @@ from typing import Any, Self
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import DeclaredResource
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.syntax.tree_node import MappingEntry
 
@@ -35,9 +35,9 @@ class KubernetesResource(DeclaredResource):
         return root(self.manifest).get(*keys)
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its kind and its name, which a node may have too."""
-        return Identity(self.manifest.kind, self.manifest.name)
+        return EntityIdentity(self.manifest.kind, self.manifest.name)
 
 
 class NodeWorkload(KubernetesResource):
@@ -75,6 +75,6 @@ class HelmRelease(DeclaredResource):
     other_images: dict[str, Value[str]]
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its chart, without the version."""
-        return Identity(self.chart.name)
+        return EntityIdentity(self.chart.name)

@@ -22,8 +22,8 @@ _ANY_BLANK = "<host>"
 _CLIENT_PORT = "2181"  # for an address without one (ConnectStringParser)
 
 
-class Identity(NamedTuple):
-    """The identifying settings of a group of Kafka nodes.
+class EnsembleMembership(NamedTuple):
+    """The ZooKeeper ensemble that a group of brokers joins, and their IDs and addresses in it.
 
     `ensemble` holds the host and port of each ZooKeeper server, `ids` the broker IDs, and
     `addresses` the host:port of listeners with a host. `is_whole` is true if every node has a
@@ -52,8 +52,8 @@ class Identity(NamedTuple):
         return frozenset(map(_host, self.addresses))
 
 
-def identify(cluster: Cluster) -> Identity | None:
-    """Return the cluster's identity, or None unless its nodes share a known zookeeper.connect."""
+def ensemble_membership(cluster: Cluster) -> EnsembleMembership | None:
+    """Return the brokers' membership, or None unless they share a known zookeeper.connect."""
     nodes = [node for node in cluster.nodes if node.software == "kafka"]
     connects = set(map(_connect, nodes))
     if len(connects) != 1:
@@ -64,7 +64,7 @@ def identify(cluster: Cluster) -> Identity | None:
     ids = {_text(node, "broker.id") or _text(node, "node.id") for node in nodes}
     ids = {text for text in ids if text.isdigit()}
     addresses = frozenset(address for node in nodes for address in listener_addresses(node))
-    return Identity(ensemble, chroot, frozenset(ids), addresses, len(ids) == len(nodes))
+    return EnsembleMembership(ensemble, chroot, frozenset(ids), addresses, len(ids) == len(nodes))
 
 
 def _connect(node: Node) -> tuple[frozenset[tuple[str, str]], str]:

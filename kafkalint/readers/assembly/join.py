@@ -26,7 +26,7 @@ from kafkalint.model.facts.orchestrators import spans_machines
 from kafkalint.readers.assembly import ensembles
 from kafkalint.readers.assembly import identity as cluster_identity
 from kafkalint.readers.assembly.identity import (
-    Identity,
+    EnsembleMembership,
     external_ensemble_reason,
     listener_addresses,
 )
@@ -190,20 +190,22 @@ def _with_clients(cluster: Cluster, clients: Cluster) -> Cluster:
 
 def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
     """Merge nearby container clusters that use the same external ensemble."""
-    groups: dict[Hashable, list[tuple[Cluster, Identity]]] = {}
+    groups: dict[Hashable, list[tuple[Cluster, EnsembleMembership]]] = {}
     result: list[Cluster] = []
     for cluster in sorted(clusters, key=_by_id):
         names = cluster_identity.container_names(cluster)
-        identity = cluster_identity.identify(cluster) if names else None
-        if identity is None or not identity.is_whole or _is_self_contained(cluster, identity):
+        membership = cluster_identity.ensemble_membership(cluster) if names else None
+        if membership is None or not membership.is_whole or _is_self_contained(cluster, membership):
             result.append(cluster)
         else:
-            key = identity.ensemble, identity.chroot, cluster.platform, _directory(cluster, levels)
-            groups.setdefault(key, []).append((cluster, identity))
+            directory = _directory(cluster, levels)
+            key = membership.ensemble, membership.chroot, cluster.platform, directory
+            groups.setdefault(key, []).append((cluster, membership))
     for group in groups.values():
         members = [cluster for cluster, _ in group]
-        if len(group) > 1 and _are_different([identity for _, identity in group]):
-            members = [_merge([_with_host(cluster, identity.hosts) for cluster, identity in group])]
+        if len(group) > 1 and _are_different([membership for _, membership in group]):
+            parts = [_with_host(cluster, membership.hosts) for cluster, membership in group]
+            members = [_merge(parts)]
         result += members
     return result
 
@@ -225,13 +227,13 @@ def _with_host(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
     return replace(cluster, nodes=tuple(nodes))
 
 
-def _is_self_contained(cluster: Cluster, identity: Identity) -> bool:
+def _is_self_contained(cluster: Cluster, membership: EnsembleMembership) -> bool:
     """Return whether the ensemble consists only of localhost and the cluster's containers."""
-    return identity.ensemble_hosts <= cluster_identity.container_names(cluster) | {""}
+    return membership.ensemble_hosts <= cluster_identity.container_names(cluster) | {""}
 
 
-def _are_different(group: Sequence[Identity]) -> bool:
-    """Return whether no two identities describe the same node.
+def _are_different(group: Sequence[EnsembleMembership]) -> bool:
+    """Return whether no two memberships describe the same node.
 
     The same ID on different known hosts is a misconfiguration within one cluster, not a copy.
     """
@@ -266,11 +268,11 @@ def _lacks_kafka_nodes(cluster: Cluster) -> bool:
 
 def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
     """Merge an ensemble into a cluster, on separate hosts unless they share a network."""
-    identity = cluster_identity.identify(cluster)
+    membership = cluster_identity.ensemble_membership(cluster)
     names = cluster_identity.container_names(ensemble)
     parts = [cluster, ensemble]
-    if identity is not None and not identity.ensemble_hosts <= names:
-        parts = [_with_host(cluster, identity.hosts), _with_host(ensemble)]
+    if membership is not None and not membership.ensemble_hosts <= names:
+        parts = [_with_host(cluster, membership.hosts), _with_host(ensemble)]
     joined = _merge(parts)
     lacked_only_ensemble = joined.gaps.unknown_nodes_reason in map(external_ensemble_reason, names)
     if cluster.platform == "kubernetes" and lacked_only_ensemble:

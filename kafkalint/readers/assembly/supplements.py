@@ -27,7 +27,7 @@ from kafkalint.model.facts.nodes import (
     zookeepers,
 )
 from kafkalint.model.facts.quorum import quorum
-from kafkalint.readers.assembly.identity import identify
+from kafkalint.readers.assembly.identity import ensemble_membership
 
 _HIDDEN_KEYS = (ALLOW_EVERYONE_KEY, "super.users", HANDLER)
 """The ends of the keys that requirements depend on, and that DescribeConfigs may hide."""
@@ -234,6 +234,6 @@ def _unseen_voters(running: Cluster, described: Cluster) -> Iterator[Node]:
 
 
 def _use_same_ensemble(running: Cluster, described: Cluster) -> bool:
-    observed = identify(running)
-    in_files = identify(described)
+    observed = ensemble_membership(running)
+    in_files = ensemble_membership(described)
     return observed is not None and in_files is not None and observed.ensemble == in_files.ensemble

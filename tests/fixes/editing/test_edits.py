@@ -609,7 +609,7 @@ def test_only_fix_keeps_verifying_edits_beyond_the_budget(
 ) -> None:
     monkeypatch.setattr(solver, "MAX_WASTED_BYTES", 1)
     proves = mock.Mock(return_value=(False, frozenset()))
-    monkeypatch.setattr("kafkalint.fixes.proof.verdict", proves)
+    monkeypatch.setattr("kafkalint.fixes.proof.verify", proves)
     tree({"compose.yml": TWO_BROKERS})
     options = audit.Options(select=("auto-create-topics-enabled",), writes=writes)
     assert not audit_with_edits(["."], options).findings[0].solution.edits
@@ -619,7 +619,7 @@ def test_only_fix_keeps_verifying_edits_beyond_the_budget(
 def test_one_edit_that_fails_among_many_is_found_without_halving(
     tree: Tree, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(proof, "verdict", verdict := mock.Mock(wraps=proof.verdict))
+    monkeypatch.setattr(proof, "verify", verify := mock.Mock(wraps=proof.verify))
     broker = "broker.id=1\nzookeeper.connect=zk:2181\nadvertised.listeners=PLAINTEXT://a:9092\n"
     broker += "advertised.host.name=a\n{{ key }}={{ value }}\n"
     appender = "log4j.appender.a{0}=org.apache.log4j.DailyRollingFileAppender\n"
@@ -630,7 +630,7 @@ def test_one_edit_that_fails_among_many_is_found_without_halving(
     findings = audit_with_edits(["."], audit.Options(pedantic=True)).findings
     edited = {edit.path for finding in findings for edit in finding.solution.edits}
     assert "log4j.properties" in edited
-    assert 1 < verdict.call_count <= 4
+    assert 1 < verify.call_count <= 4
 
 
 @pytest.mark.slow

@@ -23,7 +23,7 @@ from kafkalint.model import (
     Variable,
     platform_of,
 )
-from kafkalint.model.entity import Identity
+from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
 from kafkalint.model.facts.nodes import brokers, is_broker
@@ -85,9 +85,9 @@ class PublishedPort(Entity):
         return self.port.mode or "ingress"
 
     @property
-    def identity(self) -> Identity:
+    def identity(self) -> EntityIdentity:
         """Its number and its service."""
-        return Identity(self.name, self.service)
+        return EntityIdentity(self.name, self.service)
 
 
 @subject("port")

@@ -103,15 +103,15 @@ _BROKER_FILE_NAME = "server.properties"
 NAME = "server.properties"
 
 
-class Verdict(NamedTuple):
+class Classification(NamedTuple):
     """Whether a file configures a broker; `reason` explains a rejection despite broker keys."""
 
     is_broker: bool
     reason: Reason = NO_REASON
 
 
-_BROKER = Verdict(True)
-_NO_BROKER = Verdict(False)
+_BROKER = Classification(True)
+_NO_BROKER = Classification(False)
 
 
 def may_be_broker(path: str, content: bytes) -> bool:
@@ -139,7 +139,7 @@ def _starts_a_broker(content: bytes) -> bool:
     return 2 * len(keys) > len(lines) and _can_start(keys)
 
 
-def classify(file: PropertyFile) -> Verdict:
+def classify(file: PropertyFile) -> Classification:
     """Decide whether the settings are those of a Kafka broker or controller."""
     keys = file.settings.keys()
     if keys <= _META_PROPERTIES_KEYS:
@@ -157,7 +157,7 @@ def classify(file: PropertyFile) -> Verdict:
     return _classify_sparse(file)
 
 
-def _classify_mixed(file: PropertyFile, other_key: str) -> Verdict:
+def _classify_mixed(file: PropertyFile, other_key: str) -> Classification:
     """Classify a file that has `other_key`, a setting of a client or of another program.
 
     Kafka ignores unknown settings. Another program's keys therefore exclude a file only if a
@@ -172,10 +172,10 @@ def _classify_mixed(file: PropertyFile, other_key: str) -> Verdict:
     if not _has_brokers_keys(keys):
         return _NO_BROKER
     cause = phrase("input.key-of-other-program", key=other_key)
-    return Verdict(False, phrase("input.not-checked-as-broker", cause=cause))
+    return Classification(False, phrase("input.not-checked-as-broker", cause=cause))
 
 
-def _classify_sparse(file: PropertyFile) -> Verdict:
+def _classify_sparse(file: PropertyFile) -> Classification:
     """Classify a file with so few broker keys that every key must be a Kafka setting."""
     keys = file.settings.keys()
     has_broker_only_key = not BROKER_ONLY_KEYS.isdisjoint(keys)
@@ -187,7 +187,7 @@ def _classify_sparse(file: PropertyFile) -> Verdict:
     if not unknown_key:
         return _BROKER
     if _has_broker_file_name(file) and (has_broker_only_key or "zookeeper.connect" in keys):
-        return Verdict(False, phrase("input.too-few-settings", key=unknown_key))
+        return Classification(False, phrase("input.too-few-settings", key=unknown_key))
     return _NO_BROKER
 
 

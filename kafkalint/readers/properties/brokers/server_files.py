@@ -154,10 +154,10 @@ def broker_files(
         message = phrase("template.only-generated")
         notices.append(Notice("unreadable", file.path, 1, message))
         return
-    verdict = brokers.classify(settings)
-    if verdict.reason:
-        notices.append(Notice("skipped", file.path, 0, verdict.reason))
-    if verdict.is_broker:
+    classification = brokers.classify(settings)
+    if classification.reason:
+        notices.append(Notice("skipped", file.path, 0, classification.reason))
+    if classification.is_broker:
         notices.extend(settings.notices)
         record_script_edits(settings, workspace)
         settings.passed_variables = passed_variables(settings, workspace)
