@@ -18,6 +18,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.limits import effective_limit, setting_effects
 from kafkalint.model import Cluster, Node, Topic, Transition, platform_of
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import broker_count, brokers, kafka_version
@@ -268,12 +269,7 @@ class _Change(NamedTuple):
 
 
 def _limit(value: Value[Any]) -> float:
-    is_limited = value.is_known and 0 <= value.data < 2**63 - 1
-    return value.data if is_limited else math.inf
-
-
-def _rows(scope: str) -> Any:
-    return json_table("changes", "topic-settings.json")[scope]
+    return effective_limit(value.data) if value.is_known else math.inf
 
 
 @check
@@ -332,10 +328,10 @@ def _compared_brokers(transition: Transition) -> list[_Brokers]:
 
 
 def _broker_limits(pair: _Brokers, target: str) -> Iterator[Problem]:
-    for key, row in _rows("broker").items():
-        change = _broker_change(key, (key,), row["default"], pair)
-        if change.direction == row["harmful"]:
-            yield change.problem(row["problem"], target=target)
+    for key, effect in setting_effects("broker").items():
+        change = _broker_change(key, (key,), effect.default, pair)
+        if change.direction == effect.harmful:
+            yield change.problem(effect.problem, target=target)
 
 
 def _distinct_topic_defaults(pairs: list[_Brokers]) -> list[list[_Change]]:
@@ -344,8 +340,8 @@ def _distinct_topic_defaults(pairs: list[_Brokers]) -> list[list[_Change]]:
     by_values: dict[object, list[_Change]] = {}
     for pair in pairs:
         inherited = [
-            _broker_change(key, kafka_settings.synonyms(key), row["default"], pair)
-            for key, row in _rows("topic").items()
+            _broker_change(key, kafka_settings.synonyms(key), effect.default, pair)
+            for key, effect in setting_effects("topic").items()
         ]
         values = [(change.before.known_part, change.after.known_part) for change in inherited]
         by_values.setdefault(tuple(values), inherited)
@@ -397,10 +393,10 @@ def _record_problems(changes: dict[str, _Change]) -> Iterator[Problem]:
         yield policy.problem("compaction-enabled", is_possible=False)
     elif "delete" in added and min(map(_limit, limits)) < math.inf:
         yield policy.problem("expiry-enabled", is_possible=False)
-    for key, row in _rows("topic").items():
+    for key, effect in setting_effects("topic").items():
         change = changes[key]
-        code = row.get("problem")
-        if not code or change.direction != row["harmful"]:
+        code = effect.problem
+        if not code or change.direction != effect.harmful:
             continue
         if code == "remote-data-deleted":
             deletes = changes["remote.log.delete.on.disable"].after.or_else(True)

@@ -6,13 +6,12 @@ harmful direction of each setting is in `changes/topic-settings.json`.
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable, Mapping
 from typing import Literal
 
-from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.limits import SettingEffect, effective_limit, setting_effects
 from kafkalint.model import Cluster, Topic
 
 Harm = Literal[
@@ -42,14 +41,14 @@ def harm_to_brokers(cluster: Cluster, broker_key: str, current: object, wanted: 
     broker_key = _LISTENER_PREFIX.sub("", broker_key)
     if broker_key.startswith(_CONNECTION_PREFIXES):
         return "breaks-connections"
-    for key in (*_rows("topic"), *_COMPACTION_DELAYS):
+    for key in (*setting_effects("topic"), *_COMPACTION_DELAYS):
         if broker_key not in kafka_settings.synonyms(key):
             continue
         if key == _MIN_ISR and cluster.gaps.unknown_topics_reason and _may_rise(current, wanted):
             return "needs-replicas"
         inheriting = [topic for topic in cluster.declared_topics if key not in topic.settings]
         return harm_to_topics(inheriting, key, current, wanted)
-    return _listed_harm(_rows("broker").get(broker_key, {}), current, wanted)
+    return _listed_harm(setting_effects("broker").get(broker_key), current, wanted)
 
 
 def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: object) -> Harm:
@@ -59,7 +58,7 @@ def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: o
     if key in _COMPACTION_DELAYS:
         return "deletes-records" if _may_rise(wanted, current) else ""
     if key != _MIN_ISR:
-        return _listed_harm(_rows("topic").get(key, {}), current, wanted)
+        return _listed_harm(setting_effects("topic").get(key), current, wanted)
     if _may_rise(current, wanted) and not all(_has_spare(topic, wanted) for topic in topics):
         return "needs-replicas"
     return ""
@@ -70,16 +69,11 @@ def is_lower(wanted: object, current: object) -> bool:
     return isinstance(wanted, int) and isinstance(current, int) and wanted < current
 
 
-def _rows(scope: str) -> Mapping[str, Mapping[str, str]]:
-    rows: Mapping[str, Mapping[str, str]] = json_table("changes", "topic-settings.json")[scope]
-    return rows
-
-
-def _listed_harm(row: Mapping[str, str], current: object, wanted: object) -> Harm:
-    harm = _HARM_BY_PROBLEM.get(row.get("problem", ""), "")
-    if not harm:
+def _listed_harm(effect: SettingEffect | None, current: object, wanted: object) -> Harm:
+    if effect is None or effect.problem not in _HARM_BY_PROBLEM:
         return ""
-    if row["harmful"] == "higher":
+    harm = _HARM_BY_PROBLEM[effect.problem]
+    if effect.harmful == "higher":
         return harm if _may_rise(current, wanted) else ""
     return harm if _may_rise(wanted, current) else ""
 
@@ -87,11 +81,7 @@ def _listed_harm(row: Mapping[str, str], current: object, wanted: object) -> Har
 def _may_rise(before: object, after: object) -> bool:
     if not isinstance(before, int) or not isinstance(after, int):
         return True
-    return _limit(after) > _limit(before)
-
-
-def _limit(amount: int) -> float:
-    return math.inf if amount < 0 else amount
+    return effective_limit(after) > effective_limit(before)
 
 
 def _has_spare(topic: Topic, min_isr: object) -> bool:

@@ -406,6 +406,7 @@ def topics_script(*configs: str) -> dict[str, str]:
         (["retention.ms=2592000000"], "-1", "--add-config retention.ms=2592000000", True),
         (["retention.ms=2592000000"], "1000", "--add-config retention.ms=2592000000", False),
         (["retention.ms=-1"], "7776000000", "--add-config retention.ms=-1", False),
+        ([f"retention.ms={2**63 - 1}"], "-1", f"--add-config retention.ms={2**63 - 1}", False),
         ([], "7776000000", "--delete-config retention.ms", True),
         ([], "1000", "--delete-config retention.ms", False),
     ],
