@@ -1,15 +1,17 @@
-"""Checks of clusters and API keys in Confluent Cloud."""
+"""Checks of clusters, API keys and topics in Confluent Cloud."""
 
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.comparison import differs
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import all_origins, unknown
+from kafkalint.core.values import Value, all_origins, unknown
 from kafkalint.model import Cluster
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Credential
+
+SCHEMA_VALIDATION_KEYS = ("confluent.key.schema.validation", "confluent.value.schema.validation")
 
 
 @check
@@ -50,3 +52,17 @@ def api_key_scope(credential: Credential) -> Problems:
         yield Problem("cloud-api-key", all_origins((scope, target)))
     elif differs(scope, target):
         yield Problem("other-cluster", all_origins((scope, target)), actual=scope, expected=target)
+
+
+def schema_validation(cluster: Cluster, key: str, value: Value[str]) -> Problems:
+    """Yield a problem if schema validation is enabled on a cluster that is not Dedicated.
+
+    Source: "Use Broker-Side Schema ID Validation on Confluent Cloud", Prerequisites.
+    """
+    tier = managed_settings(cluster).tier
+    is_enabled = value.or_else("").lower() == "true"
+    if not is_enabled or cluster.platform != "confluent-cloud":
+        return
+    if tier.is_known and tier.data != "dedicated":
+        origins = (*value.origins, *tier.origins)
+        yield Problem("needs-dedicated-cluster", origins, key, tier=tier.data.capitalize())

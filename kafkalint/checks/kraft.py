@@ -1,8 +1,9 @@
-"""Checks the choice between a static and a dynamic quorum (KIP-853)."""
+"""Checks that a KRaft quorum is either static or dynamic (KIP-853), and that it can form."""
 
 from __future__ import annotations
 
-from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks import Problem, Problems, check, swarm
+from kafkalint.checks.kubernetes import pods
 from kafkalint.core.values import absent, all_origins
 from kafkalint.model import Node
 from kafkalint.model.addresses import QUORUM_KEYS
@@ -16,3 +17,12 @@ def quorum_source(node: Node) -> Problems:
         return
     if (voters.get() or "").strip():
         yield Problem("both-set", all_origins((voters, servers)))
+
+
+@check
+def startup_deadlock(node: Node) -> Problems:
+    """Yield the reasons why the orchestrator keeps the voters apart until they have a leader."""
+    if node.cluster.platform == "swarm":
+        yield from swarm.hidden_voters(node)
+    else:
+        yield from pods.waiting_for_readiness(node)

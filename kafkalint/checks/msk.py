@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.settings.ranges import out_of_range
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, any_of, derive, known, unknown
@@ -14,7 +15,7 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.knowledge.platforms import ENCODED
 from kafkalint.knowledge.secrets.detection import is_secret
-from kafkalint.model import Cluster, Setting, Topic, platform_of
+from kafkalint.model import Cluster, Setting, platform_of
 from kafkalint.model.data_coverage import unknown_definitions_reason
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.managed import has_authentication, managed_settings
@@ -38,7 +39,6 @@ _PATCHED_BY_AWS = regex(r"\d+\.\d+\.x(\.kraft)?")
 _VALID_NAME = regex(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 _INVALID_CHARACTERS = regex(r"[^A-Za-z0-9-]+")
 
-_SCHEMA_VALIDATION_KEYS = ("confluent.key.schema.validation", "confluent.value.schema.validation")
 _PRIVATE_PORTS = range(9092, 9099)
 _PUBLIC_PORTS = range(9192, 9199)
 _MECHANISMS = {9096: "SASL/SCRAM", 9098: "IAM"}
@@ -215,52 +215,7 @@ def broker_setting(setting: Setting) -> Problems:
         if placeholder(text):
             yield unknown(phrase("unknown.no-value", name="it"), *value.origins)
         else:
-            yield from _out_of_range(key, value, whole_number(text.strip()), platform.ranges[key])
-
-
-@check
-def topic_settings(topic: Topic) -> Problems:
-    """Yield the topic settings that MSK Serverless or Confluent Cloud rejects."""
-    platform = platform_of(topic.cluster)
-    replicas = topic.replicas
-    if not platform.topic_keys:
-        return
-    for key, value in topic.settings.items():
-        if key not in platform.topic_keys and not key.startswith("confluent."):
-            yield Problem("setting-unsupported", value.origins, key)
-        elif key in _SCHEMA_VALIDATION_KEYS:
-            yield from _schema_validation(topic.cluster, key, value)
-        elif key in platform.topic_ranges:
-            number = kafka_settings.parse(key, value, "topic").or_else(None)
-            yield from _out_of_range(key, value, number, platform.topic_ranges[key])
-    if replicas.or_else(3) not in (-1, 3):
-        yield Problem("replication-factor-fixed", replicas.origins, replicas=replicas)
-
-
-def _schema_validation(cluster: Cluster, key: str, value: Value[str]) -> Problems:
-    """Yield a problem if it is enabled on a Confluent Cloud cluster that is not Dedicated.
-
-    Source: "Use Broker-Side Schema ID Validation on Confluent Cloud", Prerequisites.
-    """
-    tier = managed_settings(cluster).tier
-    is_enabled = value.or_else("").lower() == "true"
-    if not is_enabled or cluster.platform != "confluent-cloud":
-        return
-    if tier.is_known and tier.data != "dedicated":
-        origins = (*value.origins, *tier.origins)
-        yield Problem("needs-dedicated-cluster", origins, key, tier=tier.data.capitalize())
-
-
-def _out_of_range(
-    key: str, value: Value[str], number: int | None, limits: Sequence[int | None]
-) -> Problems:
-    if number is None:
-        return
-    low, high = limits
-    if low is not None and number < low:
-        yield Problem("value-out-of-range", value.origins, key, value=value, limit=str(low))
-    elif high is not None and number > high:
-        yield Problem("value-out-of-range", value.origins, key, value=value, limit=str(high))
+            yield from out_of_range(key, value, whole_number(text.strip()), platform.ranges[key])
 
 
 @check

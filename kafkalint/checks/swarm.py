@@ -1,15 +1,18 @@
-"""Checks of Swarm services: the placement and data of each replica."""
+"""Checks of Swarm services: the placement, data and DNS name of each replica."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.values import Value
-from kafkalint.model import Mount, Node
+from kafkalint.checks.containers.startup import needs_quorum_for_health
+from kafkalint.core.values import Value, all_origins
+from kafkalint.model import Mount, Node, addresses
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes import copies
+from kafkalint.model.facts.listeners.container_ports import has_own_network
+from kafkalint.model.facts.nodes import all_containers, controllers, copies
 from kafkalint.model.facts.orchestrators import is_pinned, share_host
+from kafkalint.model.facts.settings import text_of
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 from kafkalint.model.facts.storage.volumes import is_local
 from kafkalint.syntax.placeholders import literal
@@ -66,6 +69,37 @@ def _is_directory(mount: Mount) -> bool:
     """Whether it is mounted as a directory; names with an extension are files or sockets."""
     target = mount.target.or_else("")
     return "." not in target.rpartition("/")[2]
+
+
+def hidden_voters(node: Node) -> Problems:
+    """Yield a problem if Swarm hides every voter until a health check passes that needs a quorum.
+
+    Swarm adds a task to the DNS only once it is healthy (moby, daemon/cluster/executor/container).
+    """
+    voters = controllers(node.cluster)
+    setting = text_of(node, addresses.VOTERS_KEY)
+    hosts = [address.host for address in addresses.voters(setting.or_else(""))]
+    if node.container is None or node not in voters or not hosts:
+        return
+    is_alone = len(hosts) == 1
+    for host in hosts:
+        if not any(_is_hidden_at(voter, host, is_alone=is_alone) for voter in voters):
+            return
+    yield Problem("names-not-published", all_origins([node.container.healthcheck, setting]))
+
+
+def _is_hidden_at(voter: Node, host: str, *, is_alone: bool) -> bool:
+    """Return whether a host is the name of a voter's service, and resolves only with a quorum."""
+    container = voter.container
+    if container is None or host.removeprefix("tasks.") != container.service.lower():
+        return False
+    hostname = container.hostname
+    # Docker writes the container's own hostname to its /etc/hosts.
+    if is_alone and (hostname.is_unknown or hostname.or_else("").lower() == host):
+        return False
+    if any(host in other.other_hosts for other in all_containers(voter.cluster)):
+        return False
+    return has_own_network(container) and needs_quorum_for_health(voter)
 
 
 @fact

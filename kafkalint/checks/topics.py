@@ -11,8 +11,9 @@ from collections.abc import Iterable
 from dataclasses import field
 from typing import Final, NamedTuple
 
-from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks import Problem, Problems, check, confluent_cloud
 from kafkalint.checks.settings.hazards import topic_hazards
+from kafkalint.checks.settings.ranges import out_of_range
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -27,7 +28,7 @@ from kafkalint.core.values import (
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model import Cluster, Entity, Node, RelatedService, Topic
+from kafkalint.model import Cluster, Entity, Node, RelatedService, Topic, platform_of
 from kafkalint.model.data_coverage import unknown_definitions_reason
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.health.partition_state import partitions_sharing_racks, racks
@@ -181,6 +182,25 @@ def _remote_storage(topic: Topic) -> Problems:
         switches = [effective(node, _REMOTE_SYSTEM) for node in brokers(topic.cluster)]
     if switches and not any(switch.or_else(True) for switch in switches):
         yield Problem("tiered-storage-disabled", all_origins((is_enabled, *switches)))
+
+
+@check
+def rejected_by_service(topic: Topic) -> Problems:
+    """Yield the topic settings that MSK Serverless or Confluent Cloud rejects."""
+    platform = platform_of(topic.cluster)
+    replicas = topic.replicas
+    if not platform.topic_keys:
+        return
+    for key, value in topic.settings.items():
+        if key not in platform.topic_keys and not key.startswith("confluent."):
+            yield Problem("setting-unsupported", value.origins, key)
+        elif key in confluent_cloud.SCHEMA_VALIDATION_KEYS:
+            yield from confluent_cloud.schema_validation(topic.cluster, key, value)
+        elif key in platform.topic_ranges:
+            number = kafka_settings.parse(key, value, "topic").or_else(None)
+            yield from out_of_range(key, value, number, platform.topic_ranges[key])
+    if replicas.or_else(3) not in (-1, 3):
+        yield Problem("replication-factor-fixed", replicas.origins, replicas=replicas)
 
 
 @check

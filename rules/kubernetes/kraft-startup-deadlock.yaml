@@ -4,7 +4,7 @@ impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform in ["kubernetes", "swarm"]
-check: kubernetes.pods.quorum_startup
+check: kraft.startup_deadlock
 references:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
   - https://kubernetes.io/docs/reference/kubernetes-api/service-resources/service-v1/

@@ -5,7 +5,7 @@ severity: {production: high, test: high, development: medium}
 about-files: true
 for: topic
 when: cluster.platform in ["confluent-cloud", "msk-serverless"] && topic.kind == "declared"
-check: msk.topic_settings
+check: topics.rejected_by_service
 references:
   - https://docs.confluent.io/cloud/current/topics/manage.html
   - https://registry.terraform.io/providers/confluentinc/confluent/latest/docs/resources/confluent_kafka_topic

@@ -28,7 +28,6 @@ from kafkalint.model import (
     Node,
     RelatedService,
     Variable,
-    addresses,
     platform_of,
 )
 from kafkalint.model.addresses import QUORUM_KEYS
@@ -45,7 +44,7 @@ from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import all_containers, brokers, controllers, is_kraft
 from kafkalint.model.facts.orchestrators import spans_machines
 from kafkalint.model.facts.quorum import quorum, reachable_voters
-from kafkalint.model.facts.settings import image_family, text_of
+from kafkalint.model.facts.settings import image_family
 from kafkalint.syntax.placeholders import may_set_option, placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -416,7 +415,7 @@ def _waiting_voters(node: Node, container: Container) -> Problems:
         return
     blocked = _blocked_services(cluster)
     conditions = _health_conditions(cluster, container.service)
-    if container.service in blocked or not conditions or not _needs_quorum_for_health(node):
+    if container.service in blocked or not conditions or not needs_quorum_for_health(node):
         return
     waiting = [
         voter
@@ -428,43 +427,12 @@ def _waiting_voters(node: Node, container: Container) -> Problems:
         yield Problem("voters-wait", origins, waiting=waiting)
 
 
-def hidden_voters(node: Node) -> Problems:
-    """Yield a problem if Swarm hides every voter until a health check passes that needs a quorum.
-
-    Swarm adds a task to the DNS only once it is healthy (moby, daemon/cluster/executor/container).
-    """
-    voters = controllers(node.cluster)
-    setting = text_of(node, addresses.VOTERS_KEY)
-    hosts = [address.host for address in addresses.voters(setting.or_else(""))]
-    if node.container is None or node not in voters or not hosts:
-        return
-    is_alone = len(hosts) == 1
-    for host in hosts:
-        if not any(_is_hidden_at(voter, host, is_alone=is_alone) for voter in voters):
-            return
-    yield Problem("names-not-published", all_origins([node.container.healthcheck, setting]))
-
-
-def _is_hidden_at(voter: Node, host: str, *, is_alone: bool) -> bool:
-    """Return whether a host is the name of a voter's service, and resolves only with a quorum."""
-    container = voter.container
-    if container is None or host.removeprefix("tasks.") != container.service.lower():
-        return False
-    hostname = container.hostname
-    # Docker writes the container's own hostname to its /etc/hosts.
-    if is_alone and (hostname.is_unknown or hostname.or_else("").lower() == host):
-        return False
-    if any(host in other.other_hosts for other in all_containers(voter.cluster)):
-        return False
-    return has_own_network(container) and _needs_quorum_for_health(voter)
-
-
 @once
 def _blocked_services(cluster: Cluster) -> set[str]:
     """Return the services that Compose starts only after the quorum has elected a leader."""
     pending: list[str] = []
     for broker in brokers(cluster):
-        if broker.container and _needs_quorum_for_health(broker):
+        if broker.container and needs_quorum_for_health(broker):
             pending += _health_conditions(cluster, broker.container.service)
 
     blocked = set()
@@ -487,7 +455,7 @@ def _health_conditions(cluster: Cluster, service: str) -> dict[str, Value[str]]:
     return conditions
 
 
-def _needs_quorum_for_health(node: Node) -> bool:
+def needs_quorum_for_health(node: Node) -> bool:
     """Return whether the health check fails until a broker listener of the node responds.
 
     From Kafka 3.5 the port itself opens only once there is an active controller (KAFKA-14658).

@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.checks.containers.startup import hidden_voters
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins, known
 from kafkalint.knowledge import targets, versions
@@ -132,16 +131,12 @@ def spread(node: Node) -> Problems:
         yield Problem("spread-only-preferred", separation.origins, separation=separation)
 
 
-@check
-def quorum_startup(node: Node) -> Problems:
+def waiting_for_readiness(node: Node) -> Problems:
     """Yield the settings that make a new KRaft quorum wait for its own readiness.
 
     From Kafka 3.5 a combined node opens its client ports only once there is an active controller
     (kafka.server.BrokerServer), which takes a majority of the voters.
     """
-    if node.cluster.platform == "swarm":
-        yield from hidden_voters(node)
-        return
     pod = node.pod
     voters = [sibling for sibling in siblings(node) if is_controller(sibling).or_else(False)]
     if pod is None or node not in voters or pod.ready_port.is_absent:
