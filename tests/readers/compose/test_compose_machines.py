@@ -87,6 +87,17 @@ def test_racks_do_not_prove_zones_if_the_machines_are_unknown():
     assert statuses["zones"] == "unknown"
 
 
+@pytest.mark.parametrize(("third_host", "zones"), [("10.0.3.5", "met"), ("${HOST}", "unknown")])
+def test_three_racks_prove_zones_only_on_three_known_machines(third_host, zones):
+    statuses, _ = audit_services(
+        service(1, "PLAINTEXT://10.0.1.5:9092"),
+        service(2, "PLAINTEXT://10.0.2.5:9092"),
+        service(3, f"PLAINTEXT://{third_host}:9092"),
+    )
+
+    assert statuses["zones"] == zones
+
+
 def test_placeholder_for_the_host_of_the_only_voter_is_still_one_node():
     statuses, _ = audit_services(service(1, "PLAINTEXT://kafka#:9092", "1@${HOST}:9093"))
 
