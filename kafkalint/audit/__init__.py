@@ -2,9 +2,10 @@
 
 Example:
     >>> from kafkalint.audit import Options, audit_paths, find_configuration
+    >>> from kafkalint.engine.outcome import verdict_of
     >>> options = Options(environment="auto", configuration=find_configuration(["infra"]))
     >>> report = audit_paths(["infra"], options)
-    >>> verdicts = {cluster.id: report.verdict_of(cluster) for cluster in report.kafka_clusters}
+    >>> verdicts = {cluster.id: verdict_of(report, cluster) for cluster in report.kafka_clusters}
 
 Paths are relative to the working directory. The findings and notices of a report are redacted.
 For verified edits, pass the result of `audit_with_sources` to `with_edits`.

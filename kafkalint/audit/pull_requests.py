@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 
@@ -36,6 +36,7 @@ from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.comparison.repetitions import with_repetitions
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import CommitState, Finding, Report
+from kafkalint.engine.outcome import PassConditions
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
@@ -55,17 +56,15 @@ class PullRequestOptions:
     """The options that the check of a pull request adds to those of its audit.
 
     Attributes:
-        fails: Returns whether a finding fails the check.
+        conditions: The options that decide whether the check passes.
         since: The Git revision whose findings are not new, or "".
-        allow_incomplete: Whether an incomplete audit passes.
         baseline: The baseline, which comes from `Options.suppressions_from` if that is set.
         var_files: The paths given to `--var-file`. The base uses its own versions of them.
         tf_var_env: Whether the environment variables `TF_VAR_*` and `TF_WORKSPACE` count.
     """
 
-    fails: Callable[[Finding], bool]
+    conditions: PassConditions
     since: str = ""
-    allow_incomplete: bool = False
     baseline: BaselineOptions = field(default_factory=BaselineOptions)
     var_files: Sequence[str] = ()
     tf_var_env: bool = False
@@ -326,9 +325,7 @@ class _Steps:
         if not self._options.suppressions:
             return report
         mandatory = self._options.configuration.mandatory_rules
-        policy = acceptance.Policy(
-            mandatory, self._pull_request.fails, self._pull_request.allow_incomplete
-        )
+        policy = acceptance.Policy(mandatory, self._pull_request.conditions)
         commit = self._merge_base(revision)
         messages = git.messages_since(commit)
         report = acceptance.with_acceptance(report, messages, policy)

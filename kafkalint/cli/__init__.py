@@ -1,12 +1,4 @@
-"""The command line and its exit statuses.
-
-0   no finding at or above --fail-on
-1   findings
-2   usage error in the arguments, a client.properties or a rule file
-3   incomplete: nothing to check, an unreadable Kafka file, or a cluster that denied a request
-70  a bug in kafkalint, and no findings in the rest of the report
-130 interrupted
-141 the output pipe was closed
+"""The command line. Each command returns an `ExitStatus` (`core/exit_status.py`).
 
 `next_commands.py` chooses the commands with which the text report ends. It repeats the typed
 options that the other command accepts (`invocation.py`), and asks `fixes/editability.py` whether
@@ -31,13 +23,11 @@ import click
 
 from kafkalint.cli.group import kafkalint
 from kafkalint.core import crashes
-from kafkalint.core.errors import InputError, KafkalintError
+from kafkalint.core.errors import KafkalintError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.limits import limit_processor_time, limited_memory
 from kafkalint.core.visible import visible
 
-BUG = 70
-INTERRUPTED = 130
-NO_READER = 141
 _OUT_OF_MEMORY = "incomplete: this takes too much memory: name fewer files, or use --exclude"
 _READING_UNTRUSTED_FILES = frozenset({"check", "fix", "init"})
 
@@ -89,18 +79,18 @@ def run(arguments: Sequence[str]) -> int:
         return problem.exit_status
     except (KeyboardInterrupt, click.Abort):
         click.echo("kafkalint: interrupted", err=True)
-        return INTERRUPTED
+        return ExitStatus.INTERRUPTED
     except BrokenPipeError:
         from kafkalint.cli.terminal import silence_stdout  # It imports the model too.
 
         silence_stdout()
-        return NO_READER
+        return ExitStatus.BROKEN_PIPE
     except MemoryError as exhaustion:
         exhaustion.__traceback__ = exhaustion.__context__ = None  # Their frames hold the models.
         gc.collect()
         click.echo(f"kafkalint: {_OUT_OF_MEMORY}", err=True)
-        return InputError.exit_status
+        return ExitStatus.INCOMPLETE
     except Exception as bug:
         click.echo(f"kafkalint: {crashes.notice(bug, 'running the command').message}", err=True)
-        return BUG
-    return status if isinstance(status, int) else 0
+        return ExitStatus.BUG
+    return status if isinstance(status, int) else ExitStatus.OK

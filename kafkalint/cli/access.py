@@ -14,6 +14,7 @@ from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.cli.terminal import ColorChoice
 from kafkalint.core.errors import InputError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible_json, visible_name
 from kafkalint.model import Cluster
@@ -72,7 +73,7 @@ class _Answer(NamedTuple):
 )
 @options.color_option
 @pass_arguments(AccessArguments)
-def command(ctx: click.Context, args: AccessArguments) -> int:
+def command(ctx: click.Context, args: AccessArguments) -> ExitStatus:
     """Show who can use a topic, or what a principal can do.
 
     The exit status is 3 if the ACLs cannot be read or do not decide the answer.
@@ -97,7 +98,7 @@ def command(ctx: click.Context, args: AccessArguments) -> int:
         terminal.show([visible_json(json.dumps(document, indent=2))])
     else:
         _show_text(answer, notes, Paint(terminal.stdout_style(args.color)))
-    return InputError.exit_status if unknown_reasons else 0
+    return ExitStatus.INCOMPLETE if unknown_reasons else ExitStatus.OK
 
 
 def _access_to_topic(cluster: Cluster, topic: str, principal: str) -> _Answer:

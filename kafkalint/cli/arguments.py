@@ -13,10 +13,11 @@ from typing import TypeVar
 
 import click
 
-from kafkalint.cli.options import FailOn, Output
+from kafkalint.cli.options import Output
 from kafkalint.cli.terminal import ColorChoice
 from kafkalint.core.environments import EnvironmentChoice
 from kafkalint.core.record import Record
+from kafkalint.engine.outcome import FailOn, PassConditions
 
 Arguments = TypeVar("Arguments", bound=Record)
 Result = TypeVar("Result")
@@ -86,3 +87,8 @@ class ReportArguments(Record):
     fail_on: FailOn
     require_ready: bool
     allow_incomplete: bool
+
+    @property
+    def conditions(self) -> PassConditions:
+        """The options that decide whether the run passes."""
+        return PassConditions(self.fail_on, self.require_ready, self.allow_incomplete)

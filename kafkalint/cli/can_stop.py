@@ -19,6 +19,7 @@ from kafkalint.cli.configured import Command
 from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.cli.terminal import ColorChoice, show, stdout_style
 from kafkalint.core.errors import InputError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import stopping
 from kafkalint.model.facts.availability.stopping import ZONE, Stop
@@ -41,7 +42,7 @@ _TASKS: tuple[TaskName, ...] = (
     "log directories",
     "ZooKeeper",
 )
-_EXIT_STATUS = {True: 0, False: 1, None: 3}
+_EXIT_STATUS = {True: ExitStatus.OK, False: ExitStatus.FAILED, None: ExitStatus.INCOMPLETE}
 _VERDICTS = {
     True: ("✓ safe", "ready"),
     False: ("✗ not safe", "not-ready"),
@@ -102,7 +103,7 @@ class _Assessment(NamedTuple):
 )
 @options.color_option
 @pass_arguments(CanStopArguments)
-def command(ctx: click.Context, args: CanStopArguments) -> int:
+def command(ctx: click.Context, args: CanStopArguments) -> ExitStatus:
     """Check whether nodes or zones can be stopped now. Read-only.
 
     TARGET is a node ID or zone:NAME. Stopping all targets together is safe if no partition goes

@@ -5,14 +5,13 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
 
 import click
 
 from kafkalint.audit import Options, audit_with_sources
 from kafkalint.audit.baselines import BaselineOptions, with_baseline
 from kafkalint.audit.units import STANDARD_INPUT
-from kafkalint.cli import audit_setup, options, outcome
+from kafkalint.cli import audit_setup, delivery, options
 from kafkalint.cli.arguments import (
     BaselineArguments,
     FileArguments,
@@ -24,6 +23,7 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.local_path import LocalPath
 from kafkalint.cli.progress import progress
 from kafkalint.cli.verbose import verbose_option
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.engine.findings import Report
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
@@ -93,7 +93,7 @@ class CheckArguments(FileArguments, SelectionArguments, BaselineArguments, Repor
 )
 @options.allow_incomplete_option
 @pass_arguments(CheckArguments)
-def command(ctx: click.Context, args: CheckArguments) -> int:
+def command(ctx: click.Context, args: CheckArguments) -> ExitStatus:
     """Check Kafka deployments described by files.
 
     PATH is a file or directory (default: the current directory); - reads the piped output of
@@ -114,11 +114,11 @@ def command(ctx: click.Context, args: CheckArguments) -> int:
         report = _compare_with_base(report, args, audit_options, baseline)
     else:
         report = with_baseline(report, baseline)
-    return outcome.deliver(report, args, show_progress, sources, exports_edits=args.edits)
+    return delivery.deliver(report, args, show_progress, sources, exports_edits=args.edits)
 
 
 def _validate(args: CheckArguments) -> None:
-    outcome.check_output_directories(args.outputs)
+    delivery.check_output_directories(args.outputs)
     is_piped = STANDARD_INPUT in args.paths
     if args.since and is_piped and not args.stdin_filename:
         raise click.UsageError("--since cannot compare piped input: Git has no earlier version.")
@@ -170,9 +170,8 @@ def _compare_with_base(
     from kafkalint.audit.pull_requests import PullRequestOptions, check_pull_request
 
     pull_request = PullRequestOptions(
-        fails=partial(outcome.fails, fail_on=args.fail_on),
+        conditions=args.conditions,
         since=args.since,
-        allow_incomplete=args.allow_incomplete,
         baseline=baseline,
         var_files=args.var_files,
         tf_var_env=args.tf_var_env,

@@ -14,11 +14,12 @@ from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.audit.configuration import NAME, NAMES
 from kafkalint.cli import options
 from kafkalint.cli.configured import GroupedCommand
-from kafkalint.cli.outcome import next_steps
+from kafkalint.cli.delivery import next_steps
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import log
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import UsageError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import AUTO, Report
@@ -45,7 +46,7 @@ _GENERIC = frozenset(
     epilog=options.examples("kafkalint init", "kafkalint init --verbose"),
 )
 @verbose_option
-def command() -> int:
+def command() -> ExitStatus:
     """Write a .kafkalint.yaml for this directory.
 
     The file declares each discovered cluster and marks the guesses, for you to review.
@@ -59,7 +60,7 @@ def command() -> int:
         click.echo("kafkalint: no file here describes a Kafka cluster", err=True)
         for line in next_steps(report):
             click.echo(line, err=True)
-        return 3
+        return ExitStatus.INCOMPLETE
     try:
         disk.write(NAME, _starter_configuration(report))
     except OSError as problem:
@@ -77,7 +78,7 @@ def command() -> int:
             f"  kafkalint check --write-baseline {BASELINE}\n"
             f"Then add `baseline: {BASELINE}` to {NAME}."
         )
-    return 0
+    return ExitStatus.OK
 
 
 @dataclass(frozen=True)

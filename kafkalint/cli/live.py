@@ -18,7 +18,7 @@ from kafkalint.audit import Options, audit_clusters, audit_running, load_rules, 
 from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.cli import audit_setup, options, outcome, running_cluster
+from kafkalint.cli import audit_setup, delivery, options, running_cluster
 from kafkalint.cli.arguments import (
     BaselineArguments,
     ReportArguments,
@@ -33,6 +33,7 @@ from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core import crashes, paths
 from kafkalint.core.errors import InputError, KafkalintError, UsageError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.limits import limited_memory
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase, verbatim
@@ -136,7 +137,7 @@ def _is_bootstrap(ctx: click.Context, argument: str) -> bool:
 @options.display_options
 @options.allow_incomplete_option
 @pass_arguments(LiveArguments)
-def command(ctx: click.Context, args: LiveArguments) -> int:
+def command(ctx: click.Context, args: LiveArguments) -> ExitStatus:
     """Check a running Kafka cluster. Read-only, unless you use --canary.
 
     NAME is a cluster in .kafkalint.yaml whose `live:` entry has its addresses. It is also
@@ -150,7 +151,7 @@ def command(ctx: click.Context, args: LiveArguments) -> int:
         args = replace(args, cluster="", bootstrap=options.split_names([args.cluster]))
     if args.msk_policy:
         click.echo(policy())
-        return 0
+        return ExitStatus.OK
     _validate(args)
     audit_options = audit_setup.with_configuration(ctx, audit_setup.selection_of(ctx, args))
     rules = load_rules(audit_options)  # Report invalid rules before connecting.
@@ -159,7 +160,7 @@ def command(ctx: click.Context, args: LiveArguments) -> int:
         report = _audit_all(args, audit_options, rules)
         # A new baseline would lose the accepted findings of the unread clusters.
         baseline = audit_setup.baseline_of(ctx, args, writes=not report.unread)
-        return outcome.deliver(with_baseline(report, baseline), args)
+        return delivery.deliver(with_baseline(report, baseline), args)
 
     _validate_msk(args)
     ctx.with_resource(gc_disabled())
@@ -168,11 +169,11 @@ def command(ctx: click.Context, args: LiveArguments) -> int:
     except InputError as problem:
         if args.from_snapshot:
             raise
-        return outcome.unreachable(problem, _unread(problem, args, audit_options, rules), args)
+        return delivery.unreachable(problem, _unread(problem, args, audit_options, rules), args)
     with progress() as show_progress:
         report = _audit(reading, args, replace(audit_options, progress=show_progress), rules)
         report = with_baseline(report, audit_setup.baseline_of(ctx, args))
-        return outcome.deliver(report, args, show_progress)
+        return delivery.deliver(report, args, show_progress)
 
 
 def _reject_other_sources(ctx: click.Context) -> None:
@@ -190,9 +191,9 @@ def _validate(args: LiveArguments) -> None:
         raise click.UsageError(
             "--canary needs --bootstrap or the NAME of one cluster with `bootstrap`."
         )
-    outcome.check_output_directories(args.outputs)
+    delivery.check_output_directories(args.outputs)
     if args.snapshot_file:
-        outcome.check_output_directories([Output("", args.snapshot_file)])
+        delivery.check_output_directories([Output("", args.snapshot_file)])
 
 
 def _validate_msk(args: LiveArguments) -> None:
@@ -252,7 +253,8 @@ def _unread(
     problem: Exception, args: LiveArguments, audit_options: Options, rules: Sequence[Rule]
 ) -> Report:
     if isinstance(problem, KafkalintError):
-        state = "misconfigured" if problem.path or problem.exit_status == 2 else "unreachable"
+        is_misconfigured = problem.path or problem.exit_status is ExitStatus.USAGE
+        state = "misconfigured" if is_misconfigured else "unreachable"
         text = _CONTINUATION.sub(" ", redact_error(problem)).replace("\n  ", "; ")
         notice = Notice("unreadable", "", 0, verbatim(text))
     else:

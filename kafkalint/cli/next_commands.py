@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
@@ -18,8 +18,8 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.outcome import PassConditions, Verdict, verdict_of
 from kafkalint.engine.readiness.hints import yaml_path
-from kafkalint.engine.requirements import Verdict
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of
@@ -38,7 +38,7 @@ class Run:
 
     Attributes:
         command: Its name.
-        fails: Returns whether a finding fails it.
+        conditions: The options that decide whether it passes.
         is_configured: Whether it has read a configuration file.
         is_full: Whether its report already shows each cluster in detail.
         sources: The audited files; None for a running cluster.
@@ -49,7 +49,7 @@ class Run:
     command: str
     invocation: Invocation
     report: Report
-    fails: Callable[[Finding], bool]
+    conditions: PassConditions
     is_configured: bool
     is_full: bool
     sources: Sources | None
@@ -60,7 +60,7 @@ class Run:
     def failures(self) -> list[Finding]:
         """The findings that fail it, one for each cluster."""
         findings = (member for shared in self.report.active for member in shared.per_cluster())
-        return list(filter(self.fails, findings))
+        return list(filter(self.conditions.fails, findings))
 
     @property
     def is_piped(self) -> bool:
@@ -167,10 +167,10 @@ def _worst_unready(run: Run, worst_first: Sequence[Cluster]) -> Cluster | None:
     failing = {finding.cluster for finding in run.failures}
     candidates = [cluster for cluster in worst_first if cluster in failing] or worst_first
     for cluster in candidates:
-        if report.verdict_of(cluster) is Verdict.NOT_READY:
+        if verdict_of(report, cluster) is Verdict.NOT_READY:
             return cluster
     for cluster in candidates:
-        if report.verdict_of(cluster) is Verdict.UNCONFIRMED:  # Only production has this verdict.
+        if verdict_of(report, cluster) is Verdict.UNCONFIRMED:  # Only production has this verdict.
             return cluster
     return None
 
@@ -369,4 +369,4 @@ def _safe_edits(run: Run) -> NextCommand | None:
 
 
 def _is_shown(run: Run, finding: Finding) -> bool:
-    return finding.severity > Severity.LOW or run.is_full or run.fails(finding)
+    return finding.severity > Severity.LOW or run.is_full or run.conditions.fails(finding)

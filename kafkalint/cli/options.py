@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from functools import partial, reduce
 from pathlib import PurePosixPath
-from typing import Any, Final, Literal, NamedTuple, TypeVar, get_args
+from typing import Any, NamedTuple, TypeVar, get_args
 
 import click
 
@@ -16,15 +16,12 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import ENVIRONMENT_CHOICES
 from kafkalint.core.errors import did_you_mean
 from kafkalint.engine.findings import AUTO
+from kafkalint.engine.outcome import NEVER
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
 from kafkalint.reporters import _language
 
-FailOn = Literal["critical", "high", "medium", "low", "never"]
-"""The lowest severity that fails a command."""
-
-NEVER: Final = "never"
 _OUTPUT_FILE = "kafkalint.cli.options.output_file"
 _FORMATS_BY_EXTENSION = {".sarif": "sarif", ".json": "json", ".html": "html", ".md": "markdown"}
 

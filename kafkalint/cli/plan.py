@@ -10,15 +10,16 @@ import click
 from kafkalint.audit import Options, audit_running
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.pipeline import gc_disabled
-from kafkalint.cli import BUG, audit_setup, options, running_cluster, terminal
+from kafkalint.cli import audit_setup, options, running_cluster, terminal
 from kafkalint.cli.arguments import pass_arguments
 from kafkalint.cli.configured import Command
+from kafkalint.cli.delivery import notice_for_stderr
 from kafkalint.cli.invocation import Invocation, invocation_of
 from kafkalint.cli.local_path import LocalPath
-from kafkalint.cli.outcome import notice_for_stderr
 from kafkalint.cli.running_cluster import ClusterArguments
 from kafkalint.core import paths, shell_words
 from kafkalint.core.errors import UsageError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.core.visible import visible
 from kafkalint.engine.rules.problem_type import Severity
@@ -67,7 +68,7 @@ class PlanArguments(ClusterArguments):
 )
 @running_cluster.cluster_options
 @pass_arguments(PlanArguments)
-def command(ctx: click.Context, args: PlanArguments) -> int:
+def command(ctx: click.Context, args: PlanArguments) -> ExitStatus:
     """Write the steps that make a running cluster ready. Nothing in the cluster is changed.
 
     Exit status: 0 the plan was written; 2 usage error; 3 the cluster could not be reached,
@@ -83,8 +84,8 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     for notice in report.notices:
         if notice.kind != "compared":
             click.echo(f"kafkalint: {notice_for_stderr(notice)}", err=True)
-    if any(notice.kind == "bug" for notice in report.notices):
-        return BUG
+    if report.crashes:
+        return ExitStatus.BUG
     serious = [finding for finding in report.active if finding.severity >= Severity.HIGH]
     (cluster,) = report.clusters
     plan = procedure.build(cluster, report.checklist_of(cluster), serious)
@@ -107,7 +108,7 @@ def command(ctx: click.Context, args: PlanArguments) -> int:
     for label, value in summary.items():
         if value:
             terminal.show([visible(f"{label:<21}{value}")])
-    return 3 if plan.incomplete else 0
+    return ExitStatus.INCOMPLETE if plan.incomplete else ExitStatus.OK
 
 
 def _repeated_options(args: PlanArguments, cluster: Cluster) -> files.RepeatedOptions:

@@ -19,6 +19,7 @@ from __future__ import annotations
 import difflib
 from collections.abc import Iterable, Sequence
 
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.visible import visible, visible_name
 
@@ -26,7 +27,7 @@ from kafkalint.core.visible import visible, visible_name
 class KafkalintError(Exception):
     """A problem that the user can fix; `remedy` says how."""
 
-    exit_status = 2
+    exit_status = ExitStatus.USAGE
 
     def __init__(
         self,
@@ -118,7 +119,7 @@ class InputError(KafkalintError):
         reason: The message as data, for the notice that reports it in the user's language.
     """
 
-    exit_status = 3
+    exit_status = ExitStatus.INCOMPLETE
 
     def __init__(
         self, reason: Reason, *, path: str = "", line: int = 0, column: int = 0, remedy: str = ""

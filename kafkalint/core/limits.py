@@ -10,6 +10,7 @@ from contextlib import contextmanager, suppress
 from typing import Any
 
 from kafkalint.core.errors import ReasonError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value
 
@@ -117,4 +118,4 @@ def limit_processor_time() -> None:
 
 def _give_up(signal_number: int, frame: object) -> None:
     os.write(2, b"kafkalint: incomplete: this takes too much processor time: name fewer files\n")
-    os._exit(3)
+    os._exit(ExitStatus.INCOMPLETE)

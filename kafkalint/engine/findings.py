@@ -21,7 +21,7 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import HIDDEN, Origin
-from kafkalint.engine.requirements import Checklist, Status, Verdict, in_order
+from kafkalint.engine.requirements import Checklist, in_order
 from kafkalint.engine.rules.fix_template import Addition, FixTemplate
 from kafkalint.engine.rules.problem_type import Impact, ProblemType, Severity
 from kafkalint.engine.rules.rule import Rule
@@ -637,22 +637,6 @@ class Report(Record):
         if not finding.requirements or finding.severity > Severity.LOW:
             return False
         return not self.environment_of(finding.cluster).is_production
-
-    def verdict_of(self, cluster: Cluster) -> Verdict:
-        """Return whether a cluster of the report is fit for its environment."""
-        is_required = self.environment_of(cluster).is_production
-        statuses = {row.status for row in self.checklist_of(cluster).values() if is_required}
-        if Status.NOT_MET in statuses or self.serious_findings_of(cluster):
-            return Verdict.NOT_READY
-        return Verdict.UNCONFIRMED if Status.UNKNOWN in statuses else Verdict.READY
-
-    def serious_findings_of(self, cluster: Cluster) -> list[Finding]:
-        """Return the high and critical findings of a cluster that are not suppressed.
-
-        Those of a baseline or a base revision are included: they are postponed, not resolved.
-        """
-        findings = (finding for finding in self.findings_of(cluster) if finding.suppressed is None)
-        return [finding for finding in findings if finding.alarm >= Severity.HIGH]
 
     @cached_property
     def active(self) -> tuple[Finding, ...]:

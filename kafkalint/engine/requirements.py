@@ -116,14 +116,6 @@ class Status(StrEnum):
     UNKNOWN = "unknown"
 
 
-class Verdict(StrEnum):
-    """Whether a cluster is fit for its environment, from worst to best."""
-
-    NOT_READY = "not-ready"
-    UNCONFIRMED = "unconfirmed"
-    READY = "ready"
-
-
 @dataclass(frozen=True)
 class Assessment:
     """The status of one requirement, which depends only on the deployment.

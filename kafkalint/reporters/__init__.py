@@ -4,7 +4,8 @@ Formats are discovered by listing this package and imported on demand. Reports a
 redacted (see `redaction`); a report quotes only settings, through `_locations`.
 
 `_outline.py` arranges a report as plain data: the entries by cluster, and the rows of the checklist
-or the matrix. `_conclusion.py` has the total and the verdict. The text report, Markdown and HTML
+or the matrix. `_conclusion.py` has the total, and the words for what `engine/outcome.py`
+decides. The text report, Markdown and HTML
 print these. An `Entry` is the findings of one rule and problem code in one cluster, and
 `_causes.py` merges the entries that have one cause. Only findings are counted.
 
@@ -27,17 +28,15 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
 from kafkalint.core.phrases import Reason
 from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.outcome import PassConditions
 from kafkalint.engine.rules.problem_type import Severity
 
 SHOWABLE = ("passed", "unknown", "suppressed", "accepted", "old")
-
-FAILED = 1
-"""The exit status of a run that findings fail."""
 
 TRANSLATED = ("text", "html")
 """The formats that are written in the language of the user; all others are in English."""
@@ -55,8 +54,8 @@ class Style(NamedTuple):
 
     `width` is in columns of the terminal; `show` are the parts of `SHOWABLE` to list in full;
     `full` shows every finding with its reason and all steps. Findings of severity low are
-    only counted without `full` or `shows_low`, unless they fail the check (`fails_on_low`).
-    `quiet` shows only the findings for which `fails` is true, and the result.
+    only counted without `full` or `shows_low`, unless they fail the check. `quiet` shows only the
+    findings that fail it, and the result. `conditions` decide that, and the heading.
     """
 
     color: bool = False
@@ -64,21 +63,22 @@ class Style(NamedTuple):
     show: frozenset[str] = frozenset()
     full: bool = False
     shows_low: bool = False
-    fails_on_low: bool = False
-    exit_status: int = 0
     quiet: bool = False
-    fails: Callable[[Finding], bool] = lambda finding: finding.alarm >= Severity.HIGH
+    conditions: PassConditions = PassConditions()
     next_commands: tuple[NextCommand, ...] = ()
 
     def shows(self, finding: Finding) -> bool:
         """Return whether a finding has an entry, as opposed to being only counted."""
         if self.quiet:
-            return self.fails(finding)
-        return finding.severity > Severity.LOW or self.full or self.shows_low or self.fails_on_low
+            return self.conditions.fails(finding)
+        shows_low = self.full or self.shows_low or self.conditions.fails_on_low
+        return finding.severity > Severity.LOW or shows_low
 
     def problems(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return the findings above low, and the low ones if they fail the check."""
-        return [f for f in findings if f.severity > Severity.LOW or self.fails_on_low]
+        if self.conditions.fails_on_low:
+            return list(findings)
+        return [finding for finding in findings if finding.severity > Severity.LOW]
 
 
 PLAIN = Style()

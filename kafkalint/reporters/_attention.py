@@ -1,52 +1,25 @@
-"""The worst thing that is known about a change that passes the check."""
+"""The words for why a passing change needs a reviewer's attention."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from typing import Literal
+from collections.abc import Sequence
 
-from kafkalint.core.problems import Effect
+from kafkalint.engine import outcome
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.outcome import Note
 from kafkalint.reporters._language import listed, say
 
-Level = Literal["harm", "unchecked", "note", "none"]
+
+def harm(report: Report) -> str:
+    """Return the clause for `Heading.HARM`: "this change may replace cluster orders"."""
+    if effects := outcome.harmful_effects(report):
+        return report.hide(_worst_effect(effects))
+    return say("attention.serious-findings", count=len(outcome.serious_new_findings(report)))
 
 
-@dataclass(frozen=True)
-class Attention:
-    """How much attention a change needs from its reviewer.
-
-    Attributes:
-        reason: For "harm", a clause: "this change may replace cluster orders". For "note", a list:
-            "revoked access, a new suppression". Otherwise "".
-    """
-
-    level: Level
-    reason: str = ""
-
-
-def attention(report: Report) -> Attention:
-    """Return the first level that applies to the report of a change."""
-    if effects := list(filter(_is_open_harm, report.changes)):
-        return Attention("harm", report.hide(_worst_effect(effects)))
-    if count := sum(finding.severity >= Severity.HIGH for finding in report.active):
-        return Attention("harm", say("attention.serious-findings", count=count))
-    if report.incomplete or report.has_unchecked_edits:
-        return Attention("unchecked")
-    if notes := listed(_notes(report)):
-        return Attention("note", notes)
-    return Attention("none")
-
-
-def _is_open_harm(change: Finding) -> bool:
-    """Return whether an effect, even a possible one, harms production and is not accepted."""
-    if change.suppressed or change.is_revocation:
-        return False
-    environment = change.comparison.environment
-    is_production = environment is None or environment.is_production
-    return is_production and change.effect is not None and change.effect.is_harmful
+def notes(report: Report) -> str:
+    """Return the list for `Heading.NOTES`: "revoked access, a new suppression"."""
+    return listed(_note(report, note) for note in outcome.notes(report))
 
 
 def _worst_effect(effects: Sequence[Finding]) -> str:
@@ -66,37 +39,8 @@ def _worst_effect(effects: Sequence[Finding]) -> str:
     return text
 
 
-def _notes(report: Report) -> Iterator[str]:
-    yield from filter(None, map(_note, report.changes))
-    if any(notice.is_ignored_edit for notice in report.notices):
-        yield say("attention.ignored-edit")
-    if any(gap.is_accepted for gap in report.gaps):
-        yield say("attention.accepted-gap")
-    if any(finding.comparison.is_accepted and not finding.effect for finding in report.findings):
-        yield say("attention.accepted-finding")
-    elif any(notice.is_added_suppression for notice in report.notices):
-        yield say("attention.added-suppression")
-    if count := sum(_is_medium_in_production(finding, report) for finding in report.active):
-        yield say("attention.medium-findings", count=count)
-    if any(finding.comparison.repeating_subjects for finding in report.findings):
-        yield say("attention.repeated-problem")
-
-
-def _is_medium_in_production(finding: Finding, report: Report) -> bool:
-    if finding.effect or finding.severity is not Severity.MEDIUM:
-        return False
-    return any(report.environment_of(cluster).is_production for cluster in finding.clusters)
-
-
-def _note(change: Finding) -> str:
-    if change.suppressed:
-        return say("attention.accepted-effect")
-    if change.is_revocation:
-        return say("attention.revoked")
-    if change.effect is Effect.IRREVERSIBLE:
-        return say("attention.irreversible")
-    if change.effect is Effect.UNCHECKED:
-        return say("attention.unchecked")
-    if change.effect is Effect.RESTARTS:
-        return ""
-    return say("attention.outside-production")
+def _note(report: Report, note: Note) -> str:
+    if note is Note.MEDIUM_FINDINGS:
+        count = len(outcome.medium_findings_in_production(report))
+        return say("attention.medium-findings", count=count)
+    return say(f"attention.{note}")

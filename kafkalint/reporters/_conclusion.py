@@ -1,4 +1,4 @@
-"""The end of a report in words: the total, and the verdict that agrees with the exit status."""
+"""The end of a report in words: the total, and the heading with its reason."""
 
 from __future__ import annotations
 
@@ -6,12 +6,14 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from kafkalint.core.exit_status import ExitStatus
+from kafkalint.engine import outcome
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.requirements import Status, Verdict
+from kafkalint.engine.outcome import Heading, Verdict, serious_findings_of, verdict_of
+from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
-from kafkalint.reporters import FAILED, Style, _readiness
-from kafkalint.reporters._attention import attention
+from kafkalint.reporters import Style, _attention, _readiness
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, say
 
@@ -112,18 +114,19 @@ def result(report: Report, style: Style) -> Conclusion | None:
     Returns:
         None if there is no cluster, no change and no deployment that was not checked.
     """
-    if report.affected is None:
-        ending = _result_of_audit(report, style)
-    else:
-        ending = _result_of_change(report, style)
-    if ending is None:
+    heading = outcome.heading(report, style.conditions)
+    if heading is Heading.NOTHING_CHECKED:
         return None
+    if report.affected is None:
+        ending = _result_of_audit(report, heading, style)
+    else:
+        ending = _result_of_change(report, heading, style)
     return replace(ending, reason=_clauses(ending.reason, passing_reason(report, style)))
 
 
 def passing_reason(report: Report, style: Style) -> str:
     """Return why a run passes although a cluster is not ready, or "" if that needs no reason."""
-    if style.exit_status or any(map(style.fails, report.active)):
+    if not _passes(report, style):
         return ""
     exemptions: set[str] = set()
     for cluster in _readiness.covered_clusters(report):
@@ -139,7 +142,7 @@ def passing_reason(report: Report, style: Style) -> str:
 
 def _obstacles(report: Report, cluster: Cluster) -> Iterator[Finding]:
     """Yield the findings because of which a cluster is not ready."""
-    yield from report.serious_findings_of(cluster)
+    yield from serious_findings_of(report, cluster)
     if not report.environment_of(cluster).is_production:
         return
     for requirement in report.checklist_of(cluster):
@@ -160,62 +163,69 @@ def _exemption(report: Report, finding: Finding) -> str:
     return say("exemption.preview" if finding.rule.is_preview else "exemption.fail-on")
 
 
-def _result_of_audit(report: Report, style: Style) -> Conclusion | None:
+def _result_of_audit(report: Report, heading: Heading, style: Style) -> Conclusion:
     overall = verdict(report)
     missing = _missing_parts(report)
     if overall is None:
-        incomplete = Conclusion(say("conclusion.incomplete"), missing, Verdict.UNCONFIRMED)
-        return incomplete if report.unchecked_deployments else None
-
-    if overall.style == Verdict.NOT_READY:
+        return Conclusion(_heading_words(heading), missing, Verdict.UNCONFIRMED)
+    if heading is Heading.VERDICT:
         return replace(overall, reason=_clauses(overall.reason, missing))
+
+    words = _heading_words(heading)
     if failures := _failures(report, style):
-        reason = _clauses(failures, missing, overall.reason)
-        return Conclusion(say("conclusion.failed"), reason, Verdict.NOT_READY)
+        return Conclusion(words, _clauses(failures, missing, overall.reason), Verdict.NOT_READY)
     if missing:
         rest = say("conclusion.of-checked", words=overall.words, reason=overall.reason)
-        is_incomplete = report.incomplete or report.crashes or style.exit_status
-        words = say("conclusion.incomplete" if is_incomplete else "conclusion.passed")
         return Conclusion(words, f"{missing}; {rest}", Verdict.UNCONFIRMED)
-    if style.exit_status:  # --require-ready
-        words = say("conclusion.failed" if style.exit_status == FAILED else "conclusion.incomplete")
-        return Conclusion(words, f"{overall.words} ({overall.reason})", Verdict.UNCONFIRMED)
-    return overall
+    return Conclusion(words, f"{overall.words} ({overall.reason})", Verdict.UNCONFIRMED)
 
 
-def _result_of_change(report: Report, style: Style) -> Conclusion:
+def _result_of_change(report: Report, heading: Heading, style: Style) -> Conclusion:
     """Return the result of a comparison, in which the findings of the base fail nothing."""
+    words = _heading_words(heading)
     missing = _missing_parts(report)
-    if style.exit_status:
+    if heading in (Heading.FAILED, Heading.INCOMPLETE):
         reason = _clauses(_failures(report, style), missing, required_readiness(report, style))
-        if style.exit_status == FAILED:
-            return Conclusion(say("conclusion.failed"), reason, Verdict.NOT_READY)
-        return Conclusion(say("conclusion.incomplete"), reason, Verdict.UNCONFIRMED)
+        colour = Verdict.NOT_READY if heading is Heading.FAILED else Verdict.UNCONFIRMED
+        return Conclusion(words, reason, colour)
 
     if report.has_unchecked_edits and not missing:
         missing = say("conclusion.partly-read")
-    needed = attention(report)
-    if needed.level == "unchecked":
-        return Conclusion(say("conclusion.incomplete"), missing, Verdict.UNCONFIRMED)
-    if needed.level == "harm":
-        reason = _clauses(needed.reason, missing)
-        return Conclusion(say("conclusion.warning"), reason, Verdict.UNCONFIRMED)
+    colour = Verdict.READY if heading is Heading.PASSED and not missing else Verdict.UNCONFIRMED
+    return Conclusion(words, _clauses(_summary_of_change(report, heading), missing), colour)
 
-    if needed.level == "note":
-        outcome = say("conclusion.with-notes", notes=needed.reason)
-    else:
-        outcome = say("conclusion.no-failure" if report.affected else "conclusion.unaffected")
-    colour = Verdict.UNCONFIRMED if missing or needed.level == "note" else Verdict.READY
-    return Conclusion(say("conclusion.passed"), _clauses(outcome, missing), colour)
+
+def _summary_of_change(report: Report, heading: Heading) -> str:
+    if heading is Heading.HARM:
+        return _attention.harm(report)
+    if heading is Heading.NOTES:
+        return say("conclusion.with-notes", notes=_attention.notes(report))
+    if heading is Heading.PASSED:
+        return say("conclusion.no-failure" if report.affected else "conclusion.unaffected")
+    return ""
+
+
+def _heading_words(heading: Heading) -> str:
+    if heading is Heading.FAILED:
+        return say("conclusion.failed")
+    if heading is Heading.HARM:
+        return say("conclusion.warning")
+    if heading in (Heading.NOTES, Heading.PASSED):
+        return say("conclusion.passed")
+    return say("conclusion.incomplete")
 
 
 def required_readiness(report: Report, style: Style) -> str:
     """Return the verdict after a change if only `--require-ready` can have failed it, or ""."""
     is_explained = _failures(report, style) or report.incomplete or report.crashes
     overall = verdict(report)
-    if not style.exit_status or is_explained or overall is None:
+    if _passes(report, style) or is_explained or overall is None:
         return ""
     return say("conclusion.after-change", words=overall.words, reason=overall.reason)
+
+
+def _passes(report: Report, style: Style) -> bool:
+    return outcome.exit_status(report, style.conditions) is ExitStatus.OK
 
 
 def _clauses(*clauses: str) -> str:
@@ -223,7 +233,7 @@ def _clauses(*clauses: str) -> str:
 
 
 def _failures(report: Report, style: Style) -> str:
-    count = sum(map(style.fails, report.active)) if style.exit_status == FAILED else 0
+    count = len(outcome.failures(report, style.conditions))
     return say("conclusion.failing-findings", count=count) if count else ""
 
 
@@ -277,7 +287,7 @@ def _production_reason(report: Report, cluster: Cluster) -> tuple[str, bool]:
         return ", ".join(parts), False
 
     met = say("readiness.met", met=counts[Status.MET], total=len(checklist))
-    if report.verdict_of(cluster) is Verdict.NOT_READY:
+    if verdict_of(report, cluster) is Verdict.NOT_READY:
         findings = _readiness.serious_findings(report, cluster)
         all_met = say("conclusion.all-met", findings=findings, total=len(checklist))
         return f"{findings} ({met})" if unknown else all_met, False
@@ -318,7 +328,7 @@ def _worst_verdict(report: Report, worst_first: Sequence[Cluster]) -> Conclusion
         ),
         _claimed(report, production),
     ]
-    unfit = sum(report.verdict_of(cluster) is Verdict.NOT_READY for cluster in others)
+    unfit = sum(verdict_of(report, cluster) is Verdict.NOT_READY for cluster in others)
     if production and unfit:
         parts.append(say("conclusion.others-unfit", count=unfit))
     if report.unread:

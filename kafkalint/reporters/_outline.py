@@ -6,12 +6,14 @@ with the summary. Its texts are not escaped for any format.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.outcome import exit_status, serious_findings_of
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
@@ -19,7 +21,7 @@ from kafkalint.model.facts.health.running_cluster import has_state
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import all_listeners, shown_name
 from kafkalint.model.facts.topics import min_isr, replication_factor
-from kafkalint.reporters import FAILED, Style, _causes, _readiness
+from kafkalint.reporters import Style, _causes, _readiness
 from kafkalint.reporters._entries import Entry, by_problem, worst_first
 from kafkalint.reporters._language import environment_name, listed, localize, say
 
@@ -145,20 +147,30 @@ def _sections(
     if style.show & {"accepted", "old"}:
         groups.append(list(report.accepted))
 
+    has_failed = exit_status(report, style.conditions) is ExitStatus.FAILED
+
+    def is_minor(entry: Entry) -> bool:
+        return has_failed and _distracts_from_failures(entry, style)
+
     by_cluster: dict[Cluster, list[Entry]] = {}
     for findings in groups:
         for cluster, of_cluster in _by_cluster(findings, variants).items():
             earlier = by_cluster.setdefault(cluster, [])
-            earlier += _entries(report, style, of_cluster, is_first=not earlier)
+            earlier += _entries(report, style, of_cluster, is_minor, is_first=not earlier)
     for cluster in dict.fromkeys((*_readiness.worst_first(report), *by_cluster)):
         if entries := by_cluster.get(cluster, []):
-            whole = [entry for entry in entries if not _is_minor(entry, style)]
-            minor = [entry for entry in entries if _is_minor(entry, style)]
+            whole = [entry for entry in entries if not is_minor(entry)]
+            minor = [entry for entry in entries if is_minor(entry)]
             yield Section(cluster, tuple(whole), tuple(minor))
 
 
 def _entries(
-    report: Report, style: Style, findings: Sequence[Finding], *, is_first: bool
+    report: Report,
+    style: Style,
+    findings: Sequence[Finding],
+    is_minor: Callable[[Entry], bool],
+    *,
+    is_first: bool,
 ) -> list[Entry]:
     """Return the entries for findings of one cluster. Only its first ones may get a note."""
     entries = by_problem(findings)
@@ -167,19 +179,20 @@ def _entries(
     if is_merged:
         entries = _causes.merged(entries)
     if is_first:
-        entries = _with_acceptance_note(report, style, entries)
+        entries = _with_acceptance_note(report, entries, is_minor)
     return _causes.with_steps(entries) if is_merged else entries
 
 
-def _is_minor(entry: Entry, style: Style) -> bool:
+def _distracts_from_failures(entry: Entry, style: Style) -> bool:
     """Return whether an entry would only distract from those that fail a check of files."""
     lead = entry.lead
-    if style.full or style.exit_status != FAILED or lead.cluster.running is not None:
+    if style.full or lead.cluster.running is not None:
         return False
     if entry.severity is not Severity.MEDIUM or _acceptance_label(lead):
         return False
     findings = entry.all_findings
-    return not any(style.fails(finding) or finding.impact == "broken" for finding in findings)
+    fails = style.conditions.fails
+    return not any(fails(finding) or finding.impact == "broken" for finding in findings)
 
 
 def _by_cluster(
@@ -192,13 +205,15 @@ def _by_cluster(
     return groups
 
 
-def _with_acceptance_note(report: Report, style: Style, entries: list[Entry]) -> list[Entry]:
+def _with_acceptance_note(
+    report: Report, entries: list[Entry], is_minor: Callable[[Entry], bool]
+) -> list[Entry]:
     """End the first entry about RF 2 with how to accept it, if that would remove the entry."""
     if report.affected is not None:  # A pull request cannot change that setting for itself.
         return entries
     result = list(entries)
     for index, entry in enumerate(entries):
-        if _is_allowed_by_guide(entry) and not _is_minor(entry, style):
+        if _is_allowed_by_guide(entry) and not is_minor(entry):
             note = _readiness.with_configuration_name(say("checklist.stricter"), report)
             result[index] = replace(entry, note=note)
             break
@@ -296,7 +311,7 @@ def other_findings(report: Report, cluster: Cluster) -> str:
 
     The result is its message, followed by the number of further ones.
     """
-    serious = report.serious_findings_of(cluster)
+    serious = serious_findings_of(report, cluster)
     others = [finding for finding in serious if not finding.requirements]
     if not others:
         return ""

@@ -13,7 +13,8 @@ from kafkalint.core.phrases import Reason, verbatim
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Environment, Finding, Report
-from kafkalint.engine.requirements import Assessment, Requirement, Status, Verdict
+from kafkalint.engine.outcome import Verdict, serious_findings_of, verdict_of
+from kafkalint.engine.requirements import Assessment, Requirement, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts import nodes as roles
@@ -166,7 +167,7 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
     """Return the verdict in lower case. Outside production it names the environment."""
     if not cluster.is_kafka:
         return say("readiness.no-verdict")
-    verdict = report.verdict_of(cluster)
+    verdict = verdict_of(report, cluster)
     environment = report.environment_of(cluster)
     if environment.is_production:
         return say(f"verdict.{verdict}")
@@ -179,7 +180,7 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
 
 def verdict_style(report: Report, cluster: Cluster) -> str:
     """Return the name of the verdict's style. Only a production cluster is shown in green."""
-    verdict = report.verdict_of(cluster)
+    verdict = verdict_of(report, cluster)
     if verdict is Verdict.READY and not report.environment_of(cluster).is_production:
         return Verdict.UNCONFIRMED
     return verdict
@@ -197,7 +198,7 @@ def tally(report: Report, cluster: Cluster) -> str:
     others = [s for s in (Status.NOT_MET, Status.UNKNOWN) if counts[s]]
     words = [say("readiness.met", met=met, total=total)]
     words += [say("count.with-state", count=counts[s], state=say(f"status.{s}")) for s in others]
-    if not counts[Status.NOT_MET] and report.verdict_of(cluster) is Verdict.NOT_READY:
+    if not counts[Status.NOT_MET] and verdict_of(report, cluster) is Verdict.NOT_READY:
         return say("readiness.serious-problems", tally=", ".join(words))
     return ", ".join(words)
 
@@ -219,7 +220,7 @@ def worst_first(report: Report) -> Sequence[Cluster]:
         statuses = [item.status for item in report.checklist_of(cluster).values()]
         return (
             not environment.is_production,
-            list(Verdict).index(report.verdict_of(cluster)),  # The first one gives the verdict.
+            list(Verdict).index(verdict_of(report, cluster)),  # The first one gives the verdict.
             _doubt(cluster, environment),
             -statuses.count(Status.NOT_MET),
         )
@@ -296,7 +297,7 @@ def only_cluster(report: Report) -> Cluster | None:
 
 def serious_findings(report: Report, cluster: Cluster) -> str:
     """Return how many findings of a cluster are high or critical: "2 high findings"."""
-    serious = report.serious_findings_of(cluster)
+    serious = serious_findings_of(report, cluster)
     words = {finding.severity.word for finding in serious}
     severity = words.pop() if len(words) == 1 else say("conclusion.high-or-critical")
     return say("conclusion.serious-findings", count=len(serious), severity=severity)

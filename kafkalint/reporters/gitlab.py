@@ -32,7 +32,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     rated = [
         (finding, _SEVERITIES[finding.severity])
         for finding in report.active
-        if style.fails_on_low or not report.is_minor_violation(finding)
+        if style.conditions.fails_on_low or not report.is_minor_violation(finding)
     ]
     for finding, severity in rated + [(change, "info") for change in _changes.remarks(report)]:
         advice = _acceptance.brief(report, finding)

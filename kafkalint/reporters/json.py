@@ -17,6 +17,7 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Environment, Finding, Report, Solution, UndecidedRule
+from kafkalint.engine.outcome import verdict_of
 from kafkalint.model import Cluster
 from kafkalint.model.facts import nodes
 from kafkalint.model.facts.availability import running_losses
@@ -115,7 +116,7 @@ def _cluster(report: Report, cluster: Cluster, name: str, counts: dict[str, int]
 
 def verdict_json(report: Report, cluster: Cluster) -> str | None:
     """Return the verdict of a Kafka cluster, and None for anything else."""
-    return report.verdict_of(cluster).value if cluster.is_kafka else None
+    return verdict_of(report, cluster).value if cluster.is_kafka else None
 
 
 def checklist_json(report: Report, cluster: Cluster) -> list[dict[str, Any]]:

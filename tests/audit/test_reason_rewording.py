@@ -15,11 +15,11 @@ from rewording import reword
 
 from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.examples import audit_example
-from kafkalint.cli.outcome import status
 from kafkalint.core.phrases import Reason
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.transitions import cluster_changes
 from kafkalint.engine.findings import Report
+from kafkalint.engine.outcome import PassConditions, exit_status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Example, Rule
 
@@ -85,7 +85,7 @@ def results(report: Report) -> dict[str, object]:
         "changes": [(change.name, change.effect, change.is_possible) for change in report.changes],
         "unknown": [(check.rule.id, check.subject, check.locations) for check in report.undecided],
         "notices": sorted((note.kind, note.path, note.line) for note in report.notices_and_hints),
-        "exit status": status(report, "high", allow_incomplete=False),
+        "exit status": exit_status(report, PassConditions()),
     }
 
 

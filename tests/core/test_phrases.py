@@ -23,7 +23,8 @@ from kafkalint.core.problems import Effect
 from kafkalint.engine import requirements
 from kafkalint.engine.expression.expression import Expression
 from kafkalint.engine.findings import AUTO
-from kafkalint.engine.requirements import Status, Verdict
+from kafkalint.engine.outcome import Note, Verdict
+from kafkalint.engine.requirements import Status
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
@@ -44,6 +45,7 @@ HARMS = ["replaces", *(effect for effect in Effect if effect.is_harmful)]
 FIX_KEYS = json.loads(read_data("schemas", "rule.schema.json"))["$defs"]["fix"]["properties"]
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
+    "attention.": [note for note in Note if note is not Note.MEDIUM_FINDINGS],
     "broker-status.": ["hung", "unreachable", "fenced", "down", "unknown"],
     "command-harm.": [name for name in FIX_KEYS["harm"]["enum"] if "{" not in name],
     "count.": [*EVIDENCE_NOUNS, "combined-node"],

@@ -7,7 +7,7 @@ persist, so they are accepted in files, and get an entry of `suppress` to paste.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import product
 from operator import attrgetter
@@ -21,6 +21,7 @@ from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison.suppression_entries import Entries
 from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
 from kafkalint.engine.findings import Finding, Gap, Report
+from kafkalint.engine.outcome import PassConditions
 from kafkalint.engine.suppression import invalid_reason
 from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON
@@ -37,12 +38,11 @@ class Policy:
     """The rules that nothing accepts, and the results that fail the check."""
 
     mandatory: Container[str]
-    fails: Callable[[Finding], bool]
-    allows_incomplete: bool
+    conditions: PassConditions
 
     def is_failure(self, finding: Finding) -> bool:
         """Return whether a finding or an effect fails the check unless it is accepted."""
-        return finding.is_active and not finding.is_listed_only and self.fails(finding)
+        return finding.is_active and not finding.is_listed_only and self.conditions.fails(finding)
 
     def needs_fix(self, finding: Finding) -> bool:
         """Return whether it is mandatory, or the deployment would fail even if the check passed."""
@@ -196,7 +196,7 @@ class _Trailers:
         related = _effects_on(gap.cluster, effects) if gap.cluster else []
         reason = self._reason([offered, *labels]) or _first(map(_accepted_reason, related))
         trailer = _first(effect.comparison.trailer for effect in related) or _trailer(offered)
-        return reason, "" if self._policy.allows_incomplete else trailer
+        return reason, "" if self._policy.conditions.allow_incomplete else trailer
 
     def notices(self) -> Iterator[Notice]:
         """Yield a notice for every trailer that accepted nothing."""

@@ -6,9 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TextIO
 
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.engine import outcome
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import FAILED, PLAIN, Style, _conclusion, _outline, _state
-from kafkalint.reporters._attention import Level, attention
+from kafkalint.engine.outcome import Heading
+from kafkalint.reporters import PLAIN, Style, _attention, _conclusion, _outline, _state
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters.markdown import comment, summary
 from kafkalint.reporters.markdown.escaping import escaped, escaped_notice, escaped_prose
@@ -24,13 +25,13 @@ _SHOWN_NOTICES: tuple[NoticeKind, ...] = (
     "suppression",
     "compared",
 )
-_FAILED = "❌ kafkalint: failed"
-_INCOMPLETE = "❌ kafkalint: failed, the check is incomplete"
-_HEADINGS: Mapping[Level, str] = {
-    "harm": "⚠️ kafkalint: {reason}",
-    "unchecked": "⚠️ kafkalint: this change was not fully checked",
-    "note": "ℹ️ kafkalint: passed, with {reason}",
-    "none": "✅ kafkalint: passed, no known harm found",
+_HEADINGS: Mapping[Heading, str] = {
+    Heading.FAILED: "❌ kafkalint: failed",
+    Heading.INCOMPLETE: "❌ kafkalint: failed, the check is incomplete",
+    Heading.HARM: "⚠️ kafkalint: {harm}",
+    Heading.NOT_FULLY_CHECKED: "⚠️ kafkalint: this change was not fully checked",
+    Heading.NOTES: "ℹ️ kafkalint: passed, with {notes}",
+    Heading.PASSED: "✅ kafkalint: passed, no known harm found",
 }
 _NOT_COVERED = "Applications and scripts are not covered."
 _NOT_FOUND = "No Kafka cluster was found in the checked paths, before or after this change."
@@ -73,10 +74,11 @@ def _limited(blocks: Iterable[str], room: int) -> Iterator[str]:
 
 
 def _result(report: Report, style: Style) -> Iterator[str]:
-    yield f"### {_heading(report, style)}"
+    heading = outcome.heading(report, style.conditions)
+    yield f"### {_heading_text(report, heading)}"
     if not (report.affected or report.incomplete or report.has_unchecked_edits):
         yield f"\n{_unaffected(report)}"
-    elif not style.exit_status and attention(report).level == "none":
+    elif heading is Heading.PASSED:
         yield f"\n{_NOT_COVERED}"
     yield from _total(report, style)
     if readiness := _conclusion.required_readiness(report, style):
@@ -85,15 +87,15 @@ def _result(report: Report, style: Style) -> Iterator[str]:
         yield f"\nThe check {escaped(reason)}."
 
 
-def _heading(report: Report, style: Style) -> str:
-    if style.exit_status:
-        heading = _FAILED if style.exit_status == FAILED else _INCOMPLETE
-    else:
-        needed = attention(report)
-        heading = _HEADINGS[needed.level].format(reason=escaped(needed.reason))
+def _heading_text(report: Report, heading: Heading) -> str:
+    text = _HEADINGS[heading]
+    if heading is Heading.HARM:
+        text = text.format(harm=escaped(_attention.harm(report)))
+    elif heading is Heading.NOTES:
+        text = text.format(notes=escaped(_attention.notes(report)))
     if deployments := report.unchecked_deployments:
-        return f"{heading} ({say('conclusion.not-checked', count=len(deployments))})"
-    return heading
+        return f"{text} ({say('conclusion.not-checked', count=len(deployments))})"
+    return text
 
 
 def _unaffected(report: Report) -> str:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.engine.findings import Report
+from kafkalint.engine.outcome import exit_status
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Cluster
@@ -59,6 +61,7 @@ def gaps(report: Report) -> Iterator[str]:
 
 def assumptions(report: Report, names: Mapping[Cluster, str], style: Style) -> Iterator[str]:
     """Yield the assumed environments that may decide the result, and how to change them."""
+    passes = exit_status(report, style.conditions) is ExitStatus.OK
     names_by_reason: dict[str, list[str]] = {}
     for cluster in report.kafka_clusters:
         environment = report.environment_of(cluster)
@@ -66,7 +69,7 @@ def assumptions(report: Report, names: Mapping[Cluster, str], style: Style) -> I
             continue
         if report.affected is not None and cluster not in report.affected:
             continue
-        if environment.is_production and style.exit_status == 0:
+        if environment.is_production and passes:
             continue  # It would pass in any environment.
         reason = _readiness.environment_reason(environment)
         names_by_reason.setdefault(reason, []).append(names[cluster])

@@ -9,7 +9,7 @@ from rich.text import Text
 from kafkalint.core.notices import INCOMPLETE_KINDS, Notice, NoticeKind
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import NextCommand, Style, _conclusion, _entries
+from kafkalint.reporters import NextCommand, Style, _conclusion, _copies, _entries, _outline
 from kafkalint.reporters._conclusion import Conclusion, Total
 from kafkalint.reporters._copies import SectionWithCopies
 from kafkalint.reporters._language import listed, localize, say, subject_name
@@ -129,6 +129,16 @@ def _total_remark(total: Total, *, offers_details: bool) -> str:
     if total.findings:
         return f"{say('total.all-findings', count=total.findings)}: --full"
     return f"{say('footer.details')}: --full"
+
+
+def result_alone(report: Report, style: Style, paint: Paint) -> Iterator[str]:
+    """Yield the total and the last line, for a run that shows no text report."""
+    conclusion = _conclusion.result(report, style)
+    if conclusion is None:
+        return
+    sections = _copies.text_sections(_outline.outline(report, style).sections, style)
+    yield from total_lines(total_of(report, style, sections), paint, offers_details=False)
+    yield from verdict(conclusion, paint)
 
 
 def verdict(conclusion: Conclusion, paint: Paint) -> list[str]:

@@ -10,7 +10,8 @@ from rich.cells import chop_cells, set_cell_size
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible_name
 from kafkalint.engine.findings import Report
-from kafkalint.engine.requirements import Status, Verdict
+from kafkalint.engine.outcome import Verdict, verdict_of
+from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
 from kafkalint.reporters import _readiness
 from kafkalint.reporters._language import say
@@ -126,7 +127,7 @@ def _width(headings: Sequence[str]) -> int:
 
 
 def _mark(report: Report, cluster: Cluster, paint: Paint) -> str:
-    verdict = report.verdict_of(cluster)
+    verdict = verdict_of(report, cluster)
     if verdict is Verdict.READY and not report.environment_of(cluster).is_production:
         return paint("·", "dim")
     return paint(VERDICT_MARKS[verdict], verdict)

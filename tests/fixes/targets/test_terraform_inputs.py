@@ -11,7 +11,7 @@ from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
-from kafkalint.engine.requirements import Verdict
+from kafkalint.engine.outcome import Verdict, verdict_of
 from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster
@@ -95,7 +95,7 @@ def test_computed_value_is_a_manual_step_that_names_the_variable(value: str) -> 
 @pytest.mark.slow
 def test_nested_module_becomes_ready() -> None:
     fixed = fix(NESTED)
-    assert fixed.left.verdict_of(*fixed.left.kafka_clusters) is Verdict.READY
+    assert verdict_of(fixed.left, *fixed.left.kafka_clusters) is Verdict.READY
     for path in NESTED:
         assert b"= var.msk_alarm_topic_arn" in fixed.contents[path]
 
@@ -111,7 +111,7 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
     fixed = fix(files)
     assert not fixed.obstacles
     assert not any(path.startswith("dev/") for path in fixed.contents)
-    assert fixed.left.verdict_of(*target_clusters(fixed.left)) is Verdict.READY
+    assert verdict_of(fixed.left, *target_clusters(fixed.left)) is Verdict.READY
 
 
 def test_input_is_edited_although_shared_authentication_would_break_development() -> None:

@@ -15,6 +15,7 @@ from xml.etree import ElementTree
 import pytest
 from invocation import audit_files
 
+from kafkalint.engine.outcome import PassConditions
 from kafkalint.reporters.markdown.escaping import escaped_prose
 from tests.reporters.reports import render
 
@@ -37,7 +38,7 @@ services:
 LOCAL = SINGLE.replace("kafka.example.com", "localhost")
 
 
-def render_files(files: dict[str, str], form: str = "text", **style: int) -> str:
+def render_files(files: dict[str, str], form: str = "text", **style: object) -> str:
     """Write the files, audit the working directory, and return the rendered report."""
     return render(audit_files(files, environment="auto"), form, **style)
 
@@ -61,14 +62,14 @@ def test_one_cluster_fits_80_columns_and_nothing_is_cut() -> None:
 
 
 def test_every_entry_and_step_has_a_location() -> None:
-    text = render_files({"compose.yml": SINGLE})
+    text = render_files({"compose.yml": SINGLE}, conditions=PassConditions("never"))
 
     assert text.count("\n  --> compose.yml:") == len(headings(text)) > 5
     assert text.count("\n        --> compose.yml:") == text.count("\n  then: ") > 0
 
 
 def test_full_report_has_the_same_order_and_keeps_merged_entries_apart() -> None:
-    short = render_files({"compose.yml": SINGLE}, fails_on_low=True)
+    short = render_files({"compose.yml": SINGLE}, conditions=PassConditions("low"))
     full = render_files({}, full=True)
 
     merged = re.findall(r" \[([\w-]+)[\w/-]*\]$", short, re.MULTILINE)
@@ -95,7 +96,7 @@ def test_low_findings_are_shown_only_if_they_fail_the_check(form: str, checkout:
         path.write_text(f"{path.read_text()}\nssl.truststore.password=kT9w-r2Lq-88xz\n")
 
     assert "secret-in-plaintext" not in render_files({}, form)
-    assert "secret-in-plaintext" in render_files({}, form, fails_on_low=True)
+    assert "secret-in-plaintext" in render_files({}, form, conditions=PassConditions("low"))
 
 
 def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> None:
@@ -208,7 +209,7 @@ def test_markdown_has_the_summary_and_then_the_entries() -> None:
 
 
 def test_markdown_shows_code_as_code() -> None:
-    text = render_files({"compose.yml": SINGLE}, "markdown")
+    text = render_files({"compose.yml": SINGLE}, "markdown", conditions=PassConditions("never"))
 
     assert "Then: Set `KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3` once" in text
     assert "`restart: unless-stopped`" in text

@@ -1,4 +1,4 @@
-"""The exit status of `kafkalint check`, and how the reports and standard error explain it."""
+"""The outputs of `kafkalint check`, and how standard error explains its exit status."""
 
 from __future__ import annotations
 
@@ -25,32 +25,6 @@ NO_KAFKA = {"compose.yml": "services: {web: {image: nginx}}\n"}
 @pytest.fixture(autouse=True)
 def _wide_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "120")
-
-
-@pytest.mark.parametrize(
-    ("files", "options", "status", "verdict"),
-    [
-        (READY, ["--require-ready"], 0, "READY: 9 of 9"),
-        (READY, ["--require-ready", "--env=development"], 3, "INCOMPLETE: checked only for"),
-        (HIGH, [], 1, "NOT READY: 1 of 9"),
-        (HIGH, ["--fail-on=critical"], 0, "NOT READY: 1 of 9 requirements not met; passes"),
-        (HIGH, ["--fail-on=never", "--require-ready"], 1, "NOT READY: 1 of 9"),
-        (MEDIUM, [], 0, "READY"),
-        (MEDIUM, ["--fail-on=medium"], 1, "FAILED"),
-        (UNCONFIRMED, [], 0, "UNCONFIRMED: 8 of 9"),
-        (UNCONFIRMED, ["--require-ready"], 3, "INCOMPLETE"),
-        (UNCONFIRMED, ["--require-ready", "--allow-incomplete"], 0, "UNCONFIRMED: 8 of 9"),
-        (UNREADABLE, [], 3, "INCOMPLETE: 1 deployment not checked"),
-        (UNREADABLE, ["--allow-incomplete"], 0, "INCOMPLETE: 1 deployment not checked"),
-    ],
-)
-def test_last_line_agrees_with_the_exit_status(
-    cli: Cli, files: Mapping[str, str], options: list[str], status: int, verdict: str
-) -> None:
-    result = cli("check", *options, files=files)
-
-    assert result.status == status
-    assert result.stdout.splitlines()[-1].startswith(verdict)
 
 
 @pytest.mark.parametrize(

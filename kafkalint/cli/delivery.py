@@ -1,4 +1,4 @@
-"""Report output and the exit status."""
+"""Writing a report to its outputs, and what standard error adds to them."""
 
 from __future__ import annotations
 
@@ -7,27 +7,25 @@ import logging
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 
 import click
 
 from kafkalint import reporters
 from kafkalint.audit import Sources, with_edits
-from kafkalint.cli import BUG
 from kafkalint.cli.arguments import ReportArguments
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.invocation import invocation_of
-from kafkalint.cli.options import NEVER, FailOn, Output
+from kafkalint.cli.options import Output
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
 from kafkalint.core import log, paths
 from kafkalint.core.crashes import contained
 from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.notices import Notice
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Finding, Report
-from kafkalint.engine.requirements import Verdict
-from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.findings import Report
+from kafkalint.engine.outcome import exit_status
 from kafkalint.reporters import NextCommand, Style, _acceptance, _language, _readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk
@@ -44,7 +42,7 @@ def deliver(
     sources: Sources | None = None,
     *,
     exports_edits: bool = False,
-) -> int:
+) -> ExitStatus:
     """Write the report in every requested format and return the exit status.
 
     Args:
@@ -67,26 +65,25 @@ def deliver(
         variants.update(dict.fromkeys(showing_edits, solved))
     _write_each(variants, report, args, progress, sources)
 
-    exit_status = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
-    for line in _omitted_notices(report, args.outputs, exit_status):
+    status = exit_status(report, args.conditions)
+    for line in _omitted_notices(report, args.outputs, status):
         click.echo(line, err=True)
     if not args.quiet and TERMINAL_OUTPUT not in args.outputs:
         crashes: list[Notice] = []  # It is too late to add a notice to the reports.
         with contained(crashes, "writing the summary"):
-            for line in _summary_for_stderr(report, args, exit_status):
+            for line in _summary_for_stderr(report, args):
                 click.echo(line, err=True)
         for crash in crashes:
             click.echo(f"kafkalint: {visible(crash.message)}", err=True)
-    return exit_status
+    return status
 
 
-def _summary_for_stderr(report: Report, args: ReportArguments, exit_status: int) -> Iterator[str]:
+def _summary_for_stderr(report: Report, args: ReportArguments) -> Iterator[str]:
     """Yield how to use a new baseline, and the result if every report goes to a file."""
-    from kafkalint.reporters import _conclusion, _copies, _outline
     from kafkalint.reporters.text import footer
     from kafkalint.reporters.text.paint import Paint
 
-    plain = style(TERMINAL_OUTPUT, args)._replace(color=False, exit_status=exit_status)
+    plain = style(TERMINAL_OUTPUT, args)._replace(color=False)
     paint = Paint(plain, report.hide)
     if report.unconfigured_baseline:
         from kafkalint.cli.next_commands import baseline_usage
@@ -96,21 +93,19 @@ def _summary_for_stderr(report: Report, args: ReportArguments, exit_status: int)
         return
     files = ", ".join(dict.fromkeys(output.file for output in args.outputs))
     yield visible(_language.say("footer.written", files=files))
-    if result := _conclusion.result(report, plain):
-        sections = _copies.text_sections(_outline.outline(report, plain).sections, plain)
-        total = footer.total_of(report, plain, sections)
-        yield from footer.total_lines(total, paint, offers_details=False)
-        yield from footer.verdict(result, paint)
+    yield from footer.result_alone(report, plain, paint)
 
 
-def _omitted_notices(report: Report, outputs: Sequence[Output], exit_status: int) -> Iterator[str]:
+def _omitted_notices(
+    report: Report, outputs: Sequence[Output], status: ExitStatus
+) -> Iterator[str]:
     """Yield the notices for standard error that no text report on standard output has shown."""
     has_text_report = TERMINAL_OUTPUT in outputs
     if not has_text_report:
         for unread in report.unread:
             yield visible(f"kafkalint: incomplete: {unread.name}: {unread.reason}")
     is_explained = has_text_report and report.incomplete
-    if exit_status == 3 and not is_explained and not report.unread:
+    if status is ExitStatus.INCOMPLETE and not is_explained and not report.unread:
         yield f"kafkalint: incomplete: {_why_incomplete(report)}"
         yield from next_steps(replace(report, notices=[]))
     on_stdout = {output.format for output in outputs if not output.file}
@@ -133,12 +128,12 @@ def _shows_edits(output: Output, args: ReportArguments, exports_edits: bool) -> 
     return output.format == "html" or (output.format == "text" and args.full and not args.quiet)
 
 
-def unreachable(problem: InputError, empty_report: Report, args: ReportArguments) -> int:
+def unreachable(problem: InputError, empty_report: Report, args: ReportArguments) -> ExitStatus:
     """Report an unreachable cluster on stderr and in non-terminal outputs; return the status."""
     reports = {output: empty_report for output in args.outputs if output != TERMINAL_OUTPUT}
     _write_each(reports, empty_report, args)
     click.echo(f"kafkalint: {redact_error(problem)}", err=True)
-    return 0 if args.allow_incomplete else problem.exit_status
+    return args.conditions.status_if_incomplete
 
 
 def check_output_directories(outputs: Sequence[Output]) -> None:
@@ -157,11 +152,7 @@ def style(output: Output, args: ReportArguments) -> Style:
         base = Style(args.color == "always", 100, frozenset(args.show), args.full)
     else:
         base = stdout_style(args.color, args.show, args.full)
-    return base._replace(
-        fails_on_low=args.fail_on == Severity.LOW.word,
-        quiet=args.quiet,
-        fails=partial(fails, fail_on=args.fail_on),
-    )
+    return base._replace(quiet=args.quiet, conditions=args.conditions)
 
 
 def _next_commands(
@@ -175,7 +166,7 @@ def _next_commands(
         command=ctx.info_name or "",
         invocation=invocation_of(ctx),
         report=report,
-        fails=partial(fails, fail_on=args.fail_on),
+        conditions=args.conditions,
         is_configured=bool(configuration_of(ctx).path),
         is_full=args.full,
         sources=sources,
@@ -216,8 +207,7 @@ def _write_each(
 def _text(report: Report, output: Output, args: ReportArguments, sources: Sources | None) -> str:
     stream = io.StringIO()
     language = _language.current() if output.format in reporters.TRANSLATED else "en"
-    exit_status = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
-    output_style = style(output, args)._replace(exit_status=exit_status)
+    output_style = style(output, args)
     if output.format == "text" and not args.quiet:
         output_style = output_style._replace(next_commands=_next_commands(report, args, sources))
     with _language.use_language(language):
@@ -235,30 +225,6 @@ def _write(text: str, output: Output) -> None:
         write(output.file, text)
     except OSError as problem:
         raise UsageError(f"cannot be written: {problem.strerror}", path=output.file) from None
-
-
-def fails(finding: Finding, fail_on: FailOn) -> bool:
-    """Return whether an active finding fails the check."""
-    if fail_on == NEVER or finding.rule.is_preview:
-        return False
-    return finding.severity >= Severity[fail_on.upper()]
-
-
-def status(
-    report: Report, fail_on: FailOn, allow_incomplete: bool, require_ready: bool = False
-) -> int:
-    """Return the exit status: findings take precedence over crashes, then incompleteness."""
-    if any(fails(finding, fail_on) for finding in report.active):
-        return 1
-    verdicts = {report.verdict_of(cluster) for cluster in report.kafka_clusters if require_ready}
-    if require_ready and not _readiness.production_clusters(report):
-        verdicts.add(Verdict.UNCONFIRMED)
-    if Verdict.NOT_READY in verdicts:
-        return 1
-    if report.crashes:
-        return BUG
-    is_incomplete = report.incomplete or Verdict.UNCONFIRMED in verdicts
-    return 3 if is_incomplete and not allow_incomplete else 0
 
 
 def _why_incomplete(report: Report) -> str:
