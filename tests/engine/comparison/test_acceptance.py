@@ -121,3 +121,33 @@ def test_comment_lists_the_subjects_of_new_findings() -> None:
         write(Path(), topic("east", f"new{name}", "replicas: 1, config: {min.insync.replicas: 1}"))
     row = check_branch().stdout.partition("`replication-factor-below-two`")[2]
     assert all(f"- topic new{name}\n" in row for name in TOPICS)
+
+
+@pytest.mark.parametrize(
+    ("accepted", "status", "kind"), [(["east"], 3, "unreadable"), (["east", "west"], 0, "compared")]
+)
+def test_each_cluster_must_accept_a_shared_unreadable_file(
+    accepted: list[str], status: int, kind: str
+) -> None:
+    files = {"shared/kafka.yaml": KAFKA.replace("REGION", "shared")}
+    files["shared/kustomization.yaml"] = "resources: [kafka.yaml]\n"
+    for site in ("east", "west"):
+        files[f"sites/{site}/kustomization.yaml"] = (
+            f"namespace: {site}2\nresources: [../../shared]\n"
+        )
+    git("checkout", "-q", "main")
+    write(Path(), files)
+    commit()
+    git("checkout", "-qB", "change")
+    write(Path(), {"shared/kafka.yaml": files["shared/kafka.yaml"] + "  kafka: {\n"})
+    commit()
+    trailers = suggested_trailers(check_branch().stdout)
+
+    for site in accepted:
+        (label,) = (label for label in trailers if site in label)
+        accept(label)
+    result = run_cli("check", "--since", "main", "--env", "production", "--format", "json")
+
+    errors = [notice for notice in result.json["notices"] if "not valid YAML" in notice["message"]]
+    assert result.status == status
+    assert {notice["kind"] for notice in errors} == {kind}
