@@ -17,10 +17,14 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-SEVERITIES = ("critical", "high", "medium", "low")
+# Copies of kafkalint's `ExitStatus`, `Severity` and `Verdict`, which a test compares with them.
+OK = "0"
 INCOMPLETE = "3"
-BUG = 70
-"""The exit status for a bug in kafkalint."""
+BUG = "70"
+LOW = "low"
+SEVERITIES = ("critical", "high", "medium", LOW)
+NOT_READY = "not-ready"
+
 COLOR = re.compile(r"\x1b\[[\d;]*m")
 MAX_MESSAGE_LENGTH = 10_000  # characters
 
@@ -35,7 +39,7 @@ def main() -> None:
         lines += f"alerts-file={write_alerts(os.environ['SARIF_FILE'])}\n"
         summary = read(os.environ["MARKDOWN_FILE"]) + old_findings(report)
     except (OSError, ValueError, TypeError, KeyError):
-        status = str(BUG) if status in ("", "0") else status
+        status = BUG if status in ("", OK) else status
         lines = ""
         summary = f"### kafkalint\n\nThere is no report: the exit status is {status}.\n"
         summary += error_message(os.environ["LOG_FILE"])
@@ -80,7 +84,7 @@ def affects_kafka(report: Any, status: str) -> bool:
 def old_findings(report: Any) -> str:
     """Return a line on what the report of a change leaves out, if a cluster is not ready."""
     verdicts = [cluster["verdict"] for cluster in report["clusters"] if cluster["verdict"]]
-    unready = verdicts.count("not-ready")
+    unready = verdicts.count(NOT_READY)
     old = sum(not finding["new"] and not finding["suppressed"] for finding in report["findings"])
     if "affected" not in report or not unready or not old:
         return ""
@@ -110,7 +114,7 @@ def write_alerts(path: str) -> Path:
 def is_alert(result: Any, production: set[str]) -> bool:
     """Return False for a low violation outside production."""
     properties = result["properties"]
-    is_low_violation = properties["requirements"] and properties["severity"] == "low"
+    is_low_violation = properties["requirements"] and properties["severity"] == LOW
     return not is_low_violation or properties["cluster"] in production
 
 
