@@ -15,7 +15,7 @@ from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.engine import requirements
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.reporters._prose import markdown
+from kafkalint.reporters.prose import markdown
 
 BESIDE = (
     "schemas/report.schema.json",

@@ -106,7 +106,7 @@ def _equivalent_option(command: click.Command, flag: str) -> str:
     """Return the option and value for a flag that names a format or a client setting, or ""."""
     name = flag.removeprefix("--")
     has_reports = any(param.name == "outputs" for param in command.params)
-    if has_reports and name in reporters.names():
+    if has_reports and name in reporters.FORMATS:
         return f"--format {name}"
     has_client = any("-X" in param.opts for param in command.params)
     if has_client and name.startswith(_CLIENT_SETTING_PREFIXES):

@@ -26,7 +26,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import exit_status
-from kafkalint.reporters import NextCommand, Style, _acceptance, _language, _readiness
+from kafkalint.reporters import NextCommand, Style, acceptance, localization, readiness
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.workspace import disk
 
@@ -92,7 +92,7 @@ def _summary_for_stderr(report: Report, args: ReportArguments) -> Iterator[str]:
     if not all(output.file for output in args.outputs):
         return
     files = ", ".join(dict.fromkeys(output.file for output in args.outputs))
-    yield visible(_language.say("footer.written", files=files))
+    yield visible(localization.say("footer.written", files=files))
     yield from footer.result_alone(report, plain, paint)
 
 
@@ -110,7 +110,7 @@ def _omitted_notices(
         yield from next_steps(replace(report, notices=[]))
     on_stdout = {output.format for output in outputs if not output.file}
     if on_stdout.isdisjoint(("text", "markdown", "github", "html")):  # These have the trailers.
-        yield from _acceptance.lines(report, report.gaps)
+        yield from acceptance.lines(report, report.gaps)
 
 
 def next_steps(report: Report) -> list[str]:
@@ -206,12 +206,12 @@ def _write_each(
 
 def _text(report: Report, output: Output, args: ReportArguments, sources: Sources | None) -> str:
     stream = io.StringIO()
-    language = _language.current() if output.format in reporters.TRANSLATED else "en"
+    language = localization.current() if output.format in reporters.TRANSLATED else "en"
     output_style = style(output, args)
     if output.format == "text" and not args.quiet:
         output_style = output_style._replace(next_commands=_next_commands(report, args, sources))
-    with _language.use_language(language):
-        reporters.load(output.format).write(_language.localized(report), stream, output_style)
+    with localization.use_language(language):
+        reporters.load(output.format).write(localization.localized(report), stream, output_style)
     return stream.getvalue()
 
 
@@ -228,7 +228,7 @@ def _write(text: str, output: Output) -> None:
 
 
 def _why_incomplete(report: Report) -> str:
-    if not report.incomplete and not _readiness.production_clusters(report):
+    if not report.incomplete and not readiness.production_clusters(report):
         return "no cluster was checked for production (--require-ready); see --env"
     if not report.incomplete:
         return "a readiness requirement is unknown (--require-ready)"

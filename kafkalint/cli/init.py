@@ -25,7 +25,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly.report_scope import is_about_unattached_alerts
-from kafkalint.reporters._language import plural
+from kafkalint.reporters.localization import plural
 from kafkalint.workspace import disk
 
 BASELINE = "kafkalint-baseline.json"

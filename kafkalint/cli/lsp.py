@@ -29,8 +29,8 @@ from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Edit, Finding, Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import Style, _language
-from kafkalint.reporters._prose import first_sentence
+from kafkalint.reporters import Style, localization
+from kafkalint.reporters.prose import first_sentence
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace.workspace import report_path
 
@@ -81,7 +81,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Audit:
     )
     report, sources = audit_with_sources([path], audit_setup.for_files(ctx, args, selection))
     report = with_baseline(report, audit_setup.baseline_of(ctx, args, writes=False))
-    return Audit(_language.localized(report), sources)
+    return Audit(localization.localized(report), sources)
 
 
 def _server() -> LanguageServer:

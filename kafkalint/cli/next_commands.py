@@ -25,7 +25,8 @@ from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.health.running_cluster import has_outage
 from kafkalint.model.facts.nodes import has_one_broker
-from kafkalint.reporters import NextCommand, _entries, _readiness
+from kafkalint.reporters import NextCommand, readiness
+from kafkalint.reporters.notices import grouped_notices, split_commands
 from kafkalint.workspace import disk
 
 _PLAN_DIRECTORY = "kafka-plan"
@@ -126,7 +127,7 @@ def _for_declaring_clusters(run: Run) -> NextCommand | None:
         return None  # `init` would declare what the user has excluded.
     if any(map(disk.exists, CONFIGURATION_NAMES)):
         return None  # --no-config hides it, and `init` does not overwrite it.
-    production = list(map(report.environment_of, _readiness.production_clusters(report)))
+    production = list(map(report.environment_of, readiness.production_clusters(report)))
     if len(production) > 1 and any(environment.is_fallback for environment in production):
         return NextCommand(phrase("next.init"), "kafkalint init")
     return None
@@ -140,12 +141,12 @@ def _next_step(run: Run) -> Sequence[NextCommand | None]:
     report = run.report
     if report.incomplete and not run.failures and (command := _completing_command(report)):
         return [command]
-    clusters = [cluster for cluster in _readiness.summarized_clusters(report) if cluster.is_kafka]
+    clusters = [cluster for cluster in readiness.summarized_clusters(report) if cluster.is_kafka]
     if (len(clusters) > 1 or report.is_fleet) and not run.is_full:
         worst = _worst_unready(run, clusters)
         if worst is not None:
             return [_one_cluster(run, worst)]
-    for cluster in _readiness.production_clusters(report):
+    for cluster in readiness.production_clusters(report):
         violations = _active_violations(report, cluster)
         if violations and cluster.running is not None:
             return [_for_running_cluster(run, cluster, violations)]
@@ -183,8 +184,8 @@ def _active_violations(report: Report, cluster: Cluster) -> list[Finding]:
 def _completing_command(report: Report) -> NextCommand | None:
     """Return the command of the first notice that makes the audit incomplete and has one."""
     notices = filter(report.is_incomplete_for, report.notices)
-    for notice, *_ in _entries.grouped_notices(notices):
-        _, commands = _entries.split_commands(notice)
+    for notice, *_ in grouped_notices(notices):
+        _, commands = split_commands(notice)
         if len(commands) == 1:
             command = commands[0].removeprefix("$ ").strip("`")
             return NextCommand(phrase("next.complete"), command)
@@ -204,7 +205,7 @@ def _one_cluster(run: Run, cluster: Cluster) -> NextCommand | None:
 
 def _for_covered_clusters(run: Run) -> Invocation | None:
     """Return the invocation for only the affected clusters, or None if none selects them."""
-    covered = [cluster for cluster in _readiness.covered_clusters(run.report) if cluster.is_kafka]
+    covered = [cluster for cluster in readiness.covered_clusters(run.report) if cluster.is_kafka]
     if len(covered) == len(run.report.kafka_clusters):
         return run.invocation
     return _narrowed(run, covered) if covered else None
@@ -289,7 +290,7 @@ def _for_missing_alerts(run: Run) -> NextCommand | None:
         return None
     if _MONITORING not in requirements.selected(run.select, run.ignore):
         return None
-    checklists = map(report.checklist_of, _readiness.production_clusters(report))
+    checklists = map(report.checklist_of, readiness.production_clusters(report))
     if not any(checklist and checklist[_MONITORING].lacks_alerts for checklist in checklists):
         return None
     if not editability.has_edit_for_monitoring(files):
@@ -318,7 +319,7 @@ def _for_new_cluster(
 
 def _shares_files_with_unaffected(report: Report) -> bool:
     """Return whether an edit for the clusters of a change could reach one that it leaves alone."""
-    covered = _readiness.covered_clusters(report)
+    covered = readiness.covered_clusters(report)
     covered_files = {path for cluster in covered for path in cluster.files}
     unaffected = (cluster for cluster in report.kafka_clusters if cluster not in covered)
     return any(not covered_files.isdisjoint(cluster.files) for cluster in unaffected)

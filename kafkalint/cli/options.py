@@ -20,7 +20,7 @@ from kafkalint.engine.outcome import NEVER
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
-from kafkalint.reporters import _language
+from kafkalint.reporters import localization
 
 _OUTPUT_FILE = "kafkalint.cli.options.output_file"
 _FORMATS_BY_EXTENSION = {".sarif": "sarif", ".json": "json", ".html": "html", ".md": "markdown"}
@@ -59,7 +59,7 @@ def outputs(
 
     The file of `--output` replaces standard output. Without a format, its extension chooses one.
     """
-    formats = [*reporters.names(), *extra]
+    formats = [*reporters.FORMATS, *extra]
     requested = []
     for value in values:
         name, _, file = value.partition("=")
@@ -272,12 +272,12 @@ color_option = click.option(
 
 def _set_language(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
     """Set the report language for the duration of the command."""
-    ctx.with_resource(_language.use_language(value or _language.locale_language()))
+    ctx.with_resource(localization.use_language(value or localization.locale_language()))
 
 
 language_option = click.option(
     "--lang",
-    type=click.Choice(_language.LANGUAGES),
+    type=click.Choice(localization.LANGUAGES),
     callback=_set_language,
     expose_value=False,
     help="Language of text and HTML reports (default: that of LC_ALL or LANG).",
@@ -286,7 +286,7 @@ language_option = click.option(
 
 def format_option_with(*extra: str) -> Callable[[F], F]:
     """Return --format, with the common formats and `extra` ones, and --output."""
-    known = [*reporters.names(), *extra]
+    known = [*reporters.FORMATS, *extra]
     formats = click.option(
         "--format",
         "outputs",

@@ -17,8 +17,8 @@ from kafkalint.fixes.editing.diff import Patch, unified_diff
 from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.new_cluster import skipped_clusters
 from kafkalint.fixes.rounds import Consent, Outcome, no_progress
-from kafkalint.reporters import _language
-from kafkalint.reporters._language import listed, localized, say
+from kafkalint.reporters import localization
+from kafkalint.reporters.localization import listed, localized, say
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.workspace import disk
 
@@ -50,7 +50,7 @@ def fix_paths(
             requirements,
             is_new=options.is_new,
             is_preview=is_preview,
-            language=_language.current(),
+            language=localization.current(),
             progress=options.progress,
         )
     _require_memory(fixed.first)

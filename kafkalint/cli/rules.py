@@ -26,8 +26,8 @@ from kafkalint.engine import requirements
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.reporters import _language
-from kafkalint.reporters._language import environment_name, say
+from kafkalint.reporters import localization
+from kafkalint.reporters.localization import environment_name, say
 from kafkalint.reporters.text.paint import Paint
 
 _KINDS = {
@@ -109,7 +109,7 @@ def lines(rules: Sequence[Rule], environment: EnvironmentName, paint: Paint) -> 
     for group, members in groupby(rules, lambda rule: rule.group):
         yield paint(group, "bold underline")
         for rule in members:
-            title = rule.problem(language=_language.current()).title
+            title = rule.problem(language=localization.current()).title
             yield from paint.wrap(_heading(rule, environment, id_width), 2, 4)
             yield from paint.wrap(title, 4)
         yield ""

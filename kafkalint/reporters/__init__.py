@@ -1,6 +1,6 @@
 """Report formats, each in a module of the same name that implements `Reporter`.
 
-Formats are discovered by listing this package and imported on demand. Reports arrive already
+Formats are listed in `FORMATS`, and imported on demand. Reports arrive already
 redacted (see `redaction`); a report quotes only settings, through `_locations`.
 
 `_outline.py` arranges a report as plain data: the entries by cluster, and the rows of the checklist
@@ -27,7 +27,6 @@ not translated. Parser errors and most notices stay English.
 from __future__ import annotations
 
 import importlib
-import pkgutil
 from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
@@ -35,6 +34,9 @@ from kafkalint.core.phrases import Reason
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.outcome import PassConditions
 from kafkalint.engine.rules.problem_type import Severity
+
+FORMATS = ("concise", "github", "gitlab", "html", "json", "junit", "markdown", "sarif", "text")
+"""The formats of both `check` and `live`."""
 
 SHOWABLE = ("passed", "unknown", "suppressed", "accepted", "old")
 
@@ -91,13 +93,7 @@ class Reporter(Protocol):
         """Write the report to the stream."""
 
 
-def names() -> list[str]:
-    """Return the formats of both `check` and `live`, without importing their modules."""
-    public = (module.name for module in pkgutil.iter_modules(__path__) if module.name[0] != "_")
-    return [name for name in public if name not in ("redaction", "prometheus")]
-
-
 def load(name: str) -> Reporter:
-    """Return the reporter for the format `name`, one of `names()` or "prometheus"."""
+    """Return the reporter for the format `name`, one of `FORMATS` or "prometheus"."""
     module: Reporter = importlib.import_module(f"{__name__}.{name}")
     return module

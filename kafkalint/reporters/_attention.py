@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from kafkalint.engine import outcome
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.outcome import Note
-from kafkalint.reporters._language import listed, say
+from kafkalint.reporters.localization import listed, say
 
 
 def harm(report: Report) -> str:

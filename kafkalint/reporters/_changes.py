@@ -10,8 +10,8 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.problems import Effect
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
-from kafkalint.reporters._language import environment_name, listed, localize, say
 from kafkalint.reporters._locations import location
+from kafkalint.reporters.localization import environment_name, listed, localize, say
 
 
 @dataclass(frozen=True)

@@ -13,9 +13,9 @@ from kafkalint.engine.outcome import Heading, Verdict, serious_findings_of, verd
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
-from kafkalint.reporters import Style, _attention, _readiness
+from kafkalint.reporters import Style, _attention, readiness
 from kafkalint.reporters._entries import Entry
-from kafkalint.reporters._language import listed, say
+from kafkalint.reporters.localization import listed, say
 
 _MAX_NAMES = 3
 
@@ -68,9 +68,9 @@ def total(report: Report, style: Style) -> Total:
         words = say("total.none-new" if report.accepted else "total.none")
     shown = [finding for finding in report.active if style.shows(finding)]
     hidden = [finding for finding in report.active if not style.shows(finding)]
-    hidden_counts = ", ".join(_readiness.severity_counts(hidden).values())
+    hidden_counts = ", ".join(readiness.severity_counts(hidden).values())
     not_shown = say("total.not-shown", findings=hidden_counts) if hidden else ""
-    return Total(words, _readiness.severity_counts(shown), not_shown)
+    return Total(words, readiness.severity_counts(shown), not_shown)
 
 
 def total_of_entries(report: Report, style: Style, entries: Iterable[Entry]) -> Total:
@@ -80,7 +80,7 @@ def total_of_entries(report: Report, style: Style, entries: Iterable[Entry]) -> 
         return total(report, style)
     words = say("total.new-problems" if report.accepted else "total.problems", count=len(problems))
     findings = len(report.active) if len(report.active) != len(problems) else 0
-    return Total(words, _readiness.severity_counts(problems), findings=findings)
+    return Total(words, readiness.severity_counts(problems), findings=findings)
 
 
 def uncounted(report: Report) -> dict[str, str]:
@@ -129,7 +129,7 @@ def passing_reason(report: Report, style: Style) -> str:
     if not _passes(report, style):
         return ""
     exemptions: set[str] = set()
-    for cluster in _readiness.covered_clusters(report):
+    for cluster in readiness.covered_clusters(report):
         for finding in _obstacles(report, cluster):
             exemptions.add(_exemption(report, finding))
     # The result of a change already says that only new findings count.
@@ -247,8 +247,8 @@ def _missing_parts(report: Report) -> str:
 
 def verdict(report: Report) -> Conclusion | None:
     """Return the verdict of the only cluster that a report covers, or the worst of several."""
-    clusters = list(_readiness.summarized_clusters(report))
-    if cluster := _readiness.only_cluster(report):
+    clusters = list(readiness.summarized_clusters(report))
+    if cluster := readiness.only_cluster(report):
         return cluster_verdict(report, cluster)
     if kafka_clusters := [cluster for cluster in clusters if cluster.is_kafka]:
         return _worst_verdict(report, kafka_clusters)
@@ -260,16 +260,16 @@ def verdict(report: Report) -> Conclusion | None:
 
 def cluster_verdict(report: Report, cluster: Cluster) -> Conclusion:
     """Return the verdict of one cluster of a report."""
-    words = _readiness.verdict_words(report, cluster)
+    words = readiness.verdict_words(report, cluster)
     if not cluster.is_kafka:
         return Conclusion(words, say("readiness.not-kafka"), Verdict.UNCONFIRMED)
-    style = _readiness.verdict_style(report, cluster)
+    style = readiness.verdict_style(report, cluster)
     is_production = report.environment_of(cluster).is_production
     if is_production:
         reason, is_good_news = _production_reason(report, cluster)
         return Conclusion(words, _clauses(reason, _claimed(report, [cluster])), style, is_good_news)
     if style == Verdict.NOT_READY:
-        return Conclusion(words, _readiness.serious_findings(report, cluster), style)
+        return Conclusion(words, readiness.serious_findings(report, cluster), style)
     checklist = report.checklist_of(cluster)
     met = sum(assessment.status is Status.MET for assessment in checklist.values())
     return Conclusion(words, say("conclusion.for-production", met=met, total=len(checklist)), style)
@@ -288,11 +288,11 @@ def _production_reason(report: Report, cluster: Cluster) -> tuple[str, bool]:
 
     met = say("readiness.met", met=counts[Status.MET], total=len(checklist))
     if verdict_of(report, cluster) is Verdict.NOT_READY:
-        findings = _readiness.serious_findings(report, cluster)
+        findings = readiness.serious_findings(report, cluster)
         all_met = say("conclusion.all-met", findings=findings, total=len(checklist))
         return f"{findings} ({met})" if unknown else all_met, False
     if len(unknown) > _MAX_NAMES:
-        return _readiness.tally(report, cluster), False
+        return readiness.tally(report, cluster), False
     if len(unknown) == 1 and checklist[unknown[0]].lacks_alerts:
         return say("conclusion.no-alerts", tally=met), True
     if unknown:
@@ -319,7 +319,7 @@ def _worst_verdict(report: Report, worst_first: Sequence[Cluster]) -> Conclusion
     ]
     others = [cluster for cluster in worst_first if cluster not in production]
     clusters = production or others
-    verdicts = [_readiness.verdict_words(report, cluster) for cluster in clusters]
+    verdicts = [readiness.verdict_words(report, cluster) for cluster in clusters]
     parts = [
         say(
             "conclusion.production-share" if production else "conclusion.other-share",
@@ -333,7 +333,7 @@ def _worst_verdict(report: Report, worst_first: Sequence[Cluster]) -> Conclusion
         parts.append(say("conclusion.others-unfit", count=unfit))
     if report.unread:
         parts.append(say("readiness.not-audited", count=len(report.unread)))
-    style = _readiness.verdict_style(report, clusters[0])
+    style = readiness.verdict_style(report, clusters[0])
     if style == Verdict.READY and (unfit or report.unread):
         style = Verdict.UNCONFIRMED
     return Conclusion(verdicts[0], _clauses(*parts), style)

@@ -1,4 +1,4 @@
-"""Grouping of findings and notices into the entries of a report: one for each rule and code."""
+"""Grouping of findings into the entries of a report: one for each rule and code."""
 
 from __future__ import annotations
 
@@ -7,9 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from kafkalint.checks.settings.keys import written_name
-from kafkalint.core.notices import Notice
-from kafkalint.core.phrases import NO_REASON, Reason
-from kafkalint.core.render_commands import split_pipeline
+from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Solution, combined_solution
@@ -20,20 +18,7 @@ from kafkalint.model import Cluster, Directory, Listener, Node, Setting, Topic
 from kafkalint.model.entity import owning_node
 from kafkalint.model.facts.listeners.resolution import shown_name
 from kafkalint.model.facts.topics import replication_factor
-from kafkalint.reporters._language import listed, localize, say, subject_name
-
-NOTICE_KINDS = (
-    "bug",
-    "base",
-    "unreadable",
-    "permission",
-    "suppression",
-    "compared",
-    "unresolved",
-    "skipped",
-    "hint",
-)
-"""The kinds of notices, the most important first."""
+from kafkalint.reporters.localization import listed, say, subject_name
 
 _MAX_SUBJECTS = 10
 
@@ -234,29 +219,3 @@ def _lacks_own_key(finding: Finding) -> bool:
 def solution(findings: Sequence[Finding]) -> Solution:
     """Return the edits, commands and manual changes for findings of one rule and cluster."""
     return combined_solution(findings)
-
-
-def grouped_notices(notices: Iterable[Notice]) -> list[list[Notice]]:
-    """Return the notices grouped by kind and message, the most important first."""
-    groups: dict[tuple[Reason, str], list[Notice]] = {}
-    for notice in sorted(notices, key=_importance):
-        groups.setdefault((notice.label, notice.message), []).append(notice)
-    return list(groups.values())
-
-
-def _importance(notice: Notice) -> int:
-    is_unchecked = notice.deployment or notice.is_about_edit
-    return NOTICE_KINDS.index("unreadable" if is_unchecked else notice.kind)
-
-
-def split_commands(notice: Notice) -> tuple[str, list[str]]:
-    """Return the localized text of a notice, and the commands with which it ends."""
-    message = localize(notice.text)
-    text, *commands = message.split("\n") if notice.kind == "permission" else [message]
-    text, pipeline = split_pipeline(text)
-    return text, [pipeline] if pipeline else commands
-
-
-def notice_location(notice: Notice) -> str:
-    """Return `path:line`, the path alone, or "" if the notice is about no file."""
-    return f"{notice.path}:{notice.line}" if notice.path and notice.line else notice.path

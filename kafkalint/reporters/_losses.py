@@ -15,7 +15,7 @@ from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcome
 from kafkalint.model.facts.availability.running_losses import Loss, losses
 from kafkalint.model.facts.health.partition_state import broker_id, stale_metadata_reason
 from kafkalint.model.facts.nodes import brokers, serving_brokers
-from kafkalint.reporters._language import listed, localize, say
+from kafkalint.reporters.localization import listed, localize, say
 
 _LABEL = {
     "any broker": phrase("failure.broker"),

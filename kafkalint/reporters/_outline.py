@@ -21,9 +21,9 @@ from kafkalint.model.facts.health.running_cluster import has_state
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import all_listeners, shown_name
 from kafkalint.model.facts.topics import min_isr, replication_factor
-from kafkalint.reporters import Style, _causes, _readiness
+from kafkalint.reporters import Style, _causes, readiness
 from kafkalint.reporters._entries import Entry, by_problem, worst_first
-from kafkalint.reporters._language import environment_name, listed, localize, say
+from kafkalint.reporters.localization import environment_name, listed, localize, say
 
 _MAX_UNFOLDED_CLUSTERS = 10
 _MAX_NAMES = 3
@@ -110,8 +110,8 @@ class Outline:
 def outline(report: Report, style: Style) -> Outline:
     """Arrange a report, with an entry for each finding that the style shows."""
     names = display_names(report.all_clusters)
-    cluster = _readiness.only_cluster(report)
-    variants = _readiness.summarized_clusters(report)
+    cluster = readiness.only_cluster(report)
+    variants = readiness.summarized_clusters(report)
     clusters = [cluster for cluster in variants if cluster.is_kafka]
     remarks = [*assumptions(cluster)] if cluster else [*_shared_assumptions(clusters, names)]
     remarks += _variant_remarks(variants, names)
@@ -157,7 +157,7 @@ def _sections(
         for cluster, of_cluster in _by_cluster(findings, variants).items():
             earlier = by_cluster.setdefault(cluster, [])
             earlier += _entries(report, style, of_cluster, is_minor, is_first=not earlier)
-    for cluster in dict.fromkeys((*_readiness.worst_first(report), *by_cluster)):
+    for cluster in dict.fromkeys((*readiness.worst_first(report), *by_cluster)):
         if entries := by_cluster.get(cluster, []):
             whole = [entry for entry in entries if not is_minor(entry)]
             minor = [entry for entry in entries if is_minor(entry)]
@@ -214,7 +214,7 @@ def _with_acceptance_note(
     result = list(entries)
     for index, entry in enumerate(entries):
         if _is_allowed_by_guide(entry) and not is_minor(entry):
-            note = _readiness.with_configuration_name(say("checklist.stricter"), report)
+            note = readiness.with_configuration_name(say("checklist.stricter"), report)
             result[index] = replace(entry, note=note)
             break
     return result
@@ -287,8 +287,8 @@ def checklist(report: Report, cluster: Cluster, *, full: bool = False) -> list[C
     With `full`, reasons that differ in more than their cause are all given.
     """
     rows = []
-    unknown: list[_readiness.Row] = []
-    for row in _readiness.rows(report, cluster):
+    unknown: list[readiness.Row] = []
+    for row in readiness.rows(report, cluster):
         if row.status is Status.UNKNOWN:
             rows.append(_unknown_row(row, unknown, full=full))
             unknown.append(row)
@@ -323,7 +323,7 @@ def other_findings(report: Report, cluster: Cluster) -> str:
 
 
 def _unknown_row(
-    row: _readiness.Row, earlier: Sequence[_readiness.Row], *, full: bool
+    row: readiness.Row, earlier: Sequence[readiness.Row], *, full: bool
 ) -> ChecklistRow:
     name = row.requirement.id
     for other in earlier:
@@ -339,7 +339,7 @@ def _unknown_row(
     return ChecklistRow(name, row.status, row.evidence, say("checklist.hint", hint=hint))
 
 
-def _exemption(report: Report, cluster: Cluster, row: _readiness.Row) -> str:
+def _exemption(report: Report, cluster: Cluster, row: readiness.Row) -> str:
     """Return why no violation of a requirement counts, such as "suppressed"; "" if one does."""
     reasons = []
     for finding in report.violations_of(cluster, row.requirement.id):
@@ -409,14 +409,14 @@ def environment_title(report: Report, clusters: Sequence[Cluster]) -> str:
         return say("detection.fallback-title", environment=name)
     if reasons := [localize(environment.reason) for environment in assumed]:
         return say("detection.assumed-title", environment=name, reasons=listed(reasons, 2))
-    configured = filter(_readiness.environment_reason, in_files)
+    configured = filter(readiness.environment_reason, in_files)
     reasons = [localize(environment.reason) for environment in configured]
     return f"{name} ({listed(reasons, 2)})" if reasons else name
 
 
 def description(report: Report, cluster: Cluster) -> list[str]:
     """Return the platform, version, size and environment of a cluster for its heading."""
-    return [*_readiness.cluster_details(cluster), environment_title(report, [cluster])]
+    return [*readiness.cluster_details(cluster), environment_title(report, [cluster])]
 
 
 def short_description(report: Report, cluster: Cluster) -> list[str]:
@@ -425,9 +425,9 @@ def short_description(report: Report, cluster: Cluster) -> list[str]:
         return [say("heading.unattached")]
     if cluster not in report.clusters:
         return []  # The change removes it.
-    platform, *_ = _readiness.cluster_details(cluster)
+    platform, *_ = readiness.cluster_details(cluster)
     environment = environment_name(report.environment_of(cluster).name)
-    return [platform, *_readiness.member_counts(cluster), environment]
+    return [platform, *readiness.member_counts(cluster), environment]
 
 
 def exposed_listeners(cluster: Cluster) -> str:

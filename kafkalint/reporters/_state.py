@@ -18,7 +18,7 @@ from kafkalint.model.facts.health.running_cluster import (
     has_state,
     leads_too_many,
 )
-from kafkalint.reporters._language import listed, localize, say
+from kafkalint.reporters.localization import listed, localize, say
 
 _FULL_PERCENT = 85  # as in the rule disk-nearly-full
 _Summary = tuple[str, bool]

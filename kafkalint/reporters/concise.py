@@ -6,7 +6,7 @@ from typing import TextIO
 
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.reporters import PLAIN, Style, _acceptance, _changes
+from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._locations import address
 
 
@@ -27,6 +27,6 @@ def _line(report: Report, finding: Finding, level: str) -> str:
     if origin.path:
         line, column = (origin.span.line, origin.span.column) if origin.span else (1, 1)
         location = address(origin) or f"{location}:{line}:{column}"
-    advice = _acceptance.brief(report, finding)
+    advice = acceptance.brief(report, finding)
     message = visible(" ".join([*finding.message.split(), *advice]))
     return f"{location}: {level} {finding.rule.id} {message}"

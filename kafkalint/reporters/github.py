@@ -13,11 +13,11 @@ from typing import TextIO
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import PLAIN, Style, _acceptance, _changes
+from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._conclusion import required_readiness
 from kafkalint.reporters._entries import Entry, entries
-from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._locations import Repository, address, origins
+from kafkalint.reporters.localization import listed, plural
 
 MOST = 10
 _LEVELS = {
@@ -62,7 +62,7 @@ def _run_annotations(report: Report, style: Style) -> Iterator[tuple[str, str, s
         yield "error", "Clusters not audited", _as_text(lines)
     if gaps := [gap for gap in report.gaps if gap.trailer]:
         lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
-        lines += _acceptance.lines(report, gaps)
+        lines += acceptance.lines(report, gaps)
         yield "error", "The check is incomplete", _as_text(lines)
     is_comparison = report.affected is not None
     if is_comparison and (verdict := required_readiness(report, style)):
@@ -98,7 +98,7 @@ def _annotation(level: str, entry: Entry, repository: Repository, report: Report
         message = f"{listed(member.cluster.label for member in entry.findings)}: {message}"
     if source := finding.rule.written_in:
         message = f"{source}: {message}"
-    advice = _acceptance.lines(report, entry.findings)
+    advice = acceptance.lines(report, entry.findings)
     text = "\n".join(filter(None, (message, finding.short_fix or finding.fix, *advice)))
     return _command(level, properties, visible(text, keep="\n"))
 

@@ -10,7 +10,7 @@ from typing import TextIO
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.reporters import PLAIN, Style, _acceptance, _changes
+from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._locations import Repository, origins
 
 _SEVERITIES = {
@@ -35,7 +35,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         if style.conditions.fails_on_low or not report.is_minor_violation(finding)
     ]
     for finding, severity in rated + [(change, "info") for change in _changes.remarks(report)]:
-        advice = _acceptance.brief(report, finding)
+        advice = acceptance.brief(report, finding)
         origin = origins(finding)[0]
         path = (origin.path and repository.path(origin.path)) or finding.cluster.id
         mark = f"{finding.fingerprint}\n{path}"

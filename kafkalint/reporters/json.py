@@ -22,7 +22,7 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts import nodes
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.health.running_cluster import current_state
-from kafkalint.reporters import PLAIN, Style, _acceptance, _readiness
+from kafkalint.reporters import PLAIN, Style, acceptance, readiness
 
 VERSION = 1
 
@@ -132,7 +132,7 @@ def checklist_json(report: Report, cluster: Cluster) -> list[dict[str, Any]]:
             "accepted": row.is_accepted,
             "declared": row.is_declared,
         }
-        for row in _readiness.rows(report, cluster)
+        for row in readiness.rows(report, cluster)
     ]
 
 
@@ -216,7 +216,7 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
 
 
 def _finding(finding: Finding, report: Report) -> dict[str, Any]:
-    entries = _acceptance.suppression_entries(report, [finding])
+    entries = acceptance.suppression_entries(report, [finding])
     solution = finding.solution
     manual_steps = "".join(f"\n\n    {change}" for change in solution.manual)
     return {
@@ -255,7 +255,7 @@ def review_as_dict(solution: Solution) -> dict[str, Any]:
 
 def acceptance_as_dict(report: Report) -> dict[str, list[str]]:
     """Return the commands that accept the effects and gaps of a pull request, or {}."""
-    commands = _acceptance.commands(report, _acceptance.failing_results(report))
+    commands = acceptance.commands(report, acceptance.failing_results(report))
     return {"acceptance": commands} if commands else {}
 
 
@@ -271,7 +271,7 @@ def change_as_dict(change: Finding, report: Report) -> dict[str, Any]:
         "message": change.message,
         "locations": _locations(change.locations),
         "accepted": change.suppressed,
-        "acceptance": next(reversed(_acceptance.brief(report, change)), None),
+        "acceptance": next(reversed(acceptance.brief(report, change)), None),
     }
 
 

@@ -13,7 +13,7 @@ from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
-from kafkalint.reporters import PLAIN, Style, _acceptance, _changes, _readiness
+from kafkalint.reporters import PLAIN, Style, _changes, acceptance, readiness
 from kafkalint.reporters._locations import address
 
 _Outcome = Literal["", "failure", "error", "skipped"]
@@ -39,7 +39,7 @@ def _files_suite(report: Report, problems: Sequence[Notice]) -> ElementTree.Elem
     suite = ElementTree.Element("testsuite", name="files")
     for notice in problems:
         gaps = [gap for gap in report.gaps if gap.notice == notice]
-        advice = "\n".join(_acceptance.lines(report, gaps))
+        advice = "\n".join(acceptance.lines(report, gaps))
         _test(suite, notice.path or notice.kind, "error", notice.message, advice)
     if not problems:
         _test(suite, "clusters", "error", "no file describes a Kafka cluster")
@@ -49,7 +49,7 @@ def _files_suite(report: Report, problems: Sequence[Notice]) -> ElementTree.Elem
 
 def _suite(report: Report, cluster: Cluster, name: str, style: Style) -> ElementTree.Element:
     suite = ElementTree.Element("testsuite", name=visible(name))
-    for row in _readiness.rows(report, cluster):
+    for row in readiness.rows(report, cluster):
         _requirement_test(suite, row)
     for change in _changes.remarks(report):
         if change.cluster is cluster and change.effect:
@@ -93,11 +93,11 @@ def _findings_test(
     elif not style.problems(active):
         _test(suite, rule_id, "skipped", f"low: {first.message}")
     else:
-        lines = "\n".join(["", *map(_line, active), *_acceptance.lines(report, active)])
+        lines = "\n".join(["", *map(_line, active), *acceptance.lines(report, active)])
         _test(suite, rule_id, "failure", first.message, lines, first.severity.word)
 
 
-def _requirement_test(suite: ElementTree.Element, row: _readiness.Row) -> None:
+def _requirement_test(suite: ElementTree.Element, row: readiness.Row) -> None:
     name = f"requirement: {row.requirement.id}"
     if row.status is Status.MET:
         _test(suite, name)

@@ -31,7 +31,6 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import SECURITY_GROUPS, Rule
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters._locations import Repository, SourceLines, origins
-from kafkalint.reporters._prose import markdown, parts
 from kafkalint.reporters.json import (
     acceptance_as_dict,
     change_as_dict,
@@ -40,6 +39,7 @@ from kafkalint.reporters.json import (
     verdict_json,
 )
 from kafkalint.reporters.markdown.escaping import escaped
+from kafkalint.reporters.prose import markdown, parts
 
 SCHEMA = (
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"

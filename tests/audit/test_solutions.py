@@ -32,7 +32,7 @@ def _project(tree: Tree) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted({*reporters.names()} - {"html", "text"}))
+@pytest.mark.parametrize("name", sorted({*reporters.FORMATS} - {"html", "text"}))
 def test_report_that_offers_no_edit_reads_the_deployment_once(cli: Cli, name: str) -> None:
     with mock.patch.object(pipeline, "read", wraps=pipeline.read) as read:
         assert cli("check", "--format", name).status == 1
@@ -42,7 +42,7 @@ def test_report_that_offers_no_edit_reads_the_deployment_once(cli: Cli, name: st
 def test_writing_a_report_with_edits_reads_nothing() -> None:
     report = audit_with_edits(["."], Options())
     with mock.patch.object(pipeline, "read") as read:
-        for name in reporters.names():
+        for name in reporters.FORMATS:
             reporters.load(name).write(report, io.StringIO(), reporters.Style(full=True))
     read.assert_not_called()
 

@@ -238,7 +238,7 @@ def test_secret_of_the_base_is_hidden() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("form", reporters.names())
+@pytest.mark.parametrize("form", reporters.FORMATS)
 def test_every_format_says_how_to_accept(form: str) -> None:
     result = check_change(form)
     assert result.status == 1
@@ -295,7 +295,7 @@ def deleted_cluster(branch: None) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("form", reporters.names())
+@pytest.mark.parametrize("form", reporters.FORMATS)
 def test_removed_cluster_is_reported_and_can_be_accepted(deleted_cluster: None, form: str) -> None:
     result = check_change(form, "--full")
     assert result.status == 1

@@ -269,7 +269,7 @@ def test_several_reports_are_of_one_audit(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("form", reporters.names())
+@pytest.mark.parametrize("form", reporters.FORMATS)
 def test_no_report_of_the_example_holds_a_secret(
     cli: Cli, form: str, checkout: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -53,7 +53,7 @@ def audit_live(*arguments: str) -> tuple[CommandResult, Any]:
 
 
 def test_every_cluster_is_reported_in_every_format() -> None:
-    result, report = audit_live("--all", *(f"--format={x}={x}" for x in reporters.names()))
+    result, report = audit_live("--all", *(f"--format={x}={x}" for x in reporters.FORMATS))
     assert result.status == 3
     assert {x["id"]: x["environment"] for x in report["clusters"]} == {
         "orders": "production",

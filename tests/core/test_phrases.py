@@ -30,7 +30,7 @@ from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 from kafkalint.readers.live.permissions import NEEDS
-from kafkalint.reporters._entries import NOTICE_KINDS
+from kafkalint.reporters.notices import NOTICE_KINDS
 
 PACKAGE = Path(kafkalint.__file__).parent
 EVIDENCE_NOUNS = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from invocation import audit_files
 
-from kafkalint.reporters import _language
+from kafkalint.reporters import localization
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -42,7 +42,7 @@ resource "aws_msk_cluster" "orders" {
 
 
 def short_fix(rule: str, files: dict[str, str]) -> str:
-    report = _language.localized(audit_files(files, select=(rule,)))
+    report = localization.localized(audit_files(files, select=(rule,)))
     return report.findings[0].short_fix
 
 
@@ -92,7 +92,7 @@ def test_missing_setting_comes_with_its_field() -> None:
 
 
 def test_korean_keeps_the_assignment() -> None:
-    with _language.use_language("ko"):
+    with localization.use_language("ko"):
         fix = short_fix(ONE_REPLICA, {"kafka.yaml": STRIMZI})
     assert fix == (
         "`spec.kafka.config`에 `default.replication.factor: 3` 설정을 적용하고, "

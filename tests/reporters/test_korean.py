@@ -18,7 +18,7 @@ from kafkalint.core.unknown_reasons import because
 from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules import catalogue
-from kafkalint.reporters import _language
+from kafkalint.reporters import localization
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.reporters.text.paint import columns
 from kafkalint.syntax.placeholders import no_value
@@ -49,23 +49,23 @@ def test_checklist_is_translated_completely_and_keeps_its_values() -> None:
 def test_phrases_are_translated_inside_other_texts() -> None:
     reason = because(verbatim("log.dirs"), no_value("${DIR}"))
     defaults = joined_reasons([defaults_to("Kafka", "a=1"), defaults_to("MSK", "b=2")])
-    with _language.use_language("ko"):
-        assert _language.localize(reason) == "log.dirs: 이 파일들에는 ${DIR} 값이 없습니다"
-        assert _language.localize(defaults) == "Kafka 기본값: a=1; MSK 기본값: b=2"
+    with localization.use_language("ko"):
+        assert localization.localize(reason) == "log.dirs: 이 파일들에는 ${DIR} 값이 없습니다"
+        assert localization.localize(defaults) == "Kafka 기본값: a=1; MSK 기본값: b=2"
 
 
 def test_text_that_only_equals_a_label_is_not_translated() -> None:
-    with _language.use_language("ko"):
-        assert _language.say("subject.topic", name="production") == "토픽 production"
+    with localization.use_language("ko"):
+        assert localization.say("subject.topic", name="production") == "토픽 production"
 
 
 def test_translation_does_not_restore_a_redacted_value() -> None:
     texts = ("ssl.key.password=Xk29fQ7zLp", "${DIR}")
     notices = [Notice("unresolved", "", 0, no_value(text)) for text in texts]
     report = Redaction((), {}).report(Report("production", "", notices=notices))
-    with _language.use_language("ko"):
-        assert "Xk29fQ7zLp" not in _language.localize(report.notices[0].text)
-        assert not _language.localize(report.notices[1].text).isascii()
+    with localization.use_language("ko"):
+        assert "Xk29fQ7zLp" not in localization.localize(report.notices[0].text)
+        assert not localization.localize(report.notices[1].text).isascii()
 
 
 def test_warning_about_data_loss_is_translated(cli: Cli, directory: Path) -> None:
@@ -114,7 +114,7 @@ def test_rule_without_translation_is_reported_in_english(cli: Cli, directory: Pa
         ({"LANG": "C", "KAFKALINT_LANG": "ko"}, [], True),
         *(
             ({"LANG": "ko_KR.UTF-8"}, ["--format", name], name in reporters.TRANSLATED)
-            for name in reporters.names()
+            for name in reporters.FORMATS
         ),
     ],
 )
@@ -132,4 +132,4 @@ def test_locale_chooses_the_language_of_reports_for_people(
         monkeypatch.setenv(name, value)
     result = cli("check", *options, "server.properties")
     assert bool(re.search("[가-힣]", result.stdout)) == is_korean
-    assert _language.current() == "en"
+    assert localization.current() == "en"

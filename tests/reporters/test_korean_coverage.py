@@ -15,7 +15,7 @@ from kafkalint.engine import requirements
 from kafkalint.engine.findings import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.reporters import _language, _readiness
+from kafkalint.reporters import localization, readiness
 
 DEPLOYMENTS = sorted([*CHECKOUT.glob("tests/deployments/*/"), *CHECKOUT.glob("examples/*/")])
 READINESS_RULES = [rule for rule in catalogue.built_in() if requirements.of_rule(rule.id)]
@@ -126,14 +126,14 @@ resource "confluent_kafka_cluster" "search" {
 
 
 def korean_texts(report: Report) -> list[str]:
-    with _language.use_language("ko"):
-        report = _language.localized(report)
+    with localization.use_language("ko"):
+        report = localization.localized(report)
         texts = [finding.message for finding in report.findings]
-        texts += [_language.localize(check.reason) for check in report.undecided]
+        texts += [localization.localize(check.reason) for check in report.undecided]
         for finding in report.findings:
             texts += COMMENT.findall(finding.fix)
         for cluster in report.clusters:
-            for row in _readiness.rows(report, cluster):
+            for row in readiness.rows(report, cluster):
                 texts += [row.evidence, row.hint]
     return texts
 

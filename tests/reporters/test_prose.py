@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.reporters._prose import first_sentence, markdown, parts
+from kafkalint.reporters.prose import first_sentence, markdown, parts
 
 
 def test_sentences_over_several_lines_are_one_paragraph() -> None:

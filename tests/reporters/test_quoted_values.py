@@ -42,7 +42,7 @@ services:
 
 def render_all_formats(files: dict[str, str]) -> str:
     report = audit_files(files)
-    return "".join(render(report, name) for name in reporters.names())
+    return "".join(render(report, name) for name in reporters.FORMATS)
 
 
 @pytest.mark.parametrize(

@@ -147,7 +147,7 @@ def misspelt(key: str, rng: random.Random) -> str:
 def render_all_formats(report: Report) -> str:
     """Return the report in every format, with all optional sections, as one text."""
     show = frozenset(reporters.SHOWABLE)
-    outputs = [render(report, name, width=200, show=show) for name in reporters.names()]
+    outputs = [render(report, name, width=200, show=show) for name in reporters.FORMATS]
     return "".join(outputs) + render(report, "text", width=200, full=True)
 
 
@@ -969,7 +969,7 @@ data:
 def test_secret_in_unmapped_variable_is_redacted(tree: Tree, files: dict[str, str]) -> None:
     tree(files)
     report = audit_with_edits(["."], Options())
-    shown = "".join(render(report, name) for name in reporters.names())
+    shown = "".join(render(report, name) for name in reporters.FORMATS)
 
     assert "is stored in plain text" in shown
     assert "Winter" not in shown
@@ -991,7 +991,7 @@ def test_password_starting_with_dollar_is_not_a_reference(value: str, is_shown: 
 def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: str) -> None:
     tree({"server.properties": f"{BROKER}{line}\n"})
     report = audit_with_edits(["."], Options())
-    shown = "".join(render(report, name, full=True) for name in reporters.names())
+    shown = "".join(render(report, name, full=True) for name in reporters.FORMATS)
 
     assert "invalid-value" in shown
     assert "Winter" not in shown
@@ -1018,7 +1018,7 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
     cluster = 'resource "aws_msk_cluster" "a" {\n  cluster_name = "a_${var.word}"\n}\n'
     tree({"main.tf": variable + cluster})
     report = audit_with_edits(["."], Options())
-    shown = "".join(render(report, name, full=True) for name in reporters.names())
+    shown = "".join(render(report, name, full=True) for name in reporters.FORMATS)
 
     assert "msk-cluster-name-invalid" in shown
     assert "Winter" not in shown

@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import Group, LogDir, Offset, Partition, Reassignment, Refusal
 from kafkalint.reporters import _state
-from kafkalint.reporters._language import use_language
+from kafkalint.reporters.localization import use_language
 from tests.reporters import running
 from tests.reporters.reports import render
 

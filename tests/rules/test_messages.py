@@ -8,7 +8,7 @@ import pytest
 from empty_values import texts_with_gaps
 from invocation import Audit, Cli, audit_files
 
-from kafkalint.reporters import _language
+from kafkalint.reporters import localization
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -123,8 +123,8 @@ def test_brokers_without_rack_are_named_if_others_have_one() -> None:
 
 def test_korean_has_the_same_wording_and_label(audit: Audit) -> None:
     report = audit({"server.properties": BROKER}, select=(ONE_REPLICA,))
-    with _language.use_language("ko"):
-        (finding,) = _language.localized(report).findings
+    with localization.use_language("ko"):
+        (finding,) = localization.localized(report).findings
     assert finding.message == "새 토픽의 복제본이 1개입니다 (Kafka 기본값)."
 
 

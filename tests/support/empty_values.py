@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import _readiness
+from kafkalint.reporters import readiness
 
 _GAP = re.compile(
     r"""
@@ -31,7 +31,7 @@ def _texts(report: Report) -> Iterator[str]:
     yield from (notice.message for notice in report.notices)
     yield from (str(check.reason) for check in report.undecided)
     for cluster in report.clusters:
-        yield from _readiness.cluster_details(cluster)
-        for row in _readiness.rows(report, cluster):
+        yield from readiness.cluster_details(cluster)
+        for row in readiness.rows(report, cluster):
             yield row.evidence
             yield row.hint

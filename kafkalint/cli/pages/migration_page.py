@@ -18,8 +18,8 @@ from kafkalint.engine.rules import runbook
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import broker_count
-from kafkalint.reporters import _language
-from kafkalint.reporters._language import say
+from kafkalint.reporters import localization
+from kafkalint.reporters.localization import say
 from kafkalint.reporters.text.paint import Paint
 
 _Advice = str | tuple[runbook.RunbookStep, ...]
@@ -128,7 +128,7 @@ def _runbook(migration: Migration, finding: Finding) -> tuple[runbook.RunbookSte
     """Return the steps of the runbook to which a fix refers, if the files suffice for them."""
     for reference in _RULE_REFERENCE.finditer(finding.fix):
         if rule := migration.rules.get(reference["rule"]):
-            steps = tuple(runbook.steps(rule, migration.cluster, _language.current()))
+            steps = tuple(runbook.steps(rule, migration.cluster, localization.current()))
             if steps and not any(step.stops for step in steps):
                 return steps
     return ()

@@ -13,7 +13,11 @@ from functools import cache, lru_cache
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.definitions.unknown_keys import edit_distance
-from kafkalint.knowledge.secrets.key_names import _FILE_NAMES, is_jaas_user_option, is_sensitive
+from kafkalint.knowledge.secrets.key_names import (
+    CREDENTIALS_FILE_KEY,
+    is_jaas_user_option,
+    is_sensitive,
+)
 from kafkalint.syntax.placeholders import placeholder
 
 _WORDS = {
@@ -166,7 +170,7 @@ def resembles_sensitive(key: str) -> bool:
     """Return whether `key` is not a Kafka setting, and may be a misspelt key of a secret."""
     if not _HINTS.search(key) or key == "PWD":
         return False
-    if _FILE_NAMES.search(key.lower().replace("_", ".")) or _is_reference(key):
+    if CREDENTIALS_FILE_KEY.search(key.lower().replace("_", ".")) or _is_reference(key):
         return False
     words = [word for word in _PARTS.split(_CAPITALS.sub(".", key).lower()) if word]
     joined = "".join(words)

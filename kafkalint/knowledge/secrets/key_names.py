@@ -24,7 +24,7 @@ SENSITIVE_WORDS = tuple("pass pw secret token key jaas truststore credential aut
 """A prefilter for `_SECRET`: each of its alternatives must contain one of these words."""
 
 # What Docker images of Kafka call credentials are names of files that hold them.
-_FILE_NAMES = regex(r"ssl[.-](key|keystore|truststore)[.-]credentials$")
+CREDENTIALS_FILE_KEY = regex(r"ssl[.-](key|keystore|truststore)[.-]credentials$")
 
 
 @lru_cache(maxsize=4096)
@@ -36,7 +36,7 @@ def is_sensitive(key: str) -> bool:
     Inline certificates are public, but SslConfigs gives them the type `password` too (Kafka 4.1).
     """
     name = key.lower().replace("_", ".")
-    return bool(_SECRET.search(name)) and not _FILE_NAMES.search(name)
+    return bool(_SECRET.search(name)) and not CREDENTIALS_FILE_KEY.search(name)
 
 
 def is_jaas_user_option(key: str) -> bool:

@@ -30,19 +30,19 @@ from kafkalint.model.kinds import Exposure, NodeRole
 from kafkalint.reporters import (
     PLAIN,
     Style,
-    _acceptance,
     _changes,
     _conclusion,
     _entries,
-    _language,
     _losses,
     _outline,
-    _readiness,
     _state,
+    acceptance,
+    localization,
+    readiness,
 )
-from kafkalint.reporters._language import listed, localize, say
 from kafkalint.reporters._locations import Settings, location
-from kafkalint.reporters._prose import parts
+from kafkalint.reporters.localization import listed, localize, say
+from kafkalint.reporters.prose import parts
 
 _PROTECTION: dict[str, tuple[str, Reason | str]] = {
     "PLAINTEXT": ("open", phrase("listener.plaintext")),
@@ -93,7 +93,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         "step_clusters": _outline.step_clusters,
         "say": say,
         "localize": localize,
-        "marks": _readiness.MARKS,
+        "marks": readiness.MARKS,
     }
     environment.globals["solution"] = partial(_solution, report)
     environment.globals["quote"] = Settings(report).quote
@@ -103,14 +103,14 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     entries = [entry for section in outline.sections for entry in section.all_entries]
     page = environment.get_template("page.html").generate(
         version=__version__,
-        language=_language.current(),
+        language=localization.current(),
         verdict=_conclusion.headline(report, style),
         total=_conclusion.total_of_entries(report, style, entries),
         outline=outline,
         uncounted=_conclusion.uncounted(report).values(),
-        requirements=_readiness.all_requirements(),
+        requirements=readiness.all_requirements(),
         report=report,
-        acceptance=_acceptance.steps(report, _acceptance.failing_results(report)),
+        acceptance=acceptance.steps(report, acceptance.failing_results(report)),
         effects_title=_changes.title(report),
         effects=_changes.effect_groups(report, outline.names),
         clusters=clusters,
@@ -138,7 +138,7 @@ def _cluster_sections(report: Report, outline: _outline.Outline) -> list[Printed
     by_cluster = {part.clusters[0]: part for part in report.by_cluster()}
     entries = {section.cluster: section.all_entries for section in outline.sections}
     sections = []
-    for cluster in _readiness.summarized_clusters(report):
+    for cluster in readiness.summarized_clusters(report):
         with contained(report.notices, "drawing its cluster", cluster.anchor.path):
             sections.append(
                 _section(report, by_cluster[cluster], outline, entries.get(cluster, ()))
@@ -167,7 +167,7 @@ def _section(
         "other": outline.others.get(cluster, ""),
         "state": [*_state.rows(cluster)],
         "partitions": sum(len(t.placement.or_else(())) for t in cluster.declared_topics),
-        "checklist": _readiness.rows(part_report, cluster),
+        "checklist": readiness.rows(part_report, cluster),
         "zones": _zones(cluster, above_low),
         "clients": [*_clients(cluster, part_report.active)],
         "canary": [*_state.canary_lines(cluster)],

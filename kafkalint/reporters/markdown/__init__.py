@@ -10,7 +10,7 @@ from kafkalint.engine import outcome
 from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import Heading
 from kafkalint.reporters import PLAIN, Style, _attention, _conclusion, _outline, _state
-from kafkalint.reporters._language import plural, say
+from kafkalint.reporters.localization import plural, say
 from kafkalint.reporters.markdown import comment, summary
 from kafkalint.reporters.markdown.escaping import escaped, escaped_notice, escaped_prose
 from kafkalint.reporters.markdown.findings import FindingList
@@ -118,7 +118,7 @@ def _total(report: Report, style: Style) -> Iterator[str]:
 
 
 def _acceptance_steps(report: Report) -> list[str]:
-    blocks = list(comment.acceptance(report))
+    blocks = list(comment.acceptance_steps(report))
     if _size(blocks) > ROOM // 6:  # a truncated command would not work
         return ["\nThe text report says how to accept these results."]
     return blocks

@@ -13,14 +13,13 @@ from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Cluster
 from kafkalint.reporters import (
     Style,
-    _acceptance,
     _changes,
-    _entries,
-    _readiness,
+    acceptance,
+    readiness,
 )
 from kafkalint.reporters._changes import EffectGroup
-from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._outline import Outline
+from kafkalint.reporters.localization import listed, plural, say
 from kafkalint.reporters.markdown.escaping import (
     escaped,
     escaped_notice,
@@ -28,6 +27,7 @@ from kafkalint.reporters.markdown.escaping import (
     escaped_with_links,
 )
 from kafkalint.reporters.markdown.findings import sublist
+from kafkalint.reporters.notices import notice_location
 
 _MAX_NAMES = 2
 _HARMFUL_IMPACTS: tuple[Impact, ...] = ("broken", "data-loss", "outage")
@@ -51,7 +51,7 @@ def gaps(report: Report) -> Iterator[str]:
                 f"- {escaped_notice(str(gap.cause))}.<br>Fix: {escaped_prose(str(gap.fix))}."
             )
         else:  # the message of a reader includes its advice
-            parts = (_entries.notice_location(gap.notice), str(gap.cause))
+            parts = (notice_location(gap.notice), str(gap.cause))
             items.append(f"- {escaped_notice(': '.join(filter(None, parts)))}")
     if report.incomplete and not (items or report.all_clusters):
         items.append("- No file describes a Kafka cluster.<br>Fix: correct the checked paths.")
@@ -71,7 +71,7 @@ def assumptions(report: Report, names: Mapping[Cluster, str], style: Style) -> I
             continue
         if environment.is_production and passes:
             continue  # It would pass in any environment.
-        reason = _readiness.environment_reason(environment)
+        reason = readiness.environment_reason(environment)
         names_by_reason.setdefault(reason, []).append(names[cluster])
     lines = []
     for reason, group in names_by_reason.items():
@@ -135,11 +135,11 @@ def _is_added(report: Report, cluster: Cluster) -> bool:
 
 def _status_changes(report: Report, cluster: Cluster) -> Iterator[str]:
     if _is_added(report, cluster):
-        yield f"new cluster: {_readiness.verdict_words(report, cluster)}"
+        yield f"new cluster: {readiness.verdict_words(report, cluster)}"
     before = (report.affected or {})[cluster]
     if not before:
         return
-    for row in _readiness.rows(report, cluster):
+    for row in readiness.rows(report, cluster):
         status = before[row.requirement.id].status
         if status is row.status:
             continue
@@ -175,9 +175,9 @@ def _has_ignored_edit(report: Report, cluster: Cluster) -> bool:
     return any(notice.is_ignored_edit and notice.path in paths for notice in report.notices)
 
 
-def acceptance(report: Report) -> Iterator[str]:
+def acceptance_steps(report: Report) -> Iterator[str]:
     """Yield the instructions that accept the results."""
-    for text, code in _acceptance.steps(report, _acceptance.failing_results(report)):
+    for text, code in acceptance.steps(report, acceptance.failing_results(report)):
         # Indented, because a name could close a fence.
         block = "".join(f"\n    {line}" for line in code)
         yield f"\n{text}\n{block}".rstrip()

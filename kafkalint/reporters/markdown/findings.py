@@ -9,9 +9,9 @@ from urllib.parse import quote
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import _outline
 from kafkalint.reporters._entries import Entry
-from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._locations import Repository, address, origins
 from kafkalint.reporters._outline import Outline
+from kafkalint.reporters.localization import listed, plural, say
 from kafkalint.reporters.markdown.escaping import escaped, escaped_prose, escaped_with_links
 from kafkalint.workspace import disk
 

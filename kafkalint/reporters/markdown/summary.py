@@ -8,11 +8,11 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.health.running_cluster import has_state
-from kafkalint.reporters import _losses, _outline, _readiness, _state
-from kafkalint.reporters._language import say
+from kafkalint.reporters import _losses, _outline, _state, readiness
 from kafkalint.reporters._outline import Outline
-from kafkalint.reporters._readiness import MARKS
+from kafkalint.reporters.localization import say
 from kafkalint.reporters.markdown.escaping import escaped, escaped_prose
+from kafkalint.reporters.readiness import MARKS
 
 _MAX_CLUSTERS = 50
 _MAX_NAME_LENGTH = 200
@@ -65,7 +65,7 @@ def _matrix(report: Report, outline: Outline) -> Iterator[str]:
     if report.unread:
         yield f"\n| {say('matrix.not-audited')} | state |\n|---|---|"
         yield from (f"| {escaped(unread.name)} | {unread.state} |" for unread in report.unread)
-    titles = [item.abbreviation or item.title for item in _readiness.all_requirements()]
+    titles = [item.abbreviation or item.title for item in readiness.all_requirements()]
     if outline.others:
         titles.append(say("matrix.other"))
     for group in outline.matrix:
@@ -79,6 +79,6 @@ def _matrix(report: Report, outline: Outline) -> Iterator[str]:
             marks = [MARKS[row.status] for row in report.checklist_of(cluster).values()]
             if outline.others:
                 marks.append(MARKS[Status.NOT_MET] if cluster in outline.others else "")
-            yield f"| {name} | {_readiness.verdict_words(report, cluster)} | {' | '.join(marks)} |"
+            yield f"| {name} | {readiness.verdict_words(report, cluster)} | {' | '.join(marks)} |"
         if hidden := group.folded + len(group.clusters) - len(shown):
             yield f"\n{say('matrix.folded', count=hidden)} not shown."

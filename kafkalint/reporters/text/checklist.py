@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from rich.text import Text
 
 from kafkalint.reporters._outline import ChecklistRow
-from kafkalint.reporters._readiness import MARKS
+from kafkalint.reporters.readiness import MARKS
 from kafkalint.reporters.text.paint import Paint, padded
 
 _LABEL_WIDTH = len("authentication ")

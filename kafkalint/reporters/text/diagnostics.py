@@ -17,10 +17,10 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import _entries
 from kafkalint.reporters._copies import copy_lines
 from kafkalint.reporters._entries import Entry
-from kafkalint.reporters._language import listed, localize, localized_finding, say
 from kafkalint.reporters._locations import Quotation, Settings, location
 from kafkalint.reporters._outline import entry_details, other_clusters, step_clusters
-from kafkalint.reporters._prose import first_sentence
+from kafkalint.reporters.localization import listed, localize, localized_finding, say
+from kafkalint.reporters.prose import first_sentence
 from kafkalint.reporters.text.paint import Paint, columns
 
 _INDENT = 2

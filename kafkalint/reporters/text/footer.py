@@ -9,11 +9,12 @@ from rich.text import Text
 from kafkalint.core.notices import INCOMPLETE_KINDS, Notice, NoticeKind
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Report
-from kafkalint.reporters import NextCommand, Style, _conclusion, _copies, _entries, _outline
+from kafkalint.reporters import NextCommand, Style, _conclusion, _copies, _outline
 from kafkalint.reporters._conclusion import Conclusion, Total
 from kafkalint.reporters._copies import SectionWithCopies
-from kafkalint.reporters._language import listed, localize, say, subject_name
 from kafkalint.reporters._locations import location
+from kafkalint.reporters.localization import listed, localize, say, subject_name
+from kafkalint.reporters.notices import grouped_notices, notice_location, split_commands
 from kafkalint.reporters.text.paint import Paint, columns, padded
 
 _MAX_NOTICES = 5
@@ -51,7 +52,7 @@ def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterat
     Without `--full`, minor notices and further ones about the same deployment may only be counted.
     """
     hints = [notice for notice in all_notices if notice.kind == "hint"]
-    groups = _entries.grouped_notices(notice for notice in all_notices if notice.kind != "hint")
+    groups = grouped_notices(notice for notice in all_notices if notice.kind != "hint")
     shown = []
     reported: set[tuple[str, NoticeKind]] = set()
     for number, group in enumerate(groups):
@@ -64,15 +65,15 @@ def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterat
         yield from _notice_lines(group, style, paint)
     if hidden := len(groups) - len(shown):
         yield paint(say("footer.more-notices", count=hidden) + " (--full)", "dim")
-    for group in _entries.grouped_notices(hints):
+    for group in grouped_notices(hints):
         yield from _notice_lines(group, style, paint)
 
 
 def _notice_lines(group: Sequence[Notice], style: Style, paint: Paint) -> Iterator[str]:
     first = group[0]
     limit = len(group) if style.full or first.deployment else _MAX_LOCATIONS
-    where = listed(map(_entries.notice_location, group), limit)
-    text, commands = _entries.split_commands(first)
+    where = listed(map(notice_location, group), limit)
+    text, commands = split_commands(first)
     label = paint.text(f"{localize(first.label)}:", "high" if is_serious(first) else "dim")
     body = paint.text(f" {where}: {text}" if where else f" {text}")
     yield from paint.wrap(label + body, 0, 2)

@@ -11,17 +11,17 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters import (
     Style,
-    _acceptance,
     _changes,
     _conclusion,
     _copies,
     _outline,
-    _readiness,
     _state,
+    acceptance,
+    readiness,
 )
 from kafkalint.reporters._copies import SectionWithCopies
-from kafkalint.reporters._language import say
 from kafkalint.reporters._outline import Outline
+from kafkalint.reporters.localization import say
 from kafkalint.reporters.text import checklist, footer, matrix, overview
 from kafkalint.reporters.text.diagnostics import Diagnostics
 from kafkalint.reporters.text.paint import Paint
@@ -124,7 +124,7 @@ class Layout:
             yield from self._cluster(outline, outline.cluster, chain.from_iterable(remarks))
             return
         if self._style.full:
-            for cluster in _readiness.summarized_clusters(report):
+            for cluster in readiness.summarized_clusters(report):
                 if cluster.is_kafka:
                     yield from self._cluster(outline, cluster)
                     yield from self._current_state(cluster)
@@ -184,7 +184,7 @@ class Layout:
 
     def _acceptance(self) -> _Block:
         report = self._report
-        for text, code in _acceptance.steps(report, _acceptance.failing_results(report)):
+        for text, code in acceptance.steps(report, acceptance.failing_results(report)):
             yield from self._paint.wrap(text, 0)
             yield from (f"  {line}" for line in code)  # not wrapped, so that it can be copied
 

@@ -13,10 +13,10 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import Verdict, verdict_of
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
-from kafkalint.reporters import _readiness
-from kafkalint.reporters._language import say
+from kafkalint.reporters import readiness
 from kafkalint.reporters._outline import Outline
-from kafkalint.reporters._readiness import MARKS, VERDICT_MARKS
+from kafkalint.reporters.localization import say
+from kafkalint.reporters.readiness import MARKS, VERDICT_MARKS
 from kafkalint.reporters.text.paint import Paint, columns, fitted, padded
 
 _MARK_WIDTH = 2
@@ -110,7 +110,7 @@ def _without_middle(name: str, width: int) -> str:
 
 def _headings(width: int, name_width: int, *, has_other: bool) -> list[str]:
     """Return the titles of the columns, abbreviated as far as the names need the room."""
-    requirements = _readiness.all_requirements()
+    requirements = readiness.all_requirements()
     titles = [f" {requirement.title}" for requirement in requirements]
     short = [requirement.abbreviation or requirement.title for requirement in requirements]
     if has_other:

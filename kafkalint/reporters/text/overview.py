@@ -13,7 +13,6 @@ from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.running_losses import Loss, losses
 from kafkalint.reporters import _losses, _outline, _state
-from kafkalint.reporters._language import localize, say
 from kafkalint.reporters._losses import (
     MAX_TABLE_ROWS,
     TABLE_HEAD,
@@ -22,7 +21,8 @@ from kafkalint.reporters._losses import (
     loss_name,
     table_rows,
 )
-from kafkalint.reporters._readiness import MARKS
+from kafkalint.reporters.localization import localize, say
+from kafkalint.reporters.readiness import MARKS
 from kafkalint.reporters.text.paint import Paint, columns, padded
 
 

@@ -16,7 +16,7 @@ from rich.theme import Theme
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.reporters import Style
-from kafkalint.reporters._prose import parts
+from kafkalint.reporters.prose import parts
 
 __all__ = ["MAX_PROSE", "Paint", "columns", "fitted", "padded"]
 

@@ -11,7 +11,7 @@ import pytest
 from kafkalint import audit
 from kafkalint.engine.findings import Report
 from kafkalint.readers.live import model, snapshot
-from kafkalint.reporters import _readiness
+from kafkalint.reporters import readiness
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -94,9 +94,9 @@ def audit_snapshot(**changes: Any) -> Report:
     return audit.audit_against(running, [], ["."], audit.Options())
 
 
-def rows(report: Report) -> dict[str, _readiness.Row]:
+def rows(report: Report) -> dict[str, readiness.Row]:
     assert not report.crashes
-    return {row.requirement.id: row for row in _readiness.rows(report, report.clusters[0])}
+    return {row.requirement.id: row for row in readiness.rows(report, report.clusters[0])}
 
 
 def rows_with(text: str, report: Report) -> set[str]:

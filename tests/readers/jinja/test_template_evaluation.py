@@ -9,7 +9,7 @@ from directories import write
 
 from kafkalint.audit import Options, read_clusters
 from kafkalint.model.facts.settings import effective
-from kafkalint.reporters._readiness import member_counts
+from kafkalint.reporters.readiness import member_counts
 
 pytestmark = pytest.mark.usefixtures("tree")
 

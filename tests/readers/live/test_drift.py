@@ -492,7 +492,7 @@ def test_every_format_prints_the_warning_directly_above_its_command(keys: tuple[
     report = compare(files, brokers=[broker(1)], topics=topics)
 
     with_commands = set()
-    for name in reporters.names():
+    for name in reporters.FORMATS:
         stream = io.StringIO()
         reporters.load(name).write(report, stream, reporters.PLAIN._replace(full=True))
         lines = re.split(r"\n|\\n", html.unescape(stream.getvalue()))

@@ -19,7 +19,7 @@ from kafkalint.model.facts.settings import text_of
 from kafkalint.network.collection import cluster_state
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as live
-from kafkalint.reporters import _losses, _readiness
+from kafkalint.reporters import _losses, readiness
 
 NOW = 1_700_000_060_000
 SETTINGS = {
@@ -136,7 +136,7 @@ def test_bootstrap_servers_identify_the_voters_that_are_down(servers: str) -> No
     lost = dynamic_quorum_snapshot(servers, answering=1)
 
     assert any("2 of 3 voters down" in finding.message for finding in report(lost).findings)
-    assert _readiness.member_counts(model.cluster(lost)) == ["3 combined nodes"]
+    assert readiness.member_counts(model.cluster(lost)) == ["3 combined nodes"]
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ def test_bootstrap_servers_identify_the_voters_that_are_down(servers: str) -> No
 )
 def test_ambiguous_bootstrap_servers_leave_the_voters_unknown(snapshot: live.Snapshot) -> None:
     assert status(snapshot) is Status.UNKNOWN
-    assert _readiness.member_counts(model.cluster(snapshot)) == ["3 brokers"]
+    assert readiness.member_counts(model.cluster(snapshot)) == ["3 brokers"]
 
 
 @pytest.mark.parametrize(

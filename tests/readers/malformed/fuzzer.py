@@ -56,7 +56,7 @@ def audit_deployment(deployment: Deployment) -> Outcome:
         write(deployment)
         begun = time.process_time()
         report = audit_with_edits(["."], Options())
-        for name in reporters.names():
+        for name in reporters.FORMATS:
             reporters.load(name).write(report, io.StringIO(), STYLE)
         crashes = [each.message for each in report.crashes]
         return Outcome(crashes, len(report.findings), time.process_time() - begun)

@@ -19,7 +19,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts import nodes as roles
 from kafkalint.model.facts import quorum
-from kafkalint.reporters._language import environment_name, listed, localize, say, translation
+from kafkalint.reporters.localization import environment_name, listed, localize, say, translation
 
 MARKS = {Status.MET: "✓", Status.NOT_MET: "✗", Status.UNKNOWN: "?"}
 VERDICT_MARKS = {Verdict.READY: "✓", Verdict.NOT_READY: "✗", Verdict.UNCONFIRMED: "?"}

@@ -9,7 +9,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.engine.comparison.suppression_entries import path_pattern
 from kafkalint.engine.findings import CommitState, Finding, Gap, Report
-from kafkalint.reporters._language import listed, say
+from kafkalint.reporters.localization import listed, say
 
 _EMPTY_COMMIT = "git commit --allow-empty -m 'Accept the change'"
 _PROGRAMS: Mapping[CommitState, Sequence[str]] = {
