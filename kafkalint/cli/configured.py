@@ -38,8 +38,8 @@ _GROUPS = {
 """The options by heading. All others are specific to their command, and come first."""
 
 _COMMON_OPTIONS = frozenset(
-    "--against --baseline --bootstrap --command-config --env --fail-on --format --msk --new --out "
-    "--output --principal --topic --unsafe --var-file --wait --write".split()
+    "--against --baseline --bootstrap --command-config --env --fail-on --format --full --msk --new "
+    "--out --output --principal --quiet --topic --unsafe --var-file --wait --write".split()
 )
 """The options that `-h` lists, unless a command has so few that it lists all."""
 _FEW_OPTIONS = 7
@@ -102,9 +102,15 @@ class GroupedCommand(click.Command):
                     formatter.write_dl(records, col_max=22)
 
 
-def _equivalent_option(command: click.Command, flag: str) -> str:
-    """Return the option and value for a flag that names a format or a client setting, or ""."""
+def _equivalent(ctx: click.Context, flag: str) -> str:
+    """Return the option or command that does what an unknown flag asks for, or ""."""
     name = flag.removeprefix("--")
+    command = ctx.command
+    if name == "fix" and ctx.info_name == "check":
+        return "kafkalint fix"
+    has_threshold = any(param.name == "fail_on" for param in command.params)
+    if has_threshold and name == "severity":
+        return "--fail-on"
     has_reports = any(param.name == "outputs" for param in command.params)
     if has_reports and name in reporters.FORMATS:
         return f"--format {name}"
@@ -191,7 +197,7 @@ class Command(GroupedCommand):
             invocation.record(ctx, args)
             return super().parse_args(ctx, args)
         except click.NoSuchOption as problem:
-            if equivalent := _equivalent_option(self, problem.option_name):
+            if equivalent := _equivalent(ctx, problem.option_name):
                 ctx.fail(f"No such option '{problem.option_name}'. Did you mean '{equivalent}'?")
             raise
         except click.BadParameter as problem:

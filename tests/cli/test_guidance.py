@@ -40,6 +40,13 @@ def test_short_help_fits_a_screen_and_has_examples_first(name: str) -> None:
     assert lines.index("Examples:") < lines.index("Common options:")
 
 
+def test_short_help_of_check_has_the_options_for_more_and_less_output() -> None:
+    short_help = output_of("check -h")
+
+    assert "  --full  " in short_help
+    assert "  -q, --quiet  " in short_help
+
+
 @pytest.mark.parametrize(
     ("options", "mark"),
     [
@@ -63,6 +70,9 @@ def test_extension_is_the_default_format(options: str, mark: str, tree: Tree) ->
     ("command", "advice"),
     [
         ("check --sarif", "Did you mean '--format sarif'?"),
+        ("check --fix", "Did you mean 'kafkalint fix'?"),
+        ("check --severity=high", "Did you mean '--fail-on'?"),
+        ("live --severity high", "Did you mean '--fail-on'?"),
         ("live --security-protocol=SSL", "Did you mean '-X security.protocol=VALUE'?"),
         ("explain zone", "did you mean 'zones'?"),
         ("./infra", "did you mean `kafkalint check ./infra`?"),
@@ -78,6 +88,15 @@ def test_mistyped_command_line_gets_a_suggestion(cli: Cli, command: str, advice:
     result = cli(*command.split(), files=BROKER)
     assert result.status == 2
     assert advice in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("command", "advice"), [("live --fix", "kafkalint fix"), ("init --severity", "--fail-on")]
+)
+def test_suggestion_is_omitted_where_it_does_not_apply(cli: Cli, command: str, advice: str) -> None:
+    result = cli(*command.split())
+    assert result.status == 2
+    assert advice not in result.stderr
 
 
 @pytest.mark.parametrize(
