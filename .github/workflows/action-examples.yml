@@ -21,6 +21,7 @@ jobs:
       matrix:
         include:
           - {example: ec2, status: 0}
+          - {example: first-attempt, status: 1}
           - {example: msk, status: 0}
           - {example: strimzi, status: 0}
           - {example: vms, status: 0}

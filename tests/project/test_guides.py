@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -12,6 +13,7 @@ from invocation import Cli
 from transcripts import assert_current, output_of, replay
 
 COMMENT = re.compile(r"(?<=<!-- comment -->\n).*(?=<!-- end of comment -->)", re.S)
+COPY = re.compile(r"`cp -r (\S+) (\S+)`")
 DIFF = re.compile(r"^```diff\n(.*?)^```", re.M | re.S)
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -28,7 +30,12 @@ def test_tutorial_reaches_ready(cli: Cli, checkout: Path, update: bool) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["README.md", "README.ko.md"])
 def test_readme_reaches_ready(cli: Cli, name: str, checkout: Path) -> None:
-    replay(checkout / name)
+    page = checkout / name
+    ((example, copy),) = COPY.findall(page.read_text(encoding="utf-8"))
+    shutil.copytree(checkout / example, copy)
+    assert cli("check").status == 1
+
+    replay(page)
 
     assert cli("check", "--require-ready").status == 0
 

@@ -19,6 +19,9 @@ from transcripts import assert_current
 from kafkalint.engine import requirements
 
 READMES = ("README.md", "README.ko.md")
+MAX_WORDS = 900
+"""Counted as `wc -w` does, with code and table borders."""
+MAX_FIRST_REPORT_LINES = 50
 PICTURED = "kafkalint check infra"
 PICTURED_COLUMNS = 80
 PICTURED_PROBLEMS = {
@@ -82,20 +85,46 @@ def test_example_is_ready_and_has_no_problems(example: str, checkout: Path, cli:
     assert (cluster["environment"], cluster["verdict"]) == ("production", "ready")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", READMES)
-def test_first_command_audits_the_examples_and_succeeds(
+def test_readme_is_short(name: str, checkout: Path) -> None:
+    words = (checkout / name).read_text(encoding="utf-8").split()
+
+    assert len(words) <= MAX_WORDS
+
+
+@pytest.mark.parametrize("name", READMES)
+def test_first_command_shows_one_checklist_on_a_screen_and_succeeds(
     name: str, checkout: Path, cli: Cli, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(checkout)
+    monkeypatch.setenv("COLUMNS", "80")
     content = (checkout / name).read_text(encoding="utf-8")
     arguments = content.partition(".venv/bin/kafkalint ")[2].partition("\n")[0]
 
     result = cli(*shlex.split(arguments))
 
     assert result.status == 0
-    rows = result.stdout.splitlines()
-    assert sum(row.count("✓") >= 9 for row in rows) == 4
+    assert len(result.stdout.splitlines()) <= MAX_FIRST_REPORT_LINES
+    checklist = re.findall(r"^[✓✗?] ([a-z-]+) ", result.stdout, re.M)
+    assert [row for row in checklist if row != "other"] == list(requirements.load())
+
+
+@pytest.mark.parametrize("name", READMES)
+def test_suppression_passes_the_check_and_leaves_the_requirement_unmet(
+    name: str, checkout: Path, cli: Cli
+) -> None:
+    content = (checkout / name).read_text(encoding="utf-8")
+    (snippet,) = re.findall(r"```properties\n(.*?)```", content, re.S)
+    shutil.copytree(checkout / "examples/vms", "infra")
+    for file in Path("infra").glob("*/server.properties"):
+        settings = re.sub(r"(?m)^log\.dirs=.*\n", snippet, file.read_text(encoding="utf-8"))
+        file.write_text(settings, encoding="utf-8")
+
+    result = cli("check", "--format", "json")
+
+    assert result.status == 0
+    (cluster,) = result.json["clusters"]
+    assert cluster["verdict"] == "not-ready"
 
 
 @pytest.mark.slow
