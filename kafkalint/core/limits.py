@@ -44,13 +44,15 @@ class Budget:
 
     def spend(self, steps: int = 1) -> None:
         """Count evaluation steps; negative amounts are ignored. Raises BudgetExceeded."""
-        self.steps -= max(steps, 0)
+        if steps > 0:
+            self.steps -= steps
         if self.steps < 0:
             raise BudgetExceeded(self._reason)
 
     def write(self, characters: int) -> None:
         """Count generated characters. Raises BudgetExceeded."""
-        self.characters -= max(characters, 0)
+        if characters > 0:
+            self.characters -= characters
         if self.characters < 0:
             raise BudgetExceeded(phrase("limit.text"))
 

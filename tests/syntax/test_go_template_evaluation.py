@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.limits import MAX_CHARACTERS, Budget, BudgetExceeded
+from kafkalint.core.phrases import phrase
 from kafkalint.syntax.go_templates.evaluation import Evaluator
+from kafkalint.syntax.go_templates.functions import measure
 from kafkalint.syntax.go_templates.syntax import parse
 
 SIZE = '{{ define "size" }}{{ .kafka.size }}{{ end }}'
@@ -70,3 +72,36 @@ def test_parsed_yaml_is_not_shared() -> None:
 )
 def test_number_literals_of_go(literal: str, expected: str) -> None:
     assert rendered(f"{{{{ {literal} }}}}") == expected
+
+
+@pytest.mark.parametrize("use", ["$loop", "toYaml $loop", "merge (dict) $loop"])
+def test_map_that_contains_itself_exhausts_the_budget(use: str) -> None:
+    with pytest.raises(BudgetExceeded):
+        rendered(f'{{{{ $loop := dict }}}}{{{{ $_ := set $loop "a" $loop }}}}{{{{ {use} }}}}')
+
+
+def test_shared_parts_are_charged_at_every_occurrence() -> None:
+    budget = Budget(steps=100)
+    ports = ["9092", 9093]
+
+    measure({"kafka": {"ports": ports}, "proxy": ports, "name": "events"}, budget)
+
+    assert budget.steps == 100 - 3 - 1 - 2 * len(ports)
+    assert budget.characters == MAX_CHARACTERS - 2 * len("9092") - len("events")
+
+
+@pytest.mark.parametrize(
+    ("text", "limit"),
+    [("a", "limit.steps"), ("a" * 1_000_000, "limit.text")],
+    ids=["steps", "text"],
+)
+def test_endless_data_is_reported_with_the_limit_that_it_reaches_first(
+    text: str, limit: str
+) -> None:
+    endless: list[object] = []
+    endless += [endless, text]
+
+    with pytest.raises(BudgetExceeded) as exceeded:
+        measure(endless, Budget(steps=1_000))
+
+    assert str(exceeded.value) == str(phrase(limit))

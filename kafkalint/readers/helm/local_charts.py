@@ -35,7 +35,7 @@ from kafkalint.syntax.go_templates.data import (
 )
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.functions import measure
-from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid
+from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid, without_nulls
 from kafkalint.syntax.go_templates.syntax import (
     Mark,
     RefusedError,
@@ -464,9 +464,9 @@ class _Renderer:
             raise BudgetExceeded(phrase("limit.dependency-depth"))
         description = self._description(directory, name, is_root=len(directories) == 1)
         is_library = description.get("type") == "library"
-        with_nulls = overlaid(merged({}, self._sources.values(directory)), overrides)
+        with_nulls = overlaid(without_nulls(self._sources.values(directory)), overrides)
         measure(with_nulls, self._budget)
-        values = copied(merged({}, with_nulls))
+        values = copied(without_nulls(with_nulls))
         files = self._index.files(directory)
         self._budget.spend(len(files))
 

@@ -119,9 +119,26 @@ def _unmarked_argument(argument: object) -> object:
 
 
 def measure(data: Any, budget: Budget) -> None:
-    """Charge the budget for copying or printing data, counting shared parts each time."""
-    for text in _strings(data, budget):
-        budget.write(len(text))
+    """Charge the budget for copying or printing data, counting shared parts each time.
+
+    Charts pass their whole context to functions, so the parts are added up and charged together.
+    The count stops where the budget would end, because a map can contain itself.
+    """
+    steps = 0
+    characters = 0
+    pending = [data]
+    while pending and steps <= budget.steps and characters <= budget.characters:
+        part = pending.pop()
+        if isinstance(part, str):
+            characters += len(part)
+        elif isinstance(part, dict):
+            steps += len(part)
+            pending += part.values()
+        elif isinstance(part, list):
+            steps += len(part)
+            pending += part
+    budget.spend(steps)
+    budget.write(characters)
 
 
 def _strings(data: object, budget: Budget) -> Iterator[str]:

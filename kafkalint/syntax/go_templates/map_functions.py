@@ -54,6 +54,8 @@ def unset_key(data: dict[str, Any], key: str) -> dict[str, Any]:
 
 def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     """Return a deep merge of two maps, in which `over` wins and null deletes a key."""
+    if not under:
+        return without_nulls(over)
     result = {**under}
     for key, value in over.items():
         if isinstance(value, dict):
@@ -61,6 +63,15 @@ def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
             value = merged(existing if isinstance(existing, dict) else {}, value)
         set_key(result, key, value)
     return {key: value for key, value in result.items() if value is not None}
+
+
+def without_nulls(data: dict[str, Any]) -> dict[str, Any]:
+    """Return a copy of a map and of its nested maps, without the keys whose value is null."""
+    return {
+        key: without_nulls(value) if isinstance(value, dict) else value
+        for key, value in data.items()
+        if value is not None
+    }
 
 
 def overlaid(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
