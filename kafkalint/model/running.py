@@ -38,6 +38,8 @@ class Partition(NamedTuple):
     @property
     def replication_factor(self) -> int:
         """The number of replicas before or after a running reassignment, whichever is lower."""
+        if not self.adding and not self.removing:
+            return len({*self.replicas})
         return min(len(self.present), len({*self.replicas}.difference(self.removing)))
 
 

@@ -12,6 +12,7 @@ from fake_cluster import (
     GARBAGE,
     ClusterFactory,
     FakeCluster,
+    configs_handler,
     page,
     partition,
     response_class,
@@ -149,6 +150,24 @@ class TestTopics:
         (refusal,) = snapshot.refusals
         assert (refusal.scope, refusal.count) == ("2 topics", 2)
         assert refusal.needs == "DescribeConfigs on the topics"
+
+    def test_topics_share_their_equal_settings(self, cluster: ClusterFactory) -> None:
+        def settings(request: Any) -> Any:
+            answer = configs_handler("60000", "retention.ms", "segment.ms")(request)
+            for result in answer.results:
+                if result.resource_name == "c":
+                    result.configs[0].value = "1000"
+            return answer
+
+        three = page(*(topic(name, partition(0)) for name in "abc"))
+        handlers = {"DescribeTopicPartitions": lambda _: three, "DescribeConfigs": settings}
+
+        snapshot = take_snapshot(cluster(handlers=handlers))
+
+        first, equal, other = (each.configs or {} for each in snapshot.topics or ())
+        assert equal is first
+        assert other["segment.ms"] is first["segment.ms"]
+        assert (first["retention.ms"].value, other["retention.ms"].value) == ("60000", "1000")
 
 
 class TestLogDirectories:

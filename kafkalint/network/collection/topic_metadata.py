@@ -119,11 +119,15 @@ def _topic(answer: Any, has_elr: bool) -> Topic:
 
 
 def _partition(answer: Any, has_elr: bool) -> Partition:
+    replicas = tuple(answer.replica_nodes)
+    isr = tuple(answer.isr_nodes)
+    if isr == replicas:
+        isr = replicas  # One tuple for both saves memory in large clusters.
     return Partition(
         answer.partition_index,
         answer.leader_id,
-        tuple(answer.replica_nodes),
-        tuple(answer.isr_nodes),
+        replicas,
+        isr,
         _broker_ids(answer.eligible_leader_replicas) if has_elr else None,
         _broker_ids(answer.last_known_elr) if has_elr else None,
         tuple(answer.offline_replicas or ()),
@@ -134,6 +138,25 @@ def _broker_ids(numbers: Iterable[int] | None) -> tuple[int, ...] | None:
     return None if numbers is None else tuple(numbers)
 
 
+class _SharedConfigs:
+    """The settings of all topics. Few values differ, so each is converted and stored only once."""
+
+    def __init__(self) -> None:
+        self._settings: dict[tuple[object, ...], tuple[str, Config]] = {}
+        self._combinations: dict[tuple[tuple[str, Config], ...], dict[str, Config]] = {}
+
+    def convert(self, entries: Iterable[Any]) -> dict[str, Config]:
+        """Return a topic's settings, given its entries in a DescribeConfigs response."""
+        settings = tuple(map(self._setting, entries))
+        return self._combinations.setdefault(settings, dict(settings))
+
+    def _setting(self, entry: Any) -> tuple[str, Config]:
+        key = (entry.name, entry.value, entry.config_source, entry.is_sensitive)
+        if key not in self._settings:
+            self._settings[key] = (entry.name, described_setting(entry))
+        return self._settings[key]
+
+
 def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
     """Yield topic settings in concurrently fetched batches, then the failures."""
     names = [topic.name for topic in listing.topics or ()]
@@ -141,8 +164,7 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
     for start in range(0, len(names), TOPICS_AT_ONCE):
         requested_names = names[start : start + TOPICS_AT_ONCE]
         requests.append((None, configs_request(TOPIC, requested_names, include_synonyms=False)))
-    # Most topics have the same settings, which are converted and stored only once.
-    shared_configs: dict[tuple[object, ...], dict[str, Config]] = {}
+    shared_configs = _SharedConfigs()
     failed: list[tuple[str, BaseException]] = []
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
         batch = requests[first : first + REQUESTS_AT_ONCE]
@@ -158,15 +180,8 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
                     if not issubclass(error.cause, kafka_errors.UnknownTopicOrPartitionError):
                         failed.append((f"topic {result.resource_name}", error))
                     continue  # or it was deleted meanwhile
-                key = tuple(
-                    (entry.name, entry.value, entry.config_source, entry.is_sensitive)
-                    for entry in result.configs
-                )
-                if key not in shared_configs:
-                    shared_configs[key] = {
-                        entry.name: described_setting(entry) for entry in result.configs
-                    }
-                topics.append(Topic(result.resource_name, configs=shared_configs[key]))
+                configs = shared_configs.convert(result.configs)
+                topics.append(Topic(result.resource_name, configs=configs))
         yield Snapshot(topics=tuple(topics))
     refusals = combined_refusal("DescribeConfigs", f"{len(failed)} topics", failed)
     yield Snapshot(refusals=tuple(refusals))

@@ -7,6 +7,7 @@ Times are milliseconds since 1970, or ISO 8601 in UTC. Secrets are never in a sn
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Annotated, Literal, NoReturn, TypeVar
 
 import msgspec
@@ -510,7 +511,17 @@ def from_json(data: bytes, path: str = "") -> Snapshot:
         snapshot = msgspec.json.decode(data, type=Snapshot)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
         _reject_file(path, phrase("input.not-snapshot", problem=str(problem)))
+    _share_equal_configs(snapshot.topics or ())
     return replace(snapshot, refusals=tuple(map(_upgraded, snapshot.refusals)))
+
+
+def _share_equal_configs(topics: Iterable[Topic]) -> None:
+    """Keep one object for equal settings: each topic lists every key, and few values differ."""
+    shared: dict[Config, Config] = {}
+    for topic in topics:
+        configs = topic.configs or {}
+        for key, config in configs.items():
+            configs[key] = shared.setdefault(config, config)
 
 
 def _upgraded(refusal: Refusal) -> Refusal:

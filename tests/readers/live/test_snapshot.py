@@ -148,3 +148,17 @@ def test_invalid_snapshot_is_rejected(content: bytes, says: str) -> None:
 
 def test_a_later_snapshot_of_the_same_version_may_hold_more() -> None:
     assert from_json(b'{"version": 1, "moons": 3}') == Snapshot()
+
+
+def test_loaded_topics_share_their_equal_settings() -> None:
+    configs = [Config("2"), Config("2"), Config("2", STATIC)]
+    topics = tuple(
+        Topic(f"orders-{number}", configs={"min.insync.replicas": setting})
+        for number, setting in enumerate(configs)
+    )
+
+    loaded = from_json(to_json(Snapshot(topics=topics))).topics
+
+    assert loaded == topics
+    first, second, _ = ((topic.configs or {})["min.insync.replicas"] for topic in loaded)
+    assert second is first
