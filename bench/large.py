@@ -39,11 +39,32 @@ metadata:
   name: %s
   annotations: {checksum: {{ include "settings" . | sha256sum | quote }}}
 """
+MERGING_DEPLOYMENT = """\
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{ include "metadata" (merge (dict "service" "%s") .) }}
+"""
+METADATA_HELPER = '{{ define "metadata" }}{name: {{ .Release.Name }}-{{ .service }} }{{ end }}'
+SERVICE_VALUES = """\
+%s:
+  image: {registry: example.com, name: shop, tag: "1.0"}
+  resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: "1", memory: 2Gi}}
+  probes: {liveness: {path: /health, period: 10}, readiness: {path: /ready, period: 5}}
+  ports: [8080, 9090]
+"""
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1beta2
 kind: Kafka
 metadata: {name: events}
-spec: {kafka: {replicas: 3}, zookeeper: {replicas: 3}}
+spec:
+  kafka:
+    replicas: 3
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    storage: {type: persistent-claim, size: 100Gi}
+  zookeeper:
+    replicas: 3
+    storage: {type: persistent-claim, size: 10Gi}
 """
 SERVER_TASK = "- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}\n"
 SERVICE = "  - {name: s%d, enabled: true, port: %d, image: '{{ registry }}/s%d'}\n"
@@ -124,6 +145,19 @@ def write_many_includes(root: Path) -> None:
         _write(root / f"values-{name}.yaml", f"shop{number}: {{threads: 8}}\n")
     _write(root / "templates/_helpers.tpl", helpers)
     _write(root / "templates/services.yaml", "".join(DEPLOYMENT % name for name in services))
+    _write(root / "templates/kafka.yaml", KAFKA)
+
+
+def write_many_merges(root: Path) -> None:
+    """Write a chart with Kafka, and 100 services that each merge their name with the context."""
+    services = [f"shop{number}" for number in range(100)]
+    _write(root / "Chart.yaml", CHART % "shop")
+    _write(root / "values.yaml", "".join(SERVICE_VALUES % name for name in services))
+    for number, name in enumerate(("prod-eu", "prod-us", "staging", "qa", "dev")):
+        _write(root / f"values-{name}.yaml", f"shop{number}: {{ports: [80]}}\n")
+    _write(root / "templates/_helpers.tpl", METADATA_HELPER)
+    for name in services:
+        _write(root / f"templates/{name}.yaml", MERGING_DEPLOYMENT % name)
     _write(root / "templates/kafka.yaml", KAFKA)
 
 

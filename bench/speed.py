@@ -19,7 +19,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from statistics import median
 
@@ -178,20 +178,25 @@ def discovery(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
 
 
 def live(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield the audit of a large snapshot."""
+    """Yield the audit of a large snapshot against parsing it, and against the baseline."""
     # In its own process, because children inherit the peak memory of this one.
     Command((*PYTHON, str(HERE / "snapshot.py"), "live.json"), [scratch]).run()
+    name = "200,000 partitions on 100 brokers"
+    command = Command(
+        (*PYTHON, "-m", "kafkalint", "live", "--from-snapshot=live.json", *LENIENT), [scratch]
+    )
     yield Scenario(
-        "200,000 partitions on 100 brokers",
-        Command(
-            (*PYTHON, "-m", "kafkalint", "live", "--from-snapshot=live.json", *LENIENT), [scratch]
-        ),
+        name,
+        command,
         "`json.load`",
         [Command((*PYTHON, "-c", "import json; json.load(open('live.json'))"), [scratch])],
         goal=6,
         max_megabytes=600,
         has_peers=False,
     )
+    if options.baseline:
+        scenario = _against_baseline(name, command, options.baseline, 1.05)
+        yield replace(scenario, memory_goal=0.95)
 
 
 def unrelated(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
@@ -220,7 +225,15 @@ def includes(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     if options.baseline:
         large.write_many_includes(scratch / "many-includes")
         command = Command(CHECK, [scratch / "many-includes"])
-        yield _against_baseline("many-includes", command, options.baseline, 0.25)
+        yield _against_baseline("many-includes", command, options.baseline, 0.3)
+
+
+def merges(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
+    """Yield a chart that passes its whole context to `merge`, against the baseline."""
+    if options.baseline:
+        large.write_many_merges(scratch / "many-merges")
+        command = Command(CHECK, [scratch / "many-merges"])
+        yield _against_baseline("many-merges", command, options.baseline, 0.85)
 
 
 def stacks(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
@@ -273,6 +286,7 @@ GROUPS = {
         live,
         unrelated,
         includes,
+        merges,
         stacks,
         regressions,
     )
@@ -323,6 +337,7 @@ def report(scenario: Scenario, costs: Mapping[Command, Cost], peers: Mapping[str
         scenario.reference_name,
         f"{own.elapsed / seconds:.2f}",
         f"{ratio:.2f}",
+        f"{own.megabytes / reference_megabytes:.2f}",
         f"{scenario.goal:g}, {'met' if is_met else 'missed'}",
         *(peer_ratio(name, program, scenario, seconds) for name, program in peers.items()),
     )
@@ -348,7 +363,7 @@ def main() -> int:
     peers = {name: program for name in PEER_OPTIONS if (program := getattr(options, name))}
     os.environ["PYTHONPATH"] = str(HERE.parent)
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # an installed program has its bytecode
-    headings = ("input", "kafkalint", "reference", "elapsed", "processor", "goal", *peers)
+    headings = ("input", "kafkalint", "reference", "elapsed", "processor", "memory", "goal", *peers)
     print_row(*headings)
     print_row(*["---"] * len(headings))
     results: list[bool] = []
