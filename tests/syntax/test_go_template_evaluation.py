@@ -8,7 +8,7 @@ from kafkalint.core.limits import MAX_CHARACTERS, Budget, BudgetExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.functions import measure
-from kafkalint.syntax.go_templates.syntax import parse
+from kafkalint.syntax.go_templates.syntax import TemplateError, parse
 
 SIZE = '{{ define "size" }}{{ .kafka.size }}{{ end }}'
 INCLUDE = '{{ include "size" . }}'
@@ -105,3 +105,8 @@ def test_endless_data_is_reported_with_the_limit_that_it_reaches_first(
         measure(endless, Budget(steps=1_000))
 
     assert str(exceeded.value) == str(phrase(limit))
+
+
+def test_merge_into_a_missing_map_is_rejected() -> None:
+    with pytest.raises(TemplateError):
+        rendered("{{ mergeOverwrite .missing dict }}")

@@ -54,7 +54,7 @@ def unset_key(data: dict[str, Any], key: str) -> dict[str, Any]:
 
 def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     """Return a deep merge of two maps, in which `over` wins and null deletes a key."""
-    if not under:
+    if under == {}:  # Helm rejects other empty values, such as nil.
         return without_nulls(over)
     result = {**under}
     for key, value in over.items():
@@ -67,11 +67,13 @@ def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
 
 def without_nulls(data: dict[str, Any]) -> dict[str, Any]:
     """Return a copy of a map and of its nested maps, without the keys whose value is null."""
-    return {
-        key: without_nulls(value) if isinstance(value, dict) else value
-        for key, value in data.items()
-        if value is not None
-    }
+    result: dict[str, Any] = {}
+    for key, value in data.items():
+        if isinstance(value, dict):
+            result[key] = without_nulls(value)
+        elif value is not None:
+            result[key] = value
+    return result
 
 
 def overlaid(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
