@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from functools import lru_cache
 
 from kafkalint.core.regex import regex
 
@@ -20,7 +19,6 @@ _SLASH_ENDINGS = (".tf", ".tofu", ".tfvars", ".hcl", "Jenkinsfile")
 _INI_ENDINGS = (".ini", ".cfg", ".service")
 
 
-@lru_cache(maxsize=256)  # Several readers search a template, and most releases render it alike.
 def without_comments(content: str, path: str = "") -> str:
     """Replace comments with spaces, so that all positions stay the same.
 
