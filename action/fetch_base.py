@@ -16,6 +16,8 @@ from typing import Any
 DEPTHS = ("--depth=20", "--depth=500", "--unshallow")
 REMOTE = "refs/remotes/origin/"
 SECONDS = 300
+USAGE = 2
+"""A copy of kafkalint's `ExitStatus.USAGE`, which a test compares with it."""
 WRONG_CHECKOUT = (
     "::error title=kafkalint::The checkout does not contain the pull request. Under "
     "pull_request_target, actions/checkout takes the base by default, which would be compared with "
@@ -36,7 +38,7 @@ def main() -> None:
         head = event["pull_request"]["head"]["sha"]
         if git("merge-base", "--is-ancestor", head, "HEAD") is None:
             print(WRONG_CHECKOUT)
-            raise SystemExit(2)
+            raise SystemExit(USAGE)
     with Path(os.environ["GITHUB_OUTPUT"]).open("a", encoding="utf-8") as file:
         file.write(f"since={base}\ntrusted={trusted}\n")
 

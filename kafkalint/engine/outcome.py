@@ -136,12 +136,13 @@ def failures(report: Report, conditions: PassConditions) -> list[Finding]:
 
 def _required_verdicts(report: Report) -> set[Verdict]:
     verdicts = {verdict_of(report, cluster) for cluster in report.kafka_clusters}
-    if not _production_clusters(report):
+    if not production_clusters(report):
         verdicts.add(Verdict.UNCONFIRMED)
     return verdicts
 
 
-def _production_clusters(report: Report) -> list[Cluster]:
+def production_clusters(report: Report) -> list[Cluster]:
+    """Return the Kafka clusters that must meet the requirements."""
     clusters = report.kafka_clusters
     return [cluster for cluster in clusters if report.environment_of(cluster).is_production]
 
@@ -157,7 +158,7 @@ def _heading_of_audit(report: Report, conditions: PassConditions) -> Heading:
     if not report.clusters and not report.unread:
         return Heading.INCOMPLETE if report.unchecked_deployments else Heading.NOTHING_CHECKED
 
-    deciding = _production_clusters(report) or report.kafka_clusters
+    deciding = production_clusters(report) or report.kafka_clusters
     if any(verdict_of(report, cluster) is Verdict.NOT_READY for cluster in deciding):
         return Heading.VERDICT
     if failures(report, conditions):

@@ -314,10 +314,9 @@ def _claimed(report: Report, clusters: Sequence[Cluster]) -> str:
 
 
 def _worst_verdict(report: Report, worst_first: Sequence[Cluster]) -> Conclusion:
-    production = [
-        cluster for cluster in worst_first if report.environment_of(cluster).is_production
-    ]
-    others = [cluster for cluster in worst_first if cluster not in production]
+    for_production = set(outcome.production_clusters(report))
+    production = [cluster for cluster in worst_first if cluster in for_production]
+    others = [cluster for cluster in worst_first if cluster not in for_production]
     clusters = production or others
     verdicts = [readiness.verdict_words(report, cluster) for cluster in clusters]
     parts = [

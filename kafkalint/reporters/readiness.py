@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import Reason, verbatim
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements
+from kafkalint.engine import outcome, requirements
 from kafkalint.engine.findings import Environment, Finding, Report
 from kafkalint.engine.outcome import Verdict, serious_findings_of, verdict_of
 from kafkalint.engine.requirements import Assessment, Requirement, Status
@@ -205,11 +205,8 @@ def tally(report: Report, cluster: Cluster) -> str:
 
 def production_clusters(report: Report) -> list[Cluster]:
     """Return the clusters for which the requirements are required, the worst first."""
-    return [
-        cluster
-        for cluster in worst_first(report)
-        if cluster.is_kafka and report.environment_of(cluster).is_production
-    ]
+    production = set(outcome.production_clusters(report))
+    return [cluster for cluster in worst_first(report) if cluster in production]
 
 
 def worst_first(report: Report) -> Sequence[Cluster]:

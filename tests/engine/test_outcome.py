@@ -13,6 +13,7 @@ from invocation import run_cli
 from ready_clusters import example
 
 from kafkalint import __version__
+from kafkalint.reporters import junit
 
 Files = Mapping[str, str]
 
@@ -54,6 +55,14 @@ SUPPRESSED = edited(
     "min.insync.replicas=2",
     "# kafkalint: ignore[min-isr-too-low] producers retry\n    min.insync.replicas=1",
 )
+BROKEN_IN_DEVELOPMENT = {
+    **FEW_PARTITIONS,
+    **{
+        path: text.replace("production: high", "production: off")
+        for path, text in custom_rule("high").items()
+    },
+    **two_clusters("development", "production"),
+}
 BASELINE = "--write-baseline=baseline.json"
 
 
@@ -136,6 +145,22 @@ AUDITS = {
     ),
     "findings outrank an unreadable deployment": Situation(
         LOW_MIN_ISR | UNREADABLE, "", "not-ready", 1, "NOT READY"
+    ),
+    "development cluster that fails the check": Situation(
+        BROKEN_IN_DEVELOPMENT, "", "not-ready ready", 1, "FAILED: 1 finding"
+    ),
+    "development cluster below --fail-on": Situation(
+        BROKEN_IN_DEVELOPMENT, "--fail-on=never", "not-ready ready", 0, "READY"
+    ),
+    "development cluster, and readiness required": Situation(
+        BROKEN_IN_DEVELOPMENT,
+        "--fail-on=never --require-ready",
+        "not-ready ready",
+        1,
+        "FAILED: ready",
+    ),
+    "nothing to check": Situation(
+        dict.fromkeys(READY, "") | {"notes.txt": "Ask.\n"}, "", "", 3, "hint: "
     ),
     "only an unreadable deployment": Situation(
         dict.fromkeys(READY, "") | UNREADABLE, "", "", 3, "INCOMPLETE"
@@ -259,3 +284,18 @@ def test_outcome(tree: Tree, situation: Situation, monkeypatch: pytest.MonkeyPat
     if situation.heading:
         comment = Path("comment.md").read_text(encoding="utf-8")
         assert comment.startswith(f"### {situation.heading}")
+
+
+@pytest.mark.parametrize(
+    ("files", "status"), [({}, 70), (UNREADABLE, 70), (LOW_MIN_ISR, 1)], ids=["ready", "3", "1"]
+)
+def test_only_findings_outrank_a_crash(
+    tree: Tree, monkeypatch: pytest.MonkeyPatch, files: Files, status: int
+) -> None:
+    tree({**READY, **files})
+    monkeypatch.delattr(junit, "write")
+
+    result = run_cli("check", "--format=junit=report.xml", "--format=text")
+
+    assert result.status == status
+    assert result.stdout.splitlines()[-1].startswith("NOT READY" if status == 1 else "INCOMPLETE")

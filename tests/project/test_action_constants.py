@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import runpy
 from pathlib import Path
 
@@ -9,12 +10,20 @@ from kafkalint.core.exit_status import ExitStatus
 from kafkalint.engine.outcome import Verdict
 from kafkalint.engine.rules.problem_type import Severity
 
-SUMMARIZE = runpy.run_path(str(Path(__file__).parents[2] / "action/summarize.py"))
+ROOT = Path(__file__).parents[2]
+SUMMARIZE = runpy.run_path(str(ROOT / "action/summarize.py"))
 
 
 def test_exit_statuses() -> None:
     for name in ("OK", "INCOMPLETE", "BUG"):
         assert SUMMARIZE[name] == str(ExitStatus[name])
+
+
+def test_rejected_checkout_is_a_usage_error() -> None:
+    steps = (ROOT / "action.yml").read_text(encoding="utf-8")
+
+    assert {int(status) for status in re.findall(r"\bexit (\d+)", steps)} == {ExitStatus.USAGE}
+    assert runpy.run_path(str(ROOT / "action/fetch_base.py"))["USAGE"] == ExitStatus.USAGE
 
 
 def test_severities() -> None:
