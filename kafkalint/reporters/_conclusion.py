@@ -218,8 +218,10 @@ def _heading_words(heading: Heading) -> str:
 def required_readiness(report: Report, style: Style) -> str:
     """Return the verdict after a change if only `--require-ready` can have failed it, or ""."""
     is_explained = _failures(report, style) or report.incomplete or report.crashes
-    overall = verdict(report)
-    if _passes(report, style) or is_explained or overall is None:
+    if _passes(report, style) or is_explained:
+        return ""
+    overall = verdict(report) or verdict(replace(report, affected=None))  # if none is affected
+    if overall is None:
         return ""
     return say("conclusion.after-change", words=overall.words, reason=overall.reason)
 

@@ -181,6 +181,15 @@ CHANGES = {
         "❌ kafkalint: failed\n",
         LOW_MIN_ISR,
     ),
+    "unaffected cluster, and readiness required": Situation(
+        {"notes.txt": "Ask the platform team.\n"},
+        "--require-ready",
+        "not-ready",
+        1,
+        "FAILED: after the change, not ready",
+        "❌ kafkalint: failed\n",
+        LOW_MIN_ISR,
+    ),
     "new high finding": Situation(
         LOW_MIN_ISR, "", "not-ready", 1, "FAILED", "❌ kafkalint: failed\n"
     ),
