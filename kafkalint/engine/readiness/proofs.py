@@ -281,8 +281,10 @@ def _need_separate_machines(cluster: Cluster) -> None:
     files = {broker.anchor.path for broker in members}
     machines = {broker.host.data for broker in members if broker.host.is_known}
     is_one_project = platform_of(cluster).is_single_host and len(files) == 1
-    if is_one_project and len(machines) < racks.REQUIRED_ZONES:
-        racks.host_count(cluster).need()
+    if not is_one_project or len(machines) >= racks.REQUIRED_ZONES:
+        return
+    racks.host_count(cluster).need()  # An unknown machine is the more useful reason.
+    raise Undecided(phrase("placement.few-machines"))
 
 
 def _need_three_voters(cluster: Cluster) -> None:

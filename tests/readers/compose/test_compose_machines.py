@@ -111,3 +111,24 @@ def test_voters_with_service_names_may_share_a_host_that_has_several_names():
     statuses, _ = audit_services(*(service(number, advertised, voters) for number in (1, 2, 3)))
 
     assert statuses["zones"] == "unknown"
+
+
+def test_three_racks_on_two_machines_prove_no_zones():
+    voters = "4@10.1.1.9:9093,5@10.1.2.9:9093,6@10.1.3.9:9093"
+    addresses = ("10.0.1.5:9092", "10.0.2.5:9092", "10.0.2.5:9192")
+    brokers = [
+        service(number, f"PLAINTEXT://{address}", voters).replace("broker,controller", "broker")
+        for number, address in enumerate(addresses, 1)
+    ]
+    controllers = [
+        service(number, "''", voters)
+        .replace("broker,controller", "controller")
+        .replace("PLAINTEXT://:9092,SSL://:9094,", "")
+        .replace("      KAFKA_ADVERTISED_LISTENERS: ''\n", "")
+        .replace(f"zone-{number}", f"zone-{number - 3}")
+        for number in (4, 5, 6)
+    ]
+
+    statuses, _ = audit_services(*brokers, *controllers)
+
+    assert statuses["zones"] == "unknown"
