@@ -127,7 +127,7 @@ def _fully_known_nodes(variant: Variant) -> Iterator[Node]:
     """Yield the self-managed Kafka nodes whose settings are all known."""
     options = audit.Options(kafka_version=variant.deployment.example.kafka_version or None)
     with contextlib.chdir(variant.directory):
-        clusters, _, _ = audit.read_clusters([variant.deployment.example.check or "."], options)
+        clusters = audit.read_clusters([variant.deployment.example.check or "."], options).clusters
     for cluster in clusters:
         for node in cluster.nodes if not cluster.managed else ():
             is_known = not any(value.is_unknown for value in node.settings.values())

@@ -146,7 +146,7 @@ def _endpoints(listeners: str) -> list[tuple[str, str]]:
 def _parse_node_settings(project: Path) -> dict[str, Settings]:
     """Return the settings of each Kafka node of the only cluster in a directory."""
     with chdir(project):
-        [cluster], _, _ = audit.read_clusters(["."], audit.Options())
+        [cluster] = audit.read_clusters(["."], audit.Options()).clusters
     return {
         node.name: {key: value.data for key, value in node.settings.items() if value.is_known}
         for node in cluster.nodes

@@ -94,7 +94,7 @@ def parse_cluster(files: Iterable[Path], kafka: Kafka) -> Cluster:
     """Return kafkalint's model of the one cluster that properties files describe."""
     vocabulary.load()
     options = audit.Options(kafka_version=kafka.release.minor)
-    [cluster], problems, _ = audit.read_clusters([str(file) for file in files], options)
+    [cluster], problems, *_ = audit.read_clusters([str(file) for file in files], options)
     assert not problems
     return cluster
 
