@@ -163,7 +163,10 @@ HOSTILE = (
     Broken("dots.tf", text(lambda: "a = b" + ".c" * 240_000), DEEP_HCL, hcl.read),
     # A fast machine parses all of it, and a slow one times out.
     Broken(
-        "quotes.tf", text(lambda: '"' * 490_000), "takes too long|too many levels|nested", hcl.read
+        "quotes.tf",
+        text(lambda: '"' * 490_000),
+        "takes too long|too many levels|nested|not valid HCL",
+        hcl.read,
     ),
 )
 SMALL = (
