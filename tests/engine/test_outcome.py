@@ -143,6 +143,16 @@ AUDITS = {
     "unreadable deployment for development": Situation(
         UNREAD_EXAMPLE, "", "ready", 0, "PASSED: 1 deployment not checked"
     ),
+    "unreadable deployment for development, and readiness required": Situation(
+        UNREAD_EXAMPLE | NO_ALERTS, "--require-ready", "unconfirmed", 3, "INCOMPLETE"
+    ),
+    "each cluster has its own environment": Situation(
+        NO_ALERTS | custom_rule("low") | two_clusters("development", "production"),
+        "",
+        "ready unconfirmed",
+        0,
+        "UNCONFIRMED",
+    ),
     "findings outrank an unreadable deployment": Situation(
         LOW_MIN_ISR | UNREADABLE, "", "not-ready", 1, "NOT READY"
     ),
@@ -222,6 +232,15 @@ CHANGES = {
         0,
         "PASSED",
         "ℹ️ kafkalint: passed, with a harmful effect outside production",
+    ),
+    "new low finding": Situation(
+        FEW_PARTITIONS,
+        "",
+        "ready",
+        0,
+        "PASSED",
+        "ℹ️ kafkalint: passed, with an edit that needs a review\n",
+        custom_rule("low"),
     ),
     "new medium finding only in development": Situation(
         FEW_PARTITIONS,
