@@ -30,7 +30,7 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import environment_of
 from kafkalint.workspace.workspace import Files
 
-_RELEASE_IN_NAME = regex(r"(?m)^[ \t]*+(?:name|namespace|[\w.-]++/[\w.-]++): .*")
+_METADATA_LINE = regex(r"(?m)^[ \t]*+(?:name|namespace|[\w.-]++/[\w.-]++): .*")
 """A line with the name, the namespace or a label of an object, on which no value depends."""
 
 
@@ -125,7 +125,7 @@ def _rendered_releases(directory: str, files: Files) -> list[Release]:
 
 def _depends_on_release(template: Text | None) -> bool:
     """Return whether values may depend on the name or namespace that the installer chooses."""
-    return template is None or ".Release." in _RELEASE_IN_NAME.sub("", template.code)
+    return template is None or ".Release." in _METADATA_LINE.sub("", template.code)
 
 
 def _is_local(chart: ChartReference) -> bool:

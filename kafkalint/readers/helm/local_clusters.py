@@ -1,6 +1,7 @@
 """The Helm commands of a script, Makefile or CI job that certainly reach a local cluster.
 
-kind, minikube and k3d make the Kubernetes cluster that they create the current context.
+kind, minikube and k3d make the Kubernetes cluster that they create the current context, unless
+an option such as `minikube start --keep-context` prevents that.
 
 https://kind.sigs.k8s.io/docs/user/quick-start/#interacting-with-your-cluster
 """
@@ -28,6 +29,7 @@ _NEUTRAL_PROGRAMS = frozenset(
     {"", *"helm kubectl kind minikube k3d ct docker cd echo printf set sleep test [ [[".split()}
 )
 _NEUTRAL_ACTIONS = ("actions/", "azure/setup-", "docker/", "helm/")
+_CONTEXT_OPTIONS = ("--kube-", "--kubeconfig", "--keep-context")
 _SWITCHING_WORDS = frozenset({"config", "delete", "stop"})
 _SCRIPT_KEYS = ("run", "script", "bash", "shell", "command", "cmd")
 _CONDITION_KEYS = ("if", "when", "condition", "tags")
@@ -108,16 +110,16 @@ def _commands(script: str, first_line: int) -> Iterator[_Step]:
         line = first_line + script.count("\n", 0, command.start)
         words = (basename(command.program), *command.words[1:])
         creates = any(words[: len(start)] == start for start in _START_COMMANDS)
-        if creates and not command.is_conditional:
-            yield _Step(line, "creates")
-        elif words[0] in _NEUTRAL_PROGRAMS and not _may_select_cluster(command):
-            yield _Step(line, "keeps")
-        else:
+        if words[0] not in _NEUTRAL_PROGRAMS or _may_select_cluster(command):
             yield _Step(line, "may-switch")
+        elif creates and not command.is_conditional:
+            yield _Step(line, "creates")
+        else:
+            yield _Step(line, "keeps")
 
 
 def _may_select_cluster(command: shell.Command) -> bool:
-    if any(word.startswith("--kube") for word in command.words):
+    if any(word.startswith(_CONTEXT_OPTIONS) for word in command.words):
         return True
     if any("KUBE" in assignment.partition("=")[0] for assignment in command.assignments):
         return True

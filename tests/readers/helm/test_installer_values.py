@@ -109,7 +109,7 @@ def test_comment_or_message_does_not_hide_an_installation(tree: Tree, path: str,
     [
         ("up.sh", f"true # {INSTALL}"),
         ("up.sh", "helm template ev services/events -f site/plant.yaml | less"),
-        ("up.sh", f"minikube start \\\n  --cpus 4\n{INSTALL}"),
+        ("up.sh", f"minikube start \\\n  --kubernetes-version v1.34.0\n{INSTALL}"),
         ("Makefile", f"try:\n\t@k3d cluster create\n\t{INSTALL}"),
         (WORKFLOW, workflow(lint=["uses: helm/kind-action@v1", f"run: {INSTALL}"])),
         (WORKFLOW, workflow(lint=[f"run: |\n          kind create cluster\n          {INSTALL}"])),
@@ -131,6 +131,9 @@ def test_values_that_reach_no_real_cluster_do_not_count(tree: Tree, path: str, t
         ("up.sh", f"kind create cluster\nkubectl config use-context seoul\n{INSTALL}"),
         ("up.sh", f"kind create cluster\nkind delete cluster\n{INSTALL}"),
         ("up.sh", f"kind create cluster\n{INSTALL} --kube-context seoul"),
+        ("up.sh", f"minikube start --keep-context\n{INSTALL}"),
+        ("up.sh", f"k3d cluster create --kubeconfig-switch-context=false\n{INSTALL}"),
+        ("up.sh", f"KUBECONFIG=scratch kind create cluster\n{INSTALL}"),
         ("up.sh", f"kind create cluster\n./connect.sh\n{INSTALL}"),
         (
             WORKFLOW,
