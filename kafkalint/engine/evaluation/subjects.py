@@ -37,7 +37,11 @@ class Subject:
 
     @property
     def stable_id(self) -> str:
-        """Its kind, identity and cluster as one text, for baselines and fingerprints."""
+        """Its kind, identity and cluster as one text, for baselines and fingerprints.
+
+        This is a stored format, although it reads like a sentence. Users' baselines hold these
+        texts, so rewording one, a kind or an `Entity.identity` makes accepted findings new.
+        """
         identity = self.entity.identity
         names = " of ".join(filter(None, identity))
         text = f"{self.kind} {names}".rstrip()
