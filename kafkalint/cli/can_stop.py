@@ -40,7 +40,6 @@ _TASKS: tuple[TaskName, ...] = (
     "quorum",
     "ACLs",
     "log directories",
-    "ZooKeeper",
 )
 _EXIT_STATUS = {True: ExitStatus.OK, False: ExitStatus.FAILED, None: ExitStatus.INCOMPLETE}
 _VERDICTS = {
@@ -56,6 +55,7 @@ class CanStopArguments(ClusterArguments):
     targets: tuple[str, ...]
     wait: float
     except_topic: tuple[str, ...]
+    no_probe: bool
     format: Literal["text", "json"]
     color: ColorChoice
 
@@ -97,6 +97,7 @@ class _Assessment(NamedTuple):
     multiple=True,
     help="Topics that are listed but do not count, such as 'scratch.*'. Repeatable.",
 )
+@running_cluster.no_probe_option
 @running_cluster.cluster_options
 @click.option(
     "--format", type=click.Choice(["text", "json"]), default="text", help="Output format."
@@ -107,10 +108,11 @@ def command(ctx: click.Context, args: CanStopArguments) -> ExitStatus:
     """Check whether nodes or zones can be stopped now. Read-only.
 
     TARGET is a node ID or zone:NAME. Stopping all targets together is safe if no partition goes
-    offline, no working acks=all write is rejected, and a controller quorum remains. Without a
-    target, every node and zone is listed, with an order for a rolling restart. For a broker,
-    the result is about its process; a warning follows if ZooKeeper needs its machine. Only
-    ZooKeeper servers on the brokers' hosts are checked.
+    offline or needs an unclean election, no working acks=all write is rejected, and a controller
+    quorum remains. It is unknown if a remaining broker does not serve kafkalint, or a certificate
+    between the nodes has expired. Without a target, every node and zone is listed, with an order
+    for a rolling restart. For a broker, the result is about its process; a warning follows if
+    ZooKeeper needs its machine. Only ZooKeeper servers on the brokers' hosts are checked.
 
     Exit status: 0 safe (without a target: for every single node); 1 not safe; 2 usage error;
     3 unknown.
@@ -131,14 +133,14 @@ def command(ctx: click.Context, args: CanStopArguments) -> ExitStatus:
 
 
 def _wait_until_safe(ctx: click.Context, args: CanStopArguments, paint: Paint) -> _Assessment:
-    """Assess the stop until it is safe and loses no records, or the time of --wait has passed."""
+    """Assess the stop until it is safe, or the time of --wait has passed."""
     deadline = time.monotonic() + (0 if args.from_snapshot else args.wait)
     previous_summary = ""
     while True:
         assessment = _assess(ctx, args)
         worst = assessment.worst
         seconds_left = deadline - time.monotonic()
-        if (worst.is_safe and not worst.counts(worst.unclean)) or seconds_left <= 0:
+        if worst.is_safe or seconds_left <= 0:
             return assessment
         summary = paint.text(_summary(worst)).plain
         if summary != previous_summary:
@@ -150,8 +152,9 @@ def _wait_until_safe(ctx: click.Context, args: CanStopArguments, paint: Paint) -
 
 def _assess(ctx: click.Context, args: CanStopArguments) -> _Assessment:
     label = ", ".join(args.targets) or "any node"
+    tasks: tuple[TaskName, ...] = _TASKS if args.no_probe else (*_TASKS, "peers")
     try:
-        cluster, notices = running_cluster.load_cluster(ctx, args, _TASKS)
+        cluster, notices = running_cluster.load_cluster(ctx, args, tasks)
     except InputError as problem:
         stop = Stop(unknown=tuple(map(str.strip, redact_error(problem).splitlines())))
         return _Assessment(None, {label: stop}, stop)
@@ -184,8 +187,7 @@ def _assess_each(
 
 def _risk(stop: Stop) -> tuple[bool, ...]:
     """Rank an unsafe stop above an unknown one, and that above one with a warning."""
-    may_lose_records = stop.counts(stop.unclean)
-    return stop.is_safe is False, not stop.is_safe, may_lose_records, bool(stop.host_warning)
+    return stop.is_safe is False, not stop.is_safe, bool(stop.host_warning)
 
 
 def _overview_as_json(stops: dict[str, Stop], worst: Stop, order: list[int]) -> dict[str, object]:

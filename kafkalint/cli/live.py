@@ -104,9 +104,7 @@ def _is_bootstrap(ctx: click.Context, argument: str) -> bool:
     multiple=True,
     help="Files that describe this cluster: report where they differ from it. Repeatable.",
 )
-@click.option(
-    "--no-probe", is_flag=True, help="Do not test which connections the listeners accept."
-)
+@running_cluster.no_probe_option
 @click.option(
     "--canary", metavar="TOPIC", help="Write a record to each partition of TOPIC and read it back."
 )

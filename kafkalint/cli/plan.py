@@ -35,6 +35,7 @@ class PlanArguments(ClusterArguments):
     out: str
     throttle: int
     against: tuple[str, ...]
+    no_probe: bool
 
 
 @click.command(
@@ -66,6 +67,7 @@ class PlanArguments(ClusterArguments):
     multiple=True,
     help="Files of this cluster: plan edits to its topics and brokers. Repeatable.",
 )
+@running_cluster.no_probe_option
 @running_cluster.cluster_options
 @pass_arguments(PlanArguments)
 def command(ctx: click.Context, args: PlanArguments) -> ExitStatus:
@@ -76,7 +78,7 @@ def command(ctx: click.Context, args: PlanArguments) -> ExitStatus:
     """
     ctx.with_resource(gc_disabled())
     # The plan accounts for every serious finding, and some of them only a probe shows.
-    cluster, notices = running_cluster.load_cluster(ctx, args, probe=True)
+    cluster, notices = running_cluster.load_cluster(ctx, args, probe=not args.no_probe)
     if cluster.managed is not None and not platform_of(cluster).allows_reassignment:
         raise UsageError(f"{cluster.platform} places replicas itself", remedy="use kafkalint live")
     audit_options = audit_setup.with_configuration(ctx, Options())

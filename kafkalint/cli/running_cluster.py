@@ -107,6 +107,10 @@ source_options = options.combine_options(
     ),
 )
 
+no_probe_option = click.option(
+    "--no-probe", is_flag=True, help="Do not open test connections to listeners and other ports."
+)
+
 cluster_options = options.combine_options(
     click.option(
         "--cluster",

@@ -52,7 +52,7 @@ TaskName = Literal[
     "offsets",
     "end offsets",
     "listeners",
-    "ZooKeeper",
+    "peers",
     "controllers",
 ]
 
@@ -97,7 +97,7 @@ def take(
         connect_seconds: The time limit for connecting.
         probe: Whether to probe the brokers' listeners and other ports.
         tasks: The names of `_TASKS` to run, including their prerequisites; all if empty.
-            Without `probe`, "ZooKeeper" probes only those servers.
+            Without `probe`, "peers" probes only ZooKeeper and the certificates between nodes.
         progress: Receives the names of the pending tasks.
 
     Raises:
@@ -180,7 +180,7 @@ class _Reading:
         self._probe_seconds = probe_seconds
         self._pool = pool
         self._tasks = [task for task in _TASKS if not tasks or task.name in tasks]
-        self._probes_zookeeper = "ZooKeeper" in tasks
+        self._probes_peers = "peers" in tasks
         self._reader: Reader | None = None
 
     def close(self) -> None:
@@ -238,9 +238,9 @@ class _Reading:
         """Submit all tasks and return their futures with their names."""
         tasks = [*self._tasks]
         if self._probe_seconds:
-            tasks.append(Task("listeners", "Probe", self._probed, ("brokers",)))
-        elif self._probes_zookeeper:
-            tasks.append(Task("ZooKeeper", "Probe", self._probed, ("brokers",)))
+            tasks.append(Task("listeners", "Probe", self._probed, ("brokers", "quorum")))
+        elif self._probes_peers:
+            tasks.append(Task("peers", "Probe", self._probed, ("brokers", "quorum")))
         if self._settings.controllers:
             read = partial(self._read_controllers, self._settings.controllers)
             tasks.append(Task("controllers", "DescribeConfigs", read, ("brokers", "quorum")))
@@ -281,8 +281,10 @@ class _Reading:
         seconds = min(self._call_seconds, reader.seconds_left / 2)
         return controller_settings.fetch_controllers(settings, merge_snapshots(known), seconds)
 
-    def _probed(self, reader: Reader, cluster: Snapshot, configured: Snapshot) -> Snapshot:
-        """Probe the addresses found in the broker settings."""
+    def _probed(
+        self, reader: Reader, cluster: Snapshot, configured: Snapshot, voters: Snapshot
+    ) -> Snapshot:
+        """Probe the addresses found in the broker settings and in the quorum."""
         configs = {broker.id: broker.configs for broker in configured.brokers or ()}
         listening = tuple(
             replace(broker, configs=configs.get(broker.id))
@@ -297,7 +299,8 @@ class _Reading:
             self._settings,
             seconds,
             tuple(reader.confirmed),
-            only_zookeeper=not self._probe_seconds,
+            quorum=voters.quorum,
+            only_peers=not self._probe_seconds,
         )
 
 

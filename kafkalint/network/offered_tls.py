@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import ssl
 import warnings
-from collections.abc import Callable
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -12,7 +13,6 @@ from typing import Any, NamedTuple
 from kafkalint.network.client.connection_settings import Settings, Tls
 from kafkalint.network.client.single_connection import (
     Address,
-    BrokerConnection,
     open_socket,
     ssl_context,
     trusting_context,
@@ -69,7 +69,17 @@ def _agreed(address: Address, context: ssl.SSLContext | None, seconds: float) ->
 
 
 def _shake_hands(address: Address, context: ssl.SSLContext, seconds: float) -> str:
-    """Return the negotiated cipher suite, even if a client certificate is then required.
+    """Return the negotiated cipher suite. Raises OSError, as `_handshake` does."""
+    with _handshake(address, context, seconds) as connection:
+        agreed = connection.cipher()
+        return agreed[0] if agreed else ""
+
+
+@contextmanager
+def _handshake(
+    address: Address, context: ssl.SSLContext, seconds: float
+) -> Iterator[ssl.SSLSocket]:
+    """Yield a connection after its handshake, even if a client certificate is then required.
 
     Raises OSError, of which ssl.SSLCertVerificationError is one.
     """
@@ -84,8 +94,7 @@ def _shake_hands(address: Address, context: ssl.SSLContext, seconds: float) -> s
         except ssl.SSLError:
             if connection.cipher() is None:  # it failed before anything was agreed on
                 raise
-        agreed = connection.cipher()
-        return agreed[0] if agreed else ""
+        yield connection
 
 
 @lru_cache(maxsize=16)
@@ -124,20 +133,21 @@ def chain(address: Address, seconds: float) -> tuple[Certificate, ...] | None:
     from cryptography import x509
 
     try:
-        with BrokerConnection(address, seconds, trusting_context()) as wire:
-            shown = _shown(wire.tls) if wire.tls else []
-        return tuple(_certificate(x509.load_der_x509_certificate(der)) for der in shown)
+        with _handshake(address, trusting_context(), seconds) as connection:
+            shown = _shown(connection)
+        return tuple(_certificate(x509.load_pem_x509_certificate(pem.encode())) for pem in shown)
     except (OSError, ValueError, x509.UnsupportedGeneralNameType):
         return None
 
 
-def _shown(connection: ssl.SSLSocket) -> list[bytes]:
-    """Return the peer's DER certificates; only the leaf before Python 3.13."""
-    whole: Callable[[], Any] | None = getattr(connection, "get_unverified_chain", None)
-    if whole is not None:
-        return list(whole())
-    first = connection.getpeercert(binary_form=True)
-    return [first] if first else []
+def _shown(connection: Any) -> list[str]:
+    """Return the peer's certificates in PEM.
+
+    This method is public only since Python 3.13. `getpeercert` gives only the leaf, and nothing if
+    TLS 1.2 ends the handshake for lack of a client certificate, as listeners between nodes do.
+    """
+    certificates = connection._sslobj.get_unverified_chain() or ()
+    return [certificate.public_bytes() for certificate in certificates]
 
 
 def _certificate(seen: Any) -> Certificate:

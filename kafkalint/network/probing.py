@@ -1,28 +1,25 @@
 """Network probes of listeners and administrative ports.
 
-Only addresses on broker hosts are probed (see `client.address_policy`). Probes change nothing
-and send no credentials or client certificates.
+Only addresses on broker hosts, and the voters' controller listeners, are probed (see
+`client.address_policy`). Probes change nothing and send no credentials or client certificates.
 
-ZooKeeper: a session is opened as every client does (ZooKeeper's ConnectRequest), since
-four-letter words are mostly switched off. JMX: the registry's greeting (Java RMI's wire
-protocol: "JRMI", version 2, stream) is answered with 0x4e before authentication; one that
-wants TLS does not answer it.
+JMX: the registry's greeting (Java RMI's wire protocol: "JRMI", version 2, stream) is answered
+with 0x4e before authentication; one that wants TLS does not answer it.
 """
 
 from __future__ import annotations
 
 import ssl
-import struct
 from collections.abc import Iterable, Iterator, Sequence, Set
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from kafka.protocol.admin import DescribeClusterRequest
 from kafka.protocol.metadata import MetadataRequest
 from msgspec.structs import replace
 
-from kafkalint.network import offered_tls
+from kafkalint.network import offered_tls, zookeeper_session
 from kafkalint.network.client.address_policy import MAX_PORTS, probeable, resolved_ips
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.network.client.single_connection import (
@@ -35,28 +32,31 @@ from kafkalint.network.client.single_connection import (
 )
 from kafkalint.network.collection.cluster_state import operation_names
 from kafkalint.network.connection_problems import socket_problem
+from kafkalint.readers.live.model.running_state import address as voter_address
 from kafkalint.readers.live.snapshot import (
     Broker,
     OpenPort,
     Probe,
+    Quorum,
     Refusal,
     Snapshot,
     advertised_listeners,
     broker_setting,
     controller_listener_names,
+    inter_broker_listener_names,
     listener_protocols,
 )
 from kafkalint.syntax.scalar import whole_number
 
 SECONDS = 3.0
 THREADS = 48
+_MAX_VOTERS = 15  # far above any real quorum, because a broker chooses their addresses
 NAMED = 3  # addresses in a notice
 
 ZOOKEEPER_PORT = 2181
 JMX_PORT = 9999
 """The port in nearly every example of JMX_PORT; nothing tells a client which one it is."""
 
-_ZOOKEEPER_CONNECT = struct.pack(">iqiqi16s?", 0, 0, 4000, 0, 16, bytes(16), True)
 _RMI_GREETING = b"JRMI\x00\x02\x4b"
 _RMI_ACKNOWLEDGED = b"\x4e"
 
@@ -67,12 +67,16 @@ _SILENCE = (TimeoutError, ClosedError, InvalidResponseError, ssl.SSLError, OSErr
 
 
 class Target(NamedTuple):
-    """An advertised listener; `protocol` is "" if the broker does not report it."""
+    """An advertised listener; `protocol` is "" if the broker does not report it.
+
+    Of a listener with a `peer_use`, only the certificates are read.
+    """
 
     broker: int
     address: Address
     listener: str = ""
     protocol: str = ""
+    peer_use: Literal["", "replication", "quorum"] = ""
 
 
 class _JmxTarget(NamedTuple):
@@ -86,16 +90,18 @@ class _Targets(NamedTuple):
     listeners: list[Target]
     zookeepers: list[Address]
     jmx: list[_JmxTarget]
+    voters: list[Target]
 
     @property
     def configured_addresses(self) -> list[Address]:
-        """The addresses from the brokers' settings. Those of JMX are only guessed."""
+        """The addresses that are reported if they are left out. Those of JMX are only guessed."""
         return [*(target.address for target in self.listeners), *self.zookeepers]
 
     @property
     def addresses(self) -> list[Address]:
         """All addresses, the configured ones first."""
-        return [*self.configured_addresses, *(target.address for target in self.jmx)]
+        voters = [target.address for target in self.voters]
+        return [*self.configured_addresses, *voters, *(target.address for target in self.jmx)]
 
 
 def probe(
@@ -104,19 +110,23 @@ def probe(
     seconds: float,
     confirmed: Sequence[Address] = (),
     *,
-    only_zookeeper: bool = False,
+    quorum: Quorum | None = None,
+    only_peers: bool = False,
 ) -> Snapshot:
-    """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step."""
-    targets = _targets(brokers, settings)
-    if only_zookeeper:
-        targets = targets._replace(listeners=[], jmx=[])
+    """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step.
+
+    `only_peers` limits that to what a restarted node connects to: ZooKeeper, and the certificates
+    for replication and the quorum.
+    """
+    targets = _targets(brokers, quorum, settings, only_peers)
     if settings.connect_to:  # Outside the brokers' network, other addresses may be other machines.
         allowed = frozenset(address for address in targets.addresses if address.via)
         reason = "with --connect-to, only its addresses are probed"
     else:
         bootstrap = Address.of(settings.bootstrap[0])
         hosts = [Address(broker.host, broker.port) for broker in brokers]
-        allowed = probeable(targets.addresses, bootstrap, hosts, seconds, confirmed)
+        voters = [target.address for target in targets.voters]
+        allowed = probeable(targets.addresses, bootstrap, [*hosts, *voters], seconds, confirmed)
         reason = f"only broker hosts are probed, up to {MAX_PORTS} ports each"
 
     results = _probe_allowed(targets, allowed, brokers, settings, seconds)
@@ -125,13 +135,18 @@ def probe(
     return replace(results, refusals=tuple(_refusals(left_out, reason)))
 
 
-def _targets(brokers: Sequence[Broker], settings: Settings) -> _Targets:
-    listeners = [
-        target._replace(address=target.address.mapped(settings))
-        for target in listener_targets(brokers, settings.protocol)
-    ]
+def _targets(
+    brokers: Sequence[Broker], quorum: Quorum | None, settings: Settings, only_peers: bool
+) -> _Targets:
+    def mapped(targets: Iterable[Target]) -> list[Target]:
+        return [target._replace(address=target.address.mapped(settings)) for target in targets]
+
     zookeepers = [address.mapped(settings) for address in _zookeeper_targets(brokers)]
-    return _Targets(listeners, zookeepers, _jmx_targets(listeners, settings))
+    voters = mapped(_voter_targets(brokers, quorum))
+    if only_peers:
+        return _Targets(mapped(_replication_targets(brokers)), zookeepers, [], voters)
+    listeners = mapped(listener_targets(brokers, settings.protocol))
+    return _Targets(listeners, zookeepers, _jmx_targets(listeners, settings), voters)
 
 
 def _probe_allowed(
@@ -144,7 +159,7 @@ def _probe_allowed(
     probes = []
     ports = []
     with ThreadPoolExecutor(THREADS) as pool:
-        for listener in targets.listeners:
+        for listener in (*targets.listeners, *targets.voters):
             if listener.address in allowed:
                 probes.append(pool.submit(probe_listener, listener, settings, seconds))
         for address in targets.zookeepers:
@@ -186,6 +201,29 @@ def _broker_targets(broker: Broker, client_protocol: str) -> Iterator[Target]:
             yield Target(broker.id, address, name, protocols.get(name, ""))
 
 
+def _replication_targets(brokers: Iterable[Broker]) -> Iterator[Target]:
+    """Yield the listeners with TLS through which the brokers reach each other."""
+    for broker in brokers:
+        names = inter_broker_listener_names(broker)
+        for target in _broker_targets(broker, ""):
+            if target.listener in names and target.protocol in _ENCRYPTED:
+                yield target._replace(peer_use="replication")
+
+
+def _voter_targets(brokers: Sequence[Broker], quorum: Quorum | None) -> Iterator[Target]:
+    """Yield the voters' addresses, if the brokers reach them with TLS."""
+    broker = next(filter(controller_listener_names, brokers), None)
+    if broker is None or quorum is None:
+        return
+    name = controller_listener_names(broker)[0]
+    protocol = listener_protocols(broker).get(name, "")
+    if protocol not in _ENCRYPTED:
+        return
+    for voter in quorum.voters[:_MAX_VOTERS]:
+        if endpoint := voter_address(voter, Snapshot(brokers=tuple(brokers))):
+            yield Target(voter.id, Address(*endpoint), name, protocol, "quorum")
+
+
 def _zookeeper_targets(brokers: Iterable[Broker]) -> tuple[Address, ...]:
     """Return the addresses in the brokers' zookeeper.connect."""
     addresses: dict[Address, None] = {}
@@ -213,17 +251,20 @@ def _jmx_targets(listeners: Iterable[Target], settings: Settings) -> list[_JmxTa
 
 
 def _probe_zookeeper(address: Address, brokers: Sequence[Broker], seconds: float) -> OpenPort:
-    """Test whether ZooKeeper opens a session without authentication."""
-    response = _exchange(
-        address, struct.pack(">i", len(_ZOOKEEPER_CONNECT)) + _ZOOKEEPER_CONNECT, 8, seconds
+    """Test whether ZooKeeper opens a session, and serves it, without authentication."""
+    port = OpenPort(
+        address.host, address.port, "zookeeper", _broker_on_host(address, brokers, seconds)
     )
-    return OpenPort(
-        address.host,
-        address.port,
-        "zookeeper",
-        _broker_on_host(address, brokers, seconds),
-        None if response is None else _is_session(response),
-    )
+    try:
+        connection = open_socket(address, seconds)
+    except OSError:
+        return port
+    with connection:
+        connection.settimeout(seconds)
+        if not zookeeper_session.opens(connection):
+            return replace(port, answers=False)
+        is_served = zookeeper_session.is_served(connection)
+        return replace(port, answers=True, rejects_anonymous=not is_served)
 
 
 def _broker_on_host(address: Address, brokers: Sequence[Broker], seconds: float) -> int | None:
@@ -235,15 +276,6 @@ def _broker_on_host(address: Address, brokers: Sequence[Broker], seconds: float)
         if ips and ips <= resolved_ips(Address(broker.host, broker.port), seconds):
             return broker.id
     return None
-
-
-def _is_session(answer: bytes) -> bool:
-    """Return whether the bytes begin a ConnectResponse: a length and protocol version 0."""
-    if len(answer) < 8:
-        return False
-    length, version = struct.unpack(">ii", answer[:8])
-    # ZooKeeper's ConnectResponse has 36 bytes, plus an optional read-only flag.
-    return length in range(36, 41) and version == 0
 
 
 def _probe_jmx(broker: int, address: Address, seconds: float) -> OpenPort:
@@ -271,6 +303,9 @@ def _exchange(address: Address, request: bytes, length: int, seconds: float) -> 
 def probe_listener(target: Target, settings: Settings, seconds: float) -> Probe:
     """Probe a listener, recording connection errors in the result."""
     result = Probe(target.broker, target.address.host, target.address.port, target.listener)
+    if target.peer_use:
+        chain = offered_tls.chain(target.address, seconds)
+        return replace(result, chain=chain, is_quorum=target.peer_use == "quorum")
     try:
         open_socket(target.address, seconds).close()
     except OSError as problem:

@@ -7,6 +7,7 @@ is its coordinator.)
 
 from __future__ import annotations
 
+import ssl
 import time
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -30,6 +31,7 @@ from kafkalint.network.client.single_connection import (
     BrokerConnection,
     ClosedError,
     InvalidResponseError,
+    SaslRefusedError,
     context_for,
 )
 from kafkalint.readers.live.permissions import NEEDS
@@ -332,9 +334,13 @@ def _error_kind(error: BaseException | None) -> _ErrorKind:
 
 
 def _error_text(error: BaseException | None) -> str:
-    """Describe an error, quoting brokers and Kerberos but never other libraries."""
+    """Describe an error, quoting brokers, Kerberos and OpenSSL but never other libraries."""
     if error is None or isinstance(error, (ApiError, KerberosProblem)):
         return str(error or "")
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return f"its certificate is not valid ({error.verify_message})"
+    if isinstance(error, SaslRefusedError):
+        return "it rejects the credentials"
     if isinstance(error, InvalidResponseError):
         return f"unreadable response ({error})"
     return {

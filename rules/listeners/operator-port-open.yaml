@@ -7,7 +7,7 @@ escalate:
     severity: {production: low, test: low, development: off}
 for: open-port
 when: has(open_port.answers)
-require: "!open_port.answers"
+require: "!open_port.answers || open_port.rejects_anonymous"
 message: "{open_port.service} on {open_port.name} accepts connections without authentication."
 anonymous-access: if-serious
 guide: "6"
@@ -38,3 +38,8 @@ examples:
   - good: snapshot.yaml
     text: |
       open_ports: [{host: kafka-1, port: 9999, service: jmx}]
+  - good: snapshot.yaml
+    name: ZooKeeper requires SASL after the handshake
+    text: |
+      open_ports:
+        - {host: zk-1, port: 2181, service: zookeeper, answers: true, rejects_anonymous: true}

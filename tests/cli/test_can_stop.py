@@ -6,6 +6,7 @@ import random
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from fake_cluster import FakeCluster
@@ -17,15 +18,18 @@ from kafkalint.cli.running_cluster import ConnectionOptions
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import known
+from kafkalint.network import probing
 from kafkalint.readers.live.model import nodes
 from kafkalint.readers.live.snapshot import (
     Acl,
     Broker,
+    Certificate,
     Config,
     Endpoint,
     LogDir,
     OpenPort,
     Partition,
+    Probe,
     Quorum,
     QuorumMember,
     Refusal,
@@ -104,7 +108,8 @@ CASES = {
     "excepted writes": (snapshot(topic(1, 2)), "--except-topic x --except-topic ord* 1", 0),
     "excepted in the overview": (snapshot(topic(1)), "--except-topic orders", 0),
     "exception matches whole names": (snapshot(topic(1)), "--except-topic ord 1", 1),
-    "excepted but uncertain": (snapshot(HEALTHY, refusals=CRASHED), "--except-topic orders 1", 0),
+    "exception keeps a crashed broker": (snapshot(refusals=CRASHED), "--except-topic * 1", 3),
+    "excepted unclean election": (snapshot(topic(1, unclean=True)), "--except-topic orders 1", 0),
     "exception keeps the quorum": (snapshot(quorum=DEDICATED), "--except-topic * 7 8", 1),
     "exception keeps hidden topics": (with_authorizer(DENY), "--except-topic orders 1", 3),
     "no KRaft quorum": (snapshot(HEALTHY), "zone:a", 0),
@@ -133,7 +138,7 @@ CASES = {
     ),
     "unknown node": (snapshot(), "6", 2),
     "unknown zone": (snapshot(), "zone:x", 2),
-    "nothing read": (Snapshot(), "", 3),
+    "nothing read": (Snapshot(tool="kafkalint"), "", 3),
     "snapshot is read once": (snapshot(topic(1)), "--wait 9999 1", 1),
 }
 
@@ -198,10 +203,90 @@ def test_configured_zones_locate_controllers() -> None:
     assert [run_can_stop(state, f"zone:{name}").status for name in "abc"] == [1, 0, 0]
 
 
-def test_unclean_election_is_reported() -> None:
+def test_unclean_election_is_not_safe() -> None:
     result = run_can_stop(snapshot(topic(1, min_isr=1, unclean=True)), "1")
-    assert result.status == 0
+    assert result.status == 1
     assert "may lose records" in result.stdout
+
+
+def with_unread_broker(*refusals: Refusal, host: str = "kafka-3") -> Snapshot:
+    """Return a cluster in which broker 3 did not report its settings, and has a spare replica."""
+    brokers = (broker(1), broker(2), replace(broker(3), host=host, configs=None), broker(4))
+    spread = topic(1, 2, 3, 4, replicas=(1, 2, 3, 4))
+    return snapshot(spread, brokers=brokers, refusals=refusals)
+
+
+DENIED = Refusal("DescribeConfigs", "broker 3", "permission", "CLUSTER_AUTHORIZATION_FAILED")
+OTHER_ID = "INVALID_REQUEST: Unexpected broker id, expected 2 or empty string, but received 3"
+NOT_SERVING = {
+    "wrong certificate": with_unread_broker(Refusal("ApiVersions", "broker 3", "error", "TLS")),
+    "closed connection": with_unread_broker(Refusal("ApiVersions", "broker 3", "unavailable", "")),
+    "unresolved name": with_unread_broker(Refusal("Connect", "broker 3", "error", "no such name")),
+    "alias of a broker": with_unread_broker(
+        Refusal("DescribeConfigs", "broker 3", "error", OTHER_ID)
+    ),
+    "address of a broker": with_unread_broker(DENIED, host="kafka-2"),
+}
+
+
+@pytest.mark.parametrize("state", NOT_SERVING.values(), ids=NOT_SERVING)
+def test_broker_that_serves_no_client_blocks_only_other_stops(state: Snapshot) -> None:
+    result = run_can_stop(state, "1")
+
+    assert result.status == 3
+    assert "broker 3 did not serve kafkalint" in result.stdout
+    assert run_can_stop(state, "3").status == 0
+    assert "writes continue" not in run_cli("live", "--from-snapshot=snapshot.json").stdout
+
+
+def test_denied_request_shows_that_a_broker_serves() -> None:
+    assert run_can_stop(with_unread_broker(DENIED), "1").status == 0
+    assert "writes continue" in run_cli("live", "--from-snapshot=snapshot.json").stdout
+
+
+VALID = Certificate("CN=kafka", "CN=ca", not_after="2027-01-01T00:00:01Z")
+EXPIRED = replace(VALID, not_after="2026-12-31T23:59:59Z")
+
+
+@pytest.mark.parametrize(
+    ("node", "listener", "fields", "cause"),
+    [
+        (3, "PEERS", {"chain": (EXPIRED,)}, "PEERS on broker 3 has expired"),
+        (1, "PEERS", {"chain": (VALID, EXPIRED)}, "PEERS on broker 1 has expired"),
+        (3, "PEERS", {"trust_error": "certificate has expired"}, "PEERS on broker 3 has expired"),
+        (7, "C", {"chain": (EXPIRED,), "is_quorum": True}, "C on controller 7 has expired"),
+        (3, "PEERS", {"chain": (VALID,)}, ""),
+        (3, "PEERS", {"reachable": False}, ""),
+        (3, "EXTERNAL", {"chain": (EXPIRED,)}, ""),
+    ],
+)
+def test_expired_certificate_between_nodes_blocks_a_stop(
+    node: int, listener: str, fields: dict[str, Any], cause: str
+) -> None:
+    state = snapshot(
+        HEALTHY,
+        taken_at="2027-01-01T00:00:00Z",
+        brokers=tuple(broker(number, {"inter.broker.listener.name": "peers"}) for number in RACKS),
+        quorum=DEDICATED,
+        probes=(Probe(node, f"kafka-{node}", 9094, listener, **fields),),
+    )
+
+    result = run_can_stop(state, "1")
+
+    assert result.status == (3 if cause else 0)
+    assert cause in result.stdout
+
+
+@pytest.mark.parametrize("command", ["can-stop", "plan --out plan"])
+@pytest.mark.parametrize("option", ["", "--no-probe"])
+def test_probes_run_unless_switched_off(
+    fake: FakeCluster, monkeypatch: pytest.MonkeyPatch, command: str, option: str
+) -> None:
+    monkeypatch.setattr(probing, "probe", probe := Mock(return_value=Snapshot()))
+
+    run_cli(*f"{command} {option} --bootstrap {fake.bootstrap[0]}".split())
+
+    assert probe.called == (not option)
 
 
 def test_text_lists_partitions_without_control_characters() -> None:

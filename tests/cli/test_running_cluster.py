@@ -116,7 +116,7 @@ def test_timeout_governs_probes(
     make: ClusterFactory, monkeypatch: pytest.MonkeyPatch, timeout: int, step: int
 ) -> None:
     monkeypatch.setattr(probing, "probe", probe := Mock(wraps=probing.probe))
-    options = ConnectionOptions(None, (), timeout, probe=True, tasks=("brokers",))
+    options = ConnectionOptions(None, (), timeout, probe=True, tasks=("brokers", "quorum"))
     options.take(options.settings(make().bootstrap))
     assert probe.call_args.args[2] == step
 

@@ -3,29 +3,32 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 from harness import auditing
 from harness.certificates import CertificateAuthority
+from harness.cluster import wait_until
 from harness.installation import Kafka
+from harness.jvm import Jvm
 from harness.ports import LOOPBACK
 from harness.secured import SecuredCluster
 from harness.topologies import one_node
-from harness.zookeeper import zookeeper_cluster
+from harness.zookeeper import start_zookeeper, zookeeper_cluster
 from msgspec.structs import replace
 
 from kafkalint.network import probing
-from kafkalint.network.client.connection_settings import Tls
-from kafkalint.readers.live.snapshot import Probe, Snapshot
+from kafkalint.network.client.connection_settings import Settings, Tls
+from kafkalint.readers.live.snapshot import Broker, Config, OpenPort, Probe, Snapshot
 
 TIMEOUT = 60
 
 
 def probes_by_listener(snapshot: Snapshot) -> Mapping[str, Probe]:
-    """Return the probes of a snapshot by listener name."""
+    """Return the probes of the advertised listeners by name."""
     assert snapshot.complete
-    return {probe.listener: probe for probe in snapshot.probes or ()}
+    return {probe.listener: probe for probe in snapshot.probes or () if not probe.is_quorum}
 
 
 @pytest.fixture(scope="module")
@@ -48,8 +51,12 @@ def test_unauthenticated_listener_serves_anonymous_clients(
     assert plaintext.tls_versions is None and plaintext.chain is None
 
 
-def test_controller_listener_is_not_probed(secured_probes: Mapping[str, Probe]) -> None:
-    assert sorted(secured_probes) == ["MUTUAL", "SASL"]
+def test_only_the_certificate_of_the_quorum_is_read(shared_secured: SecuredCluster) -> None:
+    probes = auditing.snapshot_of(shared_secured.admin).probes or ()
+
+    (quorum,) = [probe for probe in probes if probe.is_quorum]
+    assert (quorum.listener, quorum.protocol, quorum.tls_versions) == ("CONTROLLER", None, None)
+    assert [certificate.subject for certificate in quorum.chain or ()] == ["CN=broker"]
 
 
 def test_sasl_listener_lists_mechanisms_and_rejects_anonymous_clients(
@@ -104,3 +111,26 @@ def test_unauthenticated_zookeeper_answers_the_probe(kafka39: Kafka, tmp_path: P
         snapshot = auditing.snapshot_of(cluster.client_config)
     ports = {port.service: port.answers for port in snapshot.open_ports or ()}
     assert ports == {"zookeeper": True, "jmx": None}
+    assert not any(port.rejects_anonymous for port in snapshot.open_ports or ())
+
+
+def test_zookeeper_that_requires_sasl_is_up_but_not_open(kafka39: Kafka, tmp_path: Path) -> None:
+    jaas = tmp_path / "jaas.conf"
+    module = "org.apache.zookeeper.server.auth.DigestLoginModule"
+    jaas.write_text(f'Server {{ {module} required user_kafka="secret"; }};')
+    options = (
+        "-Dzookeeper.sessionRequireClientSASLAuth=true",
+        f"-Djava.security.auth.login.config={jaas}",
+        "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+    )
+    with closing(Jvm(kafka39, tmp_path / "log", *options)) as jvm:
+        address = start_zookeeper(jvm, tmp_path)
+        broker = Broker(1, LOOPBACK, 1, configs={"zookeeper.connect": Config(address)})
+
+        def probed() -> OpenPort:
+            snapshot = probing.probe([broker], Settings((address,)), TIMEOUT, only_peers=True)
+            (port,) = snapshot.open_ports or ()
+            return port
+
+        wait_until(lambda: bool(probed().answers), "ZooKeeper opens a session")
+        assert probed().rejects_anonymous

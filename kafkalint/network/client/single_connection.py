@@ -203,11 +203,6 @@ class BrokerConnection:
         """Set the deadline to `seconds` from now."""
         self._deadline = time.monotonic() + seconds
 
-    @property
-    def tls(self) -> ssl.SSLSocket | None:
-        """The encrypted connection, None where it is not."""
-        return self._socket if isinstance(self._socket, ssl.SSLSocket) else None
-
     def fetch_api_versions(self) -> dict[int, tuple[int, int]]:
         """Fetch and store the supported version range of each API key."""
         answer = self.fetch(ApiVersionsRequest[0]())

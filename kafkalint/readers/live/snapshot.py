@@ -281,7 +281,8 @@ class Probe(Plain, frozen=True):
     `protocol` is "PLAINTEXT", "SSL", "SASL_PLAINTEXT" or "SASL_SSL". If
     `accepts_unauthenticated` is true, `anonymous_operations` lists the cluster operations allowed
     without credentials. `chain` starts with the leaf certificate. `trusted` and
-    `hostname_matches` are verified with the audit's truststore.
+    `hostname_matches` are verified with the audit's truststore. If `is_quorum` is true, `broker` is
+    a voter, and only the chain of its controller listener was read.
     """
 
     broker: int
@@ -301,10 +302,15 @@ class Probe(Plain, frozen=True):
     trust_error: Text = ""
     hostname_matches: bool | None = None
     anonymous_operations: tuple[Text, ...] | None = None
+    is_quorum: bool = False
 
 
 class OpenPort(Plain, frozen=True):
-    """An administrative port open without authentication: `service` "zookeeper" or "jmx"."""
+    """The result of probing an administrative port: `service` "zookeeper" or "jmx".
+
+    `answers` is whether it completed a handshake without credentials. `rejects_anonymous` is true
+    if ZooKeeper then did not serve the first request.
+    """
 
     host: Text
     port: int
@@ -312,6 +318,7 @@ class OpenPort(Plain, frozen=True):
     broker: int | None = None
     answers: bool | None = None
     detail: Text = ""
+    rejects_anonymous: bool = False
 
 
 class CanaryRecord(Plain, frozen=True):
@@ -511,6 +518,9 @@ def from_json(data: bytes, path: str = "") -> Snapshot:
         snapshot = msgspec.json.decode(data, type=Snapshot)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
         _reject_file(path, phrase("input.not-snapshot", problem=str(problem)))
+    # Every field is optional, and many other formats have a version 1, such as baselines.
+    if snapshot == Snapshot(version):
+        _reject_file(path, phrase("input.not-snapshot", problem=phrase("input.no-snapshot-field")))
     _share_equal_configs(snapshot.topics or ())
     return replace(snapshot, refusals=tuple(map(_upgraded, snapshot.refusals)))
 
@@ -589,3 +599,11 @@ def controller_listener_names(broker: Broker) -> list[str]:
     """Return the names of the controller listeners."""
     names = broker_setting(broker, "controller.listener.names").split(",")
     return [name.strip().upper() for name in names if name.strip()]
+
+
+def inter_broker_listener_names(broker: Broker) -> set[str]:
+    """Return the listeners for replication and, in ZooKeeper mode, for the controller's calls."""
+    name = broker_setting(broker, "inter.broker.listener.name")
+    name = name or broker_setting(broker, "security.inter.broker.protocol")
+    control_plane = broker_setting(broker, "control.plane.listener.name")
+    return {text.strip().upper() for text in (name, control_plane) if text}

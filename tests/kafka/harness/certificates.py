@@ -27,7 +27,7 @@ class CertificateAuthority:
         self.certificate = directory / "authority.pem"
         self.certificate.write_bytes(certificate_pem)
 
-    def issue(self, name: str, days: int = 0, file: str = "", host: str = "") -> Path:
+    def issue(self, name: str, days: float = 0, file: str = "", host: str = "") -> Path:
         """Write a private key and a certificate for CN=`name` to one PEM file; return its path.
 
         The certificate is valid for `days` (default: as long as the authority) and for `host`
@@ -53,7 +53,7 @@ class CertificateAuthority:
         name: x509.Name,
         key: ec.EllipticCurvePublicKey,
         extension: tuple[x509.ExtensionType, bool],
-        days: int = 0,
+        days: float = 0,
     ) -> bytes:
         now = datetime.now(UTC)
         certificate = (

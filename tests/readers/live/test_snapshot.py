@@ -147,7 +147,13 @@ def test_invalid_snapshot_is_rejected(content: bytes, says: str) -> None:
 
 
 def test_a_later_snapshot_of_the_same_version_may_hold_more() -> None:
-    assert from_json(b'{"version": 1, "moons": 3}') == Snapshot()
+    assert from_json(b'{"version": 1, "brokers": [], "moons": 3}') == Snapshot(brokers=())
+
+
+@pytest.mark.parametrize("rest", ["", ', "files": [], "findings": []', ', "partitions": []'])
+def test_other_file_of_version_one_is_no_snapshot(rest: str) -> None:
+    with pytest.raises(SyntaxProblem, match="not a snapshot"):
+        from_json(f'{{"version": 1{rest}}}'.encode())
 
 
 def test_loaded_topics_share_their_equal_settings() -> None:

@@ -172,9 +172,7 @@ def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
     down = brokers_down(cluster)
     leaving = stopped - down
     lost = stopped | down
-    # A broker that hangs or has just crashed stays in the ISR until its session expires.
-    running = cluster.running or Running()
-    suspect = running.unreachable.union(running.unresponsive) - lost
+    suspect = silent_brokers(cluster) - lost
     for group in _groups_on(cluster, leaving):
         if group.part.leader == -1 or leaving.isdisjoint(group.part.in_sync):
             continue
@@ -183,11 +181,30 @@ def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
         doubts = []
         if after is None:
             doubts = [phrase("loss.min-isr-unknown")]
-        elif suspect and before == after != group.state(lost | suspect):
+        elif before == after and _may_depend_on(group, suspect, lost):
             unreachable = sorted(suspect.intersection(group.part.replicas))
-            doubts = [phrase("loss.needed-broker-unreachable", id=number) for number in unreachable]
+            doubts = [phrase("loss.broker-unreachable", id=number) for number in unreachable]
         is_unclean = group.unclean and after != group._replace(unclean=False).state(lost)
         yield Impact(group, before, after, tuple(doubts), is_unclean)
+
+
+def _may_depend_on(group: PartitionGroup, brokers: frozenset[int], lost: frozenset[int]) -> bool:
+    """Return whether the partitions need one of these brokers after a loss, or it may lead them."""
+    if not brokers:
+        return False
+    if not brokers.isdisjoint(group.part.in_sync):
+        return True
+    return group.state(lost) != group.state(lost | brokers)
+
+
+def silent_brokers(cluster: Cluster) -> frozenset[int]:
+    """Return the brokers that count as up, but did not serve the audit.
+
+    One that hangs or has just crashed stays in the ISR until its session expires. One with a wrong
+    address or certificate for clients stays there for good, and can be elected leader.
+    """
+    running = cluster.running or Running()
+    return running.unreachable.union(running.unresponsive) - brokers_down(cluster)
 
 
 def enforced_min_isr(topic: Topic) -> int | None:

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value
-from kafkalint.model import Cluster, Node
+from kafkalint.model import Cluster, Endpoint, Node, Running
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.availability.controller_discovery import omits_voters, voter_ids
 from kafkalint.model.facts.availability.ensemble import ensemble_left
@@ -16,9 +16,12 @@ from kafkalint.model.facts.availability.failure_formulas import OFFLINE, REFUSES
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.running_losses import PartitionId
 from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.listeners.resolution import inter_broker_listener
 from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_nodes
+from kafkalint.model.facts.settings import effective
 
 ZONE = "zone:"
+_EXPIRED_ERROR = "certificate has expired"  # OpenSSL's X509_V_ERR_CERT_HAS_EXPIRED
 
 
 @dataclass(frozen=True)
@@ -50,7 +53,7 @@ class Stop:
     @property
     def is_safe(self) -> bool | None:
         """Whether the stop is safe; None if no damage is proven but data is missing."""
-        if self.counts(self.offline + self.refusing) or self.quorum_lost:
+        if self.counts(self.offline + self.refusing + self.unclean) or self.quorum_lost:
             return False
         return None if self.unknown else True
 
@@ -100,6 +103,10 @@ def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection
         if name not in valid_targets:
             reasons.append(phrase("loss.node-not-read", node=name))
 
+    for number in sorted(running_losses.silent_brokers(cluster) - stopped):
+        reasons.append(phrase("loss.broker-unreachable", id=number))
+    reasons += _expired_peer_certificates(cluster)
+
     added: dict[int, list[PartitionId]] = {OFFLINE: [], REFUSES: []}
     unclean: list[PartitionId] = []
     for group, before, after, doubts, is_unclean in running_losses.impacts(cluster, stopped):
@@ -119,6 +126,36 @@ def evaluate(cluster: Cluster, names: Collection[str], except_topics: Collection
         is_zookeeper_unchecked=ensemble.is_absent and is_zookeeper_mode(cluster).is_true,
         host_warning=str(_host_warning(cluster, names, ensemble)),
     )
+
+
+def _expired_peer_certificates(cluster: Cluster) -> Iterator[Reason]:
+    """Yield each expired certificate that a restarted node would have to accept.
+
+    Open connections outlive a certificate, so the cluster looks healthy until a node reconnects.
+    """
+    running = cluster.running or Running()
+    for endpoint in running.endpoints:
+        if _has_expired(endpoint, running) and _connects_nodes(endpoint):
+            yield phrase(
+                "loss.peer-certificate-expired", listener=endpoint.listener, node=endpoint.node_name
+            )
+
+
+def _has_expired(endpoint: Endpoint, running: Running) -> bool:
+    ends = [certificate.not_after for certificate in endpoint.chain.or_else(None) or ()]
+    if not ends:
+        return endpoint.trust_error == _EXPIRED_ERROR
+    return any(end < (running.taken_at or 0) for end in ends if end is not None)
+
+
+def _connects_nodes(endpoint: Endpoint) -> bool:
+    if endpoint.is_quorum:
+        return True
+    for node in brokers(endpoint.cluster):
+        if broker_id(node) == endpoint.broker:
+            names = (inter_broker_listener(node), effective(node, "control.plane.listener.name"))
+            return endpoint.listener.upper() in [str(name.or_else("")).upper() for name in names]
+    return False
 
 
 def _host_warning(cluster: Cluster, names: Collection[str], ensemble: Value[bool]) -> Reason:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from base64 import urlsafe_b64encode
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Container, Iterator
 from datetime import datetime
 from typing import TypeVar
 from uuid import UUID
@@ -32,6 +33,8 @@ from kafkalint.readers.live.snapshot import OpenPort as SeenPort
 T = TypeVar("T")
 
 _BROKER = regex(r"broker (-?\d{1,10})")
+_OTHER_BROKER_ANSWERED = "Unexpected broker id"
+"""Kafka's error for a request about another broker's settings (ConfigHelper.describeConfigs)."""
 _ZOOKEEPER_SILENT = phrase("live.zookeeper-silent")
 
 SNAPSHOTS = (".json", ".yaml")
@@ -54,11 +57,31 @@ def _is_group_of(refused: Refusal, scope: str) -> bool:
 
 
 def unreachable_brokers(snapshot: Snapshot) -> dict[int, str]:
-    """Return the unreachable brokers, and why."""
+    """Return the brokers that did not serve the audit at their advertised address, and why."""
+    errors = _brokers_at_shared_addresses(snapshot)
+    for refused in snapshot.refusals:
+        broker = _BROKER.fullmatch(refused.scope)
+        if broker and _shows_unusable_address(refused):
+            errors[int(broker[1])] = refused.error
+    return errors
+
+
+def _shows_unusable_address(refused: Refusal) -> bool:
+    if refused.call == "ApiVersions":  # It needs no permission, only TLS and authentication.
+        return refused.kind in ("error", "unavailable")
+    if refused.call == "DescribeConfigs":
+        return refused.kind == "unavailable" or _OTHER_BROKER_ANSWERED in refused.error
+    return refused.call == "Connect"
+
+
+def _brokers_at_shared_addresses(snapshot: Snapshot) -> dict[int, str]:
+    """Return the brokers that advertise another's address, unless they reported their settings."""
+    serving = [broker for broker in snapshot.brokers or () if broker.host and not broker.fenced]
+    uses = Counter((broker.host, broker.port) for broker in serving)
     return {
-        int(broker[1]): refused.error
-        for refused in snapshot.refusals
-        if refused.call == "Connect" and (broker := _BROKER.fullmatch(refused.scope))
+        broker.id: f"another broker also advertises {broker.host}:{broker.port}"
+        for broker in serving
+        if uses[broker.host, broker.port] > 1 and broker.configs is None
     }
 
 
@@ -112,6 +135,7 @@ def running(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Running:
     quorum_error = _quorum_error(snapshot)
     # KRaft brokers report a random broker as the controller.
     zookeeper_controller = None if quorum_error else snapshot.controller_id
+    broker_ids = {broker.id for broker in snapshot.brokers or ()}
     return Running(
         taken_at=timestamp(snapshot.taken_at),
         authorizer=_authorizer(snapshot, origin),
@@ -132,7 +156,7 @@ def running(snapshot: Snapshot, liveness: Liveness, origin: Origin) -> Running:
         unknown_groups_reason=_unknown_groups_reason(snapshot),
         has_hidden_topics=bool(hidden_topics_reason(snapshot)),
         members=_members(snapshot),
-        endpoints=tuple(_endpoint(probe) for probe in snapshot.probes or ()),
+        endpoints=tuple(_endpoint(probe, broker_ids) for probe in snapshot.probes or ()),
         ports=tuple(_port(port) for port in snapshot.open_ports or ()),
         failures=frozenset(refused.kind for refused in snapshot.refusals),
         canary=_canary(snapshot),
@@ -303,9 +327,11 @@ def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
     return listed_voters(snapshot).get(member.id)
 
 
-def _endpoint(probe: Probe) -> Endpoint:
+def _endpoint(probe: Probe, broker_ids: Container[int]) -> Endpoint:
     name = f"{probe.host}:{probe.port}"
-    anchor = logical_origin(f"broker {probe.broker}", probe.listener or name)
+    role = "controller" if probe.is_quorum and probe.broker not in broker_ids else "broker"
+    node_name = f"{role} {probe.broker}"
+    anchor = logical_origin(node_name, probe.listener or name)
     chain = None if probe.chain is None else tuple(_certificate(seen) for seen in probe.chain)
 
     def or_absent(data: T | None) -> Value[T]:
@@ -315,6 +341,8 @@ def _endpoint(probe: Probe) -> Endpoint:
         name,
         anchor,
         broker=probe.broker,
+        node_name=node_name,
+        is_quorum=probe.is_quorum,
         listener=visible(probe.listener or name),
         protocol=or_absent(probe.protocol),
         error=probe.error,
@@ -357,5 +385,11 @@ def _port(port: SeenPort) -> OpenPort:
     anchor = logical_origin(name)
     answers = absent(anchor) if port.answers is None else Value(port.answers, (anchor,))
     return OpenPort(
-        name, anchor, service=port.service, broker=port.broker, answers=answers, detail=port.detail
+        name,
+        anchor,
+        service=port.service,
+        broker=port.broker,
+        answers=answers,
+        rejects_anonymous=port.rejects_anonymous,
+        detail=port.detail,
     )
