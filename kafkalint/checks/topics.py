@@ -45,7 +45,9 @@ from kafkalint.model.facts.storage.retention import (
     retention_ms,
 )
 from kafkalint.model.facts.topics import (
+    TIERED_STORAGE_KEY,
     common_broker_value,
+    is_tiered,
     partition_count,
     replication_factor,
     topic_setting,
@@ -55,7 +57,6 @@ from kafkalint.syntax.placeholders import literal, placeholder, placeholder_reas
 _MIN_LAG = "min.compaction.lag.ms"
 _MAX_LAG = "max.compaction.lag.ms"
 _REMOTE: Final = "remote.storage.enable"
-_REMOTE_SYSTEM: Final = "remote.log.storage.system.enable"
 # Topic settings of vendors and forks, which Apache Kafka's definitions cannot validate.
 _VENDOR_PREFIXES = ("confluent.", "redpanda.", "automq.", "inkless.", "diskless.", "write.caching")
 
@@ -171,15 +172,15 @@ def _compaction_lags(topic: Topic) -> Problems:
 
 
 def _remote_storage(topic: Topic) -> Problems:
-    is_enabled = topic_setting(topic, _REMOTE) if _REMOTE in topic.settings else absent()
-    managed = topic.cluster.managed
-    if not is_enabled.is_true:
+    if not is_tiered(topic):
         return
+    is_enabled = topic_setting(topic, _REMOTE)
+    managed = topic.cluster.managed
     switches = []
     if managed is not None and not managed.tiered_storage.is_absent:
         switches = [managed.tiered_storage]
     elif all((versions.parts(version) or (0, 0)) >= (3, 6) for version in _broker_versions(topic)):
-        switches = [effective(node, _REMOTE_SYSTEM) for node in brokers(topic.cluster)]
+        switches = [effective(node, TIERED_STORAGE_KEY) for node in brokers(topic.cluster)]
     if switches and not any(switch.or_else(True) for switch in switches):
         yield Problem("tiered-storage-disabled", all_origins((is_enabled, *switches)))
 

@@ -1,4 +1,4 @@
-"""Grouping of findings into the entries of a report: one for each rule and code."""
+"""Grouping of findings into the entries of a report: one for each rule, code and harm."""
 
 from __future__ import annotations
 
@@ -16,6 +16,8 @@ from kafkalint.engine.requirements import in_order
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, Directory, Listener, Node, Setting, Topic
 from kafkalint.model.entity import owning_node
+from kafkalint.model.facts.drift import Difference
+from kafkalint.model.facts.drift_harm import Harm
 from kafkalint.model.facts.listeners.resolution import shown_name
 from kafkalint.model.facts.topics import replication_factor
 from kafkalint.reporters.localization import listed, say, subject_name
@@ -74,7 +76,7 @@ class Entry:
 
     @property
     def other_subjects(self) -> str:
-        """The keys, topics, listeners or directories that the worst finding omits; or ""."""
+        """The keys, topics, listeners, directories or harmful differences that the lead omits."""
         shown = {*_keys(self.lead), *_subject_names(self.lead)}
         names = [key for finding in self.findings[1:] for key in _keys(finding)]
         names += [name for finding in self.findings[1:] for name in _subject_names(finding)]
@@ -143,6 +145,8 @@ def _subject_names(finding: Finding) -> list[str]:
             names.append(shown_name(subject))
         elif isinstance(subject, (Topic, Directory)):
             names.append(subject_name(subject.name))
+        elif isinstance(subject, Difference) and subject.harm:
+            names.append(subject.key if subject.broker else subject_name(subject.name))
     return list(map(visible, names))
 
 
@@ -153,10 +157,15 @@ def entries(findings: Iterable[Finding]) -> list[Entry]:
 
 def by_problem(findings: Iterable[Finding]) -> list[Entry]:
     """Return an entry for each rule and code, in the order of `findings`."""
-    groups: dict[tuple[str, str], list[Finding]] = {}
+    groups: dict[tuple[str, str, Harm], list[Finding]] = {}
     for finding in findings:
-        groups.setdefault((finding.rule.id, finding.code), []).append(finding)
+        groups.setdefault((finding.rule.id, finding.code, _harm(finding)), []).append(finding)
     return [Entry(tuple(sorted(group, key=worst_first))) for group in groups.values()]
+
+
+def _harm(finding: Finding) -> Harm:
+    """Return what applying the files' side of a difference can do. An entry states only one."""
+    return next((entry.harm for entry in finding.entities("difference")), "")
 
 
 def worst_first(finding: Finding) -> tuple[int, bool, bool, float]:

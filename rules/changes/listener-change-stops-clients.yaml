@@ -87,6 +87,16 @@ problems:
     message: The listener {item} no longer accepts {names}.
     outcome: disables {names} on listener {item}
     fix: First upgrade the clients that depend on `{names}`.
+  truststore-removed:
+    title: Listener loses its truststore
+    possible: is_possible
+    subject: listener {item}
+    message: The listener {item} no longer has a truststore (ssl.truststore.location).
+    why: >-
+      A restarted node trusts only the JVM's public CAs, so its TLS handshakes fail with the nodes
+      and clients that have a certificate of a private one.
+    outcome: removes the truststore of listener {item}
+    fix: Keep `ssl.truststore.location`, with its type and password, in the files.
   peers-not-ready:
     title: Traffic between nodes switches in one step
     subject: listener {item}
@@ -157,6 +167,12 @@ ko:
       message: "{item} 리스너가 더 이상 {names} 연결을 허용하지 않습니다."
       outcome: "{item} 리스너에서 {names} 비활성화"
       fix: 먼저 `{names}`에 의존하는 클라이언트를 업그레이드합니다.
+    truststore-removed:
+      title: 리스너의 트러스트스토어가 사라집니다
+      message: "{item} 리스너에 더 이상 트러스트스토어(ssl.truststore.location)가 없습니다."
+      why: 재시작한 노드는 JVM의 공인 CA만 신뢰하므로 사설 CA 인증서를 쓰는 노드, 클라이언트와의 TLS 핸드셰이크가 실패합니다.
+      outcome: "{item} 리스너의 트러스트스토어 제거"
+      fix: "`ssl.truststore.location`과 그 유형, 비밀번호를 파일에 유지합니다."
     peers-not-ready:
       title: 노드 간 통신 방식이 한 번에 바뀝니다
       message: 노드 간 연결에 같은 변경에서 처음 추가되는 {needed} 설정을 사용합니다.
@@ -396,6 +412,24 @@ examples:
         zookeeper.connect=zk:2181
         listeners=PLAINTEXT://:9092,SSL://:9093
         inter.broker.listener.name=SSL
+  - bad: snapshot.yaml
+    name: files that lost the truststore of a running broker
+    files:
+      server.properties: |
+        broker.id=1
+        zookeeper.connect=zk:2181
+        # finding: truststore-removed
+        listeners=SSL://:9093
+        ssl.client.auth=required
+      snapshot.yaml: |
+        brokers:
+          - id: 1
+            configs:
+              broker.id: {value: "1", source: STATIC_BROKER_CONFIG}
+              zookeeper.connect: {value: "zk:2181", source: STATIC_BROKER_CONFIG}
+              listeners: {value: "SSL://:9093", source: STATIC_BROKER_CONFIG}
+              ssl.client.auth: {value: required, source: STATIC_BROKER_CONFIG}
+              ssl.truststore.location: {value: /etc/kafka/ca.jks, source: STATIC_BROKER_CONFIG}
   - good: kafka.yaml
     name: a renamed listener
     files:

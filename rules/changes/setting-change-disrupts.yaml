@@ -63,6 +63,15 @@ problems:
         Keep remote.storage.enable=true. Since Kafka 3.9, a topic can stop uploading and keep its
         remote segments (KIP-950).
       short: Keep `remote.storage.enable=true`
+  tiered-storage-in-use:
+    impact: outage
+    severity: {production: high, test: medium, development: "off"}
+    effect: stops-clients
+    title: Tiered storage is switched off while topics use it
+    message: "{key} is switched off, but {names} {names:has|have} remote.storage.enable=true."
+    why: A restarted broker cannot serve the remote records of these topics, and may fail to start.
+    outcome: switches off the tiered storage of {names}
+    fix: Keep `{key}=true` until no topic uses tiered storage.
   min-isr-reaches-replicas:
     impact: outage
     severity: {production: high, test: medium, development: "off"}
@@ -187,6 +196,12 @@ ko:
         summary: >-
           remote.storage.enable=true를 유지합니다. Kafka 3.9부터는 원격 세그먼트를 유지한 채 업로드만 중단할 수 있습니다(KIP-950).
         short: "`remote.storage.enable=true`를 유지합니다"
+    tiered-storage-in-use:
+      title: 토픽이 사용 중인 계층형 스토리지를 끕니다
+      message: "{key} 설정을 끄지만 {names} 토픽은 remote.storage.enable=true입니다."
+      why: 재시작한 브로커는 이 토픽의 원격 레코드를 제공할 수 없고, 시작하지 못할 수도 있습니다.
+      outcome: "{names}의 계층형 스토리지 해제"
+      fix: 계층형 스토리지를 쓰는 토픽이 없어질 때까지 `{key}=true`를 유지합니다.
     min-isr-reaches-replicas:
       title: 변경 후 여유 복제본이 없습니다
       message: 변경 후 {target}의 min.insync.replicas 값은 {after}, 기존 파티션의 복제 계수는 {replicas}입니다.
@@ -455,6 +470,25 @@ examples:
         process.roles=broker,controller
         node.id=1
         log.retention.hours=-1
+  - bad: snapshot.yaml
+    name: tiered storage that a running topic uses
+    files:
+      server.properties: |
+        process.roles=broker,controller
+        node.id=1
+        # finding: tiered-storage-in-use
+        remote.log.storage.system.enable=false
+      snapshot.yaml: |
+        brokers:
+          - id: 1
+            configs:
+              node.id: {value: "1", source: STATIC_BROKER_CONFIG}
+              process.roles: {value: "broker,controller", source: STATIC_BROKER_CONFIG}
+              remote.log.storage.system.enable: {value: "true", source: STATIC_BROKER_CONFIG}
+        topics:
+          - name: archive
+            partitions: [{id: 0, leader: 1, replicas: [1], isr: [1]}]
+            configs: {remote.storage.enable: {value: "true", source: DYNAMIC_TOPIC_CONFIG}}
   - good: server.properties
     name: an unknown retention
     files:

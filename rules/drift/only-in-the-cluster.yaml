@@ -2,6 +2,9 @@ id: only-in-the-cluster
 title: Resource or setting is missing from the files
 impact: upkeep
 severity: {production: low, test: low, development: off}
+escalate:
+  - when: difference.harm != ""
+    severity: {production: medium, test: medium, development: off}
 for: difference
 when: difference.how == "only-in-the-cluster"
 require: difference.is_consistent
@@ -22,6 +25,14 @@ fix:
       text: Correct {difference.name} in the cluster first, because its value is a finding too
     - when: difference.key == "allow.everyone.if.no.acl.found"
       text: Give every client its ACLs before the next restart, which denies access without one
+    - when: difference.harm == "deletes-records"
+      text: Add {difference.name} to the files, or the next restart can delete records
+    - when: difference.harm == "rejects-requests"
+      text: Add {difference.name} to the files, or the next restart can reject clients
+    - when: difference.harm == "breaks-connections"
+      text: Add {difference.name} to the files, or the next restart can lock clients or nodes out
+    - when: difference.harm == "strands-remote-records"
+      text: Add {difference.name} to the files, or the next restart breaks the tiered topics
     - Add {difference.name} to the files
   note:
     - when: difference.is_hidden
@@ -30,7 +41,7 @@ fix:
         the next restart, because clients or nodes may be locked out without it.
     - when: >-
         difference.kind == "broker-setting" && difference.wrong_side != "files"
-        && !difference.is_hidden
+        && !difference.is_hidden && difference.harm == ""
       text: If the setting is not needed, restart the broker without it instead.
     - when: difference.harm == "deletes-records"
       text: Without it, Kafka's default applies, which can delete records at once.
@@ -47,6 +58,10 @@ ko:
       - "`kafkalint check`가 보고하는 문제를 고치기 전에는 이 파일을 배포하지 않습니다"
       - "{difference.name} 항목은 값 자체도 문제이므로 먼저 클러스터에서 바로잡습니다"
       - 다음 재시작부터 ACL이 없는 접근이 거부되므로 그 전에 모든 클라이언트에 ACL을 부여합니다
+      - "{difference.name} 항목을 파일에 추가합니다. 그러지 않으면 다음 재시작 때 레코드가 삭제될 수 있습니다"
+      - "{difference.name} 항목을 파일에 추가합니다. 그러지 않으면 다음 재시작 때 클라이언트의 요청이 거부될 수 있습니다"
+      - "{difference.name} 항목을 파일에 추가합니다. 그러지 않으면 다음 재시작 때 클라이언트나 노드가 연결하지 못할 수 있습니다"
+      - "{difference.name} 항목을 파일에 추가합니다. 그러지 않으면 다음 재시작 때 계층형 스토리지를 쓰는 토픽이 동작하지 않습니다"
       - "{difference.name} 항목을 파일에 추가합니다"
     note:
       - >-

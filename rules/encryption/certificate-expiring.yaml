@@ -40,12 +40,12 @@ ko:
   title: 인증서가 만료되었거나 곧 만료됩니다
   why: 인증서나 CA가 만료되면 새 TLS 연결이 모두 실패합니다. 클라이언트가 다시 연결할 수 없고 복제가 멈춥니다.
   fix:
-    summary: {endpoint.node_name}의 {endpoint.listener} 리스너용 인증서를 새로 발급해 키스토어에 넣습니다
+    summary: "{endpoint.node_name}의 {endpoint.listener} 리스너용 인증서를 새로 발급해 키스토어에 넣습니다"
     note: 재시작 없이 적용하려면 경로가 같더라도 kafka-configs.sh로 리스너의 ssl.keystore.location을 다시 설정합니다.
   problems:
     expired:
       title: 인증서가 만료되었습니다
-      message: {endpoint.node_name}({endpoint.name})의 {endpoint.listener} 인증서가 만료되었습니다.
+      message: "{endpoint.node_name}({endpoint.name})의 {endpoint.listener} 인증서가 만료되었습니다."
     expires-soon:
       title: 인증서가 곧 만료됩니다
       message: >-

@@ -358,7 +358,7 @@ def test_running_cluster_offers_a_plan_with_its_connection(tree: Tree, cli: Cli)
 
     (command,) = offered_commands("live --from-snapshot cluster.json --no-probe")
 
-    assert command == "kafkalint plan --from-snapshot cluster.json --out kafka-plan"
+    assert command == "kafkalint plan --from-snapshot cluster.json --no-probe --out kafka-plan"
     assert cli(*shlex.split(command)[1:]).status == 0
 
 

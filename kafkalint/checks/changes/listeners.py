@@ -7,6 +7,7 @@ from itertools import chain, islice, product
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.transitions import strimzi_kafka, working_pairs
+from kafkalint.checks.encryption.tls import is_dialled_by_nodes, may_have_jvm_truststore
 from kafkalint.core.comparison import differs
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, known, unknown
@@ -19,7 +20,7 @@ from kafkalint.model.facts.authentication import (
     mechanisms,
 )
 from kafkalint.model.facts.authorization import denies_anonymous
-from kafkalint.model.facts.encryption import client_auth, uses_sasl, uses_tls
+from kafkalint.model.facts.encryption import client_auth, has_truststore, uses_sasl, uses_tls
 from kafkalint.model.facts.listeners.container_ports import all_ports, has_own_network
 from kafkalint.model.facts.listeners.container_ports import listener as listener_behind
 from kafkalint.model.facts.listeners.resolution import listeners
@@ -45,6 +46,7 @@ def connections(transition: Transition) -> Problems:
         for listener in listeners(old):
             if _is_comparable(listener, new):
                 problems += islice(_listener_changes(listener, new), 1)
+        problems += _lost_truststores(old, new)
         if not is_single_node(transition.base).or_else(False) and not is_operated(transition.head):
             problems += _peer_changes(old, new)
     reported = set()
@@ -240,6 +242,29 @@ def _removed_tls_options(old: Listener, new: Listener) -> Iterator[Problem]:
         after = effective_for(new, key)
         if names := _removed(effective_for(old, key), after):
             yield Problem("tls-restricted", after.origins, old.name, names=names)
+
+
+def _lost_truststores(old: Node, new: Node) -> Iterator[Problem]:
+    """Yield the listeners that verify certificates, and fall back to the JVM's public CAs."""
+    if new.incomplete_reason or is_operated(new.cluster) or may_have_jvm_truststore(new):
+        return
+    if any("ssl.truststore." in key for key in old.changed):
+        return  # The dynamic settings outlast a restart.
+    for before in listeners(old):
+        after = successor(before, new)
+        if after is None or not (uses_tls(before).is_true and uses_tls(after).is_true):
+            continue
+        store = effective_for(before, "ssl.truststore.location")
+        if not store.or_else("") or has_truststore(after) or not _verifies_peers(after):
+            continue
+        keystores = (effective_for(side, "ssl.keystore.location") for side in (before, after))
+        # Only a cluster that runs with the same certificates shows that they need this store.
+        is_possible = old.cluster.running is None or differs(*keystores)
+        yield Problem("truststore-removed", [after.anchor], before.name, is_possible=is_possible)
+
+
+def _verifies_peers(listener: Listener) -> bool:
+    return is_dialled_by_nodes(listener) or client_auth(listener).or_else("") == "required"
 
 
 def _has_kerberos(listener: Listener) -> bool:

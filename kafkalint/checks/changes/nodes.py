@@ -23,6 +23,7 @@ from kafkalint.model import Cluster, Node, Quorum, Transition, platform_of
 from kafkalint.model.addresses import VOTERS_KEY, servers
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import nodes, once
+from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum
 from kafkalint.model.facts.nodes import brokers, described_process_count
 from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.settings import effective, text_of
@@ -128,6 +129,8 @@ def _changed_static_voters(old: Quorum, new: Quorum) -> Problem | None:
     """Return a problem if a static KRaft quorum that works gets other voters."""
     if new.kind != "kraft-static" or old.kind == "kraft-dynamic":
         return None
+    if has_dynamic_quorum(old.cluster):
+        return None  # It runs with the voters in its log, whatever a file lists.
     old_ids = {voter.id for voter in old.voters}
     new_ids = {voter.id for voter in new.voters}
     is_replaced = len(old_ids) == len(new_ids) == new.size.or_else(None) and old_ids != new_ids

@@ -27,7 +27,9 @@ from kafkalint.model.facts.storage.amounts import format_duration
 from kafkalint.model.facts.topics import (
     DEFAULT_TOPIC,
     INTERNAL,
+    TIERED_STORAGE_KEY,
     common_broker_value,
+    is_tiered,
     min_isr_key,
     partition_count,
     replication_factor,
@@ -282,6 +284,18 @@ def settings(transition: Transition) -> Problems:
         problems.pop(("min-isr-raised", _MIN_ISR), None)
     yield from problems.values()
     yield from _stored_min_isr(transition)
+    yield from _tiered_storage_switch(transition)
+
+
+def _tiered_storage_switch(transition: Transition) -> Iterator[Problem]:
+    """Yield a problem if the brokers switch off tiered storage while topics use it."""
+    key = TIERED_STORAGE_KEY
+    changes = (_broker_change(key, (key,), False, pair) for pair in broker_pairs(transition))
+    change = next((change for change in changes if change.direction == "lower"), None)
+    if change is None or transition.head.managed is not None:
+        return
+    if names := tuple(new.name for _, new in _surviving_topics(transition) if is_tiered(new)):
+        yield change.problem("tiered-storage-in-use", target=transition.title, names=names)
 
 
 def _stored_min_isr(transition: Transition) -> Iterator[Problem]:

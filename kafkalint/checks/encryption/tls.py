@@ -101,10 +101,11 @@ def _is_used(listener: Listener, key: str) -> bool:
         return not _lacks_keystore(listener)
     if key.startswith("ssl.truststore"):
         return has_truststore(listener)
-    return key != tls_values.HOST_CHECK or _is_dialled_by_nodes(listener)
+    return key != tls_values.HOST_CHECK or is_dialled_by_nodes(listener)
 
 
-def _is_dialled_by_nodes(listener: Listener) -> bool:
+def is_dialled_by_nodes(listener: Listener) -> bool:
+    """Return whether other nodes connect to it, and so verify its certificate."""
     if listener.is_controller.is_true:
         return True
     return listener.is_inter_broker.is_true and connects_to_brokers(listener.node)
@@ -214,7 +215,8 @@ def _keystore_password(listener: Listener) -> Problem | None:
     return Problem("keystore-password-missing", origins)
 
 
-def _may_have_jvm_truststore(node: Node) -> bool:
+def may_have_jvm_truststore(node: Node) -> bool:
+    """Return whether an option of the JVM may replace its default truststore."""
     return any(may_set_option(option, _TRUSTSTORE_PROPERTY) for option in node.jvm_options)
 
 
@@ -225,7 +227,7 @@ def _ignored_truststore(listener: Listener) -> Problem | None:
         return None
     if not container.image.family.startswith(("cp-", "apache-")):
         return None
-    if has_truststore(listener) or _may_have_jvm_truststore(listener.node):
+    if has_truststore(listener) or may_have_jvm_truststore(listener.node):
         return None
     if _lacks_keystore(listener):
         return None  # The image skips its whole TLS setup, which the missing keystore reports.
@@ -241,7 +243,7 @@ def _missing_truststore(listener: Listener) -> Problems:
     setting = client_auth(listener)
     if setting.need() != "required" or has_truststore(listener):
         return
-    if listener.node.container is None or _may_have_jvm_truststore(listener.node):
+    if listener.node.container is None or may_have_jvm_truststore(listener.node):
         yield unknown(phrase("security.truststore-in-options"), *setting.origins)
     else:
         yield Problem("truststore-missing", setting.origins)

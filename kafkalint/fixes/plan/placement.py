@@ -17,6 +17,7 @@ from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import broker_load, broker_status
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.retention import LEGAL_NAME
 from kafkalint.model.kinds import BrokerStatus
 
@@ -47,11 +48,20 @@ class Move:
 
 @dataclass(frozen=True)
 class Placement:
-    """The moves in order of name, and the partitions that cannot be moved now, by reason."""
+    """The moves in order of name, and the partitions that cannot be moved now, by reason.
+
+    `cordoned` are the live brokers that accept no replicas.
+    """
 
     moves: list[Move]
     deferred: dict[str, list[tuple[str, int]]]
     live_brokers: frozenset[int]
+    cordoned: frozenset[int]
+
+    @property
+    def has_enough_brokers(self) -> bool:
+        """Whether Kafka can place every replica of a new topic."""
+        return len(self.live_brokers - self.cordoned) >= REPLICATION_FACTOR
 
 
 def place(cluster: Cluster) -> Placement:
@@ -74,7 +84,7 @@ def place(cluster: Cluster) -> Placement:
         else:
             deferred["disk"].append((move.topic, move.partition.id))
     _balance_leaders(placed, broker_load(cluster).preferred.copy())
-    return Placement(placed, dict(deferred), frozenset(pool.space))
+    return Placement(placed, dict(deferred), pool.live, pool.cordoned)
 
 
 def _candidates(cluster: Cluster, pool: _Brokers) -> Iterator[Move]:
@@ -94,15 +104,33 @@ def _candidates(cluster: Cluster, pool: _Brokers) -> Iterator[Move]:
                 yield Move(topic.name, part, size, part.replicas)
 
 
+def _cordoned_paths(node: Node) -> tuple[str, ...]:
+    paths: tuple[str, ...] = effective(node, "cordoned.log.dirs").or_else(())
+    return paths
+
+
+def _is_cordoned(node: Node) -> bool:
+    """Return whether all log directories are cordoned (KIP-1066).
+
+    Kafka 4.4 then rejects every assignment with this broker, even one that only keeps its replica.
+    """
+    cordoned = _cordoned_paths(node)
+    if "*" in cordoned:
+        return True
+    paths = effective(node, "log.dirs").or_else(()) or effective(node, "log.dir").or_else(())
+    return bool(paths) and set(paths).issubset(cordoned)
+
+
 def _free_bytes(node: Node) -> float:
     """Return the space in the fullest log directory, because Kafka may choose any of them."""
     if not node.explicit_directories:
         return math.inf
+    cordoned = _cordoned_paths(node)
     spaces: list[float] = [
         disk.usable.map(float).or_else(math.inf)
         - disk.total.or_else(0) * RESERVED_DISK_PERCENT // 100
         for disk in node.explicit_directories
-        if not disk.is_offline.or_else(False)
+        if not disk.is_offline.or_else(False) and disk.name not in cordoned
     ]
     return min(spaces, default=-1)
 
@@ -112,9 +140,9 @@ class _Brokers:
 
     def __init__(self, cluster: Cluster) -> None:
         nodes = {broker_id(node): node for node in sorted(brokers(cluster), key=broker_id)}
-        self.space = {
-            n: _free_bytes(node) for n, node in nodes.items() if broker_status(node) in _SERVING
-        }
+        self.live = frozenset(n for n, node in nodes.items() if broker_status(node) in _SERVING)
+        self.cordoned = frozenset(n for n in self.live if _is_cordoned(nodes[n]))
+        self.space = {n: _free_bytes(nodes[n]) for n in sorted(self.live - self.cordoned)}
         # An unknown rack counts as a separate one, so that no replica is moved on a guess.
         self._rack: dict[int, str | int] = {}
         for number, node in nodes.items():
@@ -133,10 +161,12 @@ class _Brokers:
     def obstacle(self, move: Move) -> str:
         if not LEGAL_NAME.fullmatch(move.topic):
             return "name"
-        if move.partition.leader not in self.space:
+        if move.partition.leader not in self.live:
             return "offline"
         if move.partition.reassigning:
             return "moving"
+        if not self.cordoned.isdisjoint(move.partition.replicas):
+            return "cordoned"  # It could move only away from that broker, and never be rolled back.
         return "brokers" if len(move.partition.replicas) > len(self.space) else ""
 
     def assign(self, move: Move) -> Move:

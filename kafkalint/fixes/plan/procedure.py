@@ -253,8 +253,7 @@ def _plan_durability(
     cluster: Cluster, placement: Placement, *, is_complete: bool
 ) -> _DurabilitySteps:
     topics = _topic_plans(cluster, placement)
-    has_enough_brokers = len(placement.live_brokers) >= REPLICATION_FACTOR
-    defaults = broker_defaults(cluster) if has_enough_brokers else {}
+    defaults = broker_defaults(cluster) if placement.has_enough_brokers else {}
     if MIN_ISR not in defaults:
         return _DurabilitySteps(topics, defaults, fixes_defaults=bool(defaults))
 
@@ -580,7 +579,7 @@ def _internal_topic_defaults(cluster: Cluster, placement: Placement) -> dict[str
 
     They no longer affect a topic that exists, but they do if it or the cluster is created again.
     """
-    if len(placement.live_brokers) < REPLICATION_FACTOR:
+    if not placement.has_enough_brokers:
         return {}
     wanted = {}
     for keys in INTERNAL.values():

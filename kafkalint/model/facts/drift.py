@@ -134,6 +134,11 @@ def difference(
     return Difference(name, anchor, how=how, written=written, running=running, **details)
 
 
+def harm_of(entity: Entity) -> Harm:
+    """Return the harm of a difference, and "" for any other subject."""
+    return entity.harm if isinstance(entity, Difference) else ""
+
+
 def only_written(name: str, entity: Entity, kind: DifferenceKind) -> Difference:
     """Create a difference for a topic, ACL or node that exists only in the files."""
     return difference(

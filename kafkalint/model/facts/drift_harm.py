@@ -13,6 +13,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.limits import SettingEffect, effective_limit, setting_effects
 from kafkalint.model import Cluster, Topic
+from kafkalint.model.facts.topics import TIERED_STORAGE_KEY, is_tiered, topic_setting
 
 Harm = Literal[
     "",
@@ -21,9 +22,11 @@ Harm = Literal[
     "breaks-connections",
     "needs-replicas",
     "weakens-durability",
+    "strands-remote-records",
 ]
 
 _MIN_ISR = "min.insync.replicas"
+_SEGMENT_BYTES = "segment.bytes"
 _COMPACTION_DELAYS = ("min.compaction.lag.ms", "max.compaction.lag.ms", "delete.retention.ms")
 """How long a compacted topic keeps superseded records and tombstones."""
 _LISTENER_PREFIX = regex(r"\Alistener\.name\.[^.]+\.")
@@ -41,7 +44,10 @@ def harm_to_brokers(cluster: Cluster, broker_key: str, current: object, wanted: 
     broker_key = _LISTENER_PREFIX.sub("", broker_key)
     if broker_key.startswith(_CONNECTION_PREFIXES):
         return "breaks-connections"
-    for key in (*setting_effects("topic"), *_COMPACTION_DELAYS):
+    if broker_key == TIERED_STORAGE_KEY and wanted is not True:
+        is_used = any(map(is_tiered, cluster.declared_topics))
+        return "strands-remote-records" if is_used else ""
+    for key in (*setting_effects("topic"), *_COMPACTION_DELAYS, _SEGMENT_BYTES):
         if broker_key not in kafka_settings.synonyms(key):
             continue
         if key == _MIN_ISR and cluster.gaps.unknown_topics_reason and _may_rise(current, wanted):
@@ -57,6 +63,9 @@ def harm_to_topics(topics: Iterable[Topic], key: str, current: object, wanted: o
         return "deletes-records"  # Each policy removes records that the other keeps.
     if key in _COMPACTION_DELAYS:
         return "deletes-records" if _may_rise(wanted, current) else ""
+    if key == _SEGMENT_BYTES:
+        is_too_small = not all(_holds_largest_batch(topic, wanted) for topic in topics)
+        return "rejects-requests" if is_too_small and _may_rise(wanted, current) else ""
     if key != _MIN_ISR:
         return _listed_harm(setting_effects("topic").get(key), current, wanted)
     if _may_rise(current, wanted) and not all(_has_spare(topic, wanted) for topic in topics):
@@ -82,6 +91,12 @@ def _may_rise(before: object, after: object) -> bool:
     if not isinstance(before, int) or not isinstance(after, int):
         return True
     return effective_limit(after) > effective_limit(before)
+
+
+def _holds_largest_batch(topic: Topic, segment_bytes: object) -> bool:
+    """Return whether a segment holds any batch, since Kafka rejects one that is larger."""
+    largest = topic_setting(topic, "max.message.bytes")
+    return isinstance(segment_bytes, int) and largest.is_known and largest.data <= segment_bytes
 
 
 def _has_spare(topic: Topic, min_isr: object) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import string
 from collections.abc import Iterable
+from dataclasses import replace
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
@@ -124,12 +125,27 @@ def _kraft_quorum(cluster: Cluster) -> Quorum | None:
     for node in nodes:
         voters = effective(node, VOTERS_KEY)
         if voters.is_unknown or voters.or_else(None):
-            return _static_quorum(cluster, node, voters)
+            return _unless_grown(_static_quorum(cluster, node, voters))
     for node in nodes:
         bootstrap_servers = effective(node, BOOTSTRAP_SERVERS_KEY)
         if bootstrap_servers.or_else(()):
             return _dynamic_quorum(cluster, node, bootstrap_servers)
     return None
+
+
+def _unless_grown(static: Quorum) -> Quorum:
+    """Make the size unknown if an unlisted controller is set up to join a dynamic quorum.
+
+    Once a quorum has become dynamic, Kafka ignores the lists of voters that its older nodes keep.
+    """
+    listed = {voter.id for voter in static.voters}
+    for node in controllers(static.cluster):
+        servers = effective(node, BOOTSTRAP_SERVERS_KEY)
+        if not listed or not servers.or_else(()) or has_static_voters(node):
+            continue
+        if node_id(node).or_else(None) not in listed:
+            return replace(static, size=unknown(phrase("quorum.partly-dynamic"), *servers.origins))
+    return static
 
 
 def has_static_voters(node: Node) -> bool:

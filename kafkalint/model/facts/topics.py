@@ -32,6 +32,9 @@ from kafkalint.syntax.placeholders import literal
 USE_BROKER_DEFAULT = -1
 """The replication factor or partition count with which a topic asks for the cluster's default."""
 
+TIERED_STORAGE_KEY: Final = "remote.log.storage.system.enable"
+"""The broker setting without which no topic can use tiered storage."""
+
 
 class InternalTopicKeys(NamedTuple):
     """The broker settings with which Kafka creates an internal topic."""
@@ -518,3 +521,9 @@ def effective_min_isr(topic: Topic) -> Value[int]:
     if configured.data > replicas.data:
         return known(replicas.data, *configured.origins, reason=configured.reason)
     return Value(configured.data, configured.origins, configured.provenance, configured.reason)
+
+
+def is_tiered(topic: Topic) -> bool:
+    """Return whether a topic is known to use tiered storage, which only its own setting enables."""
+    key = "remote.storage.enable"
+    return key in topic.settings and topic_setting(topic, key).is_true

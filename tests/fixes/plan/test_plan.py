@@ -126,6 +126,24 @@ def test_min_isr_is_not_raised_without_a_spare_replica() -> None:
     assert f"{MIN_ISR}=2" not in readme
 
 
+@pytest.mark.parametrize(
+    ("cordon", "is_cordoned"), [("*", True), ("/a,/b", True), ("/a", False), ("", False)]
+)
+def test_no_assignment_has_a_cordoned_broker(cordon: str, is_cordoned: bool) -> None:
+    cluster = snapshot("abac", topic("t", [1], [4]))
+    cluster["brokers"][3]["configs"] = cluster["brokers"][3]["configs"] | {
+        "log.dirs": {"value": "/a,/b", "source": "STATIC_BROKER_CONFIG"},
+        "cordoned.log.dirs": {"value": cordon, "source": "DYNAMIC_BROKER_CONFIG"},
+    }
+
+    readme = plan(cluster)
+
+    targets = list(plans.assignment(OUT).values())
+    assert [4 in target for target in targets] == ([False] if is_cordoned else [True, True])
+    assert ("A replica is on a cordoned broker" in readme) == is_cordoned
+    assert "(down)" not in readme
+
+
 def test_unknown_racks_cause_no_moves() -> None:
     readme = plan(snapshot(["a", None, None, None], topic("t", [2, 3, 4])))
     assert not plans.assignment(OUT)

@@ -17,6 +17,7 @@ from kafkalint import audit, reporters
 from kafkalint.core.errors import UsageError
 from kafkalint.core.values import known
 from kafkalint.engine.findings import Finding, Report, combined_solution
+from kafkalint.engine.requirements import Status
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import text as text_report
 
@@ -621,3 +622,59 @@ def test_reverting_a_longer_delay_of_compaction_warns_of_deleted_records(key: st
 
     (command,) = finding.solution.commands
     assert "can delete records" in str(command.warning)
+
+
+@pytest.mark.parametrize(("size", "is_harmful"), [(1_048_576, True), (104_857_600, False)])
+def test_segment_smaller_than_a_batch_has_a_warning(size: int, is_harmful: bool) -> None:
+    options = f"--config max.message.bytes=3000000 --config segment.bytes={size}"
+    script = f"kafka-topics.sh --create --topic orders --partitions 6 {options}\n"
+    running = topic(
+        max__message__bytes={"value": "3000000", "source": OF_TOPIC},
+        segment__bytes={"value": "1073741824"},
+    )
+    files = {"server.properties": PLAIN.format(1), "topics.sh": script}
+
+    (finding,) = compare(files, brokers=[broker(1)], topics=[running]).active
+
+    (command,) = finding.solution.commands
+    assert f"segment.bytes={size}" in command.text
+    assert bool(command.warning) == is_harmful
+
+
+def test_default_report_shows_each_harmful_difference_with_its_own_harm() -> None:
+    lost = {
+        "ssl.keystore.type": "PEM",
+        "ssl.truststore.type": "PEM",
+        "message.max.bytes": "5000000",
+        "num.io.threads": "5000000",
+    }
+    running = broker(1, *((key, value, STATIC) for key, value in lost.items()))
+    report = compare({"server.properties": PLAIN.format(1)}, brokers=[running], topics=[topic()])
+    stream = io.StringIO()
+
+    text_report.write(report, stream, reporters.Style(width=200))
+
+    entries = [part for part in stream.getvalue().split("\n\n") if "only-in-the-cluster" in part]
+    (connections,) = [entry for entry in entries if "lock clients or nodes out" in entry]
+    (requests,) = [entry for entry in entries if "can reject clients" in entry]
+    assert "ssl.keystore.type" in connections and "ssl.truststore.type" in connections
+    assert "message.max.bytes" in requests and "ssl." not in requests
+    assert "num.io.threads" not in "".join(entries)
+
+
+def test_files_halfway_to_a_dynamic_quorum_are_one_cluster() -> None:
+    quorums = dict.fromkeys((2, 3), "bootstrap.servers=kafka-1:9093,kafka-2:9093,kafka-3:9093")
+    quorums[1] = "voters=1@kafka-1:9093"
+    files = {
+        f"kafka-{number}/server.properties": (
+            f"node.id={number}\nprocess.roles=broker,controller\ncontroller.quorum.{quorum}\n"
+        )
+        for number, quorum in quorums.items()
+    }
+    write(Path(), files)
+
+    report = audit.audit_paths(["."], audit.Options(environment="production"))
+
+    (cluster,) = report.clusters
+    assert len(cluster.nodes) == 3
+    assert report.checklist_of(cluster)["quorum"].status is Status.UNKNOWN

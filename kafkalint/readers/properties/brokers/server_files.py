@@ -361,6 +361,7 @@ class BrokerFile(Member):
                     yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
             return
+        yield from self._controller_links()
         masked_path = mask_node_id(self.path, self.id)
         if masked_path and any(map(_is_distinctive, (self.peers, self.zookeeper))):
             yield ("alike", masked_path, self._shared)
@@ -376,6 +377,13 @@ class BrokerFile(Member):
                     yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
                     if masked_path:
                         yield (kind, "of brokers", masked_path, *map(_mask_host_number, addresses))
+
+    def _controller_links(self) -> Iterator[Hashable]:
+        """Yield a key for each controller, since the nodes' lists differ while a quorum grows."""
+        for address in (*(voter.partition("@")[2] for voter in self.peers), *self.bootstrap):
+            yield ("controller", address, "numbered", mask_numbers(self.path))
+            if not is_loopback(address.rpartition(":")[0]):
+                yield ("controller", address, "beside", dirname(self.directory), self.name)
 
     def role_links(self) -> Iterator[Hashable]:
         """Yield the text of a template's quorum, which means the same throughout its role."""
