@@ -28,7 +28,7 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import exit_status
 from kafkalint.reporters import NextCommand, Style, acceptance, localization, readiness
 from kafkalint.reporters.redaction import redact_error
-from kafkalint.workspace import disk
+from kafkalint.workspace import writing
 
 _logger = logging.getLogger(__name__)
 
@@ -221,8 +221,7 @@ def _write(text: str, output: Output) -> None:
         write_stdout(lambda: sys.stdout.write(text))
         return
     try:
-        write = disk.write_atomically if output.format == "prometheus" else disk.write
-        write(output.file, text)
+        writing.write(output.file, text)
     except OSError as problem:
         raise UsageError(f"cannot be written: {problem.strerror}", path=output.file) from None
 

@@ -26,7 +26,7 @@ from kafkalint.engine.findings import AUTO, Report
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly.report_scope import is_about_unattached_alerts
 from kafkalint.reporters.localization import plural
-from kafkalint.workspace import disk
+from kafkalint.workspace import disk, writing
 
 BASELINE = "kafkalint-baseline.json"
 
@@ -62,7 +62,7 @@ def command() -> ExitStatus:
             click.echo(line, err=True)
         return ExitStatus.INCOMPLETE
     try:
-        disk.write(NAME, _starter_configuration(report))
+        writing.write(NAME, _starter_configuration(report))
     except OSError as problem:
         raise UsageError(f"cannot be written: {disk.error_message(problem)}", path=NAME) from None
     numbers = Counter(report.environment_of(cluster).name for cluster in report.kafka_clusters)

@@ -48,7 +48,7 @@ from kafkalint.readers.live.notices import snapshot_notices
 from kafkalint.readers.live.snapshot import Snapshot, to_json
 from kafkalint.readers.live.snapshot_comparison import compare, is_same_cluster
 from kafkalint.reporters.redaction import redact_error
-from kafkalint.workspace import disk
+from kafkalint.workspace import disk, writing
 
 _CONTINUATION = re.compile(r"(?: \\)?\n {4,}")
 _CONCURRENT_CLUSTERS = 4
@@ -360,7 +360,7 @@ def audit_snapshot(
 
 def _save(snapshot: Snapshot, path: str) -> None:
     try:
-        disk.write_atomically(path, to_json(snapshot).decode(), 0o600)
+        writing.write(path, to_json(snapshot).decode(), 0o600)
     except OSError as problem:
         raise UsageError(f"cannot be written: {problem.strerror}", path=path) from None
 

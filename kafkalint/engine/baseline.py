@@ -29,7 +29,7 @@ from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import exposure
-from kafkalint.workspace import commits, disk
+from kafkalint.workspace import commits, disk, writing
 from kafkalint.workspace.text_cache import decode_file
 
 VERSION = 1
@@ -389,7 +389,7 @@ def write(baseline: Baseline) -> None:
     members = ",\n".join(f'"{name}": {value}' for name, value in sections.items())
     text = f"{{\n{members}\n}}\n"
     try:
-        disk.write(baseline.path, text)
+        writing.write(baseline.path, text)
     except OSError as problem:
         raise UsageError(
             f"cannot be written: {disk.error_message(problem)}", path=baseline.path

@@ -1,7 +1,6 @@
-"""Low-level access to the user's files and directories.
+"""Low-level reading of the user's files and directories. `writing` changes them.
 
-The functions that read use the working tree, or the files of a commit while `showing` is active.
-Those that write always use the working tree.
+The functions use the working tree, or the files of a commit while `showing` is active.
 """
 
 from __future__ import annotations
@@ -9,13 +8,11 @@ from __future__ import annotations
 import errno
 import os
 import re
-import shutil
 import stat
-import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from typing import IO, Any, NamedTuple, Protocol
+from typing import IO, NamedTuple, Protocol
 
 from kafkalint.core import paths
 from kafkalint.core.errors import LimitExceeded, UnreadableError
@@ -33,7 +30,7 @@ UNRESOLVED = paths.join(os.devnull, "unresolved")
 """The result for a path whose links cannot be resolved. No file can exist there."""
 _LONGEST_NAME = 255
 
-_BINARY = getattr(os, "O_BINARY", 0)
+BINARY = getattr(os, "OBINARY", 0)
 """Without this flag, Windows translates line endings and takes Ctrl-Z for the end of a file."""
 _NONBLOCKING = getattr(os, "O_NONBLOCK", 0)
 """Without this flag, opening a named pipe waits for a writer."""
@@ -77,7 +74,7 @@ class _WorkingTree:
 
     def open(self, path: str) -> IO[bytes]:
         try:
-            descriptor = os.open(path, os.O_RDONLY | _BINARY | _NONBLOCKING)
+            descriptor = os.open(path, os.O_RDONLY | BINARY | _NONBLOCKING)
         except PermissionError:
             if os.path.isdir(path):  # Windows opens no directory.
                 raise not_regular_error(path) from None
@@ -244,44 +241,6 @@ def _has_too_many_links(path: str) -> bool:
     return False
 
 
-def write(path: str, text: str, mode: int = 0o666) -> None:
-    """Write `text` to a file, keeping its line endings, with permissions no wider than `mode`.
-
-    Links in a repository or below the working directory (unless that is "/") are untrusted and
-    are not followed. Raises OSError.
-    """
-    here = paths.working_directory()
-    is_root = paths.parent(here) == here
-    for link in links_in_path(path):
-        directory = real_path(paths.parent(link))
-        if repository(directory) or (paths.is_within(directory, here) and not is_root):
-            raise OSError(errno.ELOOP, "a link in the repository points outside it")
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | _BINARY, mode)
-    with open(descriptor, "w", encoding="utf-8", errors="backslashreplace", newline="") as file:
-        present = os.fstat(descriptor).st_mode
-        if stat.S_ISREG(present) and present & 0o666 & ~mode:
-            os.chmod(path, mode)
-        file.write(text)
-
-
-def write_atomically(path: str, text: str, mode: int = 0o666) -> None:
-    """Like `write`, but replace a regular file in one step, so that no reader sees a part.
-
-    Raises:
-        OSError: The file cannot be written, or its path contains an untrusted link.
-    """
-    if is_link(path) or (exists(path) and not os.path.isfile(path)):
-        write(path, text, mode)
-        return
-    temporary = f"{path}.{os.urandom(8).hex()}.kafkalint"
-    try:
-        write(temporary, text, mode)
-        os.replace(temporary, path)
-    finally:
-        with suppress(FileNotFoundError):
-            os.unlink(temporary)
-
-
 def is_rewritable(path: str, around: Iterable[str]) -> bool:
     """Return whether a file is at or below one of the paths `around`, with no link in between.
 
@@ -295,33 +254,6 @@ def is_rewritable(path: str, around: Iterable[str]) -> bool:
         if real == paths.normalize(paths.join(real_path(root), below)):
             return True
     return False
-
-
-def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
-    """Replace the content of an existing file atomically, keeping its owner and permissions.
-
-    Raises OSError, also unless `is_rewritable` holds.
-    """
-    if not is_rewritable(path, around):
-        raise OSError(errno.ELOOP, NOT_REWRITABLE)
-    real = real_path(path)
-    beside = f"{real}.{os.urandom(8).hex()}.kafkalint"
-    descriptor = os.open(beside, os.O_WRONLY | os.O_CREAT | os.O_EXCL | _BINARY, 0o600)
-    try:
-        with open(descriptor, "wb") as file:
-            file.write(content)
-            file.flush()
-            # Not by its name: another user of the directory could put a link there meanwhile.
-            opened: Any = descriptor if os.utime in os.supports_fd else beside
-            old, new = os.stat(real), os.stat(opened)
-            if sys.platform != "win32" and (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
-                os.chown(opened, old.st_uid, old.st_gid)  # the broker may read it only as these
-            shutil.copystat(real, opened)  # the mode, and ACLs on Linux
-            os.utime(opened)
-        os.replace(beside, real)
-    except BaseException:
-        os.unlink(beside)
-        raise
 
 
 def differs_by_process(link: str) -> bool:

@@ -11,7 +11,7 @@ from invocation import Cli
 
 from kafkalint.cli import run
 from kafkalint.core.values import HIDDEN
-from kafkalint.workspace import disk
+from kafkalint.workspace import writing
 
 BROKER = """\
 broker.id=1
@@ -229,7 +229,7 @@ def test_link_is_never_written_through(broker: Path) -> None:
     (checked / "server.properties").symlink_to(broker)
 
     with pytest.raises(OSError, match="a link leads to it"):
-        disk.rewrite("checked/server.properties", b"", ["checked"])
+        writing.Transaction().rewrite("checked/server.properties", b"", ["checked"])
 
     assert broker.read_text() == BROKER
 

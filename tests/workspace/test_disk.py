@@ -1,4 +1,4 @@
-"""All access to the user's files goes through the module `workspace.disk`, which writes safely."""
+"""All access to the user's files goes through `workspace.disk`, and `writing` writes safely."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from system_features import needs_links, needs_posix_permissions
 
-from kafkalint.workspace import disk
+from kafkalint.workspace import disk, writing
 
 FILE_SYSTEM_CALLS = {
     *("open", "io.open", "os.open", "os.stat", "os.lstat", "os.scandir", "os.listdir", "os.walk"),
@@ -19,6 +19,7 @@ FILE_SYSTEM_CALLS = {
 }
 ALLOWED_MODULES = {
     "workspace.disk": "all other modules ask here",
+    "workspace.writing": "all other modules write here",
     "audit.configuration": "tells directories from files among the paths of the command line",
     "core.paths": "resolves links for `disk`",
     "cli.terminal": "writes",
@@ -29,6 +30,11 @@ def called_functions(path: Path) -> set[str]:
     """Return the names of the functions that a Python file calls, such as `os.stat`."""
     tree = ast.parse(path.read_text(encoding="utf-8"))
     return {ast.unparse(node.func) for node in ast.walk(tree) if isinstance(node, ast.Call)}
+
+
+def rewrite(path: str, content: bytes, around: list[str]) -> None:
+    with writing.Transaction() as transaction:
+        transaction.rewrite(path, content, around)
 
 
 @pytest.mark.slow
@@ -52,10 +58,10 @@ class TestWriting:
     ) -> None:
         path = tmp_path / "server.properties"
 
-        disk.write(path.as_posix(), content.decode())
+        writing.write(path.as_posix(), content.decode())
         assert path.read_bytes() == content
 
-        disk.rewrite(path.as_posix(), content * 2, [tmp_path.as_posix()])
+        rewrite(path.as_posix(), content * 2, [tmp_path.as_posix()])
         assert path.read_bytes() == content * 2
         assert disk.content(path.as_posix()) == content * 2
 
@@ -69,7 +75,7 @@ class TestWriting:
             path.write_text("old")
             path.chmod(before)
 
-        disk.write(str(path), "{}", 0o600)
+        writing.write(str(path), "{}", 0o600)
 
         assert path.read_text() == "{}"
         assert path.stat().st_mode & 0o777 == 0o600
@@ -78,7 +84,7 @@ class TestWriting:
     def test_permissions_of_a_device_stay(self) -> None:
         before = Path("/dev/null").stat().st_mode
 
-        disk.write("/dev/null", "{}", 0o600)
+        writing.write("/dev/null", "{}", 0o600)
 
         assert Path("/dev/null").stat().st_mode == before
 
@@ -91,7 +97,7 @@ class TestWriting:
 
         for path in ("kafkalint.sarif", "reports/profile.sh"):
             with pytest.raises(OSError, match="link"):
-                disk.write(path, "report")
+                writing.write(path, "report")
         assert outside.read_text() == "PATH=/bin\n"
 
     @needs_links
@@ -102,8 +108,8 @@ class TestWriting:
 
         for directory in ("checkout", "workspace"):
             with pytest.raises(OSError, match="link"):
-                disk.write(str(tmp_path / directory / "kafkalint.sarif"), "report")
-        disk.write(str(tmp_path / "workspace/report.json"), "{}")
+                writing.write(str(tmp_path / directory / "kafkalint.sarif"), "report")
+        writing.write(str(tmp_path / "workspace/report.json"), "{}")
 
         assert not (tmp_path / "profile.sh").exists()
 
@@ -111,7 +117,7 @@ class TestWriting:
     def test_link_outside_the_repository_is_followed(self, tmp_path: Path) -> None:
         (tmp_path / "latest.json").symlink_to("report.json")
 
-        disk.write("../latest.json", "{}")
+        writing.write("../latest.json", "{}")
 
         assert (tmp_path / "report.json").read_text() == "{}"
 
@@ -123,7 +129,7 @@ class TestWriting:
         (tmp_path / "stdout").symlink_to("report.json")
         monkeypatch.chdir("/")
 
-        disk.write(str(tmp_path / "stdout"), "{}")
+        writing.write(str(tmp_path / "stdout"), "{}")
 
         assert (tmp_path / "report.json").read_text() == "{}"
 
@@ -134,7 +140,7 @@ def test_rewritten_file_keeps_its_owner(tmp_path: Path) -> None:
     path.write_text("node.id=1\n")
     os.chown(path, 1234, 1235)
 
-    disk.rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
+    rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
 
     assert (path.stat().st_uid, path.stat().st_gid) == (1234, 1235)
 
@@ -164,6 +170,6 @@ def test_rewriting_changes_no_file_that_a_link_is_swapped_in_for(
 
     monkeypatch.setattr(shutil, "copystat", swap)
 
-    disk.rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
+    rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
 
     assert other.stat().st_mode & 0o777 == 0o600

@@ -45,7 +45,7 @@ from kafkalint.model.facts.tool_options import (
     bootstrap_argument,
     client_file,
 )
-from kafkalint.workspace import disk
+from kafkalint.workspace import writing
 
 README = "README.md"
 COPIES = "cluster-files"
@@ -235,13 +235,16 @@ def write(files: Mapping[str, str], directory: Path) -> Path | None:
                 path=local_paths.with_slashes(directory / name),
                 remedy="choose another directory with --out",
             )
-    archive = None
-    if existing and existing != files:
-        paths = (directory / f"previous-{number}" for number in itertools.count(1))
-        archive = next(path for path in paths if not path.exists())
-        archive.mkdir()
-        for name in existing:
-            (directory / name).rename(archive / name)
-    for name, text in files.items():
-        disk.write(local_paths.with_slashes(directory / name), text)
+    with writing.Transaction() as transaction:
+        for name, text in files.items():
+            transaction.write(local_paths.with_slashes(directory / name), writing.encoded(text))
+        return _archived(directory, existing) if existing and existing != files else None
+
+
+def _archived(directory: Path, names: Iterable[str]) -> Path:
+    paths = (directory / f"previous-{number}" for number in itertools.count(1))
+    archive = next(path for path in paths if not path.exists())
+    archive.mkdir()
+    for name in names:
+        (directory / name).rename(archive / name)
     return archive
