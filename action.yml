@@ -63,8 +63,11 @@ inputs:
       and, in a private repository, `actions: read`. A failed upload does not fail the job.
     default: "true"
   cache:
-    description: Keep the installation in the repository's Actions cache.
-    default: "true"
+    description: >-
+      Keep the downloaded wheels in the repository's Actions cache - true or false (the default).
+      Their hashes are verified, but a restored cache can overwrite other files. So leave it off if
+      a job of the same pull request runs code of an author who must not influence the check.
+    default: "false"
   token:
     description: Token for the comment. Needs the permission pull-requests - write; empty for none.
     default: ${{ github.token }}
@@ -143,7 +146,7 @@ runs:
         key=$("$INTERPRETER" -I "$ACTION_PATH/action/cache_key.py")
         echo "key=$key" >> "$GITHUB_OUTPUT"
 
-    - name: Restore the installation
+    - name: Restore the wheels
       id: restore
       if: ${{ inputs.cache == 'true' }}
       continue-on-error: true
@@ -164,23 +167,26 @@ runs:
         RESTORED: ${{ steps.restore.outputs.cache-hit }}
       run: |
         unset "${!PYTHON@}" # the build processes of pip do not inherit isolated mode
-        directory=$PWD/${KEY:?}
+        wheels=$PWD/${KEY:?}
+        directory=$(mktemp -d "$PWD/kafkalint-installation-XXXXXXXXXX")
+        "$INTERPRETER" -I -m venv "$directory"
         programs=$(echo "$directory"/[bS]*) # bin, or Scripts on Windows
-        if [[ $RESTORED != true ]] || ! "$programs/python" -I -m kafkalint --version; then
-          "$INTERPRETER" -I -m venv --clear "$directory"
-          programs=$(echo "$directory"/[bS]*)
-          install=("$programs/python" -I -m pip install --quiet --disable-pip-version-check)
-          # pip checks no hashes of what a build downloads. So only wheels are installed, and the
-          # build backend of kafkalint is among them.
-          "${install[@]}" --require-hashes --only-binary :all: \
-            --requirement "$ACTION_PATH/action/requirements.txt"
-          "${install[@]}" --no-index --no-deps --no-build-isolation "$ACTION_PATH"
+        pip=("$programs/python" -I -m pip --quiet --disable-pip-version-check)
+        # pip checks no hashes of what a build downloads. So only wheels are installed, and the
+        # build backend of kafkalint is among them.
+        pinned=(--require-hashes --only-binary :all: --requirement "$ACTION_PATH/action/requirements.txt")
+        install_wheels() { "${pip[@]}" install --no-index --find-links "$wheels" "${pinned[@]}"; }
+        if [[ $RESTORED != true ]] || ! install_wheels; then
+          rm -rf -- "$wheels"
+          "${pip[@]}" download --dest "$wheels" "${pinned[@]}"
+          install_wheels
         fi
+        "${pip[@]}" install --no-index --no-deps --no-build-isolation "$ACTION_PATH"
         echo "python=$programs/python" >> "$GITHUB_OUTPUT"
         echo "kafkalint=$(echo "$programs"/kafkalint*)" >> "$GITHUB_OUTPUT"
 
     # Saved now, because actions/cache saves nothing at the end of a job that fails.
-    - name: Save the installation
+    - name: Save the wheels
       if: ${{ inputs.cache == 'true' && steps.restore.outputs.cache-hit != 'true' }}
       continue-on-error: true
       uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5

@@ -917,9 +917,9 @@ jobs:
     steps:
       - run: git clone --quiet --depth=1 "$ORIGIN" .
       - uses: example/kafkalint@v1
-        with: {select: min-isr-blocks-writes}
+        with: {select: min-isr-blocks-writes, cache: true}
       - uses: example/kafkalint@v1
-        with: {path: prod}
+        with: {path: prod, cache: true}
 """
 STAND_INS = {
     "actions/setup-python": "exit 1",
@@ -999,12 +999,28 @@ def test_act_runs_the_action_twice_in_one_job(
     assert done.returncode == 1, log
 
 
-def test_cached_installation_needs_no_package_index(runner: Runner, project: Path) -> None:
-    later = copy.copy(runner)
-    later.installed = {}
-    job = later.run(project, environment={"PIP_NO_INDEX": "1"}, fail_on="never")
+def test_no_cache_is_restored_by_default(hostile_job: Job) -> None:
+    assert not [name for name in hostile_job.used_actions if name.startswith("actions/cache")]
+
+
+def test_cached_wheels_need_no_index_and_are_verified(runner: Runner, project: Path) -> None:
+    def run(**environment: str) -> Job:
+        later = copy.copy(runner)
+        later.installed = {}
+        return later.run(project, environment=environment, fail_on="never", cache="true")
+
+    saved = run().used_actions["actions/cache/save"]
+    wheels = list(Path(saved["path"]).iterdir())
+    assert {wheel.suffix for wheel in wheels} == {".whl"}
+
+    job = run(PIP_NO_INDEX="1")
     assert job.status == 0, job.log
-    assert "Save the installation" in job.skipped
+    assert "Save the wheels" in job.skipped
+
+    wheels[0].write_bytes(wheels[0].read_bytes() + b"altered")
+    job = run(PIP_NO_INDEX="1")
+    assert job.status == 1
+    assert "DO NOT MATCH THE HASHES" in job.log
 
 
 @pytest.mark.parametrize("package", ["click", "hatchling"], ids=["dependency", "build backend"])
@@ -1019,7 +1035,7 @@ def test_package_with_another_hash_is_not_installed(
     altered = re.sub(entry, rf"\1 --hash=sha256:{'0' * 64}", requirements.read_text())
     requirements.write_text(altered)
 
-    job = Runner(action, tmp_path_factory.mktemp("runner")).run(project)
+    job = Runner(action, tmp_path_factory.mktemp("runner")).run(project, cache="true")
 
     assert job.status == 1
     assert "DO NOT MATCH THE HASHES" in job.log
