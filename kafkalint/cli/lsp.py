@@ -25,8 +25,9 @@ from kafkalint.cli.pages.selection import documentation_lines
 from kafkalint.cli.verbose import verbose_option
 from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
 from kafkalint.core.values import Origin
+from kafkalint.engine.edits import Edit
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
-from kafkalint.engine.findings import Edit, Finding, Report
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import Style, localization

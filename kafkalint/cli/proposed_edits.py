@@ -13,7 +13,7 @@ from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible_name
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.fixes.editing.diff import Patch, unified_diff
+from kafkalint.fixes.editing.diff import Patch, changed_settings, unified_diff
 from kafkalint.fixes.editing.hcl_edits import keep_alignment
 from kafkalint.fixes.new_cluster import skipped_clusters
 from kafkalint.fixes.rounds import Consent, Outcome, no_progress
@@ -103,10 +103,19 @@ def _audit_key(options: Options) -> Hashable:
 
 def patch(fixed: Outcome, path: str) -> Patch:
     """Return the diff of an edited or created file."""
+    return unified_diff(*_diff_arguments(fixed, path))
+
+
+def changed_lines(fixed: Outcome, path: str) -> Iterator[str]:
+    """Yield the settings that change in a file, for a page that may be shared."""
+    return changed_settings(*_diff_arguments(fixed, path))
+
+
+def _diff_arguments(
+    fixed: Outcome, path: str
+) -> tuple[str, bytes | None, bytes, Report, Collection[str]]:
     old = disk.content(path) if disk.exists(path) else None
-    return unified_diff(
-        path, old, fixed.contents[path], fixed.first, fixed.sources.sensitive_variables
-    )
+    return path, old, fixed.contents[path], fixed.first, fixed.sources.sensitive_variables
 
 
 def unsupported_lines(fixed: Outcome, paint: Paint) -> Iterator[str]:

@@ -21,6 +21,7 @@ from kafkalint.core.problems import Effect
 from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import HIDDEN, Origin
+from kafkalint.engine.edits import Edit
 from kafkalint.engine.requirements import Checklist, in_order
 from kafkalint.engine.rules.fix_template import Addition, FixTemplate
 from kafkalint.engine.rules.problem_type import Impact, ProblemType, Severity
@@ -38,16 +39,6 @@ CommitState = Literal["none", "committed", "staged", "unstaged", "merged"]
 
 _COMMANDS = 3
 """More similar commands than this are shown as a loop."""
-
-
-class Edit(NamedTuple):
-    """A replacement of lines `line` to `end_line`; an insertion if `end_line` is `line - 1`."""
-
-    path: str
-    line: int
-    end_line: int
-    old: tuple[str, ...]
-    new: tuple[str, ...]
 
 
 class Command(NamedTuple):
@@ -118,7 +109,7 @@ class Solution(NamedTuple):
         An edit that is the same in several locations is shown once, below all of them.
         """
         locations: dict[tuple[str, ...], list[str]] = {}
-        for edit in self.edits:
+        for edit in map(Edit.shown, self.edits):
             diff = (*(f"- {line}" for line in edit.old), *(f"+ {line}" for line in edit.new))
             locations.setdefault(diff, []).append(f"{edit.path}:{edit.line}")
         lines = [line for diff, paths in locations.items() for line in (*paths, *diff)]

@@ -13,7 +13,8 @@ from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, KafkalintError
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import is_piped
-from kafkalint.engine.findings import Edit, Finding, Report, Solution
+from kafkalint.engine.edits import Edit
+from kafkalint.engine.findings import Finding, Report, Solution
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.fixes import proof
@@ -79,6 +80,7 @@ class Sources:
         is_new: Whether the clusters do not run yet, so that edits have no effects.
         is_unlimited: Whether verification has no budget.
         sensitive_variables: The names of the Terraform variables that are declared as secrets.
+        unselected_clusters: Returns the clusters that `--cluster` leaves out. They may share files.
         var_files: The paths of the Terraform variable files that the user supplied, in order.
         failed_proofs: The verifications that need not be repeated. Audits may share them.
     """
@@ -92,6 +94,7 @@ class Sources:
     is_new: bool = False
     is_unlimited: bool = False
     sensitive_variables: frozenset[str] = frozenset()
+    unselected_clusters: Callable[[], Sequence[Cluster]] = tuple
     var_files: tuple[str, ...] = ()
     failed_proofs: FailedProofs = field(default_factory=dict)
 

@@ -13,6 +13,7 @@ from kafkalint import __version__
 from kafkalint.advice import recommendations
 from kafkalint.core.crashes import contained
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.cluster_names import display_names
@@ -231,8 +232,7 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
         "subject": finding.subject,
         "message": finding.message,
         "fix": finding.fix + manual_steps,
-        "edits": [edit._asdict() for edit in solution.edits] if solution.is_whole else [],
-        **review_as_dict(solution),
+        **_edits_as_dict(solution),
         "commands": ["\n".join(command.lines()) for command in solution.commands],
         "locations": _locations(finding.locations),
         "fingerprint": finding.fingerprint,
@@ -242,10 +242,18 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
     }
 
 
+def _edits_as_dict(solution: Solution) -> dict[str, Any]:
+    """Return the edits with their review, or why there are none."""
+    reason = solution.objection
+    if not solution.is_whole or any(edit.shown() != edit for edit in solution.edits):
+        reason = phrase("objection.line-has-other-text")  # These edits are of whole lines.
+    elif solution.edits:
+        return {"edits": [edit._asdict() for edit in solution.edits], **review_as_dict(solution)}
+    return {"edits": [], **({"no_edit_reason": str(reason)} if reason else {})}
+
+
 def review_as_dict(solution: Solution) -> dict[str, Any]:
-    """Return what a program must know before it applies the edits, or why there are none."""
-    if not solution.edits:
-        return {"no_edit_reason": str(solution.objection)} if solution.objection else {}
+    """Return what a program must know before it applies the edits."""
     effects = [
         {"effect": str(change.effect), "possible": change.is_possible, "message": change.message}
         for change in solution.effects

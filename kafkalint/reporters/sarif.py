@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import cache
 from importlib import metadata
 from itertools import groupby
@@ -26,7 +26,8 @@ from kafkalint.core.values import HIDDEN, Origin, Span, is_piped
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Edit, Finding, Report, UndecidedRule
+from kafkalint.engine.edits import Edit, without_comments
+from kafkalint.engine.findings import Finding, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import SECURITY_GROUPS, Rule
 from kafkalint.reporters import PLAIN, Style
@@ -206,10 +207,19 @@ def _fixes(finding: Finding, places: LocationFactory) -> list[om.Fix] | None:
     solution = finding.solution
     if not solution.edits or not solution.is_whole:
         return None
+    if any(map(_inserts_comment, solution.edits)):
+        return None
     by_path = groupby(solution.edits, attrgetter("path"))
     changes = [places.change(path, list(edits)) for path, edits in by_path]
     text = _message("\n\n".join([finding.fix, *map(str, solution.effect_lines())]))
     return [om.Fix(artifact_changes=changes, description=text, properties=review_as_dict(solution))]
+
+
+def _inserts_comment(edit: Edit) -> bool:
+    """Return whether the new text has a comment, as it does if a line moves with its own."""
+    texts = [text for _, text in edit.replacements()] if edit.old else edit.new
+    lines = tuple("\n".join(texts).split("\n"))
+    return without_comments(lines) != lines
 
 
 def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:
@@ -436,23 +446,22 @@ class LocationFactory:
         """Convert the edits of one file to a SARIF artifact change."""
         return om.ArtifactChange(
             artifact_location=om.ArtifactLocation(uri=self._uri(path)),
-            replacements=[self._replacement(edit) for edit in edits],
+            replacements=[part for edit in edits for part in self._replacements(edit)],
         )
 
-    def _replacement(self, edit: Edit) -> om.Replacement:
-        """Convert an edit, adding the missing newline when appending to a file."""
+    def _replacements(self, edit: Edit) -> Iterator[om.Replacement]:
+        for span, text in edit.replacements() if edit.old else [self._insertion(edit)]:
+            region = self._region(Origin(edit.path, span))
+            content = om.ArtifactContent(text=text)
+            yield om.Replacement(deleted_region=region, inserted_content=content)
+
+    def _insertion(self, edit: Edit) -> tuple[Span, str]:
+        """Return where new lines go, adding the missing newline when appending to a file."""
         text = "\n".join(edit.new)
-        region = om.Region(start_line=edit.line, start_column=1)
-        if edit.old:
-            region.end_line, region.end_column = edit.end_line, len(edit.old[-1]) + 1
-        elif self._lines.line(edit.path, edit.line) is None and edit.line > 1:
+        if self._lines.line(edit.path, edit.line) is None and edit.line > 1:
             column = len(self._lines.line(edit.path, edit.line - 1) or "") + 1
-            region = om.Region(start_line=edit.line - 1, start_column=column, end_column=column)
-            text = f"\n{text}"
-        else:
-            region.end_column = 1
-            text += "\n"
-        return om.Replacement(deleted_region=region, inserted_content=om.ArtifactContent(text=text))
+            return Span(edit.line - 1, column, edit.line - 1, column), f"\n{text}"
+        return Span(edit.line, 1, edit.line, 1), f"{text}\n"
 
     def _physical(self, origin: Origin) -> om.PhysicalLocation:
         return om.PhysicalLocation(

@@ -286,3 +286,28 @@ def test_explain_guide_covers_the_requirements_and_nothing_else(cli: Cli, broker
     page = result.stdout
     assert "+min.insync.replicas=2" in page
     assert "auto.create.topics.enable" not in page
+
+
+@pytest.mark.parametrize(
+    ("below", "applies"),
+    [
+        ("ldap.bind=Quartzmeadow4471", False),
+        ("# ops: Quartzmeadow4471", False),
+        ("ldap.port=1", True),
+    ],
+)
+def test_diff_masks_a_possible_credential_in_its_context(
+    cli: Cli, below: str, applies: bool
+) -> None:
+    settings = f"broker.id=1\nlog.dirs=/data\nunclean.leader.election.enable=true\n{below}\n"
+
+    result = cli(
+        "fix",
+        "--unsafe",
+        "--select=unclean-leader-election-enabled",
+        files={"server.properties": settings},
+    )
+
+    assert "+unclean.leader.election.enable=false" in result.stdout
+    assert "Quartzmeadow4471" not in result.stdout + result.stderr
+    assert ("does not apply" not in result.stderr) == applies

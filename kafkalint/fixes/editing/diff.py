@@ -11,12 +11,15 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 from io import BytesIO
 from posixpath import commonprefix
+from typing import NamedTuple
 
-from kafkalint.core.values import HIDDEN
+from kafkalint.core.values import HIDDEN, MASK
 from kafkalint.core.visible import visible
+from kafkalint.engine.edits import Edit, without_comments
 from kafkalint.engine.findings import Report
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.editing.variable_files import mask_unchanged_values
+from kafkalint.knowledge.secrets import possible_credentials
 from kafkalint.knowledge.targets import fragment_lines
 from kafkalint.syntax.text import split_lines
 
@@ -49,13 +52,7 @@ def unified_diff(
         report: The report of the files before the edits.
         sensitive_variables: The names of the Terraform variables that are declared as secrets.
     """
-    old_text = SourceText(path, old or b"")
-    new_text = SourceText(path, new)
-    old_masked, new_masked = mask_unchanged_values(
-        old_text, new_text, report.clusters, sensitive_variables
-    )
-    before = _File(old_text, old or b"", old_masked, report)
-    after = _File(new_text, new, new_masked, report)
+    before, after = _sides(path, old, new, report, sensitive_variables)
     # `patch` ends a name at the first space unless a tab follows it.
     name = visible(path) + ("\t" if " " in path else "")
     former = "/dev/null" if old is None else f"a/{name}"
@@ -63,10 +60,50 @@ def unified_diff(
     return Patch(b"".join(lines), not any(line.startswith(_MASKED) for line in lines))
 
 
+def changed_settings(
+    path: str, old: bytes | None, new: bytes, report: Report, sensitive_variables: Collection[str]
+) -> Iterator[str]:
+    """Yield the hunks of a diff for a report: without context, and without the file's comments.
+
+    The arguments are those of `unified_diff`.
+    """
+    before, after = _sides(path, old, new, report, sensitive_variables)
+    for kind, start, end, new_start, new_end in _matcher(before, after).get_opcodes():
+        if kind == "equal":
+            continue
+        removed = before.without_old_comments(start, end)
+        added = after.without_old_comments(new_start, new_end)
+        edit = Edit(path, start + 1, end, removed, added).with_only_changes()
+        yield f"@@ -{_range(start, end)} +{_range(new_start, new_end)} @@"
+        yield from (f"-{line}" for line in edit.old)
+        yield from (f"+{line}" for line in edit.new)
+
+
+def _sides(
+    path: str, old: bytes | None, new: bytes, report: Report, sensitive_variables: Collection[str]
+) -> tuple[_File, _File]:
+    old_text = SourceText(path, old or b"")
+    new_text = SourceText(path, new)
+    old_masked, new_masked = mask_unchanged_values(
+        old_text, new_text, report.clusters, sensitive_variables
+    )
+    contents = _Contents(old_text.content, new_text.content)
+    before = _File(old_text, old or b"", old_masked, report, contents)
+    return before, _File(new_text, new, new_masked, report, contents)
+
+
+class _Contents(NamedTuple):
+    old: str
+    new: str
+
+
 class _File:
     """One side of a diff. It is compared as text, but printed as bytes, which Git must match."""
 
-    def __init__(self, text: SourceText, data: bytes, masked: str, report: Report) -> None:
+    def __init__(
+        self, text: SourceText, data: bytes, masked: str, report: Report, contents: _Contents
+    ) -> None:
+        self._contents = contents
         self.lines = [*filter(None, map(text.raw_line, range(len(text.starts))))]
         self._masked_lines = split_lines(masked)
         self._path = text.path
@@ -79,7 +116,7 @@ class _File:
         """Yield a range of lines with their diff sign, masked unless they can be shown exactly."""
         for number in range(start, end):
             line = self.lines[number].rstrip("\r\n")
-            shown = self._redacted(line, self._masked_lines[number])
+            shown = self._redacted(number)
             if shown != line or not self._is_text:
                 yield _MASKED + sign.strip() + shown.encode() + b"\n"
             elif self._raw[number].endswith(b"\n"):
@@ -87,10 +124,22 @@ class _File:
             else:
                 yield sign + self._raw[number] + b"\n\\ No newline at end of file\n"
 
-    def _redacted(self, line: str, masked_line: str) -> str:
+    def without_old_comments(self, start: int, end: int) -> tuple[str, ...]:
+        """Return a range of redacted lines, with only the comments that the edits write."""
+        lines: list[str] = []
+        for number in range(start, end):
+            line = self.lines[number].rstrip("\r\n")
+            comment = line.removeprefix("".join(without_comments([line]))).strip()
+            shown = self._redacted(number)
+            lines += without_comments([shown]) if comment in self._contents.old else [shown]
+        return tuple(lines)
+
+    def _redacted(self, number: int) -> str:
+        line = self.lines[number].rstrip("\r\n")
         if line in fragment_lines("brokers"):  # kafkalint's own text, in the certificate script
             return line
         without_secrets = self._report.hide_line(self._path, line)
+        masked_line = self._without_possible_credentials(line, self._masked_lines[number])
         if masked_line == line:
             return without_secrets
         without_values = self._report.hide_line(self._path, masked_line)
@@ -99,11 +148,25 @@ class _File:
         # A masked value can be the name that identifies a later one as a secret.
         return commonprefix([without_secrets, without_values]).removesuffix(HIDDEN) + HIDDEN
 
+    def _without_possible_credentials(self, line: str, masked_line: str) -> str:
+        for word in possible_credentials.find(line):
+            # What the edits add is kafkalint's own text, and what they replace is a setting.
+            is_unchanged = all(word[0] in content for content in self._contents)
+            is_in_comment = word.start() >= len("".join(without_comments([line])))
+            if is_unchanged or (is_in_comment and word[0] in self._contents.old):
+                start, end = word.span()
+                masked_line = masked_line[:start] + MASK * (end - start) + masked_line[end:]
+        return masked_line
+
+
+def _matcher(old: _File, new: _File) -> SequenceMatcher[str]:
+    # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
+    return SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
+
 
 def _hunks(old: _File, new: _File) -> Iterator[bytes]:
-    # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
-    matcher = SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
-    for hunk in _without_masked_context(matcher.get_grouped_opcodes(_CONTEXT_LINES), old):
+    groups = _matcher(old, new).get_grouped_opcodes(_CONTEXT_LINES)
+    for hunk in _without_masked_context(groups, old):
         first = hunk[0]
         last = hunk[-1]
         yield f"@@ -{_range(first[1], last[2])} +{_range(first[3], last[4])} @@\n".encode()

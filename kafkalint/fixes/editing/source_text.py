@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
-from kafkalint.engine.findings import Edit
+from kafkalint.engine.edits import Edit
 from kafkalint.syntax.text import Lines, Text, byte_order_mark, split_lines
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")

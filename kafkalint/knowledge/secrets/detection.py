@@ -126,8 +126,8 @@ def is_secret(key: str, text: object = "") -> bool:
         is_suspect = _is_random(text.replace("/", " "))
     else:
         is_password = _VAULT_SECRET_ID.search(key) is not None and not _AWS_ID.match(text)
-        is_suspect = _looks_secret(text) and (is_password or not _is_reference(key))
-    return resembles_sensitive(key) or (is_suspect and not _is_known(key))
+        is_suspect = _looks_secret(text) and (is_password or not is_reference_key(key))
+    return resembles_sensitive(key) or (is_suspect and not is_known_key(key))
 
 
 def without_secret(name: str, text: str) -> str:
@@ -137,7 +137,7 @@ def without_secret(name: str, text: str) -> str:
     references (`webhook_url`, `host_id`) may also hold secrets.
     """
     whole = _BETWEEN.sub("", text)
-    is_random = _is_random(_AWS_ID.sub("", text)) and not _is_known(name)
+    is_random = _is_random(_AWS_ID.sub("", text)) and not is_known_key(name)
     is_key = _KEY_NAME.search(name) is not None and not _AWS_ID.search(text)
     is_hidden = (
         is_random
@@ -170,17 +170,18 @@ def resembles_sensitive(key: str) -> bool:
     """Return whether `key` is not a Kafka setting, and may be a misspelt key of a secret."""
     if not _HINTS.search(key) or key == "PWD":
         return False
-    if CREDENTIALS_FILE_KEY.search(key.lower().replace("_", ".")) or _is_reference(key):
+    if CREDENTIALS_FILE_KEY.search(key.lower().replace("_", ".")) or is_reference_key(key):
         return False
     words = [word for word in _PARTS.split(_CAPITALS.sub(".", key).lower()) if word]
     joined = "".join(words)
     alike = any(word in _SHORT or _resembles_secret_word(word) for word in words) or any(
         _ends_like(joined, end) for end in _ENDS
     )
-    return (alike or joined.endswith(("pw", "pwd", "passcode"))) and not _is_known(key)
+    return (alike or joined.endswith(("pw", "pwd", "passcode"))) and not is_known_key(key)
 
 
-def _is_reference(key: str) -> bool:
+def is_reference_key(key: str) -> bool:
+    """Return whether a key ends like that of a name, a location or an option, such as `_HOST`."""
     return _REFERENCE_SUFFIX.search(key) is not None
 
 
@@ -231,7 +232,7 @@ def random_words(text: str, start: int = 0) -> Iterator[re.Match[str]]:
             yield match
 
 
-def _is_known(key: str) -> bool:
+def is_known_key(key: str) -> bool:
     """Return whether Kafka or a client of it has such a setting, with any prefix."""
     words = key.lower().replace("_", ".").split(".")
     ends = [".".join(words[start:]) for start in range(max(1, len(words) - 1))]
