@@ -89,6 +89,7 @@ def audit_with_sources(
         is_new=options.is_new,
         is_unlimited=options.writes,
         sensitive_variables=linked.files.sensitive_variables,
+        unselected_clusters=partial(_unselected_clusters, paths, options),
         var_files=tuple(map(report_path, options.inputs.var_files)),
     )
     return Audit(report, sources)
@@ -234,6 +235,14 @@ def _audit_part(
     options = replace(options, cluster=cluster or options.cluster)
     with log.muted():
         return audit_with_sources(selected_paths or paths, options)
+
+
+def _unselected_clusters(paths: Sequence[str], options: Options) -> list[Cluster]:
+    if not options.cluster:
+        return []
+    with log.muted():
+        clusters = read_clusters(paths, replace(options, cluster="")).clusters
+    return [cluster for cluster in clusters if cluster.configured.declaration != options.cluster]
 
 
 def _suffices_for_fix(options: Options) -> bool:

@@ -289,8 +289,12 @@ def applies_to_vms(cluster: Cluster) -> bool:
 
 def _write(cluster: Cluster, draft: Draft) -> None:
     nodes = _kafka_nodes(cluster)
-    neighbours = (*cluster.monitoring.scrape_targets, *cluster.monitoring.alerts)[:1] or nodes
-    directory = commonpath([dirname(part.anchor.path) for part in neighbours])
+    jobs_or_nodes = cluster.monitoring.scrape_targets[:1] or nodes
+    directory = commonpath([dirname(part.anchor.path) for part in jobs_or_nodes])
+    # Prometheus may load all files beside the alerts, so only another rule file goes there.
+    rule_directory = directory
+    if cluster.monitoring.alerts and not cluster.monitoring.scrape_targets:
+        rule_directory = dirname(cluster.monitoring.alerts[0].anchor.path)
     # An earlier run may have left the start of its exporter to this one.
     is_continued = draft.is_new and draft.exists(join(directory, _UNIT))
     if is_monitored(cluster) and not is_continued:
@@ -304,7 +308,7 @@ def _write(cluster: Cluster, draft: Draft) -> None:
         jobs[LAG_EXPORTER] = [_EXPORTER_ADDRESS]
     elif draft.is_new and LAG_EXPORTER in exporters(cluster):
         _lag_exporter(cluster, draft, directory if is_continued else None)
-    rule_files = write_alerts(cluster, draft, directory, jobs)
+    rule_files = write_alerts(cluster, draft, rule_directory, jobs)
     if jobs or cluster.monitoring.scrape_targets:
         config = prometheus_configuration(cluster, draft, directory)
         add_jobs(config, jobs)

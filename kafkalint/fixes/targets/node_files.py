@@ -114,6 +114,11 @@ def require_files_in_place(cluster: Cluster) -> None:
             f"{template} is a template or part of a role, and its tool would not deploy the files "
             "that this needs; run `kafkalint fix --new` on the rendered file to see them"
         )
+    if playbook := cluster.surroundings.find_playbook():
+        raise EditError(
+            f"{playbook} installs its settings, but would not deploy the key stores that this "
+            "needs; follow `kafkalint explain no-client-authentication PATH` instead"
+        )
 
 
 def write_settings(draft: Draft, settings: Mapping[Node, Values]) -> None:

@@ -138,7 +138,7 @@ def _unless_grown(static: Quorum) -> Quorum:
 
     Once a quorum has become dynamic, Kafka ignores the lists of voters that its older nodes keep.
     """
-    listed = {voter.id for voter in static.voters}
+    listed = {str(voter.id) for voter in static.voters}
     for node in controllers(static.cluster):
         servers = effective(node, BOOTSTRAP_SERVERS_KEY)
         if not listed or not servers.or_else(()) or has_static_voters(node):

@@ -298,3 +298,23 @@ def test_written_alerts_fire_only_in_an_outage(
     for is_outage in (False, True):
         series = {name: values[is_outage] for name, values in SERIES.items()}
         assert {*prometheus_alerts.firing(series, tmp_path, *alerts)} == {is_outage}
+
+
+def test_only_rules_are_written_among_the_rules() -> None:
+    files = {f"brokers/{name}": text for name, text in VMS.items()}
+    files |= {"rules/mq.yml": RULES, ".kafkalint.yaml": "alerts: [rules]"}
+
+    assert_fix_adds_monitoring(files, "--new")
+
+    assert [path.name for path in Path("rules").iterdir()] == ["mq.yml"]
+    assert load("brokers/prometheus.yml")["rule_files"] == ["../rules/mq.yml"]
+
+
+@pytest.mark.parametrize("networks", ["[[data]]", "[{data: {}}]", "[null]", "data", "7"])
+def test_networks_that_are_no_names_are_explained(cli: Cli, networks: str) -> None:
+    compose = COMPOSE.replace("networks: [data]", f"networks: {networks}")
+
+    result = cli("fix", "--select", "monitoring", files={"compose.yml": compose})
+
+    assert result.status != 70
+    assert "must list only names" in " ".join(result.stderr.split())

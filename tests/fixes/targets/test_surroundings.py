@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from pathlib import Path
 
 import broker_attempts
 import msk_attempts
 import pytest
+from directories import commit, write
 from invocation import Audit, Cli, audit_files, run_cli
 
 from kafkalint.engine.requirements import Status
@@ -399,3 +401,65 @@ def test_zookeeper_with_an_unknown_image_needs_a_volume(
     printed = unwrapped_output(files, *FIX, "--select", "storage")
 
     assert ("A volume for ZooKeeper's data in keeper" in printed) == is_listed
+
+
+@pytest.mark.parametrize(
+    ("task", "is_secured"),
+    [
+        ("ansible.builtin.template: {src: server.properties, dest: /etc/kafka}", False),
+        ("copy: src=../kafka/server.properties dest=/etc/kafka", False),
+        ('copy: {src: "{{ role }}.properties", dest: /etc/kafka}', False),
+        ('{copy: {src: "{{ item }}", dest: /etc/kafka}, loop: [server.properties]}', False),
+        ("copy: {src: nginx.conf, dest: /etc/nginx}  # not server.properties", True),
+    ],
+)
+def test_file_that_a_playbook_installs_is_not_secured(
+    cli: Cli, task: str, is_secured: bool
+) -> None:
+    settings = (
+        "process.roles=broker,controller\nnode.id=1\ncontroller.listener.names=CONTROLLER\n"
+        "controller.quorum.voters=1@k1.lan:9093\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n"
+        "advertised.listeners=PLAINTEXT://k1.lan:9092\nlog.dirs=/data\n"
+    )
+    playbook = f"- hosts: kafka\n  tasks:\n    - {task}\n"
+
+    write(Path(), {"kafka/server.properties": settings, "ops/site.yml": playbook})
+    commit()
+
+    result = cli(*FIX, "kafka")
+
+    assert ("ssl.keystore.location" in Path("kafka/server.properties").read_text()) == is_secured
+    assert ("ops/site.yml" in result.stderr) != is_secured
+
+
+@pytest.mark.parametrize("options", ["--select=monitoring", "--new"])
+@pytest.mark.parametrize(
+    "inputs", ["var-files: [root/%s.tfvars]", "variables: {stage: %s}"], ids=["file", "inline"]
+)
+def test_one_declared_cluster_adds_no_required_variable(
+    cli: Cli, options: str, inputs: str
+) -> None:
+    resource = """
+        variable "stage" {}
+        resource "aws_msk_cluster" "this" {
+          cluster_name           = "quotes-${var.stage}"
+          kafka_version          = "3.9.x"
+          number_of_broker_nodes = 3
+          broker_node_group_info {
+            instance_type   = "kafka.m7g.large"
+            client_subnets  = ["subnet-1", "subnet-2", "subnet-3"]
+            security_groups = ["sg-1"]
+          }
+        }
+    """
+    files = {"root/main.tf": resource, ".kafkalint.yaml": "clusters:\n"}
+    for name in ("blue", "green"):
+        files[f"root/{name}.tfvars"] = f'stage = "{name}"\n'
+        files[".kafkalint.yaml"] += f"  {name}: {{path: root, {inputs % name}}}\n"
+
+    cli("fix", "--write", "--cluster=blue", options, files=files)
+
+    text = "".join(path.read_text() for path in Path("root").glob("*.tf"))
+    added = re.findall(r'(?ms)^variable "\w+" \{\n.*?^\}', text)
+    assert "aws_cloudwatch_metric_alarm" in text
+    assert added and all("default" in variable for variable in added)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import ChainMap, Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import chain
 from posixpath import basename, dirname, splitext
 
@@ -21,6 +21,7 @@ from kafkalint.model import Cluster, Gaps, Node, RelatedService
 from kafkalint.model.addresses import MEMBERSHIP_KEYS, QUORUM_KEYS
 from kafkalint.model.cluster import Surroundings
 from kafkalint.readers.ansible.host_services import RoleServices
+from kafkalint.readers.ansible.playbooks import installing_playbook
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties import brokers, file_grouping
 from kafkalint.readers.properties.brokers.host_files import (
@@ -88,7 +89,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         ensemble = nearby_zookeeper.local_zookeeper(group)
         programs = [*services.services((member.directory for member in group), workspace)]
         task_services = roles.attach(group)
-        reading.clusters.append(cluster(group, ensemble, host, [*programs, *task_services]))
+        built = cluster(group, ensemble, host, [*programs, *task_services])
+        find_playbook = partial(installing_playbook, [member.path for member in group], workspace)
+        surroundings = replace(built.surroundings, find_playbook=find_playbook)
+        reading.clusters.append(replace(built, surroundings=surroundings))
         reading.consumed.update(path for node in ensemble for path in node.files)
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
