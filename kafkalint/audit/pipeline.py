@@ -89,7 +89,7 @@ def audit_with_sources(
         is_new=options.is_new,
         is_unlimited=options.writes,
         sensitive_variables=linked.files.sensitive_variables,
-        unselected_clusters=partial(_unselected_clusters, paths, options),
+        unselected_clusters=partial(_unselected_clusters, options),
         var_files=tuple(map(report_path, options.inputs.var_files)),
     )
     return Audit(report, sources)
@@ -237,11 +237,12 @@ def _audit_part(
         return audit_with_sources(selected_paths or paths, options)
 
 
-def _unselected_clusters(paths: Sequence[str], options: Options) -> list[Cluster]:
+def _unselected_clusters(options: Options) -> list[Cluster]:
     if not options.cluster:
         return []
+    root = report_path(options.configuration.directory)  # They may lie outside the checked paths.
     with log.muted():
-        clusters = read_clusters(paths, replace(options, cluster="")).clusters
+        clusters = read_clusters([root], replace(options, cluster="")).clusters
     return [cluster for cluster in clusters if cluster.configured.declaration != options.cluster]
 
 

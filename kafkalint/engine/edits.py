@@ -14,21 +14,23 @@ from typing import NamedTuple
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
+from kafkalint.syntax.comments import possible_comment_start
 
 OMITTED = "…"
 
 _TOKEN = regex(
-    r"""(?x) [:=] | (?: \$\{[^}\s]*+\} | [^\s,;{}\[\]"'\\] | ,(?![\s"']|[\w.-]*+(?:=|:\s)) )++
+    r"""(?x) [:=]
+    | (?: \$\{[^}\s]*+\} | :// | /(?![/*]) | [^\s,;{}\[\]"'\\\#/]
+        | ,(?![\s"']|[\w.-]*+(?:=|:\s)) )++
     | \\[nt] | [ \t]++ | [\s\S]"""
 )
 """A word, or what stands between words. A list with commas is one word, unless it has settings."""
 _KEY = r"""["']?[\w.$/-]{1,200}["']?[ \t]*+[:=]"""
-_LEADING_KEY = regex(rf"[ \t-]*+(?:export |ENV )?{_KEY}")
+_LEADING_KEY = regex(rf"[ \t-]*+(?:export |ENV )?{_KEY}|[ \t]*+[a-z]++(?:\.\w++)++(?= )")
 _KEY_BEFORE_VALUE = regex(
     rf"""(?:(?:\bname: [\w.-]{{1,200}}, )?{_KEY}|--?[\w.-]{{1,200}})[ \t"'\[]*+\Z"""
 )
 _LONGEST_KEY = 500
-_COMMENT = regex(r"(?<!\S)(?:#|//|/\*|;\s*\w).*")
 _OMITTED_RUN = regex(rf"{OMITTED}(?:\W*{OMITTED})+")
 _WORD_CHARACTER = regex(r"\w")
 
@@ -44,8 +46,8 @@ class Edit(NamedTuple):
 
     def shown(self) -> Edit:
         """Return the edit as a report shows it: without comments, and with "…" for other text."""
-        old = without_comments(self.old)
-        new = without_comments(self.new)
+        old = cut_at_comments(self.old)
+        new = cut_at_comments(self.new)
         return self._replace(old=old, new=new).with_only_changes()
 
     def with_only_changes(self) -> Edit:
@@ -78,14 +80,14 @@ class Edit(NamedTuple):
         return self.line + text.count("\n", 0, offset), offset - text.rfind("\n", 0, offset)
 
 
-def without_comments(lines: Sequence[str]) -> tuple[str, ...]:
-    """Cut each line where a comment of any format may begin, even within quotes."""
+def cut_at_comments(lines: Sequence[str]) -> tuple[str, ...]:
+    """Return the lines up to where a comment may begin, without those that are only one."""
     cut = []
     for line in lines:
-        comment = _COMMENT.search(line)
-        if comment is None:
+        start = possible_comment_start(line)
+        if start == len(line):
             cut.append(line)
-        elif code := line[: comment.start()].rstrip():
+        elif code := line[:start].rstrip():
             cut.append(code)
     return tuple(cut)
 

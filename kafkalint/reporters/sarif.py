@@ -26,7 +26,7 @@ from kafkalint.core.values import HIDDEN, Origin, Span, is_piped
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.edits import Edit, without_comments
+from kafkalint.engine.edits import Edit, cut_at_comments
 from kafkalint.engine.findings import Finding, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import SECURITY_GROUPS, Rule
@@ -219,7 +219,7 @@ def _inserts_comment(edit: Edit) -> bool:
     """Return whether the new text has a comment, as it does if a line moves with its own."""
     texts = [text for _, text in edit.replacements()] if edit.old else edit.new
     lines = tuple("\n".join(texts).split("\n"))
-    return without_comments(lines) != lines
+    return cut_at_comments(lines) != lines
 
 
 def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:

@@ -13,6 +13,8 @@ _SLASHES = regex(rf"""(?<![^\r\n])(?P<code>(?:[^"'/\r\n]++|{_QUOTED}|(?<=\S)/)*+
 _BLOCK = regex(r"(?s)(?<![^\r\n])(?P<code>[ \t]*+)/\*.*?(?:\*/|\Z)")
 """Only a block that begins a line, because `/*` is also in the paths of embedded scripts."""
 _SEMICOLON = regex(r"(?<![^\r\n])(?P<code>[ \t]*+);[^\r\n]*+")
+_SPACED_MARKER = regex(r"(?<!\S)(?P<marker>#|//|/\*|;\s*\w)")
+_UNQUOTED_MARKER = regex(rf"""(?:[^"'#/:]++|{_QUOTED}|:/*+|/(?![/*]))*+(?P<marker>#|//|/\*)""")
 _IN_LINE = regex(r"[^\r\n]")
 
 _SLASH_ENDINGS = (".tf", ".tofu", ".tfvars", ".hcl", "Jenkinsfile")
@@ -41,3 +43,12 @@ def without_comments(content: str, path: str = "") -> str:
     elif name.endswith(_INI_ENDINGS):
         content = _SEMICOLON.sub(blanked, content)
     return _HASH.sub(blanked, content) if "#" in content else content
+
+
+def possible_comment_start(line: str) -> int:
+    """Return the first column at which a comment of any format may begin, or the line's length.
+
+    This errs on the side of a comment, for text that must not be shown.
+    """
+    matches = (_SPACED_MARKER.search(line), _UNQUOTED_MARKER.match(line))
+    return min((match.start("marker") for match in matches if match), default=len(line))

@@ -30,7 +30,7 @@ UNRESOLVED = paths.join(os.devnull, "unresolved")
 """The result for a path whose links cannot be resolved. No file can exist there."""
 _LONGEST_NAME = 255
 
-BINARY = getattr(os, "OBINARY", 0)
+BINARY = getattr(os, "O_BINARY", 0)
 """Without this flag, Windows translates line endings and takes Ctrl-Z for the end of a file."""
 _NONBLOCKING = getattr(os, "O_NONBLOCK", 0)
 """Without this flag, opening a named pipe waits for a writer."""

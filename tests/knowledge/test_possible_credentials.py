@@ -26,6 +26,13 @@ def words(line: str) -> set[str]:
         ("  - c2VjcmV0cGFzcw==", "c2VjcmV0cGFzcw"),
         ("  config: {num.partitions: 3, ldap.bind: swordfish}", "swordfish}"),
         ("  num.partitions: 3  # ops / Tr0ub4dor&3", "Tr0ub4dor&3"),
+        ("ldap.bind:Quartzmeadow", "Quartzmeadow"),
+        ("  plugin_auth: quartzmeadow", "quartzmeadow"),
+        ("plugin.auth=abc123", "abc123"),
+        ("plugin.auth=SUPERSECRETVAL", "SUPERSECRETVAL"),
+        ("# root:correcthorse", "root:correcthorse"),
+        ("# the password for admin is staple", "staple"),
+        ("  partitions = 1#hunter2Secret", "#hunter2Secret"),
         ("# the login is staple", "staple"),
     ],
 )

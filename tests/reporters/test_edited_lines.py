@@ -38,6 +38,11 @@ resource "kafka_topic" "orders" {{
 """
     },
 }
+FILES["comment without a space"] = {
+    "main.tf": FILES["block comment"]["main.tf"].replace(
+        f'"true" /* {PRIVATE} */', f"true#{PRIVATE}"
+    )
+}
 CHECK = ("check", "--env=production", "--select=unclean-leader-election-enabled")
 each_file = pytest.mark.parametrize("files", FILES.values(), ids=FILES)
 
@@ -87,6 +92,8 @@ def test_explain_shows_no_comment_and_no_context(cli: Cli) -> None:
     ("old", "new", "shown"),
     [
         ("listeners=A://:1,B://:2", "listeners=A://:1,B://:3", "listeners=A://:1,B://:3"),
+        ("min.insync.replicas 1", "min.insync.replicas 2", "min.insync.replicas 2"),
+        ("size = 1//note", "size = 2//note", "size = 2"),
         ("  KEY: ${VALUE:-1}", "  KEY: ${VALUE:-3}", "  KEY: ${VALUE:-3}"),
         ("- {name: KEY, value: 1}", "- {name: KEY, value: 3}", "- {name: KEY, value: 3}"),
         ("config: {a: x, b: 1, c: y}", "config: {a: x, b: 2, c: y}", "config: {…, b: 2, …}"),

@@ -257,9 +257,8 @@ def _lost_truststores(old: Node, new: Node) -> Iterator[Problem]:
         store = effective_for(before, "ssl.truststore.location")
         if not store.or_else("") or has_truststore(after) or not _verifies_peers(after):
             continue
-        keystores = (effective_for(side, "ssl.keystore.location") for side in (before, after))
-        # Only a cluster that runs with the same certificates shows that they need this store.
-        is_possible = old.cluster.running is None or differs(*keystores)
+        # A pull request may follow a move to a public CA, which the files do not show.
+        is_possible = old.cluster.running is None
         yield Problem("truststore-removed", [after.anchor], before.name, is_possible=is_possible)
 
 

@@ -15,12 +15,13 @@ from typing import NamedTuple
 
 from kafkalint.core.values import HIDDEN, MASK
 from kafkalint.core.visible import visible
-from kafkalint.engine.edits import Edit, without_comments
+from kafkalint.engine.edits import Edit, cut_at_comments
 from kafkalint.engine.findings import Report
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.editing.variable_files import mask_unchanged_values
 from kafkalint.knowledge.secrets import possible_credentials
 from kafkalint.knowledge.targets import fragment_lines
+from kafkalint.syntax.comments import possible_comment_start
 from kafkalint.syntax.text import split_lines
 
 _MANY_LINES = 1_000
@@ -129,9 +130,9 @@ class _File:
         lines: list[str] = []
         for number in range(start, end):
             line = self.lines[number].rstrip("\r\n")
-            comment = line.removeprefix("".join(without_comments([line]))).strip()
+            comment = line[possible_comment_start(line) :]
             shown = self._redacted(number)
-            lines += without_comments([shown]) if comment in self._contents.old else [shown]
+            lines += cut_at_comments([shown]) if comment in self._contents.old else [shown]
         return tuple(lines)
 
     def _redacted(self, number: int) -> str:
@@ -152,7 +153,7 @@ class _File:
         for word in possible_credentials.find(line):
             # What the edits add is kafkalint's own text, and what they replace is a setting.
             is_unchanged = all(word[0] in content for content in self._contents)
-            is_in_comment = word.start() >= len("".join(without_comments([line])))
+            is_in_comment = word.start() >= possible_comment_start(line)
             if is_unchanged or (is_in_comment and word[0] in self._contents.old):
                 start, end = word.span()
                 masked_line = masked_line[:start] + MASK * (end - start) + masked_line[end:]

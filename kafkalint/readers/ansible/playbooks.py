@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
 from posixpath import basename
@@ -13,17 +13,15 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.comments import without_comments
 
-_INSTALLING_TASK = regex(r"(?<![\w.])(?:ansible\.\w+\.)?(?:copy|template):")
-_SOURCE = regex(r"""\bsrc(?:=|: +)["']?((?:\{\{.*?\}\}|[^\s"',}])++)""")
+_INSTALLING_TASK = regex(r"(?<![\w.])(?:ansible\.\w+\.)?(?:copy|template|synchronize):")
+_DESTINATION = regex(r"\bdest[:=]")
+_SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./*-]+)""")
+_PATTERN = regex(r"(?<![\w./*-])[\w./-]*+\*[\w./*-]*+")
 _EXPRESSION = regex(r"\{\{.*?\}\}")
 
 
 def installing_playbook(files: Sequence[str], workspace: Workspace) -> str:
-    """Return a file of the repository with a task that may copy one of these files, or "".
-
-    Ansible searches several directories for a source, so only the base names are compared.
-    """
-    names = set(map(basename, files))
+    """Return a file of the repository with a task that may copy one of these files, or ""."""
     # Outside a repository, only the checked directory may be read.
     roots = (workspace.repository(files[0]), *reversed(paths.parents(files[0])))
     candidates = next(filter(None, map(workspace.below, roots)), ())
@@ -31,18 +29,23 @@ def installing_playbook(files: Sequence[str], workspace: Workspace) -> str:
         if not path.endswith((".yml", ".yaml")):
             continue
         with suppress(InputError, OSError):
-            if _may_install(workspace.source(path).decode(errors="replace"), names):
+            if _may_install(workspace.source(path).decode(errors="replace"), files):
                 return path
     return ""
 
 
-def _may_install(text: str, names: Collection[str]) -> bool:
-    if "src" not in text or not _INSTALLING_TASK.search(text):
+def _may_install(text: str, files: Sequence[str]) -> bool:
+    """Return whether tasks name a file, its directory or a pattern for it.
+
+    Ansible searches several directories for a source, so only the ends of the paths are compared.
+    """
+    if not (_DESTINATION.search(text) and _INSTALLING_TASK.search(text)):
         return False
     tasks = without_comments(text)
-    for source in _SOURCE.findall(tasks):
-        pattern = basename(_EXPRESSION.sub("*", source))
-        is_open = not pattern.strip("*")  # such as the item of a loop, which lists the names
-        if any(name in tasks if is_open else fnmatchcase(name, pattern) for name in names):
-            return True
-    return False
+    if any(basename(file) in tasks for file in files):
+        return True
+    tasks = _EXPRESSION.sub("*", tasks)
+    patterns = [pattern for pattern in _PATTERN.findall(tasks) if "." in basename(pattern)]
+    patterns += [f"{source.rstrip('/')}/*" for source in _SOURCE.findall(tasks)]
+    ends = [pattern.lstrip("./") for pattern in patterns if pattern.strip("*./")]
+    return any(fnmatchcase(f"/{file}", f"*/{end}") for file in files for end in ends)

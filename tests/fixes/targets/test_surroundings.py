@@ -410,6 +410,9 @@ def test_zookeeper_with_an_unknown_image_needs_a_volume(
         ("copy: src=../kafka/server.properties dest=/etc/kafka", False),
         ('copy: {src: "{{ role }}.properties", dest: /etc/kafka}', False),
         ('{copy: {src: "{{ item }}", dest: /etc/kafka}, loop: [server.properties]}', False),
+        ('{copy: {src: "{{ item }}", dest: /etc}, with_fileglob: ["*.properties"]}', False),
+        ("ansible.posix.synchronize: {src: ../kafka/, dest: /etc/kafka}", False),
+        ('copy: {src: "app/{{ stage }}.properties", dest: /etc/app}', True),
         ("copy: {src: nginx.conf, dest: /etc/nginx}  # not server.properties", True),
     ],
 )

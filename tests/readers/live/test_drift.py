@@ -678,3 +678,16 @@ def test_files_halfway_to_a_dynamic_quorum_are_one_cluster() -> None:
     (cluster,) = report.clusters
     assert len(cluster.nodes) == 3
     assert report.checklist_of(cluster)["quorum"].status is Status.UNKNOWN
+
+
+@pytest.mark.parametrize(
+    "quorum",
+    ["voters=1@kafka-1:9093,2@kafka-2:9093", "bootstrap.servers=kafka-1:9093,kafka-2:9093"],
+)
+def test_environments_that_share_a_controller_name_stay_apart(quorum: str) -> None:
+    node = "process.roles=broker,controller\nnode.id={}\ncontroller.quorum.{}\n"
+    development = node.format(1, "voters=1@kafka-1:9093")
+    production = node.format(2, quorum)
+    write(Path(), {"dev/server.properties": development, "prod/server.properties": production})
+
+    assert len(audit.audit_paths(["."], audit.Options()).clusters) == 2

@@ -80,7 +80,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
     roles = RoleServices(workspace, host)
-    groups = _with_templates_joined(file_grouping.grouped(members))
+    groups = _with_earlier_voters_joined(_with_templates_joined(file_grouping.grouped(members)))
     for group in _with_unresolved_joined(groups):
         if len(group) > MAX_NODES:
             message = phrase("limit.first-nodes-of-cluster", limit=MAX_NODES)
@@ -114,6 +114,31 @@ def _with_templates_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFi
         else:
             joined.extend(linked)
     return joined
+
+
+def _with_earlier_voters_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
+    """Join the files of a quorum that is growing, whose first nodes still list fewer voters."""
+    dynamic = [group for group in groups if group[0].bootstrap and not group[0].peers]
+    kept = []
+    for group in groups:
+        matches = [later for later in dynamic if _is_grown_from(later, group)]
+        if len(matches) == 1:
+            matches[0][:0] = group
+            group.clear()
+        else:
+            kept.append(group)
+    return kept
+
+
+def _is_grown_from(later: Sequence[BrokerFile], earlier: Sequence[BrokerFile]) -> bool:
+    """Return whether adjacent files are for other nodes, which list these voters and more."""
+    if not later or not earlier[0].controllers:
+        return False
+    ids = [member.id for member in (*earlier, *later)]
+    if not earlier[0].controllers < later[0].controllers or len({*ids} - {""}) < len(ids):
+        return False
+    is_numbered = mask_numbers(earlier[0].path) == mask_numbers(later[0].path)
+    return is_numbered or (len(later) > 1 and earlier[0].is_sibling(later[0]))
 
 
 def _with_unresolved_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
@@ -318,6 +343,11 @@ class BrokerFile(Member):
         return self._literal_list("controller.quorum.bootstrap.servers")
 
     @cached_property
+    def controllers(self) -> frozenset[str]:
+        """The addresses of its static voters, or else of its bootstrap servers."""
+        return frozenset([voter.partition("@")[2] for voter in self.peers] or self.bootstrap)
+
+    @cached_property
     def zookeeper(self) -> tuple[str, ...]:
         """The addresses of zookeeper.connect, sorted, the chroot last."""
         text = self.file.text("zookeeper.connect")
@@ -365,7 +395,6 @@ class BrokerFile(Member):
                     yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
             return
-        yield from self._controller_links()
         masked_path = mask_node_id(self.path, self.id)
         if masked_path and any(map(_is_distinctive, (self.peers, self.zookeeper))):
             yield ("alike", masked_path, self._shared)
@@ -381,13 +410,6 @@ class BrokerFile(Member):
                     yield (kind, addresses, "beside", self.directory.rpartition("/")[0], self.name)
                     if masked_path:
                         yield (kind, "of brokers", masked_path, *map(_mask_host_number, addresses))
-
-    def _controller_links(self) -> Iterator[Hashable]:
-        """Yield a key for each controller, since the nodes' lists differ while a quorum grows."""
-        for address in (*(voter.partition("@")[2] for voter in self.peers), *self.bootstrap):
-            yield ("controller", address, "numbered", mask_numbers(self.path))
-            if not is_loopback(address.rpartition(":")[0]):
-                yield ("controller", address, "beside", dirname(self.directory), self.name)
 
     def role_links(self) -> Iterator[Hashable]:
         """Yield the text of a template's quorum, which means the same throughout its role."""
@@ -407,9 +429,10 @@ class BrokerFile(Member):
         """Return whether it may be a further node of a cluster whose files are beside it."""
         if self.id and any(self.id == other.id for other in group):
             return False
-        return any(self._is_sibling(other) and self._may_share_quorum(other) for other in group)
+        return any(self.is_sibling(other) and self._may_share_quorum(other) for other in group)
 
-    def _is_sibling(self, other: BrokerFile) -> bool:
+    def is_sibling(self, other: BrokerFile) -> bool:
+        """Return whether the paths look like those of two nodes of one cluster."""
         if mask_numbers(self.path) == mask_numbers(other.path):
             return True
         if not self.id and placeholder(self.footprint.address):
