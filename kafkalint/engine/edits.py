@@ -20,15 +20,15 @@ OMITTED = "…"
 
 _TOKEN = regex(
     r"""(?x) [:=]
-    | (?: \$\{[^}\s]*+\} | :// | /(?![/*]) | [^\s,;{}\[\]"'\\\#/]
+    | (?: \$\{[^{}\s]*+\} | :// | /(?![/*]) | [^\s,;{}\[\]"'\\\#/]
         | ,(?![\s"']|[\w.-]*+(?:=|:\s)) )++
     | \\[nt] | [ \t]++ | [\s\S]"""
 )
 """A word, or what stands between words. A list with commas is one word, unless it has settings."""
-_KEY = r"""["']?[\w.$/-]{1,200}["']?[ \t]*+[:=]"""
+_KEY = r"""["']?[\w.$/-]{1,200}+["']?[ \t]*+[:=]"""
 _LEADING_KEY = regex(rf"[ \t-]*+(?:export |ENV )?{_KEY}|[ \t]*+[a-z]++(?:\.\w++)++(?= )")
 _KEY_BEFORE_VALUE = regex(
-    rf"""(?:(?:\bname: [\w.-]{{1,200}}, )?{_KEY}|--?[\w.-]{{1,200}})[ \t"'\[]*+\Z"""
+    rf"""(?<![\w.$/-])(?:(?:name: [\w.-]{{1,200}}, )?{_KEY}|--?[\w.-]{{1,200}}+)[ \t"'\[]*+\Z"""
 )
 _LONGEST_KEY = 500
 _OMITTED_RUN = regex(rf"{OMITTED}(?:\W*{OMITTED})+")

@@ -56,7 +56,7 @@ def test_stops_with_dedicated_controllers(newest_kafka: Kafka, tmp_path: Path) -
             hung = model.cluster(take(client, 8, 2))
         finally:
             jvm.signal(signal.SIGCONT)
-        assert "broker 3 is needed but unreachable" in stopping.evaluate(hung, ["1"]).unknown
+        assert "broker 3 did not serve kafkalint" in str(stopping.evaluate(hung, ["1"]).unknown)
         assert [loss.uncounted for loss in losses(hung) if loss.kind == "broker"] == [3, 3, 0]
 
         standby, other, *_, active = map(broker_id, stopping.restart_order(hung))

@@ -1,6 +1,6 @@
 """`kafkalint can-stop` on three real nodes with TLS, while their addresses and certificates break.
 
-The tests share the cluster, and run in order.
+The tests share the cluster with a running producer and consumer, and run in order.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from harness.cluster import TIMEOUT, Cluster, properties_text, wait_until
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
 from harness.topologies import NodeSpec, kraft_nodes, running
-from harness.workload import workload
+from harness.workload import Workload, workload
 from invocation import CommandResult, run_cli
 
 SHORT_LIFE_SECONDS = 30  # enough for a node to start and rejoin
@@ -34,6 +34,7 @@ def cluster(
 ) -> Iterator[Cluster]:
     settings = {
         "min.insync.replicas": "2",
+        "auto.leader.rebalance.enable": "false",  # A restarted node leads only if another stops.
         "inter.broker.listener.name": "PEERS",
         "listener.security.protocol.map": "CLIENTS:SSL,PEERS:SSL,CONTROLLER:SSL",
         "ssl.keystore.type": "PEM",
@@ -54,6 +55,19 @@ def cluster(
     with running(Cluster(newest_kafka, nodes, client)) as started:
         started.create_topics(NewTopic("orders", 6, 3))
         yield started
+
+
+@pytest.fixture(scope="module")
+def clients(cluster: Cluster) -> Iterator[Workload]:
+    with workload(cluster, "orders") as started:
+        yield started
+
+
+@pytest.fixture(autouse=True)
+def _no_write_fails(clients: Workload) -> Iterator[None]:
+    yield
+    assert clients.makes_progress()
+    assert not clients.failures
 
 
 def can_stop(cluster: Cluster, *arguments: object) -> CommandResult:
@@ -79,15 +93,12 @@ def keystore(listener: str, path: Path) -> dict[str, str]:
 
 
 def test_rolling_restart_finishes_without_a_failed_write(cluster: Cluster) -> None:
-    with workload(cluster, "orders") as clients:
-        order = can_stop(cluster, "--wait", TIMEOUT, "--format=json").json["restart_order"]
-        for number in order:
-            assert can_stop(cluster, "--wait", TIMEOUT, number).status == 0
-            cluster.restart(number)
+    order = can_stop(cluster, "--wait", TIMEOUT, "--format=json").json["restart_order"]
+    for number in order:
+        assert can_stop(cluster, "--wait", TIMEOUT, number).status == 0
+        cluster.restart(number)
 
-        assert can_stop(cluster, "--wait", TIMEOUT).status == 0
-        assert clients.makes_progress()
-        assert not clients.failures
+    assert can_stop(cluster, "--wait", TIMEOUT).status == 0
 
 
 def test_wrong_certificate_blocks_other_stops(

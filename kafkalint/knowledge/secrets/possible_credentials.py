@@ -15,8 +15,8 @@ from kafkalint.knowledge.secrets.own_wording import is_own_wording
 from kafkalint.syntax.comments import possible_comment_start
 
 _SHORTEST = 6
-_WORD = regex(r"""(?:\$\{[^}]*+\}|\{\{.*?\}\}|[^\s"'`,=])++""")
-_REFERENCE = regex(r"\$\{[^}:]*+\}|\$\{[A-Z_\d]++:?[-?]|\{\{.*?\}\}|\$[A-Z_][A-Z_\d]*+\b")
+_WORD = regex(r"""(?:\$\{[^{}]*+\}|\{\{[^{}]*+\}\}|[^\s"'`,=])++""")
+_REFERENCE = regex(r"\$\{[^{}:]*+\}|\$\{[A-Z_\d]++:?[-?]|\{\{[^{}]*+\}\}|\$[A-Z_][A-Z_\d]*+\b")
 _SETTING = regex(
     r"""(?<![\w./-])(?<!\$\{)(?:-D)?([a-z][\w-]*+(?:\.[\w-]++)++|[A-Z][A-Z\d_]{2,}+)"""
     r"""["']?[ \t]*+(?:=|:(?![\d/]))"""

@@ -17,7 +17,7 @@ _INSTALLING_TASK = regex(r"(?<![\w.])(?:ansible\.\w+\.)?(?:copy|template|synchro
 _DESTINATION = regex(r"\bdest[:=]")
 _SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./*-]+)""")
 _PATTERN = regex(r"(?<![\w./*-])[\w./-]*+\*[\w./*-]*+")
-_EXPRESSION = regex(r"\{\{.*?\}\}")
+_EXPRESSION = regex(r"\{\{[^{}]*+\}\}")
 
 
 def installing_playbook(files: Sequence[str], workspace: Workspace) -> str:
