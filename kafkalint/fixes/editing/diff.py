@@ -94,6 +94,8 @@ def _sides(
 
 
 class _Contents(NamedTuple):
+    """The text of a file before and after the edits, to tell the user's words from our own."""
+
     old: str
     new: str
 
