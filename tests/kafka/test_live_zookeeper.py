@@ -19,7 +19,7 @@ from harness.installation import Kafka
 from harness.jvm import Jvm
 from harness.tools import Tools
 from harness.workload import workload
-from harness.zookeeper import ensemble, zookeeper_brokers
+from harness.zookeeper import ensemble, is_serving, zookeeper_brokers
 from invocation import run_cli
 
 from kafkalint.cli import run
@@ -32,7 +32,7 @@ SETTINGS = {
     "num.io.threads": "8",
 }
 DURABILITY = ("replication", "min-isr")
-Deployment = tuple[Cluster, list[Jvm]]
+Deployment = tuple[Cluster, dict[str, Jvm]]
 Json = dict[str, Any]
 
 
@@ -43,7 +43,7 @@ def deployment(kafka39: Kafka, directory: Path) -> Iterator[Deployment]:
         zookeeper_brokers(",".join(servers), kafka39, directory, 3, SETTINGS) as cluster,
     ):
         cluster.create_topics(NewTopic("orders", 3, 2))
-        yield cluster, list(servers.values())
+        yield cluster, servers
 
 
 def json_report(*arguments: str) -> Json:
@@ -106,8 +106,11 @@ def test_dead_broker_hides_neither_zookeeper_nor_the_release(deployment: Deploym
 def test_quorum_is_unknown_once_zookeeper_loses_its_majority(deployment: Deployment) -> None:
     cluster, servers = deployment
     assert requirements(live_report(cluster))["quorum"]["status"] == "met"
-    for server in servers[:2]:
-        server.kill()
+    *majority, survivor = servers
+    for address in majority:
+        servers[address].kill()
+    # A leader serves reads until its next tick shows that the followers are gone.
+    wait_until(lambda: not is_serving(survivor), "the last ZooKeeper server stops serving")
 
     report = live_report(cluster, seconds=60)
 

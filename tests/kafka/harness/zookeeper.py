@@ -61,6 +61,15 @@ def ensemble(kafka: Kafka, directory: Path, size: int = 3) -> Iterator[dict[str,
         yield {f"{LOOPBACK}:{port}": jvm for port, jvm in jvms.items()}
 
 
+def is_serving(address: str) -> bool:
+    """Return whether the ZooKeeper server at "host:port" serves requests."""
+    host, _, port = address.partition(":")
+    with socket.create_connection((host, int(port)), timeout=10) as connection:
+        connection.sendall(b"srvr")
+        with connection.makefile("rb") as response:
+            return b"Mode: " in response.read()
+
+
 def _wait_for_port(jvm: Jvm, port: int) -> None:
     def is_listening() -> bool:
         try:
