@@ -108,7 +108,7 @@ def _replaced_outputs(
 
 
 def _with_invalid_files(by_unit: ClustersByUnit) -> ClustersByUnit:
-    """Make unknown what the files with syntax errors may declare, whichever unit has read them."""
+    """Make unknown what the invalid files may declare, whichever unit has read them."""
     files = {file.path: file for parts in by_unit for file in parts.invalid_files()}
     all_clusters = list(chain.from_iterable(by_unit.values()))
     updated = {cluster: cluster for cluster in all_clusters}

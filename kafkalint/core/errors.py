@@ -117,9 +117,11 @@ class InputError(KafkalintError):
 
     Attributes:
         reason: The message as data, for the notice that reports it in the user's language.
+        is_in_template: Whether the cause is a tag that another tool replaces before the parse.
     """
 
     exit_status = ExitStatus.INCOMPLETE
+    is_in_template = False
 
     def __init__(
         self, reason: Reason, *, path: str = "", line: int = 0, column: int = 0, remedy: str = ""
@@ -137,13 +139,7 @@ class UnavailableError(UnreadableError):
 
 
 class SyntaxProblem(InputError):
-    """The text is not valid in the syntax that its name promises.
-
-    Attributes:
-        is_in_template: Whether the cause is a tag that another tool replaces before the parse.
-    """
-
-    is_in_template = False
+    """The text is not valid in the syntax that its name promises."""
 
 
 class LimitExceeded(InputError):

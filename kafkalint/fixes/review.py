@@ -215,7 +215,7 @@ def _unverifiable_reason(base: Sequence[Cluster], head: Sequence[Cluster]) -> Re
     if not base or len(base) != len(head):
         return phrase("objection.unverified")
     for cluster in base:
-        if errors := cluster.gaps.syntax_errors:
+        if errors := cluster.gaps.invalid_files:
             return errors[0].reason
     return NO_REASON
 

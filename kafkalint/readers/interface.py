@@ -59,6 +59,9 @@ class Workspace(Protocol):
     def source(self, path: str) -> bytes:
         """Return a file's bytes, only to search them for keywords. Raises InputError or OSError."""
 
+    def searchable_text(self, path: str) -> str:
+        """Return what can be salvaged of an invalid file, only to search it for keywords."""
+
     def below(self, directory: str) -> Sequence[str]:
         """Return the paths of possible configuration files at any depth below `directory`."""
 

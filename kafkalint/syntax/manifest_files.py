@@ -1,6 +1,9 @@
-"""File names of Kubernetes manifests and kustomizations."""
+"""File names of Kubernetes manifests and kustomizations, and the directories that they name."""
 
 from __future__ import annotations
+
+from kafkalint.core import paths
+from kafkalint.core.regex import regex
 
 ARGO_API = "argoproj.io/"
 FLUX_API = "kustomize.toolkit.fluxcd.io/"
@@ -8,6 +11,7 @@ FLUX_API = "kustomize.toolkit.fluxcd.io/"
 _KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
 _ENDINGS = (".yaml", ".yml", ".json", ".tpl", ".j2", ".tmpl", ".template")
+_SOURCE_PATH = regex(r"\bpath:[ \t\"'\[]{0,9}([\w./-]+)")
 
 
 def is_named_manifest(path: str) -> bool:
@@ -18,3 +22,10 @@ def is_named_manifest(path: str) -> bool:
 def is_kustomization(path: str) -> bool:
     """Return whether the path has the file name of a kustomization."""
     return path.rpartition("/")[2] in _KUSTOMIZATIONS
+
+
+def has_source_path(content: str, directory: str) -> bool:
+    """Return whether the unparsed text of a Flux or Argo CD object has a directory as `path`."""
+    absolute = paths.absolute(directory)
+    sources = _SOURCE_PATH.findall(content)
+    return any(absolute.endswith(f"/{paths.normalize(source)}") for source in sources)

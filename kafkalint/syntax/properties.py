@@ -12,7 +12,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.syntax.text import Lines, Text, check_size, limit_error
+from kafkalint.syntax.text import WIDE_ENCODINGS, Lines, Text, check_size, limit_error
 
 # Our limits on the memory and time that an untrusted file can use.
 MAX_CHARACTERS = 1_000_000
@@ -81,9 +81,9 @@ def check_byte_order_mark(text: Text) -> None:
 
     `Properties.load` takes each byte for a character (Kafka 4.1, `Utils.loadProps`).
     """
-    if text.mark == "utf-8" and not _NO_SETTING.match(text.content):
+    if text.mark == "utf-8-sig" and not _NO_SETTING.match(text.content):
         problem = phrase("encoding.mark-in-first-key")
-    elif text.mark not in ("", "utf-8"):
+    elif text.mark in WIDE_ENCODINGS:
         problem = phrase("encoding.unreadable-for-java", encoding=text.mark.upper())
     else:
         return

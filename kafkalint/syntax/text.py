@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-import codecs
+import json
+import re
 from bisect import bisect_right
 from typing import Any, NamedTuple
 
@@ -16,19 +17,13 @@ from kafkalint.syntax.source_map import SourceMap
 
 MAX_BYTES = 10_000_000
 MAX_LINES = 1_000_000  # a line break may be two of them
+WIDE_ENCODINGS = ("utf-16", "utf-32")
 
-_BYTE_ORDER_MARKS = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),
-    (codecs.BOM_UTF32_BE, "utf-32-be"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
 _BREAK = regex(r"\r\n|\n|\r")
-_ASCII_LINE = regex(rb"[\r\n][ \t\f]*+[a-z\\][a-z0-9.\\\r\n \t\f]{5}")
+_ASCII_LINE = regex(rb"[\r\n]\0{0,3}[ \t\f]*+[a-z\\][a-z0-9.\\\r\n \t\f]{5}")
 """What Java reads as a setting, whatever the file's first bytes announce."""
-_NOT_IN_TEXT = regex(rb"[\x00-\x08\x0e-\x1a\x1c-\x1f\x7f]")
-_C1 = dict.fromkeys(range(128, 160), "�")
+_ESCAPED_BYTE = regex("[\udc80-\udcff]")
+_PRIVATE_USE = 0xF700
 
 
 class Text(NamedTuple):
@@ -39,7 +34,7 @@ class Text(NamedTuple):
         within: The span used for all positions if the text was folded or unescaped.
         masked: Whether template tags are masked (see `template_tags`).
         places: The source map of rendered text, which `origin` applies.
-        mark: The encoding declared by a byte order mark.
+        mark: The codec that a byte order mark announces, or "".
         built: The root nodes of documents that were built from several files. They take the
             place of parsing, and `content` serves only for keyword searches.
     """
@@ -118,58 +113,48 @@ class Lines:
         return self.text.origin(*self.place(start), *self.place(end))
 
 
-def byte_order_mark(data: bytes) -> tuple[bytes, str]:
-    """Return the byte order mark of `data` and its encoding; `(b"", "utf-8")` without one."""
-    for mark, encoding in _BYTE_ORDER_MARKS:
-        if data.startswith(mark):
-            return mark, encoding
-    return b"", "utf-8"
+def encoding_of(data: bytes) -> str:
+    """Return the codec that a byte order mark announces, or else "utf-8"."""
+    encoding = json.detect_encoding(data)
+    # These are guessed from NUL bytes, which Java, Helm and Terraform do not do.
+    return "utf-8" if encoding.endswith(("-le", "-be")) else encoding
 
 
 def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
-    """Decode a file by its byte order mark, or else as UTF-8 with a Latin-1 fallback.
+    """Decode a file. Comments in a legacy encoding do no harm, because settings are ASCII.
 
-    The fallback is safe because settings are ASCII. Raises UnreadableError for binary data and
-    LimitExceeded for more than `limit` bytes.
+    Raises UnreadableError for data that is not text, and LimitExceeded for more than `limit` bytes.
     """
     if len(data) > limit:
         raise _too_large(path, len(data), limit)
-    mark, encoding = byte_order_mark(data)
-    if mark:
-        if encoding != "utf-8" and _ASCII_LINE.search(data):
-            raise UnreadableError(
-                phrase("encoding.mark-with-ascii", encoding=encoding.upper()),
-                path=path,
-                remedy="Save the file as UTF-8.",
-            )
-        body = memoryview(data)[len(mark) :]  # a slice of bytes would copy a large plan
-        try:
-            return Text(path, str(body, encoding), mark=encoding)
-        except UnicodeDecodeError as error:
-            raise UnreadableError(
-                phrase(
-                    "encoding.invalid",
-                    encoding=encoding.upper(),
-                    reason=error.reason,
-                    offset=error.start + len(mark),
-                ),
-                path=path,
-                remedy="Save the file as UTF-8.",
-            ) from None
+    encoding = encoding_of(data)
+    if encoding in WIDE_ENCODINGS and _ASCII_LINE.search(data):
+        raise _not_text(path, phrase("encoding.mark-with-ascii", encoding=encoding.upper()))
     try:
-        content = data.decode()
+        content = data.decode(encoding, "surrogateescape")
     except UnicodeDecodeError:
-        binary = _NOT_IN_TEXT.search(data)
-        content = "" if binary else data.decode("latin-1").translate(_C1)
-    else:
-        binary = None if "\0" not in content else _NOT_IN_TEXT.search(data)
-    if binary:
-        raise UnreadableError(
-            phrase("encoding.binary", offset=binary.start(), byte=binary[0].hex()),
-            path=path,
-            remedy="Save it as UTF-8 text, or skip the file with --exclude.",
-        )
-    return Text(path, content)
+        raise _not_text(path, phrase("encoding.invalid", encoding=encoding.upper())) from None
+    if "\0" in content:
+        line = content.count("\n", 0, content.index("\0")) + 1
+        raise _not_text(path, phrase("encoding.binary"), line)
+    return Text(path, printable(content), mark="" if encoding == "utf-8" else encoding)
+
+
+def printable(content: str) -> str:
+    """Replace each byte that `surrogateescape` kept with a character that parsers accept.
+
+    That is the one which Java reads in a property file, unless it is a control character.
+    """
+
+    def character(escaped: re.Match[str]) -> str:
+        (byte,) = escaped[0].encode(errors="surrogateescape")
+        return chr(byte if byte >= 0xA0 else _PRIVATE_USE + byte)
+
+    return content if content.isascii() else _ESCAPED_BYTE.sub(character, content)
+
+
+def _not_text(path: str, reason: Reason, line: int = 0) -> UnreadableError:
+    return UnreadableError(reason, path=path, line=line, remedy="Save the file as UTF-8.")
 
 
 def split_lines(content: str) -> list[str]:

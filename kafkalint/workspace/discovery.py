@@ -24,7 +24,7 @@ from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.disk import error_message, is_binary
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.walk import EXCLUDED, IGNORED, Purpose, Walk, no_purpose
-from kafkalint.workspace.workspace import as_utf8, report_path
+from kafkalint.workspace.workspace import report_path, searchable
 
 Claims = Callable[[str, bytes], tuple[str, ...]]
 """Returns the names of the readers that recognize a file, given its path and content."""
@@ -81,6 +81,7 @@ class Discovery(NamedTuple):
         packed_charts: Archives of Helm subcharts.
         seen_files: The files on disk that were offered to the readers, claimed or not.
         skipped: The reason why a file or directory is not among `files`, by path.
+        unreadable: The errors of the files that may concern Kafka, and that could not be read.
     """
 
     files: list[ClaimedFile]
@@ -89,6 +90,7 @@ class Discovery(NamedTuple):
     packed_charts: tuple[str, ...] = ()
     seen_files: tuple[str, ...] = ()
     skipped: Mapping[str, str] = {}
+    unreadable: Mapping[str, InputError] = {}
 
 
 def discover(
@@ -144,6 +146,7 @@ def discover(
         tuple(search.packed_charts),
         tuple(search.seen_files),
         search.skipped,
+        search.unreadable,
     )
 
 
@@ -185,6 +188,7 @@ class _Search:
         self.packed_charts: list[str] = []
         self.seen_files: list[str] = []
         self.skipped: dict[str, str] = {}
+        self.unreadable: dict[str, InputError] = {}
         self.size = 0
 
     def add_contents(self) -> None:
@@ -226,7 +230,7 @@ class _Search:
 
         A name with invisible characters is rejected, because it could pass for another file's.
         """
-        content = as_utf8(raw_content)
+        content = searchable(raw_content)
         if len(content) > MAX_BYTES:
             raw_content = content  # a large plan would not fit in memory in both encodings
         sources = self.claims(path, content)
@@ -266,7 +270,7 @@ class _Search:
         if self.excluded.ignores(path) or path in self.named_files:
             return
         try:
-            content = as_utf8(raw_content := self.boundary.content(path))
+            content = searchable(raw_content := self.boundary.content(path))
         except (InputError, OSError):
             return
         if is_binary(content):
@@ -403,9 +407,11 @@ class _Search:
         except InputError as problem:
             self.skipped[path] = problem.message
             is_large = isinstance(problem, LimitExceeded)
-            is_kafka = is_named or looks_like_kafka(path) or (is_large and self._is_broker(path))
+            is_kafka = is_named or looks_like_kafka(path) or (is_large and self._may_deploy(path))
             if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
                 self._notify("unreadable" if is_kafka else "skipped", path, problem.reason)
+            if is_kafka:
+                self.unreadable[path] = problem
         except OSError as error:  # gone since its directory was listed
             self.skipped[path] = error_message(error)
         return False
@@ -417,11 +423,13 @@ class _Search:
         elif has_platform_format or path.endswith(_COMMON_FORMATS):
             self._notify("skipped", path, _LFS_MESSAGE)
 
-    def _is_broker(self, path: str) -> bool:
-        """Return whether a file that is too large to be read may describe a broker."""
+    def _may_deploy(self, path: str) -> bool:
+        """Return whether a file that is too large to be read may be a part of a deployment."""
         if path.endswith(".properties") or disk.file_matches(path, _BROKER_SETTINGS):
             return True
-        return is_loaded_by_name(path, self.conventions) and disk.file_matches(path, _KAFKA)
+        if is_loaded_by_name(path, self.conventions):
+            return True
+        return bool(self.claims(path, searchable(disk.excerpt(path))))
 
     def _notify(self, kind: NoticeKind, path: str, message: Reason) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))

@@ -17,12 +17,13 @@ from typing import IO, NamedTuple, Protocol
 from kafkalint.core import paths
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.phrases import Reason, phrase
-from kafkalint.syntax.text import MAX_BYTES, byte_order_mark
+from kafkalint.syntax.text import MAX_BYTES, WIDE_ENCODINGS, encoding_of
 
 NOT_REWRITABLE = "it is not in a checked directory, or a link leads to it"
 MAX_PLAN_BYTES = 256_000_000
 """The size limit in bytes for Terraform plans and Pulumi state, which can be very large."""
 
+_EXCERPT_BYTES = 500_000
 _LONGEST_MATCH = 100
 """The overlap in bytes between the blocks of a searched file."""
 
@@ -166,6 +167,15 @@ def _read_limited(file: IO[bytes], path: str) -> bytes:
     return data
 
 
+def excerpt(path: str) -> bytes:
+    """Return the start and the end of a file that is too large to load; b"" if it is unreadable."""
+    with suppress(OSError, UnreadableError), shown().open(path) as file:
+        start = file.read(_EXCERPT_BYTES)
+        file.seek(-_EXCERPT_BYTES, os.SEEK_END)
+        return start + b"\n" + file.read()
+    return b""
+
+
 def not_regular_error(path: str) -> UnreadableError:
     """Return the error for reading a directory, a device or a pipe."""
     return UnreadableError(phrase("file.not-regular"), path=path)
@@ -176,10 +186,10 @@ def file_matches(path: str, pattern: re.Pattern[bytes]) -> bool:
     tail = b"\n"
     with suppress(OSError, UnreadableError), shown().open(path) as file:
         head = file.read(4096)
-        mark, _ = byte_order_mark(head)
-        if is_binary(head) and not mark:
+        encoding = encoding_of(head)
+        if is_binary(head) and encoding not in WIDE_ENCODINGS:
             return False
-        file.seek(len(mark))
+        file.seek(_mark_length(encoding))
         while block := file.read(2**20):
             # Without its NUL bytes, ASCII text in UTF-16 is the same as in UTF-8.
             block = tail + block.replace(b"\0", b"").lower()
@@ -275,14 +285,18 @@ def size_limit(head: bytes) -> int:
 
     A text that is within the limit in UTF-8 is also within it with a byte order mark, or in UTF-16.
     """
-    mark, encoding = byte_order_mark(head)
+    encoding = encoding_of(head)
     # The tools write these keys first, so a large file is recognized without loading it.
-    start = head[len(mark) : 2048].decode(encoding, errors="replace")[:512]
+    start = head[:2048].decode(encoding, errors="replace")[:512]
     is_record = start.lstrip().startswith("{") and any(key in start for key in _RECORDS)
     limit = MAX_PLAN_BYTES if is_record else MAX_BYTES
-    if encoding != "utf-8":
+    if encoding in WIDE_ENCODINGS:
         limit *= 2  # also for UTF-32: four times a plan would exceed the memory limit
-    return len(mark) + limit
+    return _mark_length(encoding) + limit
+
+
+def _mark_length(encoding: str) -> int:
+    return len("".encode(encoding))
 
 
 def size_error(size: int, limit: int = MAX_BYTES) -> Reason:

@@ -308,7 +308,7 @@ hints:
   alert-chain: verify that the alerts can fire, then set `{declaration}` in .kafkalint.yaml
   against: add --against PATH, or set `{declaration}` in .kafkalint.yaml
   declare: run `kafkalint live`, or set `{declaration}` in .kafkalint.yaml
-  syntax: fix the syntax error
+  repair: "{advice}"
   review: review that line, then set `{declaration}` in .kafkalint.yaml
   declare-storage: verify the volumes, then set `{declaration}` in .kafkalint.yaml
   bug: report the bug

@@ -15,7 +15,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Entity, Node, Quorum, Topic, Transition
 from kafkalint.model.data_coverage import uncovered_program
 from kafkalint.model.entity import owning_node
-from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.inputs import UnreadInput, repair_advice
 
 _SETTINGS_GROUPS = ("settings", "listeners", "encryption", "quorum", "monitoring", "zookeeper")
 """The groups of rules that can only pass if a running node reports all its settings."""
@@ -47,15 +47,15 @@ class Doubts:
         unread = self._cluster.unread_values
         if unread and location.path in unread.default_files:
             return _with_hint(unread)
-        errors = self._cluster.gaps.syntax_errors
+        errors = self._cluster.gaps.invalid_files
         # These rules combine the cluster's files, so an invalid one may have what they miss.
         if errors and (rule.group == "monitoring" or self._may_lack_nodes(entity)):
-            return joined("; ", (errors[0].reason, phrase("advice.fix-syntax")))
+            return joined("; ", (errors[0].reason, repair_advice(errors[0].reason)))
         return NO_REASON
 
     def _may_lack_nodes(self, entity: Entity) -> bool:
         cause = self._cluster.gaps.unknown_nodes_reason
-        return isinstance(entity, (Cluster, Quorum)) and bool(cause.find("unknown.syntax-error"))
+        return isinstance(entity, (Cluster, Quorum)) and bool(repair_advice(cause))
 
     def about_breakage(
         self, entity: Entity, problem: Problem, locations: Sequence[Origin], *, is_removal: bool

@@ -21,6 +21,7 @@ from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id, quorum
 from kafkalint.model.facts.settings import text_of
+from kafkalint.model.inputs import repair_advice
 from kafkalint.syntax.placeholders import REASON
 
 _MAX_VARIABLES = 10
@@ -72,7 +73,7 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
     variables = _missing_variables(checklist, cluster)
     result = {}
     for requirement_id, assessment in checklist.items():
-        hinted = _with_syntax_hint(assessment)
+        hinted = _with_repair_hint(assessment)
         if hinted is None:
             hinted = _with_running_cluster_hint(assessment, cluster)
         if hinted is None:
@@ -110,10 +111,10 @@ def _with_declarations(checklist: Checklist) -> Checklist:
     return result
 
 
-def _with_syntax_hint(assessment: Assessment) -> Assessment | None:
+def _with_repair_hint(assessment: Assessment) -> Assessment | None:
     reason = assessment.values.get("reason")
-    if isinstance(reason, Reason) and reason.find("unknown.syntax-error"):
-        return _with_hint(assessment, "syntax")
+    if isinstance(reason, Reason) and (advice := repair_advice(reason)):
+        return _with_hint(assessment, "repair", advice=advice)
     return None
 
 

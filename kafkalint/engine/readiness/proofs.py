@@ -65,7 +65,7 @@ def assess(requirement_id: RequirementId, cluster: Cluster, violations: Violatio
     """
     if requirement_id in violations.certain:
         return Assessment(Status.NOT_MET)
-    for error in cluster.gaps.syntax_errors:
+    for error in cluster.gaps.invalid_files:
         if requirement_id in error.requirements:
             return _unresolved(cluster, error.reason)
     if requirement_id not in violations.possible:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import json
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
@@ -11,7 +12,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.engine.edits import Edit
-from kafkalint.syntax.text import Lines, Text, byte_order_mark, split_lines
+from kafkalint.syntax.text import Lines, Text, encoding_of, printable, split_lines
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
 _GENERATED = regex(
@@ -41,12 +42,10 @@ class SourceText:
 
     def __init__(self, path: str, data: bytes) -> None:
         self.path = path
-        self._mark, self._encoding = byte_order_mark(data)
-        try:
-            self.content = data[len(self._mark) :].decode(self._encoding)
-        except UnicodeDecodeError:
-            self._mark, self._encoding = b"", "latin-1"
-            self.content = data.decode("latin-1")
+        self._encoding = encoding_of(data)
+        self._is_big_endian = data.startswith((codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE))
+        self._escaped = data.decode(self._encoding, "surrogateescape")
+        self.content = printable(self._escaped)
         self.starts = Lines(Text(path, self.content)).starts
 
     @property
@@ -119,17 +118,25 @@ class SourceText:
         for _, start, end, text in sorted(dict.fromkeys(replacements), key=lambda part: part[1:3]):
             if start < position or self._is_aliased(start):
                 return None
-            pieces += [self.content[position:start], text]
+            pieces += [self._escaped[position:start], text.translate(self._legacy_bytes)]
             position = end
-        content = "".join([*pieces, self.content[position:]])
+        content = "".join([*pieces, self._escaped[position:]])
         if repeated_keys(content) > self._repeated_keys:
             return None
         try:
             if self.path.endswith(".json"):
                 json.loads(content)  # strict readers have to take it as well
-            return self._mark + content.encode(self._encoding)
+            if self._is_big_endian:
+                return f"\ufeff{content}".encode(f"{self._encoding}-be")
+            return content.encode(self._encoding, "surrogateescape")
         except (ValueError, RecursionError):
             return None
+
+    @cached_property
+    def _legacy_bytes(self) -> dict[int, str]:
+        """The bytes that characters of `content` stand for, which an edit may copy."""
+        escaped = set(self._escaped).difference(self.content)
+        return {ord(printable(character)): character for character in escaped}
 
     @cached_property
     def _repeated_keys(self) -> int:

@@ -9,7 +9,7 @@ from functools import cache, cached_property
 from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
+from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
@@ -392,7 +392,7 @@ def _kafka_playbooks(
 ) -> tuple[tuple[Play, ...], ...]:
     """Return the plays of each playbook that mentions Kafka or the role of a server template.
 
-    Raises InputError. A syntax error is only recorded if another playbook installs the servers.
+    Raises InputError. An error is only recorded if another playbook installs the servers.
     """
     role_names = {basename(path.partition("/templates/")[0]) for path in templates}
     keywords = {"kafka", *role_names}
@@ -404,7 +404,7 @@ def _kafka_playbooks(
         try:
             nodes = elements(tasks.load(path))
             parsed.append(tuple(_play(node, tasks, templates) for node in nodes))
-        except SyntaxProblem as error:
+        except InputError as error:
             errors.append(error)
     for problem in errors:
         if not any(play.may_write_servers for playbook in parsed for play in playbook):

@@ -1,4 +1,4 @@
-"""The effect of a file with a syntax error on the clusters that it may be a part of.
+"""The effect of a file that cannot be loaded or parsed on the clusters that it may be a part of.
 
 Such a file has no model, so its path and keywords decide. A wrong guess only makes results unknown.
 """
@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from posixpath import basename, dirname
+from posixpath import basename, dirname, join
 
 from kafkalint.core import paths
-from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, platform_of
-from kafkalint.model.inputs import Caveat, UnreadInput
-from kafkalint.readers import alerts, ansible, terraform
+from kafkalint.model.inputs import Caveat, UnreadInput, repair_advice
+from kafkalint.readers import alerts, ansible, helm, terraform
 from kafkalint.readers.commands import is_illustration, shared_depth
+from kafkalint.syntax.manifest_files import has_source_path
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.workspace import InvalidFile
 
@@ -23,7 +23,7 @@ _KIND = regex(r"(?m)^kind:\W{0,9}(\w+)")
 _NAMESPACE = regex(r"\bnamespace:[ \t\"']*[\w-]+")
 _NAME = regex(r"[\w./-]+")
 """A whole name, so that `kafka` is not found in `kafka.strimzi.io` or in an image."""
-_SOURCE_PATH = regex(r"\bpath:[ \t\"'\[]{0,9}([\w./-]+)")
+_RELATIVE_PATH = regex(r"(?<![\w.])\.\.?/[\w./-]+")
 _TOPIC_OR_ACL = regex(r'resource "\w{0,30}(?:kafka|msk)_(?:topic|acl)"')
 _CLUSTER_RESOURCE = regex(r'resource "\w{0,30}_(?:kafka|(?:kafka|msk)\w{0,20}_cluster)"')
 _KAFKA_TASK = regex(r"kafka[-_](?:topic|acl|config)s?\b|server\.properties")
@@ -48,7 +48,7 @@ def affected_clusters(file: InvalidFile, clusters: Sequence[Cluster]) -> list[Cl
 
 def with_invalid_file(cluster: Cluster, file: InvalidFile) -> Cluster:
     """Return a cluster in which everything that a file may declare is unknown."""
-    caveat = Caveat(basename(file.path), file.origin, is_syntax_error=True)
+    caveat = Caveat(basename(file.path), file.origin, is_invalid_file=True)
     if _has_only_monitoring(file, cluster):
         return cluster.with_caveats([replace(caveat, requirements=("monitoring",))])
     if _kinds(file) == {"KafkaTopic"}:  # No topic repairs what the other files break.
@@ -56,7 +56,7 @@ def with_invalid_file(cluster: Cluster, file: InvalidFile) -> Cluster:
 
     overridden_files = _input_files(cluster) if terraform.is_override(file.path) else ()
     unread = UnreadInput(
-        caveat.reason, phrase("advice.fix-syntax"), default_files=frozenset(overridden_files)
+        caveat.reason, repair_advice(caveat.reason), default_files=frozenset(overridden_files)
     )
     gaps = replace(cluster.gaps, unread=(unread, *cluster.gaps.unread))
     if _kinds(file) & _NODE_KINDS:
@@ -94,19 +94,34 @@ def _is_used(file: InvalidFile, cluster: Cluster) -> bool:
     chart, templates, _ = f"/{file.path}".partition("/templates/")
     if templates and f"{chart}/Chart.yaml"[1:] in cluster.files:
         return True
-    return _may_apply(file, cluster)
+    return _is_for_environment(file, cluster) and _may_apply(file, cluster)
 
 
 def _may_apply(file: InvalidFile, cluster: Cluster) -> bool:
-    """Return whether a Flux or Argo CD object names the directory of a cluster."""
-    if "argoproj.io/" not in file.content and "toolkit.fluxcd.io/" not in file.content:
-        return False
-    if not platform_of(cluster).runs_on_kubernetes or not _is_for_environment(file, cluster):
-        return False
+    """Return whether a file names the directory of a cluster, to deploy it or to depend on it."""
     entry = paths.absolute(cluster.entry_point)
     directory = dirname(entry) if cluster.entry_point in cluster.files else entry
-    sources = _SOURCE_PATH.findall(file.content)
-    return any(directory.endswith(f"/{paths.normalize(source)}") for source in sources)
+    own_directory = dirname(paths.absolute(file.path))
+    name = basename(file.path)
+    if name.startswith(".argocd-source"):
+        return own_directory == directory
+    if "argoproj.io/" in file.content or "toolkit.fluxcd.io/" in file.content:
+        return platform_of(cluster).runs_on_kubernetes and has_source_path(file.content, directory)
+
+    charts = [paths.absolute(dirname(path)) for path in cluster.files if _is_chart_file(path)]
+    if _is_chart_file(file.path):
+        return not set(map(basename, charts)).isdisjoint(_NAME.findall(file.content))
+    if helm.is_helmfile(file.path):
+        targets = charts
+    else:
+        is_stack = name.endswith((".hcl", ".tf", ".tofu"))
+        targets = [directory] if is_stack and cluster.source.reader == terraform.NAME else []
+    references = _RELATIVE_PATH.findall(file.content) if targets else []
+    return any(paths.absolute(join(own_directory, path)) in targets for path in references)
+
+
+def _is_chart_file(path: str) -> bool:
+    return basename(path) in ("Chart.yaml", "requirements.yaml")
 
 
 def _is_for_environment(file: InvalidFile, cluster: Cluster) -> bool:

@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.errors import InputError
 from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Value, unknown
-from kafkalint.model.inputs import syntax_error_reason
+from kafkalint.model.inputs import invalid_file_reason
 from kafkalint.readers.cloud.resource import plain, snake
 from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import environment_files
+from kafkalint.workspace.workspace import error_origin
 
 _CONFLICT_REASON = phrase("stack.conflicting-files")
 _MAYBE_NOT_PRODUCTION = phrase("stack.other-environment")
@@ -61,9 +62,9 @@ def select_by_environment(directory: str, files: Mapping[str, Values]) -> Suppli
     )
 
 
-def unknown_values(names: Iterable[str], problem: SyntaxProblem) -> Values:
-    """Return an unknown value for each variable that a file with a syntax error may set."""
-    return dict.fromkeys(names, unknown(syntax_error_reason(problem.path, problem.line)))
+def unknown_values(names: Iterable[str], problem: InputError) -> Values:
+    """Return an unknown value for each variable that an invalid file may set."""
+    return dict.fromkeys(names, unknown(invalid_file_reason(error_origin(problem, problem.path))))
 
 
 def declared_environment(names: Iterable[str], value_of: Callable[[str], Value[Any]]) -> str:

@@ -176,13 +176,10 @@ def parameter_values(directory: str, workspace: Workspace) -> Values:
             if posixpath.basename(path).startswith(_SAM):
                 return _sam_parameters(text)
             return {path: dict(_parameters(text))} if _SETS_PARAMETERS.search(text.plain) else {}
-        except SyntaxProblem as problem:
-            workspace.leave_out(path, problem)
-            names = _PARAMETER_NAME.findall(text.code) if text else []
-            return {path: supplied_values.unknown_values(names, problem)}
         except InputError as problem:
             workspace.leave_out(path, problem)
-            return {}
+            names = _PARAMETER_NAME.findall(workspace.searchable_text(path))
+            return {path: supplied_values.unknown_values(names, problem)}
 
     supplied = supplied_values.load_nearby(directory, workspace, read)
     return {**supplied.others, **supplied.production}

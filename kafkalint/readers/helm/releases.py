@@ -22,7 +22,7 @@ from kafkalint.model.inputs import Caveat
 from kafkalint.readers.file_search import repository_root, resolve
 from kafkalint.readers.helm import enclosing_chart
 from kafkalint.readers.helm.chart_values import merged, with_indexed_items
-from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
@@ -255,9 +255,9 @@ class ValuesFiles:
         self._files = files
         self._around = cache(self._candidates_in)
         self._load = cache(self._probe)
-        self._errors: dict[str, SyntaxProblem] = {}
+        self._errors: dict[str, InputError] = {}
 
-    def syntax_error(self, stack: Sequence[Layer]) -> SyntaxProblem | None:
+    def error(self, stack: Sequence[Layer]) -> InputError | None:
         """Return the error of the first invalid file in one of the `stacks`."""
         return next(filter(None, (self._errors.get(layer.name) for layer in stack)), None)
 
@@ -266,11 +266,9 @@ class ValuesFiles:
             text = self._files.read(path)
             with failures.probing():
                 return Layer(path, None if text is None else parse_values(text))
-        except SyntaxProblem as error:
+        except InputError as error:
             if not error.is_in_template:
                 self._errors[path] = error
-        except InputError as problem:
-            self._files.leave_out(path, problem)
         return Layer(path, None)
 
     def stacks(
@@ -303,8 +301,8 @@ class ValuesFiles:
 
     def _keys(self, path: str) -> Collection[str]:
         values = self._load(path).values
-        if path in self._errors and (text := read_or_none(self._files, path)):
-            keys = set(_TOP_LEVEL_KEY.findall(text.content))
+        if path in self._errors:
+            keys = set(_TOP_LEVEL_KEY.findall(self._files.searchable_text(path)))
             return keys if are_values(keys) else ()
         if values is None or not are_values(values):
             return ()

@@ -750,7 +750,7 @@ class Units:
             self._report(directory, joined("; ", (reason, self._offers.for_chart(directory))))
 
     def _chart_errors(self, directory: str) -> Iterator[Notice]:
-        """Yield the syntax errors with which Helm cannot load a chart or a dependency."""
+        """Yield the errors with which Helm cannot load a chart or a dependency."""
         for chart in (directory, *self._index.used_by(directory)):
             for path in self._known.files(chart):
                 self._index.description(chart, posixpath.basename(path))
@@ -772,8 +772,8 @@ class Units:
         self._known.enabled.update(self._index.used_by(directory))
 
     def _report_invalid_values(self, directory: str, stack: Sequence[Layer]) -> bool:
-        """Report a syntax error in a selected release's values; return whether there is one."""
-        error = self._values_files.syntax_error(stack)
+        """Report an error in a selected release's values; return whether there is one."""
+        error = self._values_files.error(stack)
         if error is None:
             return False
         self._output.values_files.add(error.path)

@@ -142,7 +142,7 @@ class FluxObjects:
     def _build(self, kustomization: Kustomization) -> list[Resource]:
         build = Build(self._budget)
         building.run(kustomization, self._loader, build)
-        for path, error in self._loader.syntax_errors(self._manifests(kustomization)).items():
+        for path, error in self._loader.errors(self._manifests(kustomization)).items():
             self._loader.workspace.leave_out(path, error)
         if build.gaps:
             raise build.gaps[0]

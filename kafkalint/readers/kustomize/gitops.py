@@ -11,16 +11,17 @@ from functools import cache
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.values import Origin, Span
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, Destination, GitOps
-from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.readers.interface import Selection, Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kustomize.omissions import Omissions
 from kafkalint.readers.kustomize.sources import Source, argo_sources, has_parameter, sources_of
 from kafkalint.syntax import tree_node, yaml
-from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, is_kustomization
+from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, has_source_path, is_kustomization
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.workspace.discovery import ClaimedFile
 
 
@@ -52,6 +53,7 @@ class Applications:
         self._is_omitted = cache(self._omits)
         self._built = built
         self._rendered = rendered
+        self._manifest = cache(self._read_manifest)
         self._sources = cache(self._parse_sources)
         self._generated_sources = cache(self._generate_sources)
         self.flux_applies = cache(self._flux_applies)
@@ -63,6 +65,7 @@ class Applications:
         for source in self._overrides(directory):
             yield from source.open_keys()
             yield from source.patch_keys()
+        yield from self._unparsed_templates(directory)
         if cluster.unit and cluster.unit in self._built:
             yield from self._built[cluster.unit].open_keys()
             return
@@ -77,6 +80,16 @@ class Applications:
             if not is_built:
                 yield from source.patch_keys()
         yield from self._rejecting_filters(cluster, directory)
+
+    def _unparsed_templates(self, directory: str) -> Iterator[Caveat]:
+        """Yield the errors in templates of sources that name a directory, and so may patch it."""
+        for file in self._files:
+            if not _mentions(file, local_paths.absolute(directory)):
+                continue
+            for text, problem in self._manifest(file).broken:
+                if placeholder(text.content) and has_source_path(text.code, directory):
+                    line = problem.line or text.line
+                    yield Caveat("Application", Origin(file.path, Span(line, 1, line, 1)))
 
     def _rejecting_filters(self, cluster: Cluster, directory: str) -> Iterator[Caveat]:
         """Yield Argo CD's filters that may keep a manifest from one of its Kubernetes clusters."""
@@ -221,7 +234,7 @@ class Applications:
 
     def _parse_sources(self, file: ClaimedFile) -> list[Source]:
         sources: list[Source] = []
-        for resource in self._objects(file):
+        for resource in self._manifest(file).objects:
             for source in sources_of(resource.root):
                 sources.append(replace(source, is_conditional=bool(resource.conditional)))
         return sources
@@ -233,7 +246,7 @@ class Applications:
         sources: list[Source] = []
         budget = Budget()
         with suppress(BudgetExceeded):  # The Helm reader reports that.
-            for resource in self._objects(file):
+            for resource in self._manifest(file).objects:
                 spec = resource.root.mapping("spec")
                 if spec is None or resource.kind != "ApplicationSet":
                     continue
@@ -244,10 +257,10 @@ class Applications:
     def _is_listed(self, path: str) -> bool:
         return any(self._omissions.listers(path))
 
-    def _objects(self, file: ClaimedFile) -> list[KubernetesObject]:
+    def _read_manifest(self, file: ClaimedFile) -> objects.Manifest:
         """Return the resources of a file, or the literal parts of those in a template."""
         text = read_or_none(self._workspace, file.path)
-        return objects.read(text).objects if text else []
+        return objects.read(text) if text else objects.Manifest([], [])
 
 
 def _mentions(file: ClaimedFile, path: str) -> bool:

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError, SyntaxProblem
+from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
-from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kustomize import transformers
 from kafkalint.readers.kustomize.resources import (
     items,
@@ -97,12 +97,12 @@ class Loader:
             pending += [base for base in self.bases(current) if base not in seen]
             seen.update(self.bases(current))
 
-    def syntax_errors(self, paths: Iterable[str]) -> dict[str, SyntaxProblem]:
-        """Return the errors of those files that failed to parse and are not templates."""
+    def errors(self, paths: Iterable[str]) -> dict[str, InputError]:
+        """Return the errors of those files that failed to load and are not templates."""
         errors = {}
         for path in paths:
             error = self.invalid.get(path)
-            if isinstance(error, SyntaxProblem) and not error.is_in_template:
+            if error and not error.is_in_template:
                 errors[path] = error
         return errors
 
@@ -120,21 +120,22 @@ class Loader:
             return Kustomization(directory, next(roots, empty))
         except InputError as error:
             # Its bases still show whether it deploys Kafka.
-            text = read_or_none(self.workspace, path)
-            names = _PARENT_PATH.findall(text.code) if text else []
+            names = _PARENT_PATH.findall(self.workspace.searchable_text(path))
             bases = sequence(empty, (string(name, empty) for name in names))
             return Kustomization(directory, with_field(empty, "resources", bases), error)
 
     def _documents(self, path: str) -> list[Node]:
-        text = self.workspace.read(path)
+        if path in self.invalid:
+            raise self.invalid[path]
+        try:
+            text = self.workspace.read(path)
+            documents = yaml.read(text) if text else []
+        except InputError as error:
+            self.invalid[path] = error
+            raise
         if text is None:
             raise InputError(phrase("file.path-missing", path=path))
-        if path not in self.invalid:
-            try:
-                return [item.root for item in yaml.read(text) if item.root is not None]
-            except InputError as error:
-                self.invalid[path] = error
-        raise self.invalid[path]
+        return [item.root for item in documents if item.root is not None]
 
 
 def of_source(source: Source, loader: Loader) -> Kustomization | None:

@@ -201,7 +201,7 @@ class _Builder:
             uses_defaults=entry_point.source is None
             and not _BASES.isdisjoint(entry_point.directory.split("/")),
             inherited=tuple(inherited),
-            invalid_files=tuple(self._loader.syntax_errors(sorted(input_paths))),
+            invalid_files=tuple(self._loader.errors(sorted(input_paths))),
         )
 
     def _identity(self, entry_point: Kustomization) -> tuple[str, str]:
@@ -378,7 +378,7 @@ def _notices(
 ) -> Iterator[Notice]:
     path = entry_point.root.path
     if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
-        if errors := loader.syntax_errors(text.path for text in texts):
+        if errors := loader.errors(text.path for text in texts):
             for file, error in errors.items():
                 loader.workspace.leave_out(file, error)
             return

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError, SyntaxProblem
+from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
@@ -134,23 +134,20 @@ def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Value
 
 
 class _ParsedFile(NamedTuple):
-    """The values of a variable file. With a syntax error, those that it may set are unknown."""
+    """The values of a variable file. With an error, those that it may set are unknown."""
 
     values: Values
-    error: SyntaxProblem | None = None
+    error: InputError | None = None
 
 
 def _parse_file(path: str, workspace: Workspace, is_named: bool = False) -> _ParsedFile:
     try:
         text = workspace.var_file(path) if is_named else workspace.read(path)
         attributes = read_variables(text).attributes if text else {}
-    except SyntaxProblem as error:
-        assignments = _ASSIGNED_NAME.findall(text.code) if text else []
+    except InputError as error:
+        assignments = _ASSIGNED_NAME.findall(workspace.searchable_text(path))
         names = [in_hcl or in_json for in_hcl, in_json in assignments]
         return _ParsedFile(supplied_values.unknown_values(names, error), error)
-    except InputError as problem:
-        workspace.leave_out(path, problem)
-        return _ParsedFile({})
     scope = Scope()
     values = {
         name: evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
