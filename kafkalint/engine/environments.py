@@ -164,6 +164,8 @@ def _named_environments(cluster: Cluster) -> Iterator[Environment]:
 def _environments_in_path(cluster: Cluster) -> Iterator[Environment]:
     unit = cluster.unit
     word = environment_word(unit.path if unit else "") or environment_word(cluster.path)
+    if cluster.source.inventory_copy:  # A copy of the sample may deploy the roles anywhere.
+        word = environment_word(cluster.source.inventory_copy)
     if name := environment_of(word):
         # An overlay or inventory called "test" is a shared environment, not a test fixture.
         is_shared = unit and not unit.uses_defaults and not platform_of(cluster).is_single_host

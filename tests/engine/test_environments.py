@@ -358,3 +358,35 @@ def test_name_of_an_inventory_or_a_swarm_file(reader: str, path: str, expected: 
         unit=Unit(path, path, (path,)),
     )
     assert environment_of(cluster).name == expected
+
+
+@pytest.mark.parametrize(
+    ("inventories", "expected"),
+    [
+        (["hosts.example"], "production"),
+        (["inventory.sample.ini"], "production"),
+        (["inventory/sample/hosts.ini"], "production"),
+        (["hosts.example", "hosts.sample"], "production"),
+        (["hosts.example", "hosts"], "development"),
+        (["hosts.example", "inventories/berlin/hosts"], "development"),
+        (["dev/hosts.example"], "development"),
+        (["examples/hosts"], "development"),
+        (["staging/hosts.example"], "test"),
+    ],
+)
+def test_sample_inventory_is_evidence_only_beside_a_real_one(
+    tree: Tree, inventories: list[str], expected: str
+) -> None:
+    tree(
+        {
+            **dict.fromkeys(inventories, "[kafka]\nk1 id=1\n"),
+            "site.yml": "- hosts: kafka\n  roles: [kafka]\n",
+            "roles/kafka/tasks/main.yml": "- template: src=server.properties.j2 dest=/etc/kafka/\n",
+            "roles/kafka/templates/server.properties.j2": (
+                "broker.id={{ id }}\nzookeeper.connect=zk:2181\nlog.dirs=/srv/kafka\n"
+            ),
+        }
+    )
+    clusters = read_clusters(["."], Options()).clusters
+    (cluster,) = (cluster for cluster in clusters if inventories[0] in cluster.files)
+    assert environment_of(cluster).name == expected

@@ -38,6 +38,11 @@ _MAX_DIRECTORIES = 5_000
 _SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
 _PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
 _LIST = regex(rb"(?:\s|---)*+-\s")
+_SAMPLE = regex(
+    r"(?i)(?<![a-z])(?:example|sample)(?![a-z])(?=[^/]*\Z)"
+    r"|inventor(?:y|ies)[/._-](?:example|sample)(?=/)"
+)
+"""Marks an inventory to be copied: hosts.example or inventory/sample/, but not examples/hosts."""
 _DYNAMIC_NAME = regex(r"(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
 _DYNAMIC_CONTENT = regex(rb"(?m)^plugin: |\A#!(?s:.*?)--list\b")
 """The configuration of an inventory plugin, or a script with the option that Ansible passes."""
@@ -264,6 +269,13 @@ class Projects:
             if paths := [*filter(self._is_inventory, self._below(directory))]:
                 return paths
         return []
+
+    def copy_of_sample(self, project: Project, inventory: str) -> str:
+        """Return an inventory's path without its mark as a sample; "" if a real one exists."""
+        if not _SAMPLE.search(inventory):
+            return ""
+        inventories = filter(self._is_inventory, self._below(project.directory or "."))
+        return _SAMPLE.sub("_", inventory) if all(map(_SAMPLE.search, inventories)) else ""
 
     def extra_variable_files(self, inventory: str) -> list[str]:
         """Return the YAML files in an inventory's own directory, conventionally passed with -e."""

@@ -16,7 +16,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
-from kafkalint.model import Cluster, Gaps, Node, Unit, addresses
+from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
 from kafkalint.model.addresses import Address
 from kafkalint.readers.ansible import confluent, is_confluent_file, is_inventory, is_server_template
 from kafkalint.readers.ansible.host_services import attach_inventory_services
@@ -73,7 +73,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             if inventory.hosts:
                 extra = _extra_variables(path, projects, workspace)
                 site = Site(inventory, projects.around(path), extra)
-                described = _read_site(site, host_files)
+                source = Source(inventory_copy=projects.copy_of_sample(site.project, path))
+                described = _read_site(site, host_files, source)
                 reading.add(described)
                 reading.notices.extend(_unloaded_variables(site, described.clusters, projects))
         except InputError as problem:
@@ -148,7 +149,7 @@ def _unreadable_notice(inventory: str, problem: InputError) -> Notice:
     return Notice("unreadable", problem.path or inventory, problem.line, message)
 
 
-def _read_site(site: Site, host_files: HostFiles) -> Reading:
+def _read_site(site: Site, host_files: HostFiles, source: Source) -> Reading:
     reading = Reading()
     rendered, unstarted = _started_servers(site)
     servers = _distinct(rendered)
@@ -165,7 +166,8 @@ def _read_site(site: Site, host_files: HostFiles) -> Reading:
     for group in groups:
         unit = _unit(site, group[0].host)
         name = _group_name(site.inventory, group) if len(groups) > 1 else "kafka"
-        reading.clusters.append(_cluster(site, name, group, host_files).in_unit(unit))
+        cluster = replace(_cluster(site, name, group, host_files), source=source)
+        reading.clusters.append(cluster.in_unit(unit))
         directories = {dirname(file.path) for _, file in group}
         reading.consumed.update(
             path for path in site.project.templates if dirname(path) in directories
