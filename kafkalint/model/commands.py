@@ -33,7 +33,9 @@ class CommandEffect:
         copied_file: The file with which it replaces those.
         may_add_host: Whether it appends a line that, in an Ansible inventory, only adds a host.
         edited_resource: The resource that it changes.
-        starts_quorum: Whether it formats each node that runs it as the only voter of a quorum.
+        server_file: The file that it passes to the server or to `kafka-storage`, as it spells it.
+        is_standalone: Whether it formats a node as the only voter of a quorum.
+        starts_quorum: Whether it does so on each node that runs it, instead of a selected one.
         runner: Identifies the container or host that starts that quorum; "" if it is unknown.
     """
 
@@ -49,12 +51,14 @@ class CommandEffect:
     copied_file: str = ""
     may_add_host: bool = False
     edited_resource: ResourceName | None = None
+    server_file: str = ""
+    is_standalone: bool = False
     starts_quorum: bool = False
     runner: str = ""
 
     def run_by(self, runner: str) -> CommandEffect:
         """Return the effect on one container or host. Most effects are the same on all."""
-        return replace(self, runner=runner) if self.starts_quorum else self
+        return replace(self, runner=runner) if self.is_standalone else self
 
 
 @dataclass(frozen=True)

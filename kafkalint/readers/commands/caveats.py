@@ -44,7 +44,7 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
         broken = {*effect.breaks, *_broken_durability(effect, cluster)}
         if is_open and effect.public_operations:
             broken.add("acls")
-        if is_split and effect.starts_quorum:
+        if (is_split and effect.starts_quorum) or _may_leave_static_quorum(effect, cluster):
             name = f"{effect.program} format --standalone"
             yield Caveat(name, effect.origin, ("quorum",), blocks_pull_request=is_own)
         if edits(effect, cluster):
@@ -70,6 +70,20 @@ def _may_split_quorum(effects: Collection[CommandEffect], cluster: Cluster) -> b
         return False
     # Any node may run the command, unless there is another one for the nodes that join.
     return all(effect.starts_quorum for effect in formats)
+
+
+def _may_leave_static_quorum(effect: CommandEffect, cluster: Cluster) -> bool:
+    """Return whether one of several static voters may be formatted as a quorum of its own.
+
+    The voters in its log then take precedence over controller.quorum.voters (KIP-853).
+    """
+    if not effect.is_standalone or cluster.managed:
+        return False
+    members = controllers(cluster)
+    if process_count(members).or_else(2) <= 1 or not any(map(has_static_voters, members)):
+        return False
+    names_own_file = basename(effect.server_file) in map(basename, broker_files(cluster))
+    return bool(effect.runner) or names_own_file
 
 
 def _broken_durability(effect: CommandEffect, cluster: Cluster) -> tuple[RequirementId, ...]:

@@ -59,7 +59,7 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
     """Return the effect of a call, or None if it cannot affect a cluster."""
     effect = CommandEffect(invocation.program, origin)
     if invocation.program == STORAGE_TOOL and "format" in invocation.arguments:
-        return replace(effect, starts_quorum=_starts_quorum(invocation))
+        return _with_format(effect, invocation)
     if invocation.program == "kafka-acls":
         return _with_acls(effect, invocation)
     if invocation.program == "kafka-topics" or topics.topic_name(invocation):
@@ -76,9 +76,14 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
     return _with_file_edit(effect, invocation)
 
 
-def _starts_quorum(invocation: Invocation) -> bool:
+def _with_format(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
     is_standalone = not {"--standalone", "-s"}.isdisjoint(invocation.arguments)
-    return is_standalone and not _selects_node(invocation.branches)
+    return replace(
+        effect,
+        server_file=invocation.value("--config", "-c"),
+        is_standalone=is_standalone,
+        starts_quorum=is_standalone and not _selects_node(invocation.branches),
+    )
 
 
 def _selects_node(branches: str) -> bool:

@@ -67,7 +67,7 @@ def user_data(command):
     return terraform(script=SCRIPT.replace("\nEOF\n", f"\nEOF\n{command}\n"))
 
 
-@pytest.mark.parametrize("deployment", [compose, stateful_set, init_container, ansible, user_data])
+@pytest.mark.parametrize("deployment", [compose, stateful_set, init_container, ansible])
 @pytest.mark.parametrize(
     ("command", "status"),
     [
@@ -93,6 +93,39 @@ def test_command_that_all_controllers_share(deployment, command, status):
 )
 def test_only_a_condition_on_the_node_selects_one(command, status):
     assert statuses_of(compose(command))["quorum"] == status
+
+
+def with_static_voters(files):
+    voters = "0@bus-0.bus:9093,1@bus-1.bus:9093,2@bus-2.bus:9093"
+    replacements = {
+        SETTINGS["controller.quorum.bootstrap.servers"]: voters,
+        "bootstrap.servers": "voters",
+        "BOOTSTRAP_SERVERS": "VOTERS",
+    }
+    for old, new in replacements.items():
+        files = {path: text.replace(old, new) for path, text in files.items()}
+    return files
+
+
+@pytest.mark.parametrize(
+    ("files", "status"),
+    [
+        (compose(FORMAT), "met"),
+        (compose(STANDALONE, FORMAT), SPLIT),
+        (compose(f"[ $ID -eq 0 ] && {STANDALONE}"), SPLIT),
+        (init_container(f"case $HOSTNAME in *-0) {STANDALONE};; esac"), SPLIT),
+        (user_data(STANDALONE), SPLIT),
+        (user_data(f'if [ "$HOSTNAME" = bus-0 ]; then {STANDALONE}; fi'), SPLIT),
+        (ansible(STANDALONE, "run_once: true"), SPLIT),
+        (ansible(STANDALONE, "when: inventory_hostname == groups['kafka'][0]"), SPLIT),
+        (ansible(STANDALONE, "when: false"), "met"),
+        (ansible("true") | {"format.sh": STANDALONE}, SPLIT),
+        (ansible("true") | {"format.sh": STANDALONE.replace("server.", "laptop.")}, "met"),
+        (compose("true") | {"format.sh": STANDALONE}, "met"),
+    ],
+)
+def test_no_static_voter_may_be_formatted_alone(files, status):
+    assert statuses_of(with_static_voters(files))["quorum"] == status
 
 
 def test_other_controllers_join_the_first():

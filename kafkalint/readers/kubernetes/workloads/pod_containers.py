@@ -103,7 +103,7 @@ def _initial_formats(pod: Pod) -> Iterator[ContainerCommand]:
         return
     for script in embedded.document_scripts(containers, lambda text: STORAGE_TOOL in text):
         for effect in script_effects(script):
-            if effect.starts_quorum:
+            if effect.is_standalone:
                 yield ContainerCommand(effect, None, "")
 
 
