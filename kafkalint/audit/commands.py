@@ -85,13 +85,16 @@ class _Commands:
     """The commands of each cluster."""
 
     def __init__(self, clusters: Sequence[Cluster]) -> None:
-        self._file_names = _broker_file_names(clusters)
+        files = frozenset[str]().union(*map(caveats.broker_files, clusters))
+        self._file_names = {*SERVER_FILES, *map(basename, files)}
+        self._started_file = cache(partial(caveats.started_file, files=files))
         self._clusters = tuple(clusters)
         self._own_files = cache(_own_files)
         self._owners = cache(self._find_owners)
         self._effects: dict[Cluster, dict[CommandEffect, bool]] = {}
         self._topics: dict[Cluster, list[Topic]] = {}
         self._boot_edits: dict[Cluster, dict[str, UnreadInput]] = {}
+        self._loose_starts: dict[CommandEffect, tuple[Cluster, ...]] = {}  # with their candidates
         self._deployed_lines: set[tuple[str, int]] = set()
         for cluster in clusters:
             self._effects[cluster] = dict.fromkeys(cluster.gaps.commands, True)
@@ -132,6 +135,8 @@ class _Commands:
 
     def _add_effect(self, effect: CommandEffect, candidates: tuple[Cluster, ...]) -> None:
         path = effect.origin.path
+        if effect.program == SERVER:
+            self._loose_starts[effect] = candidates
         edits_properties = any(file.endswith(".properties") for file in effect.edited_files)
         if effect.edited_resource or (effect.edited_files and not edits_properties):
             candidates = tuple(filter(partial(caveats.edits, effect), candidates))
@@ -167,8 +172,9 @@ class _Commands:
 
     def applied_to(self, cluster: Cluster, configuration: Configuration) -> Cluster:
         """Return a cluster with the topics and caveats of its commands."""
-        effects = self._effects.get(cluster)
-        if not effects:
+        effects = self._effects.get(cluster, {})
+        starts = self._unread_starts(cluster)
+        if not effects and not starts:
             return cluster
         declared_names = {topic.name for topic in cluster.declared_topics}
         created = topics.merged(self._topics.get(cluster, ()))
@@ -178,7 +184,7 @@ class _Commands:
             cluster.gaps,
             commands=(),
             acl_scripts=tuple(sorted(acl_scripts)),
-            unread_overrides=_unread_overrides(effects, cluster),
+            unread_overrides=_unread_overrides(starts),
         )
         cluster = replace(
             with_script_edits(cluster, self._boot_edits.get(cluster, {})),
@@ -186,7 +192,24 @@ class _Commands:
             gaps=gaps,
         )
         (cluster,) = configuration.applied_to([cluster])
-        return cluster.with_caveats(caveats.caveats_of(effects, cluster))
+        cluster = cluster.with_caveats(caveats.caveats_of(effects, cluster))
+        return cluster.with_caveats(caveats.override_caveats(starts, cluster))
+
+    def _unread_starts(self, cluster: Cluster) -> dict[CommandEffect, str]:
+        """Return the commands that may start a lone file, each with that file if it is known."""
+        has_known_start = any(effect.program == SERVER for effect in cluster.gaps.commands)
+        if has_known_start or cluster.source.scripts or cluster.platform != "vm" or cluster.unit:
+            return {}
+        files = caveats.broker_files(cluster)
+        starts = {}
+        for effect, candidates in self._loose_starts.items():
+            path = effect.origin.path
+            if cluster in candidates and not is_illustration(path, _nearest_file(path, cluster)):
+                starts[effect] = self._started_file(effect)
+        named = {effect: file for effect, file in starts.items() if file in files}
+        if files <= set(named.values()):
+            return named
+        return named | {effect: file for effect, file in starts.items() if not file}
 
     def _candidates(self, file: SourceFile) -> tuple[Cluster, ...]:
         """Return the clusters of the unit that built a file, or else all."""
@@ -215,18 +238,7 @@ class _Commands:
         ]
 
 
-def _broker_file_names(clusters: Iterable[Cluster]) -> set[str]:
-    names = set(SERVER_FILES)
-    for cluster in clusters:
-        names.update(map(basename, caveats.broker_files(cluster)))
-    return names
-
-
-def _unread_overrides(effects: Iterable[CommandEffect], cluster: Cluster) -> dict[str, Reason]:
-    """Return the keys that unread scripts override, unless the cluster's own start is known."""
-    has_known_start = any(effect.program == SERVER for effect in cluster.gaps.commands)
-    if has_known_start or cluster.source.scripts or cluster.platform != "vm" or cluster.unit:
-        return {}
+def _unread_overrides(effects: Iterable[CommandEffect]) -> dict[str, Reason]:
     overrides: dict[str, Reason] = {}
     for effect in effects:
         for key in sorted(effect.overridden_keys):

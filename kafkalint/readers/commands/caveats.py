@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
-from posixpath import basename, dirname, join, normpath
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import product
+from posixpath import basename, commonprefix, dirname, join, normpath
 
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
@@ -15,7 +16,7 @@ from kafkalint.model.facts.nodes import controllers, process_count
 from kafkalint.model.facts.quorum import has_static_voters
 from kafkalint.model.facts.topics import common_broker_value, replication_factor, topics_by_name
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.commands import SERVER_FILES, STORAGE_TOOL
+from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL, shared_depth
 from kafkalint.readers.commands.invocations import is_resolved
 from kafkalint.readers.commands.topics import MIN_ISR
 
@@ -52,6 +53,43 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
         if broken:
             requirements = tuple(name for name in REQUIREMENT_IDS if name in broken)
             yield Caveat(effect.program, effect.origin, requirements, blocks_pull_request=is_own)
+
+
+def started_file(start: CommandEffect, files: Iterable[str]) -> str:
+    """Return the one file that a start command names, or "" if it may mean none or several.
+
+    Its working directory is unknown, so the longest common ending wins, then the nearest file.
+    """
+    names = normpath(start.server_file).split("/")[::-1]
+    # Any file may be installed under one of Kafka's own names.
+    is_installed = start.server_file.startswith("/") and names[0] in SERVER_FILES
+    shortest = 2 if is_installed else 1
+    by_rank: dict[tuple[int, int], list[str]] = {}
+    for file in files:
+        ending = commonprefix([names, file.split("/")[::-1]])
+        if len(ending) >= shortest:
+            rank = len(ending), shared_depth(start.origin.path, file)
+            by_rank.setdefault(rank, []).append(file)
+    best = by_rank[max(by_rank)] if by_rank else []
+    return best[0] if len(best) == 1 else ""
+
+
+def override_caveats(starts: Mapping[CommandEffect, str], cluster: Cluster) -> Iterator[Caveat]:
+    """Yield a caveat for each `--override` of a key that a node lacks, and may not get from it.
+
+    Args:
+        starts: The unread commands that may start the nodes, each with its `started_file`.
+        cluster: A cluster of lone property files.
+    """
+    supplied = {(file, key) for start, file in starts.items() for key in start.overridden_keys}
+    nodes = [node for node in cluster.nodes if node.software == "kafka"]
+    for start in starts:
+        for node, key in product(nodes, start.overridden_keys):
+            file = node.anchor.path.removesuffix(".j2")
+            if key not in node.settings and (file, key) not in supplied:
+                name = f"{SERVER} --override"
+                yield Caveat(name, start.origin, ("quorum",), blocks_pull_request=False)
+                break
 
 
 def _may_split_quorum(effects: Collection[CommandEffect], cluster: Cluster) -> bool:

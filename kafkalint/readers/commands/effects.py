@@ -65,7 +65,9 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
     if invocation.program == "kafka-topics" or topics.topic_name(invocation):
         return _with_topic(effect, invocation)
     if invocation.program == SERVER:
-        effect = replace(effect, overridden_keys=frozenset(topics.settings(invocation)))
+        operands = (word for word in invocation.arguments if not word.startswith("-"))
+        keys = frozenset(topics.settings(invocation))
+        effect = replace(effect, overridden_keys=keys, server_file=next(operands, ""))
         return _with_broker_settings(effect, invocation)
     if _alters_brokers(invocation):
         return _with_broker_settings(effect, invocation)
