@@ -415,3 +415,37 @@ def test_malformed_values_do_not_crash() -> None:
                 malformed = stack(*supporting_resources(), compliant_msk(**{argument: value}))
                 for cluster in clusters(malformed).clusters:
                     evaluate(cluster)
+
+
+def doubted_by_revision(revision: object, latest: int | None = None, **changes: Any) -> set[str]:
+    resources = supporting_resources()
+    for resource_type, _, arguments in resources:
+        if resource_type == "aws_msk_configuration" and latest:
+            arguments["latest_revision"] = latest
+    info = [{"arn": ref("aws_msk_configuration.this"), "revision": revision}]
+    cluster = only_cluster(stack(*resources, compliant_msk(configuration_info=info, **changes)))
+    return {name for caveat in cluster.gaps.caveats for name in caveat.requirements}
+
+
+@pytest.mark.parametrize(
+    ("revision", "latest", "is_doubted"),
+    [
+        (1, None, False),
+        (2, None, True),
+        ("3", None, True),
+        (ref("aws_msk_configuration.this", "latest_revision"), None, False),
+        (4, 4, False),
+        (1, 4, True),
+    ],
+)
+def test_revision_may_have_other_settings(
+    revision: object, latest: int | None, is_doubted: bool
+) -> None:
+    expected = {"replication", "min-isr"} if is_doubted else set()
+    assert doubted_by_revision(revision, latest) - {"acls"} == expected
+
+
+@pytest.mark.parametrize(("method", "is_doubted"), [("iam", False), ("scram", True)])
+def test_revision_affects_acls_except_with_iam(method: str, is_doubted: bool) -> None:
+    doubted = doubted_by_revision(2, client_authentication=[{"sasl": [{method: True}]}])
+    assert ("acls" in doubted) is is_doubted

@@ -138,7 +138,10 @@ def _provisioned_cluster(stack: Stack, resource: Resource, is_only_cluster: bool
         related_services=parts.users,
         gaps=Gaps(
             unknown_nodes_reason=NO_REASON if brokers.is_known else _unknown_reason(brokers),
-            caveats=tuple(network.zone_caveats(resource.value(_GROUP, "client_subnets"))),
+            caveats=(
+                *network.zone_caveats(resource.value(_GROUP, "client_subnets")),
+                *broker_settings.revision_caveats(resource, configuration, access),
+            ),
         ),
         files=paths(filter(None, (resource, *parts.resources, configuration.resource))),
         monitoring=_monitoring(stack),

@@ -11,11 +11,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple, TypeVar
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
+from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.sentences import default_label, defaults_to
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Listener, Node
+from kafkalint.model.inputs import Caveat
 from kafkalint.readers.cloud.assembled_text import format_scalar
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack, default_variables
@@ -135,6 +137,30 @@ def _pinned_revision(cluster: Resource, arn: Value[object]) -> Value[int]:
     if revision.is_known and isinstance(arn.known_part, Reference):
         return revision
     return absent()
+
+
+def revision_caveats(
+    cluster: Resource, configuration: Configuration, access: Access
+) -> Iterator[Caveat]:
+    """Yield the revision in use if it may lack the settings in the files, which are the latest."""
+    revision = cluster.value("configuration_info", "revision")
+    number = integer(revision)
+    latest = integer(configuration.argument("latest_revision"))
+    if number.is_known and latest.is_known:  # The output of a plan or a preview has both.
+        may_differ = number.data != latest.data
+    elif number.is_known:
+        may_differ = number.data != 1
+    else:
+        may_differ = bool(revision.reason.inputs)
+    if not may_differ or configuration.resource is None:
+        return
+
+    requirements: tuple[RequirementId, ...] = ("replication", "min-isr")
+    other_methods = (enabled for name, enabled in access.methods.items() if name != "iam")
+    if not all(enabled.is_false for enabled in other_methods):  # IAM ignores Kafka's ACLs.
+        requirements += ("acls",)
+    origin = next(iter(revision.origins), cluster.anchor)
+    yield Caveat("revision", origin, requirements, blocks_pull_request=False)
 
 
 def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator[Node]:
