@@ -33,6 +33,7 @@ class CommandEffect:
         copied_file: The file with which it replaces those.
         may_add_host: Whether it appends a line that, in an Ansible inventory, only adds a host.
         edited_resource: The resource that it changes.
+        memory_path: The directory on which it mounts a memory file system, as it spells it.
         server_file: The file that it passes to the server or to `kafka-storage`, as it spells it.
         is_standalone: Whether it formats a node as the only voter of a quorum.
         starts_quorum: Whether it does so on each node that runs it, instead of a selected one.
@@ -51,6 +52,7 @@ class CommandEffect:
     copied_file: str = ""
     may_add_host: bool = False
     edited_resource: ResourceName | None = None
+    memory_path: str = ""
     server_file: str = ""
     is_standalone: bool = False
     starts_quorum: bool = False

@@ -13,6 +13,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins
 from kafkalint.model import RelatedService
+from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.installation import Installation, source_paths
@@ -50,6 +51,15 @@ def attach_inventory_services(
     if len(restarts) > 1:
         services += _play_services(_common_plays(restarts.values()))
     return _distinct(services)
+
+
+def mount_effects(site: Site, hosts: Iterable[str]) -> Iterator[CommandEffect]:
+    """Yield the memory file systems on hosts whose other tasks, like cp-ansible's, are modelled."""
+    plays = [play for playbook in site.project.playbooks for play in playbook]
+    if any(step.action == "mount" for play in plays for step in play.steps):
+        separate_site = site.separate()
+        for host in hosts:
+            yield from run_playbooks(separate_site, host).effects
 
 
 def _common_plays(plays_by_host: Iterable[list[Node]]) -> list[Node]:
@@ -179,6 +189,11 @@ def _attach(
         script
         for script in installation.task_scripts
         if not is_illustration(script.text.path, file.path)
+    )
+    file.task_effects = tuple(
+        effect
+        for effect in installation.effects
+        if not is_illustration(effect.origin.path, file.path)
     )
     file.skipped_commands = tuple(installation.skipped_commands)
     file.installed_scripts = installation.scripts

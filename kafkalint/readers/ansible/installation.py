@@ -10,7 +10,8 @@ from posixpath import basename
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.ansible.task_commands import relevant_command, task_scripts
+from kafkalint.model.commands import CommandEffect
+from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
 from kafkalint.readers.ansible.tasks import (
     COMMANDS,
     EDITS,
@@ -69,6 +70,7 @@ class Installation:
         archive: The task that unpacks a Kafka release.
         task_files: The files of all tasks.
         task_scripts: The commands of the tasks.
+        effects: The effects of the modules that may break a requirement.
         skipped_commands: The commands of the tasks that do not run.
         scripts: The installed scripts that may hold relevant commands, by file name.
     """
@@ -78,6 +80,7 @@ class Installation:
         self.archive: Origin | None = None
         self.task_files: dict[str, None] = {}
         self.task_scripts: list[Script] = []
+        self.effects: list[CommandEffect] = []
         self.skipped_commands: list[Origin] = []
         self.scripts: dict[str, Script] = {}
         self._tasks = tasks
@@ -110,6 +113,7 @@ class Installation:
             self._run_command(step, variables)
         if step.action in ("get_url", "copy", "unarchive"):
             self._follow_archive(step, variables)
+        self.effects += memory_mounts(step, variables)
 
     def parallel_restarts(self, broker: PropertyFile) -> list[Node]:
         """Return the plays that restart a broker's service on all their hosts at once."""

@@ -402,12 +402,12 @@ def _role_directories(paths: Iterable[str]) -> list[str]:
 def _kafka_playbooks(
     playbooks: dict[str, bytes], tasks: Tasks, templates: frozenset[str], workspace: Workspace
 ) -> tuple[tuple[Play, ...], ...]:
-    """Return the plays of each playbook that mentions Kafka or the role of a server template.
+    """Return the plays of each playbook that mentions Kafka, a server's role or a RAM disk.
 
     Raises InputError. An error is only recorded if another playbook installs the servers.
     """
     role_names = {basename(path.partition("/templates/")[0]) for path in templates}
-    keywords = {"kafka", *role_names}
+    keywords = {"kafka", "tmpfs", "ramfs", *role_names}
     parsed = []
     errors = []
     for path, content in playbooks.items():

@@ -19,7 +19,7 @@ from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
 from kafkalint.model.addresses import Address
 from kafkalint.readers.ansible import confluent, is_confluent_file, is_inventory, is_server_template
-from kafkalint.readers.ansible.host_services import attach_inventory_services
+from kafkalint.readers.ansible.host_services import attach_inventory_services, mount_effects
 from kafkalint.readers.ansible.hosts import Host, Layer, Site
 from kafkalint.readers.ansible.inventory import Inventory, Projects
 from kafkalint.readers.ansible.started_files import files_only_for_formatting, may_start_zookeeper
@@ -418,6 +418,7 @@ def _cluster(
         for host, file in servers
         if file.path != site.inventory.path and _kind(file) != "zookeeper"
     ]
+    modelled = [host for host, file in servers if file.path == site.inventory.path]
     task_services = attach_inventory_services(site, from_templates, host_files)
     nodes = _nodes(site, servers, host_files)
     templates = [path for _, file in servers for path in (file.path, *file.included)]
@@ -435,7 +436,7 @@ def _cluster(
         gaps=Gaps(
             unknown_nodes_reason=_unknown_nodes_reason([file for _, file in servers]),
             has_all_brokers=_has_all_brokers(servers),
-            commands=host_files.command_effects(kafka_files),
+            commands=(*host_files.command_effects(kafka_files), *mount_effects(site, modelled)),
         ),
         files=tuple(dict.fromkeys((site.inventory.path, *templates, *site.files, *other_paths))),
         surroundings=surroundings_of(kafka_files),

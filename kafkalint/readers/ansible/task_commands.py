@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.readers.ansible.tasks import TRUE_WORDS, Step, Tasks, words
+from kafkalint.model.commands import CommandEffect
+from kafkalint.readers.ansible.tasks import EDITS, TRUE_WORDS, Step, Tasks, words
 from kafkalint.readers.ansible.variables import Variables
+from kafkalint.readers.commands.effects import MEMORY_FILE_SYSTEM
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.interface import read_or_none
 from kafkalint.readers.jinja.templates import render_script
@@ -18,9 +21,11 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 
 _MAY_BE_RELEVANT = regex(
-    r"(?i)kafka|--topic|--add|\.sh\b|\.properties|\bsed |\btee |>>|\A\{\{[^{}]*\}\}\Z"
+    r"(?i)kafka|--topic|--add|\.sh\b|\.properties|\bsed |\btee |\bmount |>>|\A\{\{[^{}]*\}\}\Z"
 )
 """Other commands are not rendered, because that is repeated for every host and loop item."""
+_FSTAB_ENTRY = regex(r"(?m)^[ \t]*+\w++[ \t]++((?:\{\{[^{}]*+\}\}|\S)++)[ \t]++(\w+)")
+"""The mount point and the type of a file system without a device (fstab(5))."""
 
 
 def relevant_command(step: Step) -> Node | None:
@@ -58,6 +63,23 @@ def task_scripts(step: Step, variables: Variables, tasks: Tasks) -> Iterator[Scr
             yield replace(
                 script, is_certain=is_certain and script.is_certain, is_on_one_host=runs_once
             )
+
+
+def memory_mounts(step: Step, variables: Variables) -> Iterator[CommandEffect]:
+    """Yield the memory file systems that a task mounts, or adds to /etc/fstab."""
+    edits_fstab = step.action in EDITS and step.argument("path", "dest") == "/etc/fstab"
+    if step.action != "mount" and not edits_fstab:
+        return
+    for local, _ in step.passes(variables):
+        text = partial(variables.text, local=local)
+        if text(step.argument("state")).startswith(("absent", "unmounted")):
+            continue
+        entries = [(text(step.argument("path", "name")), text(step.argument("fstype")))]
+        if edits_fstab:
+            entries = _FSTAB_ENTRY.findall(text(step.argument("line", "block")))
+        for path, file_system in entries:
+            if MEMORY_FILE_SYSTEM.fullmatch(file_system):
+                yield CommandEffect(f"mount -t {file_system}", step.task.origin, memory_path=path)
 
 
 def _command_text(node: Node) -> Text:

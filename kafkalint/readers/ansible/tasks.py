@@ -36,7 +36,7 @@ SERVICE_MODULES = ("service", "systemd", "systemd_service", "sysvinit", "supervi
 COMMANDS = ("command", "shell", "raw", "script")
 CONTAINER_MODULES = ("docker_container", "podman_container")
 _ACTIONS = (
-    *("set_fact", "include_vars", "get_url", "unarchive", "notify"),
+    *("set_fact", "include_vars", "get_url", "unarchive", "mount", "notify"),
     *(*SOURCE_DIRECTORIES, *EDITS, *SERVICE_MODULES, *COMMANDS, *TOPIC_MODULES),
 )
 _LOOPS = ("loop", "with_items", "with_list", "with_dict")

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import product
 from posixpath import basename, commonprefix, dirname, join, normpath
 
+from kafkalint.core.paths import parents
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import all_origins
@@ -14,11 +15,13 @@ from kafkalint.model.commands import CommandEffect, ResourceName
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import controllers, process_count
 from kafkalint.model.facts.quorum import has_static_voters
+from kafkalint.model.facts.storage.data_directories import all_directories, path_on_machine
 from kafkalint.model.facts.topics import common_broker_value, replication_factor, topics_by_name
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL, shared_depth
 from kafkalint.readers.commands.invocations import is_resolved
 from kafkalint.readers.commands.topics import MIN_ISR
+from kafkalint.syntax.placeholders import may_stand_for
 
 _OPERATOR_KINDS = ("kafka", "kafkanodepool", "kafkacluster", "kraftcontroller", "kafkatopic")
 _WORKLOAD_KINDS = ("statefulset", "deployment", "configmap", "helmrelease")
@@ -48,6 +51,8 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
         if (is_split and effect.starts_quorum) or _may_leave_static_quorum(effect, cluster):
             name = f"{effect.program} format --standalone"
             yield Caveat(name, effect.origin, ("quorum",), blocks_pull_request=is_own)
+        if is_own and effect.memory_path and _may_hold_logs(effect.memory_path, cluster):
+            broken.add("storage")
         if edits(effect, cluster):
             broken.update(_broken_by_edit(effect))
         if broken:
@@ -122,6 +127,19 @@ def _may_leave_static_quorum(effect: CommandEffect, cluster: Cluster) -> bool:
         return False
     names_own_file = basename(effect.server_file) in map(basename, broker_files(cluster))
     return bool(effect.runner) or names_own_file
+
+
+def _may_hold_logs(mount_point: str, cluster: Cluster) -> bool:
+    """Return whether a path of a host may be a log directory, or above one."""
+    mount_point = normpath(mount_point)
+    for directory in all_directories(cluster):
+        path = path_on_machine(directory)
+        if directory.node.software != "kafka" or not path:
+            continue
+        for parent in (normpath(path), *parents(path)):
+            if parent == mount_point or may_stand_for(mount_point, parent):
+                return True
+    return False
 
 
 def _broken_durability(effect: CommandEffect, cluster: Cluster) -> tuple[RequirementId, ...]:

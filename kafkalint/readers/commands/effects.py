@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
@@ -45,6 +46,8 @@ _KIND_ALIASES = {
     "cm": "configmap",
     "hr": "helmrelease",
 }
+MEMORY_FILE_SYSTEM = regex(r"(?:-t|--types=)?(?:tmpfs|ramfs)")
+_MOUNT_VALUE_OPTIONS = ("-t", "--types", "-o", "--options")
 _MSK_EDITS = ("update-cluster-configuration", "update-security", "update-broker-count")
 
 
@@ -75,7 +78,20 @@ def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
         return _with_kubernetes_edit(effect, invocation)
     if invocation.program == "aws" and not set(_MSK_EDITS).isdisjoint(invocation.arguments):
         return replace(effect, program="aws kafka", edited_resource=ResourceName("msk"))
+    if invocation.program == "mount" and any(
+        map(MEMORY_FILE_SYSTEM.fullmatch, invocation.arguments)
+    ):
+        return _with_memory_path(effect, invocation)
     return _with_file_edit(effect, invocation)
+
+
+def _with_memory_path(effect: CommandEffect, invocation: Invocation) -> CommandEffect | None:
+    operands = [
+        word
+        for previous, word in pairwise(("", *invocation.arguments))
+        if not word.startswith("-") and previous not in _MOUNT_VALUE_OPTIONS
+    ]
+    return replace(effect, memory_path=operands[-1]) if operands else None
 
 
 def _with_format(effect: CommandEffect, invocation: Invocation) -> CommandEffect:

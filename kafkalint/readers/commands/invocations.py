@@ -20,7 +20,7 @@ PRINTERS = frozenset("echo printf log logger info warn error die fail grep : man
 """Programs and conventional functions whose arguments are text rather than a command."""
 EDITORS = ("sed", "perl", "yq", "tee", "crudini", "cp", "mv")
 _RESOURCE_CLIENTS = ("kubectl", "oc", "aws")
-_PROGRAMS_BY_PRIORITY = ((*ADMIN_TOOLS, SERVER), EDITORS, _RESOURCE_CLIENTS)
+_PROGRAMS_BY_PRIORITY = ((*ADMIN_TOOLS, SERVER), EDITORS, _RESOURCE_CLIENTS, ("mount",))
 """The first group wins, because `kubectl exec` runs the others."""
 _SCRIPT_RUNNERS = frozenset("ssh su runuser eval sh bash".split())
 _DECLARATIONS = ("", "export", "readonly", "declare", "local")

@@ -12,6 +12,7 @@ from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import KeysUnder
+from kafkalint.model.commands import CommandEffect
 from kafkalint.model.inputs import Unit, UnreadInput
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.systemd import ServiceFiles, installed_path
@@ -50,6 +51,7 @@ class PropertyFile:
     service_files: ServiceFiles | None = None  # those that Ansible installs on its host
     task_files: tuple[str, ...] = ()  # of the Ansible tasks that run on its host
     task_scripts: tuple[Script, ...] = ()  # the commands of those tasks
+    task_effects: tuple[CommandEffect, ...] = ()  # those of their other modules
     skipped_commands: tuple[Origin, ...] = ()  # those of tasks that do not run
     installed_scripts: dict[str, Script] = field(default_factory=dict)  # by file name
     target: str = ""  # where a task installs it

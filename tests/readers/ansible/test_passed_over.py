@@ -71,3 +71,72 @@ def test_script_that_adds_a_host_changes_no_setting(line, status):
         "add.sh": f'echo "{line}" >> inventory/hosts\nkafka-topics.sh --list\n',
     }
     assert statuses_of(files)["min-isr"] == status
+
+
+TASKS = "roles/kafka/tasks/main.yml"
+STORED = {**PROJECT, **VARIABLES, TEMPLATE: f"{PROJECT[TEMPLATE]}log.dirs=/srv/a,/mnt/bus/logs\n"}
+
+
+def storage_after(task):
+    return statuses_of({**STORED, TASKS: f"{PROJECT[TASKS]}- {task}\n"})["storage"]
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        "ansible.posix.mount: {path: /mnt/bus/, src: tmpfs, fstype: tmpfs, state: mounted}",
+        "mount: name=/mnt/bus/logs src=none fstype=ramfs state=present",
+        "{mount: {path: '{{ item }}', fstype: tmpfs}, loop: [/var/cache, /srv]}",
+        "{mount: {path: /mnt, fstype: tmpfs}, when: ansible_memtotal_mb > 9000}",
+        "mount: {path: '{{ ram_disk }}', fstype: tmpfs}",
+        "command: mount -t tmpfs -o size=8g tmpfs /mnt/bus",
+        "shell: mkdir -p /srv && sudo mount tmpfs /srv -t tmpfs -o size=8g",
+        "lineinfile: {path: /etc/fstab, line: 'tmpfs /mnt/bus tmpfs size=8g 0 0'}",
+    ],
+)
+def test_memory_file_system_over_the_logs_leaves_storage_unknown(task):
+    assert storage_after(task).startswith("unknown: mount")
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        "mount: {path: /mnt/bus, src: /dev/sdb, fstype: xfs}",
+        "mount: {path: /mnt/bus-cache, fstype: tmpfs}",
+        "mount: {path: /mnt/bus/secrets, fstype: tmpfs}",
+        "mount: {path: '/home/{{ user }}', fstype: tmpfs}",
+        "mount: {path: /mnt/bus, fstype: tmpfs, state: absent}",
+        "{mount: {path: /mnt/bus, fstype: tmpfs}, when: not uses_acls}",
+        "shell: mount | grep tmpfs",
+        "command: mount -t tmpfs",
+        "lineinfile: {path: /etc/fstab, line: '# tmpfs /mnt/bus tmpfs size=8g 0 0'}",
+    ],
+)
+def test_other_mounts_leave_storage_met(task):
+    assert storage_after(task) == "met"
+
+
+@pytest.mark.parametrize(("hosts", "status"), [("all", "unknown: mount -t tmpfs"), ("web", "met")])
+def test_mount_in_another_playbook_counts_on_the_same_hosts(hosts, status):
+    playbook = f"- hosts: {hosts}\n  tasks:\n    - mount: {{path: /srv, fstype: tmpfs}}\n"
+    assert statuses_of({**STORED, "disks.yml": playbook})["storage"] == status
+
+
+def test_mount_counts_for_a_role_without_an_inventory():
+    role = {path: text for path, text in STORED.items() if path.startswith("roles/")}
+    role[TASKS] += "- mount: {path: /srv, fstype: tmpfs}\n"
+    assert statuses_of(role)["storage"] == "unknown: mount -t tmpfs"
+
+
+@pytest.mark.parametrize(
+    ("path", "status"), [("/var/lib/kafka", "unknown: mount -t tmpfs"), ("/var/cache", "met")]
+)
+def test_mount_counts_beside_the_confluent_collection(path, status):
+    files = {
+        "hosts.yml": "kafka_controller:\n  hosts:\n    c1:\nkafka_broker:\n  hosts:\n    k1:\n",
+        "site.yml": (
+            f"- hosts: all\n  tasks:\n    - mount: {{path: {path}, fstype: tmpfs}}\n"
+            "- import_playbook: confluent.platform.all\n"
+        ),
+    }
+    assert statuses_of(files)["storage"] == status

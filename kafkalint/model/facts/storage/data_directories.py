@@ -252,17 +252,22 @@ def is_persistent(directory: Directory) -> Value[bool]:
     machine = directory.node.machine
     if is_kept.is_true and machine is not None:
         for path, doubt in machine.doubtful_paths.items():
-            if is_within(_path_on_machine(directory) or path, path):
+            if is_within(path_on_machine(directory) or path, path):
                 return doubt
     return is_kept
 
 
-def _path_on_machine(directory: Directory) -> str:
+def path_on_machine(directory: Directory) -> str:
     """Return the directory of the host that holds the data, or "" if it is unknown."""
     mount = mount_of(directory)
     if mount is None:
         return data_file_path(directory)
-    return _DOCKER_VOLUMES if mount.kind == "volume" else mount.source.or_else("")
+    if mount.kind == "volume":
+        return _DOCKER_VOLUMES
+    if not mount.source.or_else(""):
+        return ""
+    target = normalize_path(mount.target.data)
+    return normalize_path(mount.source.data + data_file_path(directory).removeprefix(target))
 
 
 def _contains_generated_hostname(directory: Directory, container: Container) -> bool:

@@ -213,6 +213,7 @@ class HostFiles:
             # A broker may share its host, and so its commands, with a controller.
             runner = "" if broker.text("process.roles") == "broker" else str(number)
             effects += [effect.run_by(runner) for effect in self.commands(broker).effects()]
+            effects += broker.task_effects
             unit_lines = [
                 line.value.origins[0]
                 for line in self.unit(broker).lines
