@@ -21,7 +21,11 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
 from kafkalint.readers.assembly import invalid_files, join, report_scope
-from kafkalint.readers.assembly.mounts import with_mounting_service, with_script_edits
+from kafkalint.readers.assembly.mounts import (
+    join_container_tasks,
+    with_mounting_service,
+    with_script_edits,
+)
 from kafkalint.readers.assembly.outputs import describes, without_replaced_outputs
 from kafkalint.readers.assembly.owners import merge_into_owners
 from kafkalint.workspace.used_files import UsedFiles
@@ -150,7 +154,7 @@ def _used_files(units: Sequence[Parts]) -> UsedFiles:
 def _assemble(parts: Parts, included: set[Cluster], options: Options) -> list[Cluster]:
     """Join those partial clusters of one unit that are `included`."""
     partial_clusters = [cluster for cluster in parts.reading.clusters if cluster in included]
-    joined = join.assemble(partial_clusters, options.kafka_version)
+    joined = join.assemble(join_container_tasks(partial_clusters), options.kafka_version)
     clusters = [with_mounting_service(cluster, parts.reading.mounted_paths) for cluster in joined]
     clusters = [with_script_edits(cluster, parts.reading.script_edits) for cluster in clusters]
     declaration = parts.unit.declaration

@@ -20,6 +20,7 @@ from kafkalint.model.facts.listeners.container_ports import (
     INTERFACES,
     PublishedPort,
     advertised_listeners,
+    has_own_machine,
     has_own_network,
     is_advertised_on_loopback,
     is_bound_to_loopback,
@@ -43,7 +44,7 @@ _LAST_PORT = 65535
 @check
 def exposed_admin_port(port: PublishedPort) -> Problems:
     """Yield a problem if other machines can reach the administrative interface on the port."""
-    if port.node is not None and port.node.machine is not None:
+    if port.node is not None and has_own_machine(port.node):
         return  # It is as exposed as without Docker, and the machine's firewall is not read.
     reachable = is_reachable_from_network(port)
     if not reachable.need():

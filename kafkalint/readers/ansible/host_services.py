@@ -29,6 +29,7 @@ from kafkalint.readers.properties.file_grouping import Member
 from kafkalint.syntax.tree_node import Node
 
 _SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")
+_STARTS_ON_HOST = regex(r"(?!.*\b(?:docker|podman)\s).*kafka-server-start")
 _MAY_BE_ONE_HOST = regex(r"\{\{|\[-?\d+\]")
 
 
@@ -190,16 +191,33 @@ def _attach(
         for script in installation.task_scripts
         if not is_illustration(script.text.path, file.path)
     )
+    effects = (*installation.effects, *_attach_container(file, installation, host_files))
     file.task_effects = tuple(
-        effect
-        for effect in installation.effects
-        if not is_illustration(effect.origin.path, file.path)
+        effect for effect in effects if not is_illustration(effect.origin.path, file.path)
     )
     file.skipped_commands = tuple(installation.skipped_commands)
     file.installed_scripts = installation.scripts
     if installation.archive is None or host_files.may_limit_logs(file):
         return []
     return [_service(HostSetup(default_log4j=installation.archive))]
+
+
+def _attach_container(
+    file: PropertyFile, installation: Installation, host_files: HostFiles
+) -> list[CommandEffect]:
+    """Give a file the container that reads it, unless a unit starts Kafka on the host itself."""
+    containers = [
+        container
+        for container in installation.containers()
+        if not is_illustration(container.origin.path, file.path)
+    ]
+    if not containers or _STARTS_ON_HOST.match(
+        host_files.unit(file).setting("ExecStart").or_else("")
+    ):
+        return []
+    from kafkalint.readers.ansible import mounted_files  # It imports the Compose reader.
+
+    return mounted_files.attach_container(file, containers, installation.workspace)
 
 
 def _play_services(plays: Iterable[Node]) -> list[RelatedService]:

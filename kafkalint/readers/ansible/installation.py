@@ -5,20 +5,28 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from posixpath import basename
+from posixpath import basename, dirname
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.model.commands import CommandEffect
+from kafkalint.readers.ansible.containers import (
+    HostContainer,
+    command_containers,
+    compose_container,
+    module_containers,
+)
 from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
 from kafkalint.readers.ansible.tasks import (
     COMMANDS,
+    CONTAINER_MODULES,
     EDITS,
     SERVICE_MODULES,
     SOURCE_DIRECTORIES,
     Step,
     Tasks,
+    joined_text,
     literal_ending,
 )
 from kafkalint.readers.ansible.variables import Locals, Variables
@@ -34,8 +42,9 @@ from kafkalint.readers.systemd import (
     installed_path,
     unit_of,
 )
+from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar
 
 _SERVICE_CONTENT = regex(
     r"kafka-server-start|kafka\.Kafka\b|KAFKA_|JMX_PORT|--override|ExecStart=.*(?:kafka|topic|\.sh)"
@@ -72,6 +81,7 @@ class Installation:
         task_scripts: The commands of the tasks.
         effects: The effects of the modules that may break a requirement.
         skipped_commands: The commands of the tasks that do not run.
+        compose_services: The services of the installed Compose files.
         scripts: The installed scripts that may hold relevant commands, by file name.
     """
 
@@ -83,6 +93,9 @@ class Installation:
         self.effects: list[CommandEffect] = []
         self.skipped_commands: list[Origin] = []
         self.scripts: dict[str, Script] = {}
+        self.compose_services: list[Node] = []
+        self._containers: list[HostContainer] = []
+        self.workspace = tasks.workspace
         self._tasks = tasks
         self._playbooks: dict[str, str] = {}  # the first that installs each file
         self._downloads: dict[str, str] = {}
@@ -107,6 +120,9 @@ class Installation:
         """Record the files, commands and archives of a step's module."""
         if step.action in SOURCE_DIRECTORIES:
             self._install(step, variables, playbook)
+            self._install_compose(step, variables)
+        elif step.action in CONTAINER_MODULES:
+            self._containers += module_containers(step, variables)
         elif step.action in EDITS and self.files:
             self._edit(step, variables)
         elif step.action in COMMANDS:
@@ -114,6 +130,19 @@ class Installation:
         if step.action in ("get_url", "copy", "unarchive"):
             self._follow_archive(step, variables)
         self.effects += memory_mounts(step, variables)
+
+    def containers(self) -> list[HostContainer]:
+        """Return the containers that modules, Compose files, commands and units start."""
+        containers = list(self._containers)
+        for script in (*self.task_scripts, *self.scripts.values()):
+            containers += command_containers(script)
+        for lines in self.files.values():
+            for line in lines:
+                if line.key == "ExecStart":
+                    origin = line.value.origins[0]
+                    text = Text(origin.path, line.value.data, within=origin.span)
+                    containers += command_containers(Script(text))
+        return containers
 
     def parallel_restarts(self, broker: PropertyFile) -> list[Node]:
         """Return the plays that restart a broker's service on all their hosts at once."""
@@ -154,6 +183,23 @@ class Installation:
                 whitespace = step.whitespace(variables)
                 with suppress(InputError), variables.bound(local), variables.rendering(whitespace):
                     self._write(target, read_lines(text, variables.workspace, variables), replaces)
+
+    def _install_compose(self, step: Step, variables: Variables) -> None:
+        loop = joined_text(step.task.get("loop"))
+        if "compose" not in step.argument("src") + step.argument("dest") + loop:
+            return
+        content = step.arguments.get("content")
+        for local, _ in step.passes(variables):
+            paths = source_paths(self._tasks, step, variables, local)
+            texts = [read_or_none(variables.workspace, path) for path in paths]
+            if isinstance(content, Scalar):
+                texts = [content.embedded_text()]
+            destination = variables.text(step.argument("dest"), local)
+            directory = dirname(destination) if "." in basename(destination) else destination
+            for text in filter(None, texts):
+                for service in _rendered_services(text, step, variables, local):
+                    self.compose_services.append(service.value)
+                    self._containers.append(compose_container(service, directory, step.task.origin))
 
     def _may_install_service_file(self, step: Step) -> bool:
         """Return whether a task may install a service file or a script, evaluating nothing."""
@@ -234,6 +280,18 @@ def source_paths(tasks: Tasks, step: Step, variables: Variables, local: Locals) 
         return []
     pattern = f"{source}*" if source.endswith("/") else source
     return tasks.find(step, SOURCE_DIRECTORIES[step.action], pattern)
+
+
+def _rendered_services(
+    text: Text, step: Step, variables: Variables, local: Locals
+) -> Iterator[MappingEntry]:
+    documents = []
+    whitespace = step.whitespace(variables)
+    with suppress(InputError), variables.bound(local), variables.rendering(whitespace):
+        documents = yaml.read(render_script(text, variables).text)
+    for document in documents:
+        if document.root is not None:
+            yield from document.root.mapping("services") or ()
 
 
 def _may_have_known_path(destination: str) -> bool:

@@ -9,27 +9,22 @@ from posixpath import basename, join, normpath
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
+from kafkalint.readers.ansible.containers import service_mounts, text_mounts
 from kafkalint.readers.ansible.host_services import host_plays, run_playbooks
 from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.installation import source_paths
 from kafkalint.readers.ansible.tasks import (
     CONTAINER_MODULES,
     SERVICE_MODULES,
-    SOURCE_DIRECTORIES,
     Step,
-    elements,
+    joined_text,
 )
 from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL
 from kafkalint.readers.commands.invocations import Script
-from kafkalint.readers.interface import read_or_none
-from kafkalint.readers.jinja.templates import render_script
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.syntax.tree_node import Node
 
 _UNRESOLVED = regex(r"[$%{]")
-_MOUNT = regex(r"([^\s:=\"']{1,300}+):(/[^\s:\"']*)")
 _STARTS_ZOOKEEPER = regex(r"(?i)(?<!--)zookeeper(?!-shell)|zkServer|\Azk\Z|QuorumPeer")
 _DEFAULT_FILE = "server.properties"
 
@@ -42,7 +37,7 @@ class _Uses:
     started: list[str] = field(default_factory=list)
 
     def add_script(self, script: Script, volumes: Mapping[str, str]) -> None:
-        mounts = {**volumes, **_mounts(script.text.code)}
+        mounts = {**volumes, **text_mounts(script.text.code)}
         for call in script.invocations:
             arguments = (_host_path(argument, mounts) for argument in call.arguments)
             if call.program == STORAGE_TOOL:
@@ -52,8 +47,8 @@ class _Uses:
 
     def add_service(self, service: Node) -> None:
         """Record a service of a Compose file."""
-        volumes = _mounts(" ".join(map(_volume, elements(service.get("volumes")))))
-        command = " ".join(_text(service.get(key)) for key in ("entrypoint", "command"))
+        volumes = service_mounts(service)
+        command = " ".join(joined_text(service.get(key)) for key in ("entrypoint", "command"))
         own = _Uses()
         own.add_script(Script(Text(service.path, command)), volumes)
         self.formatted += own.formatted
@@ -111,8 +106,8 @@ def may_start_zookeeper(site: Site, name: str) -> bool:
     texts = [script.text.code for script in scripts]
     for lines in installation.files.values():
         texts += (line.value.known_part or "" for line in lines if line.key == "ExecStart")
+    texts += (service.word("image") for service in installation.compose_services)
     for step, host in _steps(site, name):
-        texts += (service.word("image") for service in _compose_services(step, host))
         if step.action in CONTAINER_MODULES:
             texts.append(step.argument("image"))
         if step.action == "missing_role":
@@ -140,51 +135,9 @@ def _uses(site: Site, name: str) -> _Uses:
         for line in lines:
             if line.key == "ExecStart":
                 uses.started += (line.value.known_part or "$").split()
-    for step, host in _steps(site, name):
-        for service in _compose_services(step, host):
-            uses.add_service(service)
+    for service in installation.compose_services:
+        uses.add_service(service)
     return uses
-
-
-def _may_install_compose(step: Step) -> bool:
-    if step.action not in SOURCE_DIRECTORIES:
-        return False
-    return "compose" in step.argument("src") + step.argument("dest") + _text(step.task.get("loop"))
-
-
-def _compose_services(step: Step, host: Host) -> Iterator[Node]:
-    """Yield the services of the Compose files that a task installs."""
-    if not _may_install_compose(step):
-        return
-    content = step.arguments.get("content")
-    for local, _ in step.passes(host):
-        paths = source_paths(host.site.project.tasks, step, host, local)
-        texts = [read_or_none(host.workspace, path) for path in paths]
-        if isinstance(content, Scalar):
-            texts = [content.embedded_text()]
-        for text in filter(None, texts):
-            documents = []
-            with suppress(InputError), host.bound(local), host.rendering(step.whitespace(host)):
-                documents = yaml.read(render_script(text, host).text)
-            for document in documents:
-                services = document.root.mapping("services") if document.root else None
-                yield from (entry.value for entry in services or ())
-
-
-def _text(node: Node | None) -> str:
-    """Return the scalars in a node, joined by spaces."""
-    parts = node.all() if node else ()
-    return " ".join(part.text for part in parts if isinstance(part, Scalar))
-
-
-def _volume(node: Node) -> str:
-    """Return a volume of Compose in the short syntax."""
-    return node.text if isinstance(node, Scalar) else f"{node.word('source')}:{node.word('target')}"
-
-
-def _mounts(text: str) -> dict[str, str]:
-    """Return the host's path for each path in a container, from the `source:target` in a text."""
-    return {normpath(target): normpath(source) for source, target in _MOUNT.findall(text)}
 
 
 def _host_path(argument: str, mounts: Mapping[str, str]) -> str:

@@ -159,6 +159,12 @@ def words(node: Node | None) -> list[str]:
     return [item.text for item in elements(node) if isinstance(item, Scalar)]
 
 
+def joined_text(node: Node | None) -> str:
+    """Return the scalars at any depth of a node, joined by spaces."""
+    parts = node.all() if node else ()
+    return " ".join(part.text for part in parts if isinstance(part, Scalar))
+
+
 def literal_ending(path: str) -> str:
     """Return the end of a file's name that no expression or wildcard in `path` can change."""
     return _BEFORE_ENDING.split(path)[-1].rstrip(". \n")

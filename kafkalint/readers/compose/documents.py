@@ -11,6 +11,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers import unsupported_formats
 from kafkalint.readers.compose import WORKFLOWS, is_named_compose
+from kafkalint.readers.compose.container_tasks import task_service
 from kafkalint.readers.compose.trees import merge
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
@@ -47,19 +48,7 @@ _FORMAT_1_OPTIONS = frozenset(
 Helm values look similar, but have keys such as `enabled`, `imageTag` or `replicas`.
 """
 
-_EXPRESSION = regex(r"\{\{[^{}]*\}\}")
-_NOT_IN_NAME = regex(r"[^\w.-]")
 _ANSIBLE_MODULES = ("docker_container", "community.docker.docker_container")
-_ANSIBLE_OPTIONS = {
-    **dict.fromkeys(("image", "hostname", "volumes", "ports", "command", "entrypoint"), ""),
-    **dict.fromkeys(("user", "network_mode", "ulimits", "labels"), ""),
-    "env": "environment",
-    "env_file": "env_file",
-    "published_ports": "ports",
-    "restart_policy": "restart",
-    "memory": "mem_limit",
-}
-"""The Compose name of each module option, or "" if it is the same."""
 
 _WORKFLOW_OPTIONS = {"image": "image", "env": "environment", "ports": "ports", "volumes": "volumes"}
 
@@ -85,6 +74,11 @@ class Documents:
         if text.path not in self._roots:
             self._roots[text.path] = self._parse(text)
         return self._roots[text.path]
+
+    def add_task(self, service: MappingEntry) -> Mapping:
+        """Return a document for the container of an Ansible task on one host."""
+        self.playbooks.add(service.key.path)
+        return _document(service.value, service.key, {service.key.text: service})
 
     def load(self, path: str) -> Mapping | None:
         """Load and parse the Compose file at `path`; return None if it is missing or invalid."""
@@ -224,15 +218,12 @@ def _is_format_1_service(entry: MappingEntry) -> bool:
 
 
 def _from_ansible(roots: Sequence[Node | None]) -> Mapping | None:
-    """Return a Compose document for the containers that Ansible tasks start, or None.
-
-    Source: the documentation of community.docker.docker_container.
-    """
+    """Return a Compose document for the containers that Ansible tasks start, or None."""
     services: dict[str, MappingEntry] = {}
     for task in _ansible_mappings(roots):
         for module in _ANSIBLE_MODULES:
             options = task.mapping(module)
-            if options and (service := _ansible_service(options)):
+            if options and (service := _on_each_host(task_service(options))):
                 # Tasks with the same container name are alternatives.
                 services.setdefault(service.key.text, service)
     if not services:
@@ -241,32 +232,19 @@ def _from_ansible(roots: Sequence[Node | None]) -> Mapping | None:
     return _document(first_service.value, first_service.key, services)
 
 
+def _on_each_host(service: MappingEntry | None) -> MappingEntry | None:
+    """Give a service an unknown scale, because each host of the play runs one container."""
+    if service is not None and isinstance(service.value, Mapping):
+        scale = Scalar(service.key.path, service.key.span, "{{ ansible_play_hosts }}")
+        service.value.entries["scale"] = MappingEntry(service.key, scale)
+    return service
+
+
 def _ansible_mappings(roots: Sequence[Node | None]) -> Iterator[Mapping]:
     """Yield the mappings at any depth of the documents that are lists, as plays and tasks are."""
     for root in reversed(roots):
         if isinstance(root, tree_node.Sequence):
             yield from (node for node in root.all() if isinstance(node, Mapping))
-
-
-def _ansible_service(options: Mapping) -> MappingEntry | None:
-    """Translate the options of a container task; return None if it starts no container."""
-    name = options.scalar("name")
-    if name is None or "image" not in options or options.word("state") == "absent":
-        return None
-
-    entries = {}
-    for key, entry in options.entries.items():
-        if key in _ANSIBLE_OPTIONS:
-            entries[_ANSIBLE_OPTIONS[key] or key] = entry
-    if timeout := options.scalar("stop_timeout"):
-        duration = Scalar(timeout.path, timeout.span, f"{timeout.text}s")
-        entries["stop_grace_period"] = MappingEntry(name, duration)
-    # The scale is unknown, because each host of the play runs one container.
-    entries["scale"] = MappingEntry(name, Scalar(name.path, name.span, "{{ ansible_play_hosts }}"))
-
-    literal_part = _EXPRESSION.sub("", name.text).strip("-_.")
-    service_name = literal_part or _NOT_IN_NAME.sub("", name.text)
-    return MappingEntry(Scalar(name.path, name.span, service_name), _section(options, entries))
 
 
 def _document(source: Node, heading: Scalar, services: dict[str, MappingEntry]) -> Mapping:

@@ -283,9 +283,12 @@ class ProjectFiles:
         """Return whether the file is neither present nor ignored."""
         return not (self.has(source) or self.project.documents.workspace.is_ignored(source))
 
+    def _is_on_managed_host(self, source: str) -> bool:
+        return _is_absolute(source) and self.project.files[0] in self.project.documents.playbooks
+
     def text(self, source: str) -> Text | None:
         """Load a file and mark it as used; return None if it is inline or unreadable."""
-        if source in self.project.inline:
+        if source in self.project.inline or self._is_on_managed_host(source):
             return None
         text = self.project.documents.perhaps(source)
         if text is not None:
@@ -294,6 +297,8 @@ class ProjectFiles:
 
     def properties(self, source: str) -> list[Property] | None:
         """Parse a properties file or inline config; return None if it is missing or invalid."""
+        if self._is_on_managed_host(source):
+            return None
         inline = self.project.inline.get(source)
         text = inline.embedded_text() if inline is not None else self.project.documents.text(source)
         if text is None or not self.project.try_spend_on_file(text):

@@ -11,7 +11,7 @@ from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
 from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model.cluster import KeysUnder
+from kafkalint.model.cluster import KeysUnder, Node
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.inputs import Unit, UnreadInput
 from kafkalint.readers.commands.invocations import Script
@@ -54,6 +54,7 @@ class PropertyFile:
     task_effects: tuple[CommandEffect, ...] = ()  # those of their other modules
     skipped_commands: tuple[Origin, ...] = ()  # those of tasks that do not run
     installed_scripts: dict[str, Script] = field(default_factory=dict)  # by file name
+    container_node: Node | None = None  # that of the container which reads it on its host
     target: str = ""  # where a task installs it
     notifies: tuple[str, ...] = ()  # the handlers of that task
     included: tuple[str, ...] = ()  # the templates that it includes

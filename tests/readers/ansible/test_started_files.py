@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
+from checklists import statuses_of
 from invocation import Audit
 
 TEMPLATES = "roles/kafka/templates"
@@ -187,3 +190,147 @@ class TestFormatting:
         paths = [node.anchor.path for cluster in audit(files).clusters for node in cluster.nodes]
 
         assert f"{TEMPLATES}/format.properties.j2" in paths
+
+
+SERVER = f"""\
+process.roles=broker,controller
+{QUORUM}listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+advertised.listeners=PLAINTEXT://{{{{ inventory_hostname }}}}:9092
+default.replication.factor=3
+min.insync.replicas=2
+"""
+CONFIG = "/etc/kafka/server.properties:/mnt/shared/config/server.properties:ro"
+DATA = "/var/lib/bus:/srv/kafka"
+BIND = {"type": "bind", "source": "/var/lib/bus", "target": "/srv/kafka"}
+
+
+def container(module: str = "docker_container", **options: object) -> str:
+    defaults = {"name": "kafka", "image": "apache/kafka:4.1.0", "network_mode": "host"}
+    return f"- {module}: {json.dumps(defaults | options)}\n"
+
+
+def container_project(task: str) -> dict[str, str]:
+    variables = {"conf": "/etc/kafka", "mounted": [CONFIG, DATA], "bus": {"KAFKA_LOG_DIRS": "/x"}}
+    return {
+        "hosts.ini": INVENTORY,
+        "site.yml": "- hosts: kafka\n  roles: [kafka]\n",
+        "roles/kafka/defaults/main.yml": json.dumps(variables),
+        "roles/kafka/tasks/main.yml": install("server.properties") + task,
+        f"{TEMPLATES}/server.properties.j2": SERVER,
+    }
+
+
+@pytest.mark.usefixtures("tree")
+class TestContainers:
+    @pytest.mark.parametrize(
+        ("task", "storage"),
+        [
+            (container(volumes=[CONFIG]), "not-met"),
+            (container(volumes=[CONFIG, DATA]), "met"),
+            (container(volumes=[CONFIG, "bus:/srv"]), "met"),
+            (container(volumes=[CONFIG, "/var/lib/bus:/var/lib/kafka"]), "not-met"),
+            (container(volumes=["{{ conf }}/:/mnt/shared/config"]), "not-met"),
+            (container(volumes="{{ mounted }}"), "met"),
+            (container(volumes="{{ mounted }}", env="{{ bus }}"), "not-met"),
+            (container(volumes=[CONFIG], mounts=[BIND]), "met"),
+            (container(volumes=[CONFIG], mounts="{{ from_elsewhere }}"), "unknown"),
+            (container(volumes=[CONFIG], mounts="{{ more | default(omit) }}"), "not-met"),
+            (container(volumes=[CONFIG, "/var/lib/bus:/srv"], tmpfs=["/srv/kafka"]), "not-met"),
+            (container("containers.podman.podman_container", volume=[CONFIG]), "not-met"),
+            (
+                container("podman_container", volume=CONFIG, mount="type=volume,src=a,dst=/srv"),
+                "met",
+            ),
+            (
+                container(
+                    image="confluentinc/cp-kafka:7.9.0",
+                    volumes=["/etc/kafka:/conf"],
+                    command="kafka-server-start /conf/server.properties",
+                ),
+                "not-met",
+            ),
+            (
+                container(volumes=[CONFIG, DATA]) + "- mount: {path: /var/lib, fstype: tmpfs}\n",
+                "unknown: mount -t tmpfs",
+            ),
+            (container(volumes=[CONFIG, DATA]) + "- mount: {path: /srv, fstype: tmpfs}\n", "met"),
+        ],
+    )
+    def test_container_and_its_file_are_one_cluster(self, task: str, storage: str) -> None:
+        statuses = statuses_of(container_project(task))
+
+        assert (statuses["quorum"], statuses["replication"]) == ("met", "met")
+        assert statuses["storage"] == storage
+
+    def test_variable_of_the_container_overrides_the_file(self) -> None:
+        task = container(volumes=[CONFIG], env={"KAFKA_DEFAULT_REPLICATION_FACTOR": "1"})
+
+        assert statuses_of(container_project(task))["replication"] == "not-met"
+
+    def test_hosts_may_have_a_firewall_and_an_exporter(self, audit: Audit) -> None:
+        rules = ("control-port-exposed", "no-metrics-pipeline")
+
+        assert not audit(container_project(container(volumes=[CONFIG])), select=rules).findings
+
+    def test_directory_may_be_an_unresolved_variable(self) -> None:
+        files = container_project(container(volumes=[CONFIG]))
+        tasks = files["roles/kafka/tasks/main.yml"].replace("/etc/kafka", "{{ root }}")
+        files["roles/kafka/tasks/main.yml"] = tasks.replace("dest: {{", "dest: '{{").replace(
+            "properties}", "properties'}"
+        )
+
+        assert statuses_of(files)["storage"] == "not-met"
+
+    def test_copied_file_of_a_role_without_an_inventory(self) -> None:
+        files = {
+            "roles/kafka/files/server.properties": SERVER.replace("{{ id }}", "1"),
+            "roles/kafka/tasks/main.yml": (
+                f"- copy: src=server.properties dest=/etc/kafka\n{container(volumes=[CONFIG])}"
+            ),
+        }
+
+        assert statuses_of(files)["storage"] == "not-met"
+
+    def test_clients_beside_the_container_stay_in_its_cluster(self, audit: Audit) -> None:
+        console = container(name="console", image="provectuslabs/kafka-ui:v0.7.2")
+
+        report = audit(container_project(container(volumes=[CONFIG]) + console))
+
+        (cluster,) = report.clusters
+        assert [node.name for node in cluster.nodes] == BROKERS
+        assert "console" in [service.name for service in cluster.related_services]
+        assert not report.notices
+
+    @pytest.mark.parametrize(
+        ("task", "storage"),
+        [
+            (container(name="bus", image="acme/bus", volumes=[CONFIG]), "docker_container"),
+            (container(name="bus", image="acme/bus", volumes=[CONFIG, DATA]), ""),
+            (f"- command: docker run -d -v {CONFIG} acme/bus\n", "docker run"),
+            (f"- command: podman run -d -v {CONFIG} -v {DATA} acme/bus\n", ""),
+            (
+                "- copy:\n    dest: /etc/kafka/compose.yml\n"
+                f"    content: |\n      services:\n        bus: {MOUNTED}\n",
+                "docker compose",
+            ),
+            (container(name="beat", image="acme/beat", volumes=["/etc/kafka:/conf"]), ""),
+            (container(name="probe", image="acme/probe", volumes=["/:/host:ro"]), ""),
+        ],
+    )
+    def test_unevaluated_container_needs_a_volume(self, task: str, storage: str) -> None:
+        expected = f"unknown: {storage}" if storage else "met"
+
+        assert statuses_of(container_project(task))["storage"] == expected
+
+    def test_file_that_the_image_does_not_read_proves_nothing(self) -> None:
+        volumes = ["/etc/kafka/server.properties:/conf/server.properties", DATA]
+        files = container_project(container("podman_container", volumes=volumes))
+
+        assert statuses_of(files)["replication"] == "unknown: podman_container"
+
+    def test_container_that_does_not_run_leaves_the_file_on_the_host(self, audit: Audit) -> None:
+        task = container("podman_container", volumes=[CONFIG]) + "  when: false\n"
+
+        (cluster,) = audit(container_project(task)).clusters
+
+        assert not any(node.container for node in cluster.nodes)

@@ -239,9 +239,16 @@ def exposure(listener: Listener) -> Value[Exposure]:
     if is_in_network_of_another(container):
         return unknown(phrase("port.other-container"), *container.network_mode.origins)
     reach = _port_exposure(listener.port, container, spans_machines)
-    if listener.node.machine is not None and reach.or_else(None) == "public":
+    if has_own_machine(listener.node) and reach.or_else(None) == "public":
         return known("network", *reach.origins)  # like a listener of the machine itself
     return reach
+
+
+def has_own_machine(node: Node) -> bool:
+    """Return whether a stack or a playbook sets up the host of a node, as it may its firewall."""
+    cluster = node.cluster
+    is_set_up = platform_of(cluster).runs_on_hosts and cluster.source.reader != "compose"
+    return node.machine is not None or is_set_up
 
 
 def opened_listeners(base: Cluster, head: Cluster) -> list[Listener]:

@@ -212,8 +212,8 @@ class HostFiles:
         for number, broker in enumerate(brokers):
             # A broker may share its host, and so its commands, with a controller.
             runner = "" if broker.text("process.roles") == "broker" else str(number)
-            effects += [effect.run_by(runner) for effect in self.commands(broker).effects()]
-            effects += broker.task_effects
+            for effect in (*self.commands(broker).effects(), *broker.task_effects):
+                effects.append(effect.run_by(runner))
             unit_lines = [
                 line.value.origins[0]
                 for line in self.unit(broker).lines

@@ -473,7 +473,7 @@ class BrokerFile(Member):
         unread = [
             replace(item, edited=item.edited.difference(overrides)) for item in self.file.unread
         ]
-        return Node(
+        node = Node(
             name=name,
             anchor=self.file.anchor,
             settings=self.file.settings | overrides,
@@ -496,6 +496,8 @@ class BrokerFile(Member):
             certificates=host_files.certificates(self.file.settings, self.directory),
             files=(self.path, *self.file.included),
         )
+        container_node = self.file.container_node
+        return _in_container(node, container_node) if container_node else node
 
     @property
     def _is_completed_elsewhere(self) -> bool:
@@ -582,6 +584,30 @@ class BrokerFile(Member):
             return hosts_by_listener[inter_broker_listener]
         hosts = set(hosts_by_listener.values()) - _ANYWHERE
         return hosts.pop() if len(hosts) == 1 else ""
+
+
+def _in_container(of_file: Node, of_container: Node) -> Node:
+    """Return the node of a container, with what only its file and its host show."""
+    incomplete = max((of_file, of_container), key=_openness)
+    return replace(
+        of_container,
+        name=of_file.name,
+        settings_anchor=of_file.anchor,
+        replaced=of_file.replaced | of_container.replaced,
+        switched_off=of_file.switched_off,
+        incomplete_reason=incomplete.incomplete_reason,
+        open_keys=incomplete.open_keys,
+        unread=(*of_file.unread, *of_container.unread),
+        unknown_jvm_options_reason=phrase("machine.other-programs"),
+        host=of_file.host,
+        replicas=of_file.replicas,
+        certificates=of_file.certificates,
+        files=(*of_file.files, *of_container.files),
+    )
+
+
+def _openness(node: Node) -> tuple[bool, bool]:
+    return bool(node.incomplete_reason), node.open_keys is None
 
 
 def _mask_host_number(address: str) -> str:
