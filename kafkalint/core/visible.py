@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import unicodedata
 from typing import Any
 
 from kafkalint.core.regex import regex
@@ -39,6 +40,11 @@ def visible(text: str, keep: str = "") -> str:
         lambda match: match[0] if match[0] in keep else _escape(match[0]),
         text,
     )
+
+
+def named_character(character: str) -> str:
+    """Return a character as in "U+00A0 (no-break space)"."""
+    return f"U+{ord(character):04X} ({unicodedata.name(character, 'control character').lower()})"
 
 
 def escape_line_start(text: str) -> str:

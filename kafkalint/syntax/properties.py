@@ -23,6 +23,7 @@ _BREAK = regex(r"[\r\n]")
 _KEY = regex(r"(?:[^\\=: \t\f\r\n]|\\(?:\r\n[ \t\f]*|[\r\n][ \t\f]*|.))*")
 _NO_SETTING = regex(r"[ \t\f]*+(?:[#!](?:[^\\\r\n]|\\[^u\r\n])*+)?(?:[\r\n]|\Z)")
 """A first line that does no harm where Java takes it for an entry."""
+_TRIMMED = "".join(map(chr, range(0x21)))
 _GAP = regex(r"(?:[ \t\f]|\\(?:\r\n|\r|\n))*")
 
 
@@ -74,6 +75,11 @@ def read(text: Text) -> list[Property]:
     except InvalidUEscapeError as error:
         raise _bad_escape(text, lines, content, error.escape, offset) from None
     return entries
+
+
+def trimmed(value: str) -> str:
+    """Return a value as Kafka uses it: `String.trim` keeps a no-break space, unlike `str.strip`."""
+    return value.strip(_TRIMMED)
 
 
 def check_byte_order_mark(text: Text) -> None:

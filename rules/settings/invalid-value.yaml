@@ -53,6 +53,16 @@ problems:
       set:
         "{item}": "{intended}"
       effect: restart
+  special-space:
+    title: Value has a space that Kafka does not trim
+    message: >-
+      {item}={value} on {invalid_setting.node.name} has the character {expected}, which is part of
+      the value.
+    fix:
+      summary: Remove that character from `{item}`
+      set:
+        "{item}": "{intended}"
+      effect: restart
   quoted:
     title: Quotes are part of the value
     message: >-
@@ -120,6 +130,10 @@ ko:
       title: 주석이 값에 포함됩니다
       message: "{invalid_setting.node.name}의 {item}={value} 값은 주석까지 값에 포함되어 올바르지 않습니다."
       fix: "`{item}`의 주석을 지우거나 별도의 줄로 옮깁니다"
+    special-space:
+      title: Kafka가 제거하지 않는 공백이 값에 있습니다
+      message: "{invalid_setting.node.name}의 {item}={value} 값에 {expected} 문자가 포함되어 있습니다."
+      fix: "`{item}`에서 그 문자를 제거합니다"
     quoted:
       title: 따옴표가 값에 포함됩니다
       message: "{invalid_setting.node.name}의 {item}={value} 값의 따옴표가 주소에 포함됩니다."
@@ -163,6 +177,8 @@ examples:
       controller.listener.names=CONTROLLER
       # finding: trailing-comment
       min.insync.replicas=2   # of three
+      # finding: special-space
+      num.partitions=6\u00a0
       # finding: not-number
       log.retention.bytes=10GB
       # finding: not-allowed

@@ -89,7 +89,7 @@ def _is_valid(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
     """Return whether each version has `key`, not deprecated, and accepts `text`."""
     if not kafka_settings.exists_in_any_version(key):
         return not is_only_topic_key(key) and bool(unknown_keys.owner(key))
-    if address_typo(key, text or "")[0]:
+    if address_typo(key, text or "")[0] or not (text or "").isascii():
         return False
     deprecated = unknown_keys.deprecated_in(key)
     if deprecated and is_at_least(possible[-1], deprecated):

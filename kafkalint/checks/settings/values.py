@@ -25,6 +25,7 @@ from kafkalint.core.values import (
     quotable,
     unknown,
 )
+from kafkalint.core.visible import named_character
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import corrections, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
@@ -42,6 +43,16 @@ from kafkalint.syntax.placeholders import placeholder
 
 # Deployment scripts replace markers of these two forms, so they are unknown rather than invalid.
 _TOKEN = regex(r"[A-Z][A-Z0-9]+(?:_[A-Z0-9]+)*")
+_SPECIAL_SPACE = regex(r"[^\S\x00-\x7f]")
+_STRUCTURED_KEYS = (
+    "listeners",
+    "advertised.listeners",
+    "listener.security.protocol.map",
+    "inter.broker.listener.name",
+    "controller.listener.names",
+    "controller.quorum.voters",
+)
+"""Texts that KafkaConfig parses itself, and rejects with such a space (Kafka 4.4)."""
 _NUMBERS = ("int", "short", "long", "double")
 _TO_BE_REPLACED = regex(
     r"(?i)\b(to be (overrid|replac|fill|set|defin)|override|(replace|change).?me|fixme|todo)\w*"
@@ -96,6 +107,10 @@ def invalid_value(setting: Setting) -> Problems:
 def _literal_value(setting: Setting, text: str) -> Problems:
     key = setting.name
     possible = possible_versions_for(setting.node, key)
+    if (space := _SPECIAL_SPACE.search(text)) and _is_parsed(key, text, possible[-1]):
+        special = validation.Rejection("special-space", (named_character(space[0]),))
+        yield _rejected(setting, special, " ".join(text.split()))
+        return
     code, intended = address_typo(key, text)
     if code:
         yield _rejected(setting, validation.Rejection(code), intended)
@@ -119,6 +134,13 @@ def _literal_value(setting: Setting, text: str) -> Problems:
         yield Problem(code, conflicting.origins, key, value=shown, expected=expected, intended="")
     elif conflicting.is_unknown:
         yield conflicting
+
+
+def _is_parsed(key: str, text: str, version: str) -> bool:
+    """Return whether Kafka rejects a value for no other reason than a space outside ASCII."""
+    if validation.rejection_of(key, " ".join(text.split()), version):
+        return False
+    return key in _STRUCTURED_KEYS or validation.rejection_of(key, text, version) is not None
 
 
 def _rejection_code(rejection: validation.Rejection | None) -> str:

@@ -24,6 +24,7 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.syntax.placeholders import no_value
 from kafkalint.syntax.placeholders import placeholder as first_placeholder
+from kafkalint.syntax.properties import trimmed
 
 READERS = {
     "broker": "brokers and controllers",
@@ -44,7 +45,7 @@ _CLIENTS_OF_CONNECT = ("producer", "consumer", "admin")
 WHOLE_NUMBER = regex(r"[+-]?[0-9]+")
 _DECIMAL = regex(r"[+-]?(NaN|Infinity|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?)[dDfF]?")
 """ConfigDef.parseType uses Double.parseDouble, which also accepts a suffix as in "0.5f"."""
-_COMMA = regex(r"(?<!\s)\s*,\s*")
+_COMMA = regex(r"(?a)(?<!\s)\s*,\s*")
 VALUE_BITS = {"short": 15, "int": 31, "long": 63}
 
 
@@ -393,9 +394,8 @@ def parse_as(text: str, type_name: str) -> Any:
 
     `type_name` is in lowercase, as in "int" or "list".
     """
-    trimmed = text.strip()
-    reader = _PARSERS.get(type_name)
-    return reader(trimmed) if reader else trimmed
+    reader = _PARSERS.get(type_name, str)
+    return reader(trimmed(text))
 
 
 def is_read_once(key: str) -> bool:

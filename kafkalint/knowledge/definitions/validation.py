@@ -18,6 +18,7 @@ from kafkalint.knowledge.definitions.settings import (
     NotOfTypeError,
     parse_as,
 )
+from kafkalint.syntax.properties import trimmed
 
 SEPARATELY_CHECKED_KEYS = frozenset(
     """
@@ -96,7 +97,7 @@ def rejection_of(key: str, text: str, version: str, scope: str = "broker") -> Re
     except NotOfTypeError:
         if definition.type == "boolean":
             return Rejection("not-allowed", ("true", "false"))
-        if WHOLE_NUMBER.fullmatch(text.strip()):
+        if WHOLE_NUMBER.fullmatch(trimmed(text)):
             limit = 1 << VALUE_BITS[definition.type]
             bound = f">= {-limit}" if "-" in text else f"<= {limit - 1}"
             return Rejection("out-of-range", (bound,))
@@ -106,7 +107,7 @@ def rejection_of(key: str, text: str, version: str, scope: str = "broker") -> Re
 
 def is_class_name(text: str) -> bool:
     """Return whether `text` can be the full name of a class."""
-    return bool(_CLASS.fullmatch(text.strip()))
+    return bool(_CLASS.fullmatch(trimmed(text)))
 
 
 def is_restricted(key: str, version: str, scope: str = "broker") -> bool:

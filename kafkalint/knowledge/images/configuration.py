@@ -20,7 +20,7 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.startup import StartupError, StartupErrorKind
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import is_placeholder, literal, no_value, placeholder
-from kafkalint.syntax.properties import Property
+from kafkalint.syntax.properties import Property, trimmed
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.text import Text
 
@@ -194,7 +194,7 @@ class ImageConfiguration:
     def copy(self, properties: Iterable[Property]) -> None:
         """Add the entries of a properties file to the settings."""
         for item in properties:
-            self.settings[item.key] = Value(item.value.strip(), (item.origin,))
+            self.settings[item.key] = Value(trimmed(item.value), (item.origin,))
 
     def takes(self, file: Iterable[Property] | None) -> bool:
         """Use `file` instead of the variables if it exists, and return whether it does."""
@@ -287,11 +287,11 @@ def _property_lines(key: str, value: Value[str]) -> list[tuple[str, Value[str]]]
     This is usually one entry with a trimmed value. However, a backslash is an escape, and a line
     break starts another entry, even in the key.
     """
-    text = value.data.strip() if value.is_known else ""
+    text = trimmed(value.data) if value.is_known else ""
     entries = [(key, text)]
     if _UNUSUAL.search(line := f"{key}={text}"):
         with suppress(SyntaxProblem):
-            entries = [(item.key, item.value.strip()) for item in properties.read(Text("", line))]
+            entries = [(item.key, trimmed(item.value)) for item in properties.read(Text("", line))]
     if not value.is_known:
         return [(name, value) for name, _ in entries]
     return [(name, value.with_data(data)) for name, data in entries]

@@ -213,7 +213,7 @@ def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
             yield key, conceal(key, entry.text())
         for line in _property_lines(field):
             if not _is_computed(line):
-                value = Value(line.value.strip(), (line.origin,))
+                value = Value(properties.trimmed(line.value), (line.origin,))
                 if field.reason:
                     value = literal(value)
                 yield line.key, conceal(line.key, value)

@@ -16,7 +16,7 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.model.inputs import Unit, UnreadInput
 from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.systemd import ServiceFiles, installed_path
-from kafkalint.syntax.properties import Property
+from kafkalint.syntax.properties import Property, trimmed
 
 SED_MARK = "#init#"
 """A marker that init containers replace with sed: `#init#broker.id=#init#`."""
@@ -164,7 +164,7 @@ def has_placeholder_in_key(entry: Property) -> bool:
 
 def explicit(entry: Property) -> Value[str]:
     """Return an entry's value, or unknown if it has a sed or str.format placeholder."""
-    data = _without_later_secrets(entry).strip()
+    data = trimmed(_without_later_secrets(entry))
     unresolved = _VALUE_PLACEHOLDER.search(data) if "{" in data or SED_MARK in data else None
     if unresolved is not None:
         return unknown(

@@ -69,7 +69,7 @@ def _value(entry: Property, lines: Sequence[Line]) -> Value[str]:
     if release := lines[0].release:
         setting = f"{entry.key}={entry.value}"
         reason = phrase("script.sample", release=release, setting=setting)
-        return Value(entry.value.strip(), (origin(entry),), Provenance.IMAGE, reason)
+        return Value(properties.trimmed(entry.value), (origin(entry),), Provenance.IMAGE, reason)
     return computed_or(entry.key, explicit(entry))
 
 
@@ -84,7 +84,7 @@ def computed_or(key: str, value: Value[str]) -> Value[str]:
 def word_value(key: str, word: Word) -> Value[str]:
     """Return the value that an option such as `--override key=value` gives its key."""
     location = word.origin._replace(logical=key)
-    return computed_or(key, Value(word.text.partition("=")[2].strip(), (location,)))
+    return computed_or(key, Value(properties.trimmed(word.text.partition("=")[2]), (location,)))
 
 
 def without_later_changes(

@@ -9,6 +9,7 @@ from typing import Any, Literal, NamedTuple
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.syntax.failures import with_confusable_character
 from kafkalint.syntax.hcl import tree
 from kafkalint.syntax.text import Lines, Text, limit_error
 
@@ -476,8 +477,9 @@ def syntax_problem(text: Text, index: int, message: Reason) -> SyntaxProblem:
             if text.content[index:].strip()
             else phrase("syntax.unexpected-end")
         )
+    line = text.content.count("\n", 0, index) + 1
     return SyntaxProblem(
-        message,
+        with_confusable_character(message, text.content, line),
         path=text.path,
         line=span.line,
         column=span.column,
