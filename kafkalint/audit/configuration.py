@@ -693,7 +693,7 @@ def parse(path: str, directory: str, content: bytes) -> Configuration:
     try:
         text = decode_file(path, content).content
     except InputError as problem:
-        raise FileError(problem.message, path=path, remedy="Save the file as UTF-8.") from None
+        raise FileError(problem.message, path=path, line=problem.line) from None
     if not text.strip():
         return Configuration(path, directory, text)
     data = checked_yaml.validate(path, text, "config")

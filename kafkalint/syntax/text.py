@@ -129,14 +129,17 @@ def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
         raise _too_large(path, len(data), limit)
     encoding = encoding_of(data)
     if encoding in WIDE_ENCODINGS and _ASCII_LINE.search(data):
-        raise _not_text(path, phrase("encoding.mark-with-ascii", encoding=encoding.upper()))
+        raise UnreadableError(
+            phrase("encoding.mark-with-ascii", encoding=encoding.upper()), path=path
+        )
     try:
         content = data.decode(encoding, "surrogateescape")
     except UnicodeDecodeError:
-        raise _not_text(path, phrase("encoding.invalid", encoding=encoding.upper())) from None
+        reason = phrase("encoding.invalid", encoding=encoding.upper())
+        raise UnreadableError(reason, path=path) from None
     if "\0" in content:
         line = content.count("\n", 0, content.index("\0")) + 1
-        raise _not_text(path, phrase("encoding.binary"), line)
+        raise UnreadableError(phrase("encoding.binary"), path=path, line=line)
     return Text(path, printable(content), mark="" if encoding == "utf-8" else encoding)
 
 
@@ -151,10 +154,6 @@ def printable(content: str) -> str:
         return chr(byte if byte >= 0xA0 else _PRIVATE_USE + byte)
 
     return content if content.isascii() else _ESCAPED_BYTE.sub(character, content)
-
-
-def _not_text(path: str, reason: Reason, line: int = 0) -> UnreadableError:
-    return UnreadableError(reason, path=path, line=line, remedy="Save the file as UTF-8.")
 
 
 def split_lines(content: str) -> list[str]:

@@ -44,6 +44,8 @@ _BROKER_SETTINGS = regex(
 
 _LFS_POINTER = b"version https://git-lfs.github.com/spec/"
 _LFS_MESSAGE = phrase("file.lfs-pointer")
+_DEFINITION_FORMATS = (".yaml", ".yml", ".tf", ".tofu", ".hcl")
+"""Unlike JSON and plain text, these are rarely dumps of data."""
 _COMMON_FORMATS = (".yaml", ".yml", ".properties")
 
 _RENAME = phrase("file.unprintable-name")
@@ -427,9 +429,10 @@ class _Search:
         """Return whether a file that is too large to be read may be a part of a deployment."""
         if path.endswith(".properties") or disk.file_matches(path, _BROKER_SETTINGS):
             return True
-        if is_loaded_by_name(path, self.conventions):
+        if is_loaded_by_name(path, self.conventions) and disk.file_matches(path, _KAFKA):
             return True
-        return bool(self.claims(path, searchable(disk.excerpt(path))))
+        is_definition = path.endswith(_DEFINITION_FORMATS)
+        return is_definition and bool(self.claims(path, searchable(disk.excerpt(path))))
 
     def _notify(self, kind: NoticeKind, path: str, message: Reason) -> None:
         self.notices.append(Notice(kind, visible(path), 0, message))

@@ -266,7 +266,7 @@ def test_binary_file_is_a_usage_error(tree: Tree, cli: Cli) -> None:
     (tree(FILE) / ".kafkalint.yaml").write_bytes(b"select\0")
     result = cli("check")
     assert result.status == 2
-    assert ".kafkalint.yaml: not text: byte 6 is 0x00" in result.stderr
+    assert ".kafkalint.yaml:1: not text: it has a NUL byte" in result.stderr
 
 
 class TestRevision:

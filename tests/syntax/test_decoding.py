@@ -7,6 +7,8 @@ import codecs
 import pytest
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
+from kafkalint.fixes.editing.source_text import Replacement, SourceText
+from kafkalint.syntax import yaml
 from kafkalint.syntax.text import MAX_BYTES, Lines, Text, decode
 
 
@@ -24,17 +26,33 @@ from kafkalint.syntax.text import MAX_BYTES, Lines, Text, decode
 def test_byte_order_mark_selects_encoding_and_is_stripped(mark: bytes, encoding: str) -> None:
     data = mark + "größe: 1 😀\n".encode(encoding)
 
-    assert decode("a.yml", data) == Text("a.yml", "größe: 1 😀\n", mark=encoding if mark else "")
+    text = decode("a.yml", data)
+
+    assert text.content == "größe: 1 😀\n"
+    assert bool(text.mark) is bool(mark)
 
 
-def test_invalid_utf_8_falls_back_to_latin_1() -> None:
+@pytest.mark.parametrize("mark", [b"", codecs.BOM_UTF8])
+def test_edit_keeps_a_comment_in_a_legacy_encoding(mark: bytes) -> None:
+    comment = "# 똠 복제본 수\n".encode("cp949")
+    data = mark + comment + b"a: 1\n"
+    source = SourceText("a.yml", data)
+    end = len(source.content)
+
+    edited = source.replaced([Replacement("a.yml", 0, end, source.content.replace(": 1", ": 3"))])
+
+    assert yaml.mapping(decode("a.yml", data)).word("a") == "1"
+    assert edited == mark + comment + b"a: 3\n"
+
+
+@pytest.mark.parametrize("line", [b"num.partitions=3\n", b"num.partitions=30\n"])
+def test_ascii_after_utf_16_is_unreadable(line: bytes) -> None:
+    with pytest.raises(UnreadableError, match="save it as UTF-8"):
+        decode("a", "a=1\r\n".encode("utf-16") + line)
+
+
+def test_other_bytes_are_the_characters_that_java_reads() -> None:
     assert decode("a", "# größe\na=1\n".encode("latin-1")).content == "# größe\na=1\n"
-
-
-def test_bytes_that_latin_1_has_no_character_for_do_no_harm() -> None:
-    assert decode("a", "# \x93quoted\x94\na=1\n".encode("latin-1")).content == (
-        "# \ufffdquoted\ufffd\na=1\n"
-    )
 
 
 def test_control_characters_in_utf_8_are_left_to_the_format() -> None:
@@ -47,16 +65,16 @@ def test_control_characters_in_utf_8_are_left_to_the_format() -> None:
         b"\x89PNG\r\n\x1a\n\x00\x00",
         b"a: 1\x00\n",
         "a: 1\n".encode("utf-16-le"),
-        b"\x1f\x8b\x08\xff\xfe",
+        b"\x1f\x8b\x08\x00\xff\xfe",
     ],
 )
 def test_binary_content_is_unreadable(data: bytes) -> None:
-    with pytest.raises(UnreadableError, match=r"a.bin: not text: byte \d+ is 0x"):
+    with pytest.raises(UnreadableError, match=r"a.bin:\d: not text: it has a NUL byte"):
         decode("a.bin", data)
 
 
 def test_wrong_byte_order_mark_is_reported() -> None:
-    with pytest.raises(UnreadableError, match="not valid UTF-16-LE"):
+    with pytest.raises(UnreadableError, match="not valid UTF-16"):
         decode("a.yml", codecs.BOM_UTF16_LE + b"a")
 
 

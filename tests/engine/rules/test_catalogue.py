@@ -203,7 +203,7 @@ def test_rule_file_is_decoded_like_other_yaml(tmp_path: Path, encoding: str) -> 
 
 def test_rejects_binary_rule_file(tmp_path: Path) -> None:
     (tmp_path / "x.yaml").write_bytes(b"id: \xff\x00")
-    with pytest.raises(FileError, match="not text: byte 5 is 0x00"):
+    with pytest.raises(FileError, match="not text: it has a NUL byte"):
         catalogue.load([str(tmp_path)])
 
 
