@@ -40,6 +40,7 @@ from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import EDITORS, Script
 from kafkalint.readers.interface import SourceFile, Workspace
 from kafkalint.readers.unsupported_formats import sets_up_machine
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
@@ -152,10 +153,17 @@ class _Commands:
         self._deployed_lines.update(_lines(command.effect for command in commands))
         for command in commands:
             path = command.effect.origin.path
-            for cluster in self._owners(command.entry_point, self._clusters):
+            for cluster in self._owners(command.entry_point, self._named(command.effect)):
                 if not is_illustration(path, command.entry_point):
                     is_own = path in self._own_files(cluster)
                     self._effects[cluster].setdefault(command.effect, is_own)
+
+    def _named(self, effect: CommandEffect) -> tuple[Cluster, ...]:
+        """Return the clusters with the name that an effect is for; all if it has no literal one."""
+        name = effect.cluster_name
+        if not name or placeholder(name):
+            return self._clusters
+        return tuple(cluster for cluster in self._clusters if cluster.name == name)
 
     def add_jobs(self, file: SourceFile) -> None:
         """Assign the topics of Kubernetes jobs to the clusters to which they connect."""

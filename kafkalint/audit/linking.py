@@ -20,7 +20,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly import invalid_files, join, report_scope
+from kafkalint.readers.assembly import invalid_files, join, report_scope, topic_stacks
 from kafkalint.readers.assembly.mounts import (
     join_container_tasks,
     with_mounting_service,
@@ -66,7 +66,8 @@ def _link(units: Sequence[Parts], options: Options, unlinked: Sequence[Cluster])
     assembled = {parts: _assemble(parts, included, options) for parts in units}
     coverage = _Coverage(assembled)
     distinct = _without_duplicates(assembled, coverage)
-    joined = with_commands(_with_owned_parts(distinct), configuration, notices)
+    with_topics = _with_unattached_topics(_with_owned_parts(distinct), configuration)
+    joined = with_commands(with_topics, configuration, notices)
     complete = _with_invalid_files(with_observers(joined, configuration))
 
     audited: list[Cluster] = []
@@ -114,15 +115,12 @@ def _replaced_outputs(
 def _with_invalid_files(by_unit: ClustersByUnit) -> ClustersByUnit:
     """Make unknown what the invalid files may declare, whichever unit has read them."""
     files = {file.path: file for parts in by_unit for file in parts.invalid_files()}
-    all_clusters = list(chain.from_iterable(by_unit.values()))
+    all_clusters = _all_clusters(by_unit)
     updated = {cluster: cluster for cluster in all_clusters}
     for file in files.values():
         for cluster in invalid_files.affected_clusters(file, all_clusters):
             updated[cluster] = invalid_files.with_invalid_file(updated[cluster], file)
-    result: ClustersByUnit = {}
-    for parts, clusters in by_unit.items():
-        result[parts] = [updated[cluster] for cluster in clusters]
-    return result
+    return _replaced(by_unit, updated)
 
 
 def _with_removals(cluster: Cluster, removals: Mapping[str, frozenset[str]]) -> Cluster:
@@ -310,9 +308,29 @@ def _requested(by_unit: ClustersByUnit) -> list[Cluster]:
 
 def _with_owned_parts(by_unit: ClustersByUnit) -> ClustersByUnit:
     """Merge topics and ACLs into their cluster, which may be declared while they are discovered."""
-    all_clusters = list(chain.from_iterable(by_unit.values()))
-    merged = merge_into_owners(all_clusters, _requested(by_unit))
+    requested = _requested(by_unit)
+    marked = {
+        cluster: topic_stacks.with_addressed_owner(cluster, requested)
+        for cluster in _all_clusters(by_unit)
+    }
+    by_unit = _replaced(by_unit, marked)
+    return _replaced(by_unit, merge_into_owners(_all_clusters(by_unit), _requested(by_unit)))
+
+
+def _with_unattached_topics(
+    by_unit: ClustersByUnit, configuration: Configuration
+) -> ClustersByUnit:
+    updated = topic_stacks.with_unattached_topics(_all_clusters(by_unit), configuration.applied_to)
+    return _replaced(by_unit, updated)
+
+
+def _all_clusters(by_unit: ClustersByUnit) -> list[Cluster]:
+    return list(chain.from_iterable(by_unit.values()))
+
+
+def _replaced(by_unit: ClustersByUnit, updated: Mapping[Cluster, Cluster]) -> ClustersByUnit:
+    """Return the updated clusters of each unit, without those that `updated` omits."""
     result: ClustersByUnit = {}
     for parts, clusters in by_unit.items():
-        result[parts] = [merged[cluster] for cluster in clusters if cluster in merged]
+        result[parts] = [updated[cluster] for cluster in clusters if cluster in updated]
     return result

@@ -14,6 +14,7 @@ from kafkalint.audit.evaluation import evaluate, load_rules
 from kafkalint.audit.linking import Linked, link
 from kafkalint.audit.log_messages import log_files, log_unit
 from kafkalint.audit.options import Options
+from kafkalint.audit.overrides import with_overrides
 from kafkalint.audit.reading import Parts, read
 from kafkalint.audit.units import STANDARD_INPUT, discover
 from kafkalint.core import crashes, log
@@ -145,7 +146,7 @@ def _read_units(paths: Sequence[str], options: Options) -> list[Parts]:
 
 def _link_units(units: Sequence[Parts], options: Options) -> Linked:
     with log.timed(_logger, "stage link"):
-        linked = link(units, options)
+        linked = with_overrides(link(units, options), options)
     log_files(units, linked.clusters, options)
     return linked
 
@@ -206,7 +207,7 @@ def _read_edited(
                 # The proof must also see the clusters that the report leaves out.
                 unit = replace(unit, is_requested=True)
             edited.append(read(unit, options, parts.boundary.tracked))
-        return link(edited, options).clusters
+        return with_overrides(link(edited, options), options).clusters
 
 
 def _audit_for_fix(

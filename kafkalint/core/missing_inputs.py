@@ -25,9 +25,11 @@ class MissingInput:
     """A variable or file.
 
     Helm values also have their local `chart` and all its `values` files, with "" for missing ones.
+    A variable has the `path:line` at which a script or a CI job sets it as `set_at`.
     """
 
     kind: InputKind
     name: str
     chart: str = ""
     values: tuple[str, ...] = ()
+    set_at: str = ""

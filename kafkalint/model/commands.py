@@ -24,6 +24,7 @@ class CommandEffect:
         program: Its name in reports: "kafka-configs", "kubectl patch".
         origin: Its location.
         topic: The topic that it creates or alters; "" for the brokers or an unresolved name.
+        cluster_name: The name of the Strimzi cluster that it is for, or "".
         replicas: The replication factor that it sets.
         min_isr: The min.insync.replicas that it sets.
         public_operations: The operations on all topics that it allows to everybody, in lower case.
@@ -43,6 +44,7 @@ class CommandEffect:
     program: str
     origin: Origin
     topic: str = ""
+    cluster_name: str = ""
     replicas: int | None = None
     min_isr: int | None = None
     public_operations: frozenset[str] = frozenset()

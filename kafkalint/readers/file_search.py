@@ -12,6 +12,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.workspace import as_utf8
 
 _UNSUPPORTED = ("{", "}", "\\", "[!", "[^")
 _MAX_ALTERNATIVES = 100
@@ -32,14 +33,17 @@ def repository_root(path: str, workspace: Workspace) -> str:
 
 
 def files_with(
-    paths: Iterable[str], has_keywords: Callable[[str], bool], workspace: Workspace
+    paths: Iterable[str],
+    has_keywords: Callable[[str], bool],
+    workspace: Workspace,
+    endings: tuple[str, ...] = (".yaml", ".yml"),
 ) -> Iterator[Text]:
-    """Yield the YAML files among `paths` with some keywords. The others do not count as used."""
+    """Yield the files among `paths` with an ending and keywords. Others do not count as used."""
     for path in paths:
-        if not path.endswith((".yaml", ".yml")):
+        if not path.endswith(endings):
             continue
         with suppress(InputError, OSError):
-            content = workspace.source(path).decode(errors="replace")
+            content = as_utf8(workspace.source(path)).decode(errors="replace")
             if has_keywords(content) and (text := workspace.read(path)):
                 yield text
 

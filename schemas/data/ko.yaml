@@ -152,7 +152,8 @@ hints:
   alert-chain: 알람이 동작하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   against: --against PATH 추가 또는 .kafkalint.yaml에 `{declaration}` 설정
   declare: "`kafkalint live` 실행 또는 .kafkalint.yaml에 `{declaration}` 설정"
-  repair: "{advice}"
+  one-cluster: "같은 클러스터라면 .kafkalint.yaml에 `{entry}` 설정, 아니라면 `{declaration}` 설정"
+  advice: "{advice}"
   review: 해당 줄을 검토한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   declare-storage: 볼륨을 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   bug: 버그 신고

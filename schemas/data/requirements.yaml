@@ -288,6 +288,7 @@ hints:
   templates: render the template, and pipe it to `kafkalint check -`
   files: run `kafkalint live`, or check all hosts' files in one directory
   brokers: check the brokers' repository, or run `kafkalint live`
+  one-cluster: "if these are one cluster, set `{entry}` in .kafkalint.yaml, or else `{declaration}`"
   permissions: grant the denied permissions, and run `kafkalint live` again
   describe-topics: grant the permissions as the notice describes, and run again
   static-setting: set it in the broker's file, delete the dynamic value, and restart the broker
@@ -308,7 +309,7 @@ hints:
   alert-chain: verify that the alerts can fire, then set `{declaration}` in .kafkalint.yaml
   against: add --against PATH, or set `{declaration}` in .kafkalint.yaml
   declare: run `kafkalint live`, or set `{declaration}` in .kafkalint.yaml
-  repair: "{advice}"
+  advice: "{advice}"
   review: review that line, then set `{declaration}` in .kafkalint.yaml
   declare-storage: verify the volumes, then set `{declaration}` in .kafkalint.yaml
   bug: report the bug

@@ -104,7 +104,9 @@ def _possible_recreations(transition: Transition) -> Iterator[Problem]:
 def deletion(removal: Transition) -> Problems:
     """Yield a problem if removing a cluster from the files deletes it."""
     base = removal.base
-    is_unused = is_sample(base) or (base.unit is not None and base.unit.uses_defaults)
+    # Whoever applies the defaults of a module that stays loses the cluster.
+    is_reusable = base.unit is not None and base.unit.uses_defaults
+    is_unused = is_sample(base) or (is_reusable and not removal.is_disabled)
     is_retained = is_released(removal, base)
     if holds_data(base) and removal.must_keep_storage and not (is_unused or is_retained):
         is_possible = base.provisioned is not None and base.provisioned.is_uncertain

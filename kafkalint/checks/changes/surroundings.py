@@ -18,7 +18,7 @@ from kafkalint.model.cluster import StackState, is_ignored, without_keys
 from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.fingerprint import Block
 
-_META_ARGUMENTS = ("count", "for_each", "module", "prevent_destroy", "protect", "retain")
+_META_ARGUMENTS = ("count", "for_each", "enabled", "module", "prevent_destroy", "protect", "retain")
 _ANY_RESOURCE = "any_resource"
 """A type to which only the operations for all resources apply."""
 _STATEMENT = regex(r"(?i)(?:.*\.)?statement(?:\.\d++)?(?=\.)")

@@ -10,14 +10,14 @@ from collections.abc import Iterator
 from pathlib import PurePath
 from typing import NamedTuple
 
-from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.notices import NO_CLUSTER, UNCHECKED_EDIT, Notice
+from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison, input_paths, is_switched_off, leaves_gitops
 from kafkalint.engine.findings import Gap, Report
-from kafkalint.engine.requirements import Checklist, Status
+from kafkalint.engine.requirements import Assessment, Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import is_sample
 from kafkalint.model.inputs import Caveat
@@ -127,9 +127,13 @@ def _loss_of_requirements(comparison: Comparison, base: Cluster, head: Cluster) 
         if caveat and not caveat.blocks_pull_request:
             continue
         requirement_ids.append(requirement_id)
-        if caveat:
+        if caveat and caveat.advice:
+            fix = joined(": ", (caveat.reason, caveat.advice))
+        elif caveat:
             location = f"{caveat.origin.path}:{caveat.origin.line}"
             fix = phrase("comparison.remove-key", name=caveat.name, location=location)
+        elif scripted := _pipeline_assignment(assessment):
+            fix = joined(": ", (scripted, phrase("comparison.supply-values")))
         elif requirement_ids == ["monitoring"]:
             fix = phrase("comparison.restore-alerts")
     if not requirement_ids:
@@ -139,6 +143,11 @@ def _loss_of_requirements(comparison: Comparison, base: Cluster, head: Cluster) 
     )
 
 
+def _pipeline_assignment(assessment: Assessment) -> Reason:
+    reason = assessment.values.get("reason")
+    return reason.find("terraform.set-by-pipeline") if isinstance(reason, Reason) else NO_REASON
+
+
 def new_caveat_notices(comparison: Comparison) -> Iterator[Notice]:
     """Yield a redacted notice for each caveat that costs a met requirement, but is no gap."""
     names = display_names(comparison.head.clusters)
@@ -146,6 +155,7 @@ def new_caveat_notices(comparison: Comparison) -> Iterator[Notice]:
         base = comparison.base_of(head)
         if base is None:
             continue
+        yield from _edited_caveat_notices(comparison, base, head)
         lost_by_caveat: dict[Caveat, list[RequirementId]] = {}
         for requirement_id, in_head in _newly_unknown_requirements(comparison, base, head).items():
             if in_head.caveat and not in_head.caveat.blocks_pull_request:
@@ -159,6 +169,20 @@ def new_caveat_notices(comparison: Comparison) -> Iterator[Notice]:
                 requirements=", ".join(requirement_ids),
             )
             origin = caveat.origin
+            yield Notice("compared", origin.path, origin.line, _printable(comparison, message))
+
+
+def _edited_caveat_notices(
+    comparison: Comparison, base: Cluster, head: Cluster
+) -> Iterator[Notice]:
+    """Yield a notice for each unevaluated input that both revisions have, with other values."""
+    paths = {caveat.origin.path for caveat in base.gaps.caveats if caveat.digest}
+    digests = {caveat.digest for caveat in base.gaps.caveats}
+    for caveat in head.gaps.caveats:
+        origin = caveat.origin
+        is_edited = origin.path in comparison.changes and caveat.digest not in digests
+        if caveat.digest and origin.path in paths and is_edited:
+            message = joined(": ", (UNCHECKED_EDIT, caveat.reason, caveat.advice))
             yield Notice("compared", origin.path, origin.line, _printable(comparison, message))
 
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple, TypeVar
 
+from kafkalint.core.notices import NO_CLUSTER
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
 from kafkalint.engine.comparison.coverage import unchecked_input
 from kafkalint.engine.comparison.unchecked import ChangedPaths
@@ -64,6 +65,7 @@ def cluster_changes(
         transition = replace(
             transition,
             must_keep_storage=_must_keep_storage(comparison, base, head, others),
+            is_disabled=head is None and _is_disabled(comparison, base, successor),
             adopted_topics=tuple(_adopted_topics(comparison, adopters)),
             adopted_resources=frozenset(_adopted_resources(comparison, adopters)),
             base_state=comparison.deployment(base).state,
@@ -73,6 +75,13 @@ def cluster_changes(
             unread_edits=unread_edits,
         )
         yield ClusterChange(transition, comparison.base.environment_of(base))
+
+
+def _is_disabled(comparison: Comparison, base: Cluster, successor: Cluster | None) -> bool:
+    if successor is not None:
+        return is_switched_off(base, successor)
+    notices = (note for note in comparison.head.notices if note.path in base.files)
+    return any(notice.find(NO_CLUSTER.key) for notice in notices)
 
 
 def _deployed_clusters(comparison: Comparison) -> list[Cluster]:

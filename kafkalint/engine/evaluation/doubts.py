@@ -40,13 +40,16 @@ class Doubts:
             return entity.incomplete_reason
         return NO_REASON
 
-    def about_failure(self, rule: Rule, entity: Entity, location: Origin) -> Reason:
+    def about_failure(self, rule: Rule, code: str, entity: Entity, location: Origin) -> Reason:
         """Return why the value at the primary location of a failure may not be deployed."""
         if isinstance(entity, Transition):
             return NO_REASON
         unread = self._cluster.unread_values
         if unread and location.path in unread.default_files:
             return _with_hint(unread)
+        for caveat in self._cluster.gaps.caveats:
+            if (rule.id, code) in caveat.problems:
+                return joined("; ", (caveat.reason, caveat.advice))
         errors = self._cluster.gaps.invalid_files
         # These rules combine the cluster's files, so an invalid one may have what they miss.
         if errors and (rule.group == "monitoring" or self._may_lack_nodes(entity)):

@@ -75,6 +75,8 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
     for requirement_id, assessment in checklist.items():
         hinted = _with_repair_hint(assessment)
         if hinted is None:
+            hinted = _with_one_cluster_hint(assessment, cluster, directory)
+        if hinted is None:
             hinted = _with_running_cluster_hint(assessment, cluster)
         if hinted is None:
             hinted = _with_validator_hint(assessment, cluster)
@@ -114,8 +116,24 @@ def _with_declarations(checklist: Checklist) -> Checklist:
 def _with_repair_hint(assessment: Assessment) -> Assessment | None:
     reason = assessment.values.get("reason")
     if isinstance(reason, Reason) and (advice := repair_advice(reason)):
-        return _with_hint(assessment, "repair", advice=advice)
+        return _with_hint(assessment, "advice", advice=advice)
     return None
+
+
+def _with_one_cluster_hint(
+    assessment: Assessment, cluster: Cluster, directory: str
+) -> Assessment | None:
+    """Return the assessment with the entry that joins a cluster and its topics, if that helps."""
+    caveat = assessment.caveat
+    has_foreign_topic = caveat is not None and caveat.reason.find("unknown.unattached-topic")
+    if not cluster.source.paths_as_one or not (has_foreign_topic or assessment.hint == "brokers"):
+        return None
+    items = [_yaml_paths("path", cluster.source.paths_as_one, directory)]
+    if cluster.unit:
+        items.append(_yaml_paths("var-files", cluster.unit.var_files, directory))
+    name = _yaml_scalar(cluster.configured.declaration or "NAME")
+    entry = _yaml_mapping("clusters", [_yaml_mapping(name, items)])
+    return _with_hint(assessment, "one-cluster", entry=entry)
 
 
 def _with_running_cluster_hint(assessment: Assessment, cluster: Cluster) -> Assessment | None:

@@ -46,6 +46,7 @@ from kafkalint.model.facts.quorum import quorum, serves_only_its_node
 from kafkalint.model.facts.storage import data_directories
 from kafkalint.model.facts.tokens import accepts_unsigned_tokens
 from kafkalint.model.facts.topics import broker_variants, min_isr, replication_factor, used_topics
+from kafkalint.model.inputs import Caveat
 
 _MIN_NODES = 3
 """The required number of brokers, and of voters in the quorum."""
@@ -70,6 +71,9 @@ def assess(requirement_id: RequirementId, cluster: Cluster, violations: Violatio
             return _unresolved(cluster, error.reason)
     if requirement_id not in violations.possible:
         return _prove(requirement_id, cluster)
+    for caveat in cluster.gaps.caveats:
+        if caveat.problems and violations.possible[requirement_id].find(caveat.reason.key):
+            return _because_of(caveat)
 
     # The proof has the more specific hint, if it finds an unknown value too.
     with suppress(UnreportedViolationError):
@@ -92,8 +96,13 @@ def _prove(requirement_id: RequirementId, cluster: Cluster) -> Assessment:
     caveats = [caveat for caveat in all_caveats if requirement_id in caveat.requirements]
     if not caveats:
         return replace(assessment, qualifiers=limits)
-    caveat = max(caveats, key=lambda caveat: caveat.blocks_pull_request)
-    return Assessment(Status.UNKNOWN, "unresolved", {"reason": caveat.reason}, "review", caveat)
+    return _because_of(max(caveats, key=lambda caveat: caveat.blocks_pull_request))
+
+
+def _because_of(caveat: Caveat) -> Assessment:
+    values = {"reason": caveat.reason, "advice": caveat.advice}
+    hint = "advice" if caveat.advice else "review"
+    return Assessment(Status.UNKNOWN, "unresolved", values, hint, caveat)
 
 
 def _prove_from_values(requirement_id: RequirementId, cluster: Cluster) -> Assessment:

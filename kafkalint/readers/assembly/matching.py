@@ -167,15 +167,15 @@ def _connects_only_to(addresses: _BrokerAddresses, part: Cluster) -> bool:
     """Return whether every provider of some topics, ACLs or users is known to use an address."""
     if not _declares_resources(part):
         return False
-    lists = _provider_lists(part)
+    lists = provider_lists(part)
     return bool(lists) and all(any(map(addresses.includes, servers)) for servers in lists)
 
 
 def _provider_addresses(part: Cluster) -> set[Address]:
-    return set().union(*_provider_lists(part))
+    return set().union(*provider_lists(part))
 
 
-def _provider_lists(part: Cluster) -> list[set[Address]]:
+def provider_lists(part: Cluster) -> list[set[Address]]:
     """Return the bootstrap servers of each provider; an empty set where they are unknown."""
     lists = []
     for service in part.related_services:

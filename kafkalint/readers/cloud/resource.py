@@ -77,7 +77,7 @@ class Resource(Record):
     uncertain: Reason = NO_REASON
     """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
     repetitions: dict[str, Value[object]] = field(default_factory=dict)
-    """Its unknown "count" or "for_each", and under "module" that of a call above it."""
+    """Its unknown "count", "for_each" or "enabled", and under "module" that of a call above it."""
     is_counted: bool = False
     """Whether a `count` or `for_each` sets its number of instances, rather than switches it on."""
     module: ModuleRelease | None = None  # the remote module that declares it

@@ -213,13 +213,19 @@ def _settings_from_text(value: Value[object], subject: Reason) -> Settings:
 
 def _entry(entry: Property, value: Value[object]) -> Value[str]:
     origins = _entry_origins(entry, value)
-    text = entry.value.strip()
+    text = properties.trimmed(entry.value)
     if not value.is_known and "${" in text:
         unresolved = placeholder(text)
         reason = phrase("unknown.value", name=unresolved) if unresolved else value.reason
         inputs = value.reason.inputs
         if "${local." not in text:  # A local value may depend on any of them.
             inputs = tuple(missing for missing in inputs if _has_placeholder(text, missing.name))
+        is_template_variable = "." not in (unresolved or "")  # It may have another name.
+        causes = value.reason.inputs if is_template_variable and not inputs else inputs
+        if scripted := next((missing for missing in causes if missing.set_at), None):
+            location = scripted.set_at
+            reason = phrase("terraform.set-by-pipeline", name=scripted.name, location=location)
+            inputs = inputs or (scripted,)
         return unknown(because(verbatim(entry.key), reason).with_inputs(inputs), *origins)
     provenance = value.provenance if value.is_known else Provenance.EXPLICIT
     return Value(text, origins, provenance, sensitive=is_secret(entry.key, text))

@@ -29,6 +29,8 @@ TOPIC_MODULES = ("kafka_topic", "kafka_topics", "kafka_lib")
 TOPIC_TASK = regex(rf"(?:{'|'.join(TOPIC_MODULES)}):")
 SERVER_FILES = ("server.properties", "broker.properties", "controller.properties")
 """The names of the files in Kafka's distribution."""
+PIPELINE_ENDINGS = (".yaml", ".yml", ".sh", ".bash", ".mk", "Makefile", "justfile", "Jenkinsfile")
+"""The names of the files that may hold the commands which deploy a chart or a module."""
 
 _KEYWORDS = (b"--override", b".properties", b"sed -", b"yq ", b"kubectl", b"oc ", b"kafka update-")
 _ADMIN_TOOL = regex("|".join((*ADMIN_TOOLS, STORAGE_TOOL, TOPIC_TASK.pattern)).encode())

@@ -33,6 +33,10 @@ _MAKE_VARIABLE = regex(r"(?<!\$)\$\((\w+)\)")
 _MAX_LINE = 10_000
 _MAX_MAKE_VALUE = 2_000
 _LOGICAL_LINE = regex(r"(?:\\\r?\n|[^\n])+")
+_MESSAGE = regex(r"\b(?:echo|printf) [^\n;&|]*|\A[ -]*+(?:name|description): .*")
+_FOLDED_LINE = regex(r"(?<!\\)(?<!\\\r)\n(?=[ \t]++--?\w)")
+"""The line break before an option, in a command that YAML folds."""
+_CONTINUATION = regex(r"\\\r?\n")
 _COMMENT = regex(r"\s*(?:#|//|;|\*\s+[A-Za-z]|<!--)")
 _PROSE_BLOCK = regex(
     r'(?ms)^[ \t]*(?:/\*.*?(?:\*/|\Z)|\{#.*?(?:#\}|\Z)|output "[^"\n]*" \{$.*?(?:^\}|\Z))'
@@ -146,6 +150,16 @@ def logical_lines(text: Text) -> Iterator[Text]:
         position = match.start()
         if not _COMMENT.match(match[0]):
             yield text._replace(content=match[0][:_MAX_LINE], line=number)
+
+
+def command_lines(text: Text) -> dict[int, str]:
+    """Return the lines by number, joined with their continuations and without messages."""
+    code = text._replace(content=_FOLDED_LINE.sub("\\\\\n", text.code))
+    lines = {}
+    for line in logical_lines(code):
+        joined = _CONTINUATION.sub(" ", line.content)
+        lines[line.line] = _MESSAGE.sub("", joined)
+    return lines
 
 
 def _recipes(text: Text, is_relevant: ScriptFilter) -> Iterator[Script]:

@@ -6,6 +6,7 @@ import os
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
+from kafkalint.readers.commands import PIPELINE_ENDINGS
 from kafkalint.readers.interface import SourceFile, Workspace, reader
 
 NAME = "helm"
@@ -29,21 +30,17 @@ VALUES_FILE_KEYS = (
 )
 """The keys for values files of Kustomize, Skaffold, Fleet, Helmsman, Argo CD and Ansible."""
 _VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
+CHART_KEYS = ("chartPath", "chart_ref")
+"""The keys for the chart of Skaffold and Ansible."""
+_CHART_KEY = regex(rb"chart(?:Path|_ref):")
 _HELM_CALL = regex(
     rb'helm_release"|helm (?:-\S+ \S+ ){0,3}"?\$'
     rb'|(?:helm|HELM\w{0,9}[)}]?"?) [^\n]{0,200}?\b(?:install|upgrade|template) '
 )
-_INSTALLER_ENDINGS = (
-    ".yaml",
-    ".yml",
-    ".sh",
-    ".bash",
-    ".tf",
-    ".mk",
-    "Makefile",
-    "justfile",
-    "Jenkinsfile",
-)
+_TOOL_KEYS = (b"apps:", b"helm:", b"targetCustomizations:", b"[apps")
+"""The top-level keys of Helmsman and Fleet."""
+_OTHER_TOOL = regex(rb'argocd app (?:create|set) |"argocd_application"')
+INSTALLER_ENDINGS = (*PIPELINE_ENDINGS, ".tf", ".toml")
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 _HELMFILE = regex(r"(?:^|/)(?:helmfile\.d/|(?:[^/]*[._-])?helmfile)[^/]*\.ya?ml(?:\.gotmpl)?\Z")
 
@@ -86,9 +83,16 @@ def claims(path: str, content: bytes) -> bool:
 
 def may_pass_values(path: str, content: bytes) -> bool:
     """Return whether the file may be a script, a CI job or a tool's file that installs a chart."""
-    if not path.endswith(_INSTALLER_ENDINGS):
-        return False
-    return bool(_HELM_CALL.search(content) or _VALUES_FILE_KEY.search(content))
+    return path.endswith(INSTALLER_ENDINGS) and has_installer_keywords(content)
+
+
+def has_installer_keywords(content: bytes) -> bool:
+    """Return whether a text may have a command or the section of a tool that installs a chart."""
+    if any(sign.search(content) for sign in (_HELM_CALL, _VALUES_FILE_KEY, _CHART_KEY)):
+        return True
+    if b"argocd" in content and _OTHER_TOOL.search(content):
+        return True
+    return content.startswith(_TOOL_KEYS) or any(b"\n" + key in content for key in _TOOL_KEYS)
 
 
 def may_hold_values(path: str, content: bytes) -> bool:

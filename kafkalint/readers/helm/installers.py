@@ -6,10 +6,12 @@ values that a convention chose.
 
 from __future__ import annotations
 
+import json
 import posixpath
+import tomllib
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 
 from kafkalint.core import paths as local_paths
@@ -19,21 +21,19 @@ from kafkalint.core.values import Span
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers import file_search
-from kafkalint.readers.commands import embedded
-from kafkalint.readers.helm import VALUES_FILE_KEYS, local_clusters, releases
-from kafkalint.readers.helm.releases import Layer
+from kafkalint.readers.commands import embedded, is_illustration
+from kafkalint.readers.commands.pipelines import Pipeline
+from kafkalint.readers.helm import CHART_KEYS, VALUES_FILE_KEYS, local_clusters, releases
+from kafkalint.readers.helm.releases import Layer, Release
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import objects
-from kafkalint.syntax import hcl, yaml
+from kafkalint.syntax import failures, hcl, yaml
 from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Object, Template
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
+from kafkalint.workspace.environment_files import environment_of, environment_word
 
-_MESSAGE = regex(r"\b(?:echo|printf) [^\n;&|]*")
-_FOLDED_LINE = regex(r"(?<!\\)(?<!\\\r)\n(?=[ \t]+(?:--\w|-[fn] ))")
-"""The line break before an option, in a command that YAML folds."""
-_CONTINUATION = regex(r"\\\r?\n")
 _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
 _PROGRAM_VARIABLE = regex(r'"?\$[({]?HELM(?:_?(?:BIN|CMD|BINARY|3))?\b[)}]?"?(?= )')
 _COMMAND = regex(
@@ -41,7 +41,10 @@ _COMMAND = regex(
     r'|(?:-\S+ \S+ ){0,3}"?\*"?) ([^\n;&|]*)'
 )
 """A command that installs a chart, or whose subcommand is a variable; and its arguments."""
-_FILE_OPTION = regex(r"\s(?:-f|--values)[ =]+(\S+)")
+_ARGO_COMMAND = regex(r"\bargocd app (?:create|set) ([^\n;&|]*)")
+_ARGO_PATH = regex(r"\s--path[ =]+(\S+)")
+_ARGO_OPTION = regex(r"\s(?:-p|--parameter|--helm-set(?:-string|-file)?)(?=[ =])")
+_FILE_OPTION = regex(r"\s(?:-f|--values|--values-literal-file)[ =]+(\S+)")
 _SET_OPTION = regex(r"\s--set(?:-\w+)?[ =]+(\S+)")
 _OPTION = regex(
     r"\s(?:-[fn]|--(?:values|set[\w-]*|namespace|version|timeout|repo|kube[\w-]+))[ =]+\S+|\s-\S+"
@@ -50,10 +53,12 @@ _OPTION = regex(
 _REPOSITORY_CHART = regex(r"oci://.*|\w[\w-]*/[\w-]+")
 _TEMPORARY_PATH = regex(r"(?<![a-z])(?:hack|kind|minikube|k3d|devcontainer|pr|preview)(?![a-z])")
 _COPY = regex(r"\b(?:cp|ln|mv|rsync|helm package) ")
+_TOOL_SECTION = regex(r"(?m)^(?:apps|helm|targetCustomizations):")
 _TEMPLATE_LINE = regex(r"\s*\{\{(?!-?\s*end\b)")
 _WORD = regex(r"[\w./*-]+")
+_RELEASE_KEYS = (*VALUES_FILE_KEYS, *CHART_KEYS)
 _INLINE_KEYS = ("values", "valuesInline", "valuesObject", "overrides", "release_values")
-_PARAMETER_KEYS = ("setValues", "setValueTemplates", "set")
+_PARAMETER_KEYS = ("setValues", "setValueTemplates", "set", "setString")
 _UNPARSED_KEYS = ("fileParameters", "set_values", "valuesFrom")
 _POST_RENDERER = "--post-renderer"
 _START = Span(1, 1, 1, 1)
@@ -70,9 +75,11 @@ class Installer:
         inline: The values that it sets itself.
         caveats: Its open keys and options.
         local_chart: The directory of the chart, if Terraform installs a local one.
-        chart: The chart as written in a command or in Terraform; otherwise "".
+        chart: The chart as written, if it is beside the values; otherwise "".
         has_literal_values: Whether it certainly installs its chart with nothing but its `files`.
         is_temporary: Whether it is for a local cluster or the preview of a pull request.
+        lines: The lines on which it starts; a command may be repeated.
+        pipeline: Its file, which shows the environment of each line.
     """
 
     path: str
@@ -84,6 +91,71 @@ class Installer:
     chart: str = ""
     has_literal_values: bool = False
     is_temporary: bool = False
+    lines: tuple[int, ...] = ()
+    pipeline: Pipeline | None = field(default=None, compare=False)
+
+    @property
+    def environment(self) -> str:
+        """The environment that its file or the names in it show, or ""."""
+        names = ("", self.path, *self.files, *sorted(self.words))
+        return environment_of(environment_word(" ".join(names)))
+
+    def may_deploy_production(self, chart: str) -> bool:
+        """Return whether it is not known to be a test, an example or for another environment."""
+        if self.environment:
+            return self.environment == "production"
+        if self.is_temporary:
+            return False
+        chart_file = posixpath.join(chart, "Chart.yaml")
+        return not any(is_illustration(path, chart_file) for path in (self.path, *self.files))
+
+    def installs(self, release: Release, workspace: Workspace) -> bool:
+        """Return whether it may create the deployment that a conventional release models."""
+        chart = release.chart.directory or ""
+        if release.unit.values:
+            return self.passes(release.unit.path, chart)
+        if self.local_chart == chart and not self.files:
+            return True
+        # The defaults stand for production, and most commands without files only test the chart.
+        if self.environment == "production" and self.mentions(chart):
+            return True
+        if not self.files or not self.may_deploy_production(chart):
+            return False
+        has_own_release = self.resolved_files(chart, workspace) is not None
+        return not has_own_release and self.may_install(chart, workspace)
+
+    def overriding_line(self, release: Release, workspace: Workspace) -> int:
+        """Return a line on which it may add inline values to a conventional release, or 0."""
+        if not self.inline or self.pipeline is None:
+            return 0
+        chart = release.chart.directory or ""
+        named_environment = environment_of(environment_word(release.unit.path))
+        environment = named_environment or "production"
+        if not self.installs(release, workspace):
+            if self.files or not self._names(chart, workspace):
+                return 0
+            # Without the values file of an environment, it is another release.
+            is_unnamed = not (named_environment and release.unit.values)
+            may_be_same = is_unnamed and self.may_deploy_production(chart)
+            if not may_be_same and self.environment != environment:
+                return 0
+        for line in self.lines:
+            if self.pipeline.environment(line) in ("", environment):
+                return line
+        return 0
+
+    def _names(self, chart: str, workspace: Workspace) -> bool:
+        """Return whether its chart is the local one in a directory, rather than a namesake."""
+        name = self.chart.rstrip("/")
+        if not name or posixpath.basename(name) == "*":
+            return bool(name) and self.may_install(chart, workspace)
+        paths = [_resolve(start, name) for start in self._working_directories(workspace)]
+        local = [path for path in paths if releases.is_chart(path, workspace)]
+        if local or name.startswith("oci://"):
+            return chart in local
+        if name == ".":  # It runs in another directory.
+            return self.pipeline is not None and chart in self.pipeline.text.code
+        return fnmatchcase(f"/{chart}", f"*/{_suffix(name)}")
 
     def resolved_files(self, chart: str, workspace: Workspace) -> list[str] | None:
         """Return the paths of all values that it passes to a local chart; None if that is unknown.
@@ -165,10 +237,13 @@ class Installer:
 
 def find(text: Text) -> Iterator[Installer]:
     """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
-    lines = _command_lines(text)
+    pipeline = Pipeline(text)
+    lines = embedded.command_lines(text)
     may_be_local = any(map(local_clusters.MENTION.search, lines.values()))
     local_lines = local_clusters.local_lines(text) if may_be_local else set()
-    for installer in (*_of_commands(text, lines, local_lines), *_of_definitions(text)):
+    commands = (*_of_commands(pipeline, lines, local_lines), *_of_argo_commands(pipeline, lines))
+    for found in (*commands, *_of_definitions(text)):
+        installer = replace(found, pipeline=pipeline)
         if _TEMPORARY_PATH.search(text.path):
             yield replace(installer, is_temporary=True)
         elif may_be_local:
@@ -178,32 +253,47 @@ def find(text: Text) -> Iterator[Installer]:
             yield installer
 
 
-def _command_lines(text: Text) -> dict[int, str]:
-    """Return the lines by number, joined with their continuations and without messages."""
-    code = text._replace(content=_FOLDED_LINE.sub("\\\\\n", text.code))
-    lines = {}
-    for line in embedded.logical_lines(code):
-        joined = _CONTINUATION.sub(" ", line.content)
-        lines[line.line] = _MESSAGE.sub("", joined)
-    return lines
-
-
-def _of_commands(text: Text, lines: dict[int, str], local_lines: set[int]) -> Iterator[Installer]:
-    is_local: dict[tuple[str, str], bool] = {}
+def _of_commands(
+    pipeline: Pipeline, lines: dict[int, str], local_lines: set[int]
+) -> Iterator[Installer]:
+    numbers: dict[tuple[str, str], list[int]] = {}
     for number, line in lines.items():
-        source = _VARIABLE.sub("*", _PROGRAM_VARIABLE.sub("helm", line))
-        for command in _COMMAND.findall(source):
-            is_local[command] = is_local.get(command, True) and number in local_lines
+        source = _PROGRAM_VARIABLE.sub("helm", line)
+        if "helm " in source:
+            for command in _COMMAND.findall(_VARIABLE.sub("*", source)):
+                numbers.setdefault(command, []).append(number)
 
-    for (subcommand, quoted_arguments), is_temporary in is_local.items():
-        arguments = " " + quoted_arguments.replace('"', "").replace("'", "")
-        if "--dry-run" not in arguments:
-            installer = _of_command(text, arguments)
-            chart = _chart_argument(arguments)
-            is_literal = bool(subcommand and chart) and not installer.inline
-            yield replace(
-                installer, chart=chart, has_literal_values=is_literal, is_temporary=is_temporary
-            )
+    for (subcommand, quoted_arguments), rows in numbers.items():
+        arguments = _unquoted(quoted_arguments)
+        if "--dry-run" in arguments:
+            continue
+        chart = _chart_argument(arguments)
+        for row, options in pipeline.stored_options(lines[rows[0]], "--set").items():
+            if pipeline.environment(row) in ("", "production"):
+                arguments += _unquoted(_VARIABLE.sub("*", options).removesuffix(")"))
+        installer = _of_command(pipeline.text, arguments)
+        yield replace(
+            installer,
+            chart=chart,
+            has_literal_values=bool(subcommand and chart) and not installer.inline,
+            is_temporary=local_lines.issuperset(rows),
+            lines=tuple(rows),
+        )
+
+
+def _of_argo_commands(pipeline: Pipeline, lines: dict[int, str]) -> Iterator[Installer]:
+    path = ""  # `app set` does not repeat that of `app create`.
+    for number, line in lines.items():
+        for quoted_arguments in _ARGO_COMMAND.findall(line):
+            arguments = _unquoted(_VARIABLE.sub("*", quoted_arguments))
+            path = next(iter(_ARGO_PATH.findall(arguments)), path)
+            if path:
+                installer = _of_command(pipeline.text, _ARGO_OPTION.sub(" --set", arguments))
+                yield replace(installer, chart=f"./{path}", lines=(number,))
+
+
+def _unquoted(arguments: str) -> str:
+    return " " + arguments.replace('"', "").replace("'", "")
 
 
 def _of_definitions(text: Text) -> Iterator[Installer]:
@@ -211,12 +301,63 @@ def _of_definitions(text: Text) -> Iterator[Installer]:
         with suppress(InputError):  # Terraform cannot apply an invalid file.
             for block in hcl.read(text).of_type("resource"):
                 if block.labels[:1] == ("helm_release",):
-                    yield _of_terraform(text.path, block.body)
-    if any(key in text.plain for key in VALUES_FILE_KEYS):
-        for document in yaml.roots(text):
-            for node in document.all():
-                if isinstance(node, Mapping) and any(key in node for key in VALUES_FILE_KEYS):
+                    yield replace(_of_terraform(text.path, block.body), lines=(block.span.line,))
+                elif block.labels[:1] == ("argocd_application",):
+                    yield from _of_terraform_application(text.path, block.body)
+    elif text.path.endswith((".yaml", ".yml")) and _TOOL_SECTION.search(text.plain):
+        with failures.probing():
+            documents = yaml.mappings(text)
+        for document in documents:
+            yield from _of_fleet_or_helmsman(document)
+    elif text.path.endswith(".toml"):
+        yield from _of_helmsman_toml(text)
+    if any(key in text.plain for key in _RELEASE_KEYS):
+        for root in yaml.roots(text):
+            for node in root.all():
+                if isinstance(node, Mapping) and any(key in node for key in _RELEASE_KEYS):
                     yield _of_mapping(node)
+
+
+def _of_helmsman_toml(text: Text) -> Iterator[Installer]:
+    with suppress(tomllib.TOMLDecodeError, RecursionError):  # Helmsman cannot apply it either.
+        document = json.dumps(tomllib.loads(text.content), default=str)
+        line = text.content.count("\n", 0, text.content.find("[apps")) + 1
+        converted = Text(text.path, document, within=Span(line, 1, line, 1))
+        for root in yaml.mappings(converted):
+            yield from _of_fleet_or_helmsman(root, with_files=True)
+
+
+def _of_fleet_or_helmsman(document: Mapping, *, with_files: bool = False) -> Iterator[Installer]:
+    """Yield the releases. In YAML, those with values files are found by their key instead."""
+    found: list[tuple[Node | None, str]] = [
+        (app.value, "") for app in document.mapping("apps") or ()
+    ]
+    if posixpath.basename(document.path) in ("fleet.yaml", "fleet.yml"):
+        bundle_chart = document.word("helm", "chart") or "."
+        targets = document.sequence("targetCustomizations") or ()
+        found = [(part.get("helm"), bundle_chart) for part in (document, *targets)]
+    for release, default_chart in found:
+        if not isinstance(release, Mapping):
+            continue
+        if not with_files and any(key in release for key in VALUES_FILE_KEYS):
+            continue
+        chart = release.word("chart") or default_chart
+        if chart and release.word("enabled") != "false":
+            yield replace(_of_mapping(release), chart=chart)
+
+
+def _of_terraform_application(path: str, application: Body) -> Iterator[Installer]:
+    sources = (item for spec in application.of_type("spec") for item in spec.body.of_type("source"))
+    for source in sources:
+        chart = _pattern(source.body.expression("path"))
+        for options in source.body.of_type("helm"):
+            files = [_pattern(item) for item in _items(options.body.expression("value_files"))]
+            is_computed = "values" in options.body.attributes or options.body.of_type("dynamic")
+            inline = [Layer("", None)] if is_computed else []
+            for name, value in _terraform_parameters(options.body, "parameter"):
+                inline += _parameter(path, name, value)
+            installer = _installer(path, chart, files, inline)
+            yield replace(installer, chart=f"./{chart}", lines=(options.span.line,))
 
 
 def of_application_template(text: Text) -> Iterator[Installer]:
@@ -233,7 +374,7 @@ def of_application_template(text: Text) -> Iterator[Installer]:
         if "plugin" in source or any(map(_TEMPLATE_LINE.match, lines[source.span.line :])):
             continue
         chart = posixpath.basename(source.word("path").rstrip("/"))
-        yield replace(_of_mapping(options), words=frozenset({chart}))
+        yield replace(_of_mapping(options), words=frozenset({chart}), pipeline=Pipeline(text))
 
 
 def _of_command(script: Text, arguments: str) -> Installer:
@@ -352,7 +493,9 @@ def _of_mapping(release: Mapping) -> Installer:
     inline = [Layer("", release.mapping(key)) for key in _INLINE_KEYS if key in release]
     inline += [Layer("", None) for key in _UNPARSED_KEYS if key in release]
     inline += _mapping_parameters(release)
-    return _installer(release.path, " ".join(_texts(release)), files, inline)
+    installer = _installer(release.path, " ".join(_texts(release)), files, inline)
+    chart = "".join(name for key in CHART_KEYS for name in _texts(release.get(key)))
+    return replace(installer, chart=chart, lines=(release.span.line,))
 
 
 def _mapping_parameters(release: Mapping) -> Iterator[Layer]:

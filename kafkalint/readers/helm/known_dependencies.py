@@ -22,7 +22,7 @@ from kafkalint.readers.helm.chart_values import ChartValues, merged, with_global
 from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
 from kafkalint.readers.helm.embedded_brokers import kafka_switches
 from kafkalint.readers.helm.local_charts import RenderedChart
-from kafkalint.readers.helm.releases import Release
+from kafkalint.readers.helm.releases import Layer, Release
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import from_node
@@ -174,6 +174,21 @@ class KnownCharts:
         names = ("values.yaml", "Chart.yaml", "requirements.yaml")
         paths = (posixpath.join(directory, name) for name in names)
         return tuple(path for path in paths if releases.exists(path, self._workspace))
+
+    def keys(self, directory: str) -> set[str]:
+        """Return the top-level keys of the values that a chart accepts."""
+        dependencies = (dependency.key for dependency in self._index.dependencies(directory))
+        return {*self.defaults(directory).entries, *self.template_keys(directory), *dependencies}
+
+    def as_subchart(self, layers: Sequence[Layer], directory: str) -> Iterator[Layer]:
+        """Yield the values under a chart's name, which an umbrella chart passes on to it."""
+        description = self._index.description(directory)
+        name = description.word("name") if description else ""
+        if name in self.defaults(directory):
+            return
+        for layer in layers:
+            if layer.values is not None and (section := layer.values.mapping(name)):
+                yield Layer("", section)
 
     def template_keys(self, directory: str) -> set[str]:
         """Return the top-level values that a chart's templates use."""

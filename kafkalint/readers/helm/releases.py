@@ -39,11 +39,11 @@ _DOT = regex(r"(?<!\\)\.")
 _TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
 """Values that `helm --set` converts from strings even if they are quoted."""
 
-_TARGETS = frozenset("environments environment envs env clusters stages regions sites".split())
+TARGETS = frozenset("environments environment envs env clusters stages regions sites".split())
 """Directories with one entry for each deployment."""
 # Helm takes values files as arguments, which are often not in the repository. These are our lists
 # of conventional names; ci/ holds the inputs of chart-testing, which are not deployed.
-_VALUES = _TARGETS | {"values", "value", "overrides", "override", "profiles", "vars"}
+_VALUES = TARGETS | {"values", "value", "overrides", "override", "profiles", "vars"}
 _SHARED = frozenset({"common", "base", "global", "shared", "default", "defaults"})
 _NOT_VALUES = frozenset("templates charts crds ci tests docs examples snapshots".split())
 _OTHER_FILES = frozenset({"secret", "secrets", "schema", "helmfile"})
@@ -323,13 +323,13 @@ class ValuesFiles:
 
     def _outside(self, directory: str, chart_keys: set[str]) -> Iterator[str]:
         """Yield the files near the chart that are named after it, or after no other component."""
-        chart = _subject(posixpath.basename(directory))
+        chart = subject(posixpath.basename(directory))
         siblings = self._files.directories(posixpath.dirname(directory))
         is_alone = sum(is_chart(path, self._files) for path in siblings) == 1
         for parent in ancestors(directory, self._files):
             for path in self._around(parent):
                 parts = posixpath.splitext(path.removeprefix(posixpath.join(parent, "")))[0]
-                subjects = {_subject(part) for part in parts.split("/")} - {()}
+                subjects = {subject(part) for part in parts.split("/")} - {()}
                 if chart not in subjects and not is_alone:
                     continue
                 file_keys = self._keys(path)
@@ -371,7 +371,7 @@ def names_deployment(stack: tuple[Layer, ...], directory: str) -> bool:
     name = stack[-1].name.removeprefix(posixpath.join(directory, ""))
     if not all(_is_shared(layer.name) for layer in stack[:-1]):
         return environment_word(stack[-1].name) != environment_word(stack[-2].name)
-    return bool(environment_word(name) or (_TARGETS | {"values"}).intersection(name.split("/")))
+    return bool(environment_word(name) or (TARGETS | {"values"}).intersection(name.split("/")))
 
 
 def directory_version(path: str, chart: str) -> str:
@@ -408,7 +408,7 @@ def _stem(path: str) -> str:
     return posixpath.splitext(posixpath.basename(path))[0]
 
 
-def _subject(name: str) -> tuple[str, ...]:
+def subject(name: str) -> tuple[str, ...]:
     """Return the words that identify a component: ("kafka",) for "kafka-values-prod"."""
     generic = _VALUES | _SHARED | {"helm", "chart"}
     return tuple(word for word in _words(name) if word not in generic and not environment_of(word))

@@ -25,7 +25,7 @@ from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.fingerprint import digest
-from kafkalint.model.inputs import Caveat, UnreadInput
+from kafkalint.model.inputs import Caveat, Override, UnreadInput
 from kafkalint.readers import helm
 from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.helm import (
@@ -50,6 +50,7 @@ from kafkalint.readers.helm.helmfiles import Helmfile
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.known_dependencies import KnownCharts, UnknownChart
 from kafkalint.readers.helm.local_charts import RenderedChart
+from kafkalint.readers.helm.overrides import Overrides
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
@@ -65,6 +66,7 @@ from kafkalint.workspace.workspace import Files
 _CLUSTER_PART = regex(
     r"(?m)^kind: *[\"']?Kafka|image:.{0,300}(?:kafka|zookeeper|cp-server)|(?i:listeners)"
 )
+_MONITOR = regex(r"(?m)^kind: *[\"']?\w+(?:Monitor|Scrape)")
 _RESOURCE_READERS = frozenset(MANIFEST_READERS) - {helm.NAME}
 # Our limit on the switches to try, since each costs a rendering of the chart.
 _MAX_SWITCHES = 3
@@ -142,6 +144,7 @@ class Output(Rendering):
         unread: The unavailable values or incompletely rendered template of a unit.
         unread_templates: The same by template, for one whose literal parts are read by themselves.
         caveats: The open keys of the release of each unit.
+        overrides: The further values that the repository may pass to each unit.
         texts: The rendered templates of each unit.
         digests: The `Source.manifests_digest` of each unit that has one.
         installers: The scripts and tools that pass values to Helm, but are not evaluated.
@@ -161,6 +164,7 @@ class Output(Rendering):
     unread: dict[Unit, UnreadInput] = field(default_factory=dict)
     unread_templates: dict[str, UnreadInput] = field(default_factory=dict)
     caveats: dict[Unit, tuple[Caveat, ...]] = field(default_factory=dict)
+    overrides: dict[Unit, tuple[Override, ...]] = field(default_factory=dict)
     namespaces: dict[Unit, str] = field(default_factory=dict)
     texts: dict[Unit, tuple[Text, ...]] = field(default_factory=dict)
     digests: dict[Unit, str] = field(default_factory=dict)
@@ -201,6 +205,8 @@ class Output(Rendering):
         if unit := cluster.unit:
             cluster = cluster.with_caveats(self.caveats.get(unit, ()))
             cluster = self._with_manifests(cluster, unit)
+            if overrides := self.overrides.get(unit):
+                cluster = replace(cluster, gaps=replace(cluster.gaps, overrides=overrides))
         for installer in self._installers_of_values(cluster):
             cluster = cluster.with_caveats(installer.caveats)
         if unread := self._unread_input(cluster):
@@ -301,6 +307,9 @@ class Units:
         self._offers = offers.LocalOffers(files, selection.excluded, self._renders_brokers)
         self._known = KnownCharts(self._index, files)
         self._values_files = releases.ValuesFiles(files)
+        self._overrides = Overrides(
+            selection, files, self._index, self._known, self._output.installers
+        )
         self._has_server = cache(lambda directory: local_charts.has_server(directory, files))
         self._installed: set[str] = set()
         self._searchable_characters = _MAX_INSTALLER_CHARACTERS
@@ -672,7 +681,7 @@ class Units:
         comparable = {
             installer.path
             for installer in self._output.installers
-            if release.unit.values and _installs(installer, release, self._files)
+            if release.unit.values and installer.installs(release, self._files)
         }
         for reference, path in self._unevaluated:
             if reference.directory == directory and path in comparable:
@@ -699,36 +708,29 @@ class Units:
         return text is not None and bool(chart_name) and _has_word(text.code, chart_name)
 
     def _differing_installation(self, result: _Result) -> Release | None:
-        """Return a conventional release as an installer creates it, if that changes the result."""
+        """Return a conventional release as an installer creates it, if its files differ."""
         release = result.release
         directory = release.chart.directory or ""
         switches = release.layers[: len(release.unit.enabled_by)]
-        relevant = (
-            item for item in self._output.installers if _installs(item, release, self._files)
-        )
+        relevant = (item for item in self._output.installers if item.installs(release, self._files))
         for number, installer in enumerate(relevant):
             passed = installer.layers(release.layers, directory, self._files)
-            layers = (*switches, *passed, *self._as_subchart(passed, directory))
+            layers = (*switches, *passed, *self._known.as_subchart(passed, directory))
             installed = replace(release, origin=Origin(installer.path), layers=layers)
             if number == _MAX_INSTALLERS or any(layer.values is None for layer in layers):
                 return installed
-            if plain(installed.values) == plain(release.values):
-                continue
-            other = self._evaluate(installed)
-            is_same_cluster = other.fingerprint() == result.fingerprint()
-            if not is_same_cluster or other.alerting_rules != result.alerting_rules:
+            # Its inline values are an override, unless they only undo what its files change.
+            files = passed[: len(installer.files)]
+            layers = (*switches, *files, *self._known.as_subchart(files, directory))
+            with_files = replace(release, layers=layers)
+            if self._differs(with_files, result) and self._differs(installed, result):
                 return installed
         return None
 
-    def _as_subchart(self, layers: Sequence[Layer], directory: str) -> Iterator[Layer]:
-        """Yield the values under a chart's name, which an umbrella chart passes on to it."""
-        description = self._index.description(directory)
-        name = description.word("name") if description else ""
-        if name in self._known.defaults(directory):
-            return
-        for layer in layers:
-            if layer.values is not None and (nested := layer.values.mapping(name)):
-                yield Layer("", nested)
+    def _differs(self, release: Release, result: _Result) -> bool:
+        if plain(release.values) == plain(result.release.values):
+            return False
+        return self._evaluate(release).manifests_digest() != result.manifests_digest()
 
     def _add_chart(self, directory: str, declared: Sequence[Release]) -> None:
         remaining = MAX_RELEASES
@@ -863,8 +865,7 @@ class Units:
 
     def _conventional_stacks(self, directory: str) -> list[tuple[Layer, ...]]:
         defaults = self._known.defaults(directory)
-        chart_keys = {*defaults.entries, *self._known.template_keys(directory)}
-        chart_keys.update(dependency.key for dependency in self._index.dependencies(directory))
+        chart_keys = self._known.keys(directory)
         fixtures = self._test_fixtures(directory)
 
         def are_alternatives(base: str, path: str) -> bool:
@@ -887,7 +888,7 @@ class Units:
         used = {defaults, *releases.layer_files([layer for stack in known for layer in stack])}
         stacks = []
         for installer in self._output.installers:
-            if not _may_deploy_production(installer, directory):
+            if not installer.may_deploy_production(directory):
                 continue
             paths = installer.resolved_files(directory, self._files)
             if paths and paths[-1] not in used:
@@ -972,7 +973,7 @@ class Units:
         has_files: dict[str, set[bool]] = {}
         for installer in self._output.installers:
             paths = installer.resolved_files(directory, self._files)
-            if paths is not None and _may_deploy_production(installer, directory):
+            if paths is not None and installer.may_deploy_production(directory):
                 has_files.setdefault(installer.path, set()).add(bool(paths))
         return {True, False} in has_files.values()
 
@@ -1050,6 +1051,8 @@ class Units:
         if release.unit.values and not result.has_brokers:
             self._output.digests[release.unit] = result.manifests_digest()
         self._output.caveats[release.unit] = self._caveats(release)
+        if not unknown and result.has_brokers:
+            self._record_overrides(result)
         self._output.namespaces[release.unit] = release.namespace
         self._output.texts[release.unit] = tuple(chart.texts.values())
         self._output.charts.append(chart)
@@ -1060,6 +1063,15 @@ class Units:
             if releases.exists(values_file, self._files):
                 self._output.chart_values[path] = values_file
         self._add_manifests(result)
+
+    def _record_overrides(self, result: _Result) -> None:
+        def render(release: Release) -> object:
+            other = result if release is result.release else self._evaluate(release)
+            contents = (text.code for text in other.rendered.texts.values())
+            return other.manifests_digest(), list(filter(_MONITOR.search, contents))
+
+        found = self._overrides.of(result.release, self._output.values_files, render)
+        self._output.overrides[result.release.unit] = tuple(found)
 
     def _advice(self, result: _Result) -> Reason:
         """Return the next step for a release with all its values, unless it is fully evaluated."""
@@ -1107,7 +1119,7 @@ class Units:
         caveats = release.caveats
         if release.unit.uses_defaults or release.unit.values:
             for installer in self._output.installers:
-                if _installs(installer, release, self._files):
+                if installer.installs(release, self._files):
                     caveats += installer.caveats
         return caveats
 
@@ -1184,36 +1196,6 @@ def _may_be_production(result: _Result, path: str, directory: str) -> bool:
 
 def _unevaluated_reason(path: str) -> Reason:
     return phrase("chart.releases", path=path)
-
-
-def _installs(installer: Installer, release: Release, files: Files) -> bool:
-    """Return whether an installer may create the deployment that a conventional release models."""
-    directory = release.chart.directory or ""
-    if release.unit.values:
-        return installer.passes(release.unit.path, directory)
-    if installer.local_chart == directory and not installer.files:
-        return True
-    # The defaults stand for production, and most commands without files only test the chart.
-    if _environment_of_installer(installer) == "production" and installer.mentions(directory):
-        return True
-    if not installer.files or not _may_deploy_production(installer, directory):
-        return False
-    has_own_release = installer.resolved_files(directory, files) is not None
-    return not has_own_release and installer.may_install(directory, files)
-
-
-def _may_deploy_production(installer: Installer, directory: str) -> bool:
-    if environment := _environment_of_installer(installer):
-        return environment == "production"
-    if installer.is_temporary:
-        return False
-    chart_file = posixpath.join(directory, "Chart.yaml")
-    return not any(is_illustration(path, chart_file) for path in (installer.path, *installer.files))
-
-
-def _environment_of_installer(installer: Installer) -> str:
-    names = ("", installer.path, *installer.files, *sorted(installer.words))
-    return environment_of(environment_word(" ".join(names)))
 
 
 def _environment(path: str, directory: str) -> str:

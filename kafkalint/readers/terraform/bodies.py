@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple, cast
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent
@@ -12,7 +12,7 @@ from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.evaluator import as_argument, evaluate_or_unknown, loop
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl import tree
-from kafkalint.syntax.hcl.tree import Block, Body
+from kafkalint.syntax.hcl.tree import Attribute, Block, Body
 
 META = frozenset(
     """
@@ -21,10 +21,9 @@ META = frozenset(
 )
 """Meta-arguments, which Terraform itself handles."""
 
-ExpansionKind = Literal["", "count", "for_each"]
-"""The meta-argument that repeats a block; "" for a single instance."""
+ExpansionKind = Literal["", "count", "for_each", "enabled"]
+"""The meta-argument that repeats or omits a block; "" for a single instance."""
 
-_REPEATING: tuple[ExpansionKind, ...] = ("count", "for_each")
 _MAX_INSTANCES = 1_000
 
 
@@ -116,6 +115,9 @@ class Instance(NamedTuple):
     names: dict[str, Value[Any]]
 
 
+_ONLY_INSTANCE = Instance("", None, {})
+
+
 class Expansion(NamedTuple):
     """The instances of a block.
 
@@ -127,26 +129,37 @@ class Expansion(NamedTuple):
     uncertain: Value[Any] | None = None
 
 
+def expanding_argument(body: Body) -> Attribute | None:
+    """Return `count`, `for_each`, or the `enabled` in `lifecycle` of OpenTofu 1.11."""
+    candidates = [body.attributes.get("count"), body.attributes.get("for_each")]
+    candidates += [block.body.attributes.get("enabled") for block in body.of_type("lifecycle")]
+    return next(filter(None, candidates), None)
+
+
 def expand(body: Body, scope: Scope) -> Expansion:
     """Return the instances of a block with this body. Raises BudgetExceeded."""
-    kind: ExpansionKind = next((name for name in _REPEATING if name in body.attributes), "")
-    if not kind:
-        return Expansion("", (Instance("", None, {}),))
-    attribute = body.attributes[kind]
+    attribute = expanding_argument(body)
+    if attribute is None:
+        return Expansion("", (_ONLY_INSTANCE,))
+    kind = cast(ExpansionKind, attribute.name)
     value = used_at(evaluate_or_unknown(attribute.value, scope), attribute.origin)
     try:
         tf.require_known(value)
+        if kind == "enabled":
+            return Expansion(kind, (_ONLY_INSTANCE,) if tf.to_bool(value.data) else ())
         instances = _counted(value) if kind == "count" else _keyed(value)
         return Expansion(kind, instances)
     except tf.NotKnown as stopped:
         cause = stopped.value
     except tf.EvaluationError as failure:
         cause = tf.unknown_from(failure.reason, value)
+    uncertain = cause.at((*cause.origins, attribute.origin))
+    if kind == "enabled":
+        return Expansion(kind, (_ONLY_INSTANCE,), uncertain)
     if kind == "count":
         names = {"count": tf.known_from({"index": cause})}
     else:
         names = {"each": tf.known_from({"key": cause, "value": cause})}
-    uncertain = cause.at((*cause.origins, attribute.origin))
     return Expansion(kind, (Instance(tf.ANY_INSTANCE, None, names),), uncertain)
 
 

@@ -60,24 +60,20 @@ def with_named_owners(
     clusters = [cluster for cluster, _ in deployed if _has_brokers(cluster)]
     marked = []
     for part, stack in deployed:
-        owners = []
-        if _is_topics_or_acls(part) and not part.source.owner_id:
-            owners = _named_owners(part, stack, roots[stack], clusters)
-        if len(owners) == 1:
-            part = replace(part, source=replace(part.source, owner_id=owners[0].id))
+        is_unowned = _is_topics_or_acls(part) and not part.source.owner_id
+        if is_unowned and (name := _looked_up_name(part, stack, roots[stack])):
+            owners = data_sources.named_clusters(name, part, clusters)
+            owner_id = owners[0].id if len(owners) == 1 else ""
+            part = replace(part, source=replace(part.source, owner_id=owner_id, owner_name=name))
         marked.append((part, stack))
     return marked
 
 
-def _named_owners(
-    part: Cluster, stack: Stack, root: RootModule, clusters: Sequence[Cluster]
-) -> list[Cluster]:
+def _looked_up_name(part: Cluster, stack: Stack, root: RootModule) -> str:
     targets = _targets(_local_id(part), stack)
     addresses = [target for target in targets if not isinstance(target.known_part, tuple)]
     names = set(data_sources.cluster_names(root, addresses))
-    if len(names) != 1 or "" in names:
-        return []
-    return data_sources.named_clusters(names.pop(), part, clusters)
+    return names.pop() if len(names) == 1 else ""
 
 
 class _UnitGraph:

@@ -6,21 +6,16 @@ from collections.abc import Iterator
 from typing import Any
 
 from kafkalint.core import render_commands
-from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.values import Origin, Span, Value, absent
+from kafkalint.core.values import Value, absent
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, walk_values
+from kafkalint.readers.cloud.resource import Resource, Stack, walk_values
 from kafkalint.readers.helm import chart_values, installations, installers, known_charts, releases
 from kafkalint.readers.helm.releases import ChartReference, Layer
-from kafkalint.syntax import yaml
-from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
-
-_ANYWHERE = Span(1, 1, 1, 1)
+from kafkalint.readers.terraform import documents
+from kafkalint.syntax.tree_node import Mapping
 
 
 def clusters(stack: Stack, notices: list[Notice]) -> Iterator[Cluster]:
@@ -48,7 +43,7 @@ def _is_published(chart: ChartReference, release: Resource) -> bool:
 def _release_clusters(
     release: Resource, chart: ChartReference, notices: list[Notice]
 ) -> Iterator[Cluster]:
-    values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
+    values = Mapping(release.anchor.path, release.anchor.span or documents.ANYWHERE)
     unseen = NO_REASON
     caveats = list(_argument_caveats(release))
     layers = list(_layers(release))
@@ -86,7 +81,9 @@ def _argument_caveats(release: Resource) -> Iterator[Caveat]:
         if value.is_absent:
             continue
         keys = [_parameter_name(block) for block in release.blocks(name)]
-        yield from installers.terraform_argument_caveats(name, _node(value, release.anchor), keys)
+        yield from installers.terraform_argument_caveats(
+            name, documents.node(value, release.anchor), keys
+        )
 
 
 def _parameter_name(block: Value[dict[str, Value[object]]]) -> str:
@@ -105,58 +102,14 @@ def _layers(release: Resource) -> Iterator[Layer]:
     for block in release.blocks("set"):
         if name := _parameter_name(block):
             value = block.data.get("value", Value(None))
-            yield releases.parameter(name, _node(value, release.anchor))
+            yield releases.parameter(name, documents.node(value, release.anchor))
         else:
             yield Layer("set", None)
 
 
 def _values_layer(text: Value[Any]) -> Layer:
-    node = _document(text)
+    node = documents.parse(text)
     return Layer("values", node if isinstance(node, Mapping) else None)
-
-
-def _document(value: Value[Any]) -> Node | None:
-    """Parse a text of `values` at its position in the source; None if it is unknown or invalid."""
-    text = value.known_part
-    if isinstance(text, Encoded):
-        return _node(text.value, value.origins[0])
-    if not isinstance(text, str):
-        return None
-    start = value.origins[0]
-    if isinstance(text, LocatedText):
-        start = text.line(1, start)
-    line, column, _, _ = start.span or _ANYWHERE
-    try:
-        documents = yaml.read(Text(start.path, str(text), line, column, column - 1))
-    except InputError:
-        return None
-    root = documents[0].root if documents else None
-    return root or releases.empty_values(start.path)
-
-
-def _node(value: Value[Any], parent_origin: Origin) -> Node:
-    """Convert a Value to a YAML node, with placeholders for unknown parts."""
-    origin = value.origins[0] if value.origins else parent_origin
-    span = origin.span or _ANYWHERE
-    if value.is_known and isinstance(value.data, dict):
-        mapping = Mapping(origin.path, span)
-        for key, item in value.data.items():
-            node = _node(item, origin)
-            mapping.entries[key] = MappingEntry(Scalar(node.path, node.span, key), node)
-        return mapping
-    if value.is_known and isinstance(value.data, tuple) and not isinstance(value.data, Reference):
-        items = Sequence(origin.path, span)
-        items.items += [_node(item, origin) for item in value.data]
-        return items
-    return Scalar(origin.path, span, _scalar_text(value))
-
-
-def _scalar_text(value: Value[object]) -> str:
-    if not value.is_known:
-        return "${value}"
-    if isinstance(value.data, bool):
-        return str(value.data).lower()
-    return "" if value.data is None else str(value.data)
 
 
 def _advice(release: Resource) -> Reason:

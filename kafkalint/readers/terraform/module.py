@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from kafkalint.core import paths, render_commands
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
-from kafkalint.core.missing_inputs import InputKind
+from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.unknown_reasons import because, lacking
@@ -54,6 +54,7 @@ from kafkalint.readers.terraform.module_files import (
     is_local_source,
     resolve_directory,
 )
+from kafkalint.readers.terraform.pipeline_variables import Assignment
 from kafkalint.readers.terraform.remote_modules import FETCHED
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, as_uncommitted
 from kafkalint.readers.terraform.terragrunt import Unit
@@ -166,6 +167,24 @@ class RootModule:
     def supplied_value(self, name: str) -> Value[Any] | None:
         """Return a variable's externally supplied value."""
         return self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
+
+    def replacing_line(self, name: str, value: Value[Any], *, is_default: bool) -> Origin | None:
+        """Return where a script or a CI job gives a variable another value than the files do."""
+        workspace = self.loader.workspace
+        is_chosen = workspace.declared.paths or workspace.var_files() or workspace.variables()
+        if is_chosen and not is_default:
+            return None
+        data = value.known_part
+        text = str(data).lower() if isinstance(data, bool) else str(data)
+        for item in self._pipeline_assignments:
+            if item.name == name and item.value != text and (is_default or item.is_option):
+                return item.origin
+        return None
+
+    @cached_property
+    def _pipeline_assignments(self) -> list[Assignment]:
+        directory = self.unit.directory if self.unit else self.directory
+        return self.loader.pipeline_variables.for_root(directory, self.supplied.files)
 
     def fetched(self, key: str, call: Block) -> Configuration | None:
         """Return a module that `terraform init` has fetched; None where it has not been run.
@@ -469,13 +488,26 @@ class Module(EvaluationContext):
         if passed is not None:
             is_null = passed.is_known and passed.data is None
             if not (is_null and has_flag(declaration.body, "nullable", False)):
-                return passed
+                return self._unless_replaced(name, passed, is_default=False)
         default = declaration.body.attributes.get("default")
         has_other_values = self.configuration.has_unreadable_values or not self.root.takes_defaults
         may_be_set_elsewhere = self.call_arguments is None and has_other_values
         if default is None or may_be_set_elsewhere or self._is_other_release:
             return None
-        return self._default(name, default)
+        return self._unless_replaced(name, self._default(name, default), is_default=True)
+
+    def _unless_replaced(self, name: str, value: Value[Any], *, is_default: bool) -> Value[Any]:
+        """Return a root module's variable, or an unknown if a script or a CI job replaces it."""
+        if self.call_arguments is not None:
+            return value
+        line = self.root.replacing_line(name, value, is_default=is_default)
+        if line is None:
+            return value
+        for origin in value.origins:
+            self.root.switches.pop(origin, None)
+        missing = MissingInput(InputKind.PARAMETER, name, set_at=f"{line.path}:{line.line}")
+        reason = phrase("terraform.set-by-pipeline", name=name, location=missing.set_at)
+        return tf.unknown_from(reason.with_inputs([missing])).at(value.origins)
 
     @cached_property
     def _is_other_release(self) -> bool:
@@ -614,8 +646,8 @@ class Module(EvaluationContext):
         ]
         if expansion.uncertain is not None:
             return Value(references[0].data, reason=expansion.uncertain.reason)
-        if not expansion.kind:
-            return references[0]
+        if expansion.kind in ("", "enabled"):
+            return references[0] if references else Value(None)
         if expansion.kind == "count":
             return Value(tuple(references))
         keys = (str(instance.key) for instance in expansion.instances)

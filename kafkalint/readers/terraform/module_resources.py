@@ -156,14 +156,12 @@ def _resources(modules: list[Module]) -> Iterator[Resource]:
 def _report_disabled_cluster(module: Module, block: Block) -> None:
     """Report a cluster that would exist with other values, except a published module's own."""
     expansion = module.expansion(block)
-    if module.published or expansion is None or expansion.instances:
+    argument = bodies.expanding_argument(block.body)
+    if module.published or expansion is None or expansion.instances or argument is None:
         return
-    meta_argument = expansion.kind
     directory = module.root.directory
     location = block.origin
-    deciding_origins = {
-        *evaluate_or_unknown(block.body.attributes[meta_argument].value, module.scope).origins
-    }
+    deciding_origins = set(evaluate_or_unknown(argument.value, module.scope).origins)
     switches = (origin for origin in module.root.switches if origin in deciding_origins)
     module.root.deciding_switches.update(dict.fromkeys(switches))
     variables = " and ".join(
@@ -178,7 +176,7 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     outcome = phrase("input.left-out", name=name, outcome=NO_CLUSTER)
     if deployment is not None:
         outcome = phrase("terraform.for-deployment", outcome=outcome, deployment=deployment)
-    cause = phrase("terraform.no-instances", argument=meta_argument)
+    cause = phrase("terraform.no-instances", argument=argument.name)
     if variables:
         cause = phrase("input.with-value-of", cause=cause, names=variables)
     message = because(outcome, phrase("input.pass-other-values", cause=cause))

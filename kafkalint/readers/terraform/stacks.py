@@ -36,6 +36,7 @@ from kafkalint.readers.terraform import (
     dependencies,
     has_user_data,
     is_unit,
+    jobs,
     local_calls,
     mentions_kafka,
     module_files,
@@ -131,14 +132,15 @@ def _in_root(notices: Iterable[Notice], root: RootModule) -> Iterator[Notice]:
 def _with_provisioners(
     clusters: Sequence[Cluster], root: RootModule, stack: Stack, reading: Reading
 ) -> list[Cluster]:
-    """Add the commands of provisioners to a stack's clusters, or to `reading` if it has none."""
+    """Add the commands of provisioners to a stack's clusters, and all others to `reading`."""
     with_brokers = [cluster for cluster in clusters if cluster.nodes]
     commands: dict[Cluster, list[CommandEffect]] = {}
+    entry_point = root.unit.files[0] if root.unit else stack.anchor.path
+    reading.commands.extend(DeployedEffect(effect, entry_point) for effect in jobs.effects(stack))
     for provisioner in provisioners.read(root):
         for cluster in provisioner.targets(with_brokers):
             commands.setdefault(cluster, []).extend(provisioner.effects)
         if not with_brokers:
-            entry_point = root.unit.files[0] if root.unit else stack.anchor.path
             reading.commands.extend(
                 DeployedEffect(effect, entry_point) for effect in provisioner.effects
             )

@@ -318,16 +318,19 @@ class _File(EvaluationContext):
         self._locals: Values = {}
         self.is_merged_deeply = False
         self.included: dict[str, _File | None] = {}  # None if it cannot be evaluated
+        self._unmerged: dict[str, _File | None] = {}  # only exposed to expressions
         for number, block in enumerate(self.body.of_type("include")):
-            self.included[(*block.labels, str(number))[0]] = self._include(block.body)
+            self._include((*block.labels, str(number))[0], block.body)
 
-    def _include(self, block: Body) -> _File | None:
+    def _include(self, label: str, block: Body) -> None:
         strategy = self.value(block.expression("merge_strategy")).or_else("shallow")
         self.is_merged_deeply |= strategy == "deep"
         text = self._read(self.value(block.expression("path")))
-        if text is None or self._including_unit or strategy not in ("shallow", "deep"):
-            return None
-        return _File(text, self._workspace, self.budget, self, self._depth)
+        file = None
+        if text and not self._including_unit and strategy in ("shallow", "deep", "no_merge"):
+            file = _File(text, self._workspace, self.budget, self, self._depth)
+        files = self._unmerged if strategy == "no_merge" and file else self.included
+        files[label] = file
 
     def _read(self, path: Value[Any]) -> Text | None:
         resolved = self.path_of(path)
@@ -337,7 +340,7 @@ class _File(EvaluationContext):
         elsewhere = unknown_from(phrase("terraform.terragrunt-reference", root=root, name=name))
         if root == "dependency":
             return unknown_from(lacking(elsewhere.reason, InputKind.DEPENDENCY, name))
-        if root == "include" and (included := self.included.get(name)):
+        if root == "include" and (included := self.included.get(name) or self._unmerged.get(name)):
             return included.exposed()
         if root == "local" and name not in self._locals:
             self._locals[name] = elsewhere  # it may refer to itself

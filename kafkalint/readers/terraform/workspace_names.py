@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.values import Value
-from kafkalint.readers.terraform import branches
+from kafkalint.readers.terraform import bodies, branches
 from kafkalint.readers.terraform.branches import Use
 from kafkalint.readers.terraform.module import DeclaredBlock, RootModule
 from kafkalint.syntax.hcl import tree
@@ -34,9 +34,8 @@ def _arguments(root: RootModule) -> Iterator[Use]:
         body = declared.block.body
         for _, expression in branches.expressions(body):
             yield Use(expression, declared.scope)
-        for name in ("count", "for_each"):
-            if repetition := body.expression(name):
-                yield Use(repetition, declared.scope)
+        if argument := bodies.expanding_argument(body):
+            yield Use(argument.value, declared.scope)
 
 
 def _compared_names(use: Use) -> Iterator[str]:

@@ -20,7 +20,6 @@ CHART = {
     "services/events/values.yaml": "encrypted: true\n",
     "services/events/templates/kafka.yaml": TEMPLATE,
     "site/plant.yaml": "encrypted: false\n",
-    "site/nested.yaml": "events: {encrypted: false}\n",
     "site/unrelated.yaml": "owner: data\n",
 }
 TERRAFORM = """\
@@ -65,7 +64,9 @@ resource "helm_release" "events" {
     ],
 )
 def test_passed_values_decide(tree: Tree, path: str, text: str, status: str) -> None:
-    tree({**CHART, path: f"{text}\n"})
+    # A section for the chart counts even if nothing passes its file.
+    nested = {"site/nested.yaml": "events: {encrypted: false}\n"} if "nested" in text else {}
+    tree({**CHART, **nested, path: f"{text}\n"})
 
     assert statuses("tls") == [status]
 

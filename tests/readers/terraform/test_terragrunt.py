@@ -10,7 +10,9 @@ from collections.abc import Mapping
 
 import pytest
 from checklists import statuses_of
+from directories import Tree
 from invocation import Audit, audit_files
+from ready_clusters import example, unmet_requirements
 from terraform_directories import Read
 
 from kafkalint.engine.findings import AUTO, Report
@@ -485,3 +487,18 @@ inputs = { subnets = dependency.vpc.outputs.private_subnets }
 """
     statuses = statuses_of({"modules/msk/main.tf": module, "prod/kafka/terragrunt.hcl": unit})
     assert (statuses["zones"], statuses["quorum"]) == ("unknown: dependency.vpc", "met")
+
+
+def test_unmerged_include_supplies_the_source_but_no_inputs(tree: Tree) -> None:
+    module = example("msk")["main.tf"].replace("factor=3", "factor=${var.copies}")
+    tree(
+        {
+            "modules/bus/main.tf": module + 'variable "copies" { default = 1 }\n',
+            "shared.hcl": 'locals { source = "../modules//bus" }\ninputs = { copies = 3 }\n',
+            "prod/terragrunt.hcl": 'include "shared" {\n  path = "../shared.hcl"\n'
+            '  expose = true\n  merge_strategy = "no_merge"\n}\n'
+            "terraform { source = include.shared.locals.source }\n",
+        }
+    )
+
+    assert unmet_requirements()["replication"] == "not-met"

@@ -1,0 +1,165 @@
+"""Values that may be passed to a local chart withdraw only the answers that they change."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from pathlib import Path
+
+import pytest
+from directories import Tree, commit
+from invocation import Cli, audit_files
+from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN, example, unmet_requirements
+
+STRIMZI = example("strimzi")
+CHART = {
+    "platform/charts/data/bus/Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n",
+    "platform/charts/data/bus/values.yaml": "copies: 3\nthreads: 8\n",
+    "platform/charts/data/bus/templates/monitoring.yaml": STRIMZI["monitoring.yaml"].replace(
+        "{{", "(("
+    ),
+    "platform/charts/data/bus/templates/kafka.yaml": STRIMZI["kafka.yaml"].replace(
+        "default.replication.factor: 3",
+        "default.replication.factor: {{ .Values.copies }}\n"
+        "      num.io.threads: {{ .Values.threads }}",
+    ),
+}
+BUS = "platform/charts/data/bus"
+INSTALL = f"helm upgrade --install bus {BUS}"
+APPLICATION = """\
+resource "argocd_application" "bus" {
+  spec {
+    source {
+      path = "platform/charts/data/bus"
+      helm {
+        OPTIONS
+      }
+    }
+  }
+}
+"""
+PARAMETER = 'parameter {\nname = "copies"\nvalue = 1\n}'
+WORKFLOW = """\
+name: Test and deploy
+jobs:
+  JOB:
+    steps:
+      - run: >
+          helm upgrade --install bus platform/charts/data/bus
+          --set copies=1
+"""
+slow = pytest.mark.slow
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("up.sh", f"{INSTALL} --set copies=1"),
+        pytest.param("up.sh", f'{INSTALL} --set-string copies="$COPIES"', marks=slow),
+        pytest.param("up.sh", f"cd {BUS}\nhelm install bus . --set copies=1", marks=slow),
+        pytest.param("up.sh", f'A=(\n --set copies=1\n)\n{INSTALL} "${{A[@]}}"', marks=slow),
+        pytest.param("Makefile", f"SET := --set copies=1\nup:\n\t{INSTALL} $(SET)", marks=slow),
+        pytest.param(".github/workflows/cd.yml", WORKFLOW.replace("JOB", "ship"), marks=slow),
+        pytest.param(
+            "up.sh", f"argocd app create b --path {BUS}\nargocd app set b -p copies=1", marks=slow
+        ),
+        pytest.param("argo/main.tf", APPLICATION.replace("OPTIONS", PARAMETER), marks=slow),
+        pytest.param(f"{BUS}/fleet.yaml", "helm:\n  values: {copies: 1}", marks=slow),
+        pytest.param("dsf.yaml", f"apps:\n  b: {{chart: {BUS}, set: {{copies: 1}}}}", marks=slow),
+        pytest.param("dsf.toml", f'[apps.b]\nchart = "{BUS}"\nset = {{copies = "1"}}', marks=slow),
+        pytest.param(
+            "skaffold.yaml",
+            f"releases: [{{chartPath: {BUS}, setValues: {{copies: 1}}}}]",
+            marks=slow,
+        ),
+        ("sites/prod.yaml", "web: {port: 80}\nbus: {copies: 1}"),
+        pytest.param("sites/qa.yaml", "bus: {copies: 1}", marks=slow),
+        pytest.param("deploy/envs/prod/values.yaml", "copies: 1", marks=slow),
+    ],
+)
+def test_only_the_changed_requirements_become_unknown(tree: Tree, path: str, text: str) -> None:
+    tree({**CHART, path: f"{text}\n"})
+
+    assert unmet_requirements() == DURABILITY_UNKNOWN
+
+
+@slow
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"deploy-prod.sh": f"{INSTALL} --set threads=$THREADS"},
+        {"deploy-dev.sh": f"{INSTALL} --set copies=1"},
+        {"up.sh": f"case $1 in\n  dev)\n    {INSTALL} --set copies=1\n    ;;\nesac"},
+        {"up.sh": f'if [ "$ENV" = dev ]; then\n  {INSTALL} --set copies=1\nfi'},
+        {"up.sh": "helm install bus acme/bus --set copies=1"},
+        {"up.sh": f"echo {INSTALL} --set copies=1"},
+        {"Makefile": f"local:\n\t{INSTALL} --set copies=1"},
+        {".github/workflows/ci.yml": WORKFLOW.replace("JOB", "test")},
+        {"sites/qa.yaml": "bus: {copies: 1}", "sites/prod.yaml": "bus: {threads: 16}"},
+        {"docs/prod.yaml": "bus: {copies: 1}"},
+        {"apps/database/prod/values.yaml": "copies: 1"},
+    ],
+)
+def test_values_for_something_else_change_nothing(tree: Tree, files: dict[str, str]) -> None:
+    tree({**CHART, **files})
+
+    assert unmet_requirements() == {}
+
+
+@slow
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"argo/main.tf": APPLICATION.replace("OPTIONS", "values = var.values")},
+        {"deploy/envs/prod/values.yaml": "copies: [1\n"},
+    ],
+)
+def test_unavailable_values_withdraw_everything(tree: Tree, files: dict[str, str]) -> None:
+    tree({**CHART, **files})
+
+    assert unmet_requirements() == ALL_UNKNOWN
+
+
+@slow
+def test_chart_with_a_values_file_gets_the_override_too(tree: Tree) -> None:
+    script = f"{INSTALL} -f {BUS}/values-prod.yaml --set copies=1\n"
+    tree({**CHART, f"{BUS}/values-prod.yaml": "threads: 16\n", "up.sh": script})
+
+    assert unmet_requirements() == DURABILITY_UNKNOWN
+    assert audit_files().incomplete
+
+
+@slow
+def test_script_counts_if_only_the_chart_is_checked(tree: Tree, cli: Cli) -> None:
+    tree({**CHART, "up.sh": f"#!/bin/sh\n{INSTALL} --set copies=1\n"})
+    commit()
+
+    assert f"up.sh:2 may replace the values of {BUS}" in cli("check", BUS).stdout
+
+
+@slow
+def test_violation_of_a_replaced_default_is_withdrawn(tree: Tree) -> None:
+    tree({**CHART, f"{BUS}/values.yaml": "copies: 1\nthreads: 8\n"})
+    assert unmet_requirements()["replication"] == "not-met"
+
+    tree({"up.sh": f"{INSTALL} --set copies=3\n"})
+    assert unmet_requirements() == DURABILITY_UNKNOWN
+
+
+@slow
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("up.sh", f"{INSTALL} --set copies=1\n"),
+        ("sites/prod.yaml", "bus:\n  copies: 1\n"),
+        ("deploy/envs/prod/values.yaml", "copies: 1\n"),
+    ],
+)
+def test_hint_decides_the_requirement(tree: Tree, cli: Cli, path: str, text: str) -> None:
+    tree({**CHART, path: text})
+    Path("FILE").write_text("copies: 1\n")
+
+    (command,) = set(re.findall(r"`kafkalint (check [^`]+)`", cli("check").stdout))
+
+    assert ("FILE" in command) is ("envs" not in path)
+    assert "✗ replication" in cli(*shlex.split(command)).stdout
