@@ -20,10 +20,13 @@ It claims no files, so a script never creates a cluster.
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
+from kafkalint.core.requirement_ids import RequirementId
 
 SERVER = "kafka-server-start"
 STORAGE_TOOL = "kafka-storage"
 ADMIN_TOOLS = ("kafka-topics", "kafka-configs", "kafka-acls")
+ADMIN_REQUIREMENTS: tuple[RequirementId, ...] = ("replication", "min-isr", "acls")
+"""The requirements that a call of those tools may break, if it is not evaluated."""
 TOPIC_MODULES = ("kafka_topic", "kafka_topics", "kafka_lib")
 """The modules with which Ansible manages topics."""
 TOPIC_TASK = regex(rf"(?:{'|'.join(TOPIC_MODULES)}):")

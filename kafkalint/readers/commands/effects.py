@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import Origin
 from kafkalint.model.commands import CommandEffect, ResourceName
-from kafkalint.readers.commands import SERVER, STORAGE_TOOL, topics
+from kafkalint.readers.commands import ADMIN_REQUIREMENTS, ADMIN_TOOLS, SERVER, STORAGE_TOOL, topics
 from kafkalint.readers.commands.invocations import Invocation, Script, is_resolved
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
@@ -56,6 +56,13 @@ def script_effects(script: Script) -> Iterator[CommandEffect]:
     for invocation in script.invocations:
         if effect := effect_of(invocation, script.origin(invocation)):
             yield effect
+    if script.unread_offset is None:
+        return
+    unread = script.text.content[script.unread_offset :]
+    origin = script.origin(script.invocations[-1])
+    for tool in ADMIN_TOOLS:
+        if tool in unread:
+            yield CommandEffect(tool, origin, breaks=ADMIN_REQUIREMENTS)
 
 
 def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:

@@ -36,6 +36,7 @@ _LOGICAL_LINE = regex(r"(?:\\\r?\n|[^\n])+")
 _MESSAGE = regex(r"\b(?:echo|printf) [^\n;&|]*|\A[ -]*+(?:name|description): .*")
 _FOLDED_LINE = regex(r"(?<!\\)(?<!\\\r)\n(?=[ \t]++--?\w)")
 """The line break before an option, in a command that YAML folds."""
+_CHAINED_LINE = regex(r"(?:&&|;)[ \t]*+\\\r?\n")
 _CONTINUATION = regex(r"\\\r?\n")
 _COMMENT = regex(r"\s*(?:#|//|;|\*\s+[A-Za-z]|<!--)")
 _PROSE_BLOCK = regex(
@@ -149,7 +150,18 @@ def logical_lines(text: Text) -> Iterator[Text]:
         number += content.count("\n", position, match.start())
         position = match.start()
         if not _COMMENT.match(match[0]):
-            yield text._replace(content=match[0][:_MAX_LINE], line=number)
+            yield from _within_limit(text._replace(content=match[0], line=number))
+
+
+def _within_limit(line: Text) -> Iterator[Text]:
+    """Yield a line, or each of its commands if it is a chain that exceeds the limit."""
+    if len(line.content) <= _MAX_LINE:
+        yield line
+        return
+    number = line.line
+    for command in _CHAINED_LINE.split(line.content):
+        yield line._replace(content=command[:_MAX_LINE], line=number)
+        number += command.count("\n") + 1
 
 
 def command_lines(text: Text) -> dict[int, str]:

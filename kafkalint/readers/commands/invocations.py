@@ -108,6 +108,13 @@ class Script:
                 _assign(variables, name, [value.data])
         return tuple(islice(_invocations(self.text.content, variables), _MAX_INVOCATIONS))
 
+    @property
+    def unread_offset(self) -> int | None:
+        """The start of the first command whose calls may exceed the limit; None within it."""
+        if len(self.invocations) < _MAX_INVOCATIONS:
+            return None
+        return self.invocations[-1].start
+
     @cached_property
     def _lines(self) -> Lines:
         return Lines(self.text)

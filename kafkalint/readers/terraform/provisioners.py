@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 
@@ -16,7 +15,7 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Provisioning, Reference, referenced_name, walk_values
 from kafkalint.readers.cloud.typed_arguments import items, read_settings
-from kafkalint.readers.commands import ADMIN_TOOLS
+from kafkalint.readers.commands import ADMIN_REQUIREMENTS, ADMIN_TOOLS
 from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import Script, is_resolved
 from kafkalint.readers.machines import ANSIBLE, MACHINE_TYPES, provisioner_name
@@ -56,13 +55,16 @@ class Provisioner:
 def read(root: RootModule) -> list[Provisioner]:
     """Return the provisioners of all resources of an evaluated root module that call the tools."""
     provisioners = []
-    with suppress(BudgetExceeded):
-        for address, declared in list(root.registry.items()):
-            if not isinstance(declared, DeclaredBlock):
-                continue
-            for block in declared.block.body.of_type("provisioner"):
-                scope = declared.scope.with_(self=Value(Reference(address)))
+    for address, declared in list(root.registry.items()):
+        if not isinstance(declared, DeclaredBlock):
+            continue
+        for block in declared.block.body.of_type("provisioner"):
+            scope = declared.scope.with_(self=Value(Reference(address)))
+            try:
                 provisioners.append(_provisioner(root, block, scope))
+            except BudgetExceeded:
+                effect = CommandEffect("provisioner", block.origin, breaks=ADMIN_REQUIREMENTS)
+                provisioners.append(Provisioner((effect,), ""))
     return [provisioner for provisioner in provisioners if provisioner.effects]
 
 
