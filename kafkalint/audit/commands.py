@@ -40,6 +40,7 @@ from kafkalint.readers.commands.effects import script_effects
 from kafkalint.readers.commands.invocations import EDITORS, Script
 from kafkalint.readers.interface import SourceFile, Workspace
 from kafkalint.readers.unsupported_formats import sets_up_machine
+from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.environment_files import environment_of, environment_word
@@ -71,7 +72,8 @@ def with_commands(
         for file in parts.command_files(commands.is_relevant):
             with crashes.contained(notices, "reading its commands", file.path):
                 commands.add_file(file, parts.files)
-                commands.add_deployed(_task_effects(file, parts.files))
+                with failures.reported_to(parts.files.record_invalid):
+                    commands.add_deployed(_task_effects(file, parts.files))
         for file in parts.files_for_readers():
             with crashes.contained(notices, "reading its jobs", file.path):
                 commands.add_jobs(file)

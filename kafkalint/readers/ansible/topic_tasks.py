@@ -18,7 +18,7 @@ from kafkalint.readers.ansible.inventory import Inventory, Play, Projects
 from kafkalint.readers.ansible.role_variables import RoleVariables
 from kafkalint.readers.ansible.tasks import Step, Tasks
 from kafkalint.readers.ansible.variables import Variables, definitions
-from kafkalint.readers.commands import TOPIC_MODULES, is_illustration
+from kafkalint.readers.commands import TOPIC_MODULES, TOPIC_TASK, embedded, is_illustration
 from kafkalint.readers.commands.topics import MIN_ISR
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax.scalar import whole_number
@@ -39,6 +39,7 @@ class TopicTasks:
     def effects(self, path: str) -> list[DeployedEffect]:
         """Return the effects of the tasks in a playbook or a file of tasks, for each inventory."""
         effects: list[DeployedEffect] = []
+        is_loaded = False
         with suppress(InputError):
             project = self._projects.around(path)
             playbooks = [plays for plays in project.playbooks if _runs_tasks_of(path, plays)]
@@ -48,9 +49,24 @@ class TopicTasks:
                     effects += _playbook_effects(path, playbook, site)
             if playbooks:
                 return effects
-        with suppress(InputError):
-            effects += self._role_effects(path)
-        return effects
+            is_loaded = True
+        try:
+            role_effects = list(self._role_effects(path))
+        except InputError:
+            return [*effects, *self._unevaluated_effects(path)]
+        if not is_loaded and not role_effects:  # A playbook has no role to fall back on.
+            effects += self._unevaluated_effects(path)
+        return effects + role_effects
+
+    def _unevaluated_effects(self, path: str) -> Iterator[DeployedEffect]:
+        """Yield an effect with unknown values for each topic task that a file spells out."""
+        text = read_or_none(self._workspace, path)
+        for line in embedded.logical_lines(text) if text else ():
+            if task := TOPIC_TASK.search(line.content):
+                origin = line.origin(1, 1, 1, 1)
+                module = task[0].removesuffix(":")
+                effect = CommandEffect(module, origin, breaks=("replication", "min-isr"))
+                yield DeployedEffect(effect, path)
 
     def _inventories(self, path: str) -> list[Inventory]:
         """Return the nearest inventories, or else an empty one in place of the file."""
