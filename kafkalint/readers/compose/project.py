@@ -361,7 +361,7 @@ class _Builder:
         names = [join(scope.directory, item.text) for item in scalars(env_files)]
         variables = scope.variables
         for name in reversed(names or [join(directory, ".env")]):
-            variables = _project_variables(self.project, self.documents.perhaps(name), variables)
+            variables = _project_variables(self.project, name, variables)
         return variables
 
     def _report_unresolved(self, node: Node, message: Reason) -> None:
@@ -510,22 +510,31 @@ def read_env_file(
     return variables
 
 
-def _project_variables(project: Project, text: Text | None, outer: Variables) -> Variables:
+def _project_variables(project: Project, path: str, outer: Variables) -> Variables:
     """Return the variables of a `.env` file, overridden by `outer`."""
+    workspace = project.documents.workspace
+    try:
+        text = workspace.read(path)
+    except InputError as problem:
+        return {**_unknown_variables(workspace.searchable_text(path), problem), **outer}
     if text is None:
         return outer
     try:
         variables = read_env_file(project, text, outer, {})
     except SyntaxProblem as problem:
         failures.report(text, problem)
-        names = _ASSIGNED_NAME.findall(text.code)
-        return {**_as_variables(supplied_values.unknown_values(names, problem)), **outer}
+        return {**_unknown_variables(text.code, problem), **outer}
     except InputError as problem:
-        project.documents.workspace.leave_out(text.path, problem)
-        return outer
+        workspace.leave_out(text.path, problem)
+        return {**_unknown_variables(text.code, problem), **outer}
     if not variables:
         return outer
     return {**{name: value for name, value in variables.items() if value is not None}, **outer}
+
+
+def _unknown_variables(content: str, problem: InputError) -> Variables:
+    names = _ASSIGNED_NAME.findall(content)
+    return _as_variables(supplied_values.unknown_values(names, problem))
 
 
 def _supplied_variables(project: Project, directory: str, outer: Variables) -> Variables:
@@ -533,15 +542,14 @@ def _supplied_variables(project: Project, directory: str, outer: Variables) -> V
 
     Production files take precedence, because Compose skips `.env` when given `--env-file`.
     """
-    documents = project.documents
     dotenv_path = join(directory, ".env")
     candidates = _candidate_env_files(project, directory)
     if not candidates:
-        return _project_variables(project, documents.perhaps(dotenv_path), outer)
+        return _project_variables(project, dotenv_path, outer)
 
     supplied = supplied_values.select_by_environment(directory, candidates)
     variables: Variables = {**_as_variables(supplied.production), **outer}
-    variables = _project_variables(project, documents.perhaps(dotenv_path), variables)
+    variables = _project_variables(project, dotenv_path, variables)
     return {**_as_variables(supplied.others, is_doubtful=True), **variables}
 
 
@@ -554,7 +562,7 @@ def _candidate_env_files(project: Project, directory: str) -> dict[str, dict[str
     for path in paths:
         if not _ENV_FILE.search(path) or path == dotenv_path:
             continue
-        variables = _project_variables(project, project.documents.perhaps(path), {})
+        variables = _project_variables(project, path, {})
         files[path] = {name: Value(value.text, value.origins) for name, value in variables.items()}
     return files
 

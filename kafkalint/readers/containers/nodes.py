@@ -346,7 +346,7 @@ def _mounted(
     mounted: _MountedConfiguration = {}
     for path in paths:
         entries = None if effects.get(path) == "template" else files.properties(path)
-        if entries is not None or files.text(path):
+        if entries is not None or files.text(path) or files.has(path):
             mounted[path] = entries
     return mounted
 

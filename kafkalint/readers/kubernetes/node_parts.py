@@ -10,6 +10,7 @@ from typing import Any, Literal, NamedTuple, TypeVar
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
 from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Origin,
     Provenance,
@@ -27,16 +28,20 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.container import Definition, flatten
-from kafkalint.model.inputs import Caveat
+from kafkalint.model.inputs import Caveat, invalid_file_reason
 from kafkalint.model.kinds import DefinitionKind, Separation, StorageKind
 from kafkalint.model.kubernetes import selectors
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.scalar import whole_number
+from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
+from kafkalint.workspace.workspace import error_origin
 
 T = TypeVar("T")
+
+_PROPERTY_KEY = regex(r"(?m)^[ \t]*+([\w.-]++)[ \t]*+[=:]")
 
 
 PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
@@ -217,6 +222,18 @@ def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
                 if field.reason:
                     value = literal(value)
                 yield line.key, conceal(line.key, value)
+        yield from _unparsed_settings(field)
+
+
+def _unparsed_settings(field: Field) -> Iterator[tuple[str, Value[str]]]:
+    """Yield an unknown value for each key of a properties text that cannot be parsed."""
+    for text in _property_texts(field):
+        try:
+            properties.read(text)
+        except InputError as problem:
+            origin = error_origin(problem, text.path)
+            for key in _PROPERTY_KEY.findall(text.content):
+                yield key, unknown(invalid_file_reason(origin), origin)
 
 
 def has_computed_settings(field: Field) -> bool:
@@ -229,13 +246,18 @@ def _is_computed(line: properties.Property) -> bool:
 
 
 def _property_lines(field: Field) -> Iterator[properties.Property]:
+    for text in _property_texts(field):
+        with suppress(InputError):
+            yield from properties.read(text)
+
+
+def _property_texts(field: Field) -> Iterator[Text]:
     has_placeholder = bool(field.reason.find("unknown.no-value"))
     if not field.is_known and not has_placeholder:
         return
     for item in field.items() or [field]:
         if isinstance(item.node, Scalar):
-            with suppress(InputError):
-                yield from properties.read(item.node.embedded_text())
+            yield item.node.embedded_text()
 
 
 def authorization(field: Field, classes: Callable[[str], str], user: str) -> dict[str, Value[str]]:
