@@ -8,11 +8,11 @@ from contextlib import suppress
 from fnmatch import fnmatchcase
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError
+from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import Budget
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.text import Text
-from kafkalint.workspace.workspace import as_utf8
+from kafkalint.workspace.workspace import searchable
 
 _UNSUPPORTED = ("{", "}", "\\", "[!", "[^")
 _MAX_ALTERNATIVES = 100
@@ -42,10 +42,22 @@ def files_with(
     for path in paths:
         if not path.endswith(endings):
             continue
-        with suppress(InputError, OSError):
-            content = as_utf8(workspace.source(path)).decode(errors="replace")
-            if has_keywords(content) and (text := workspace.read(path)):
+        with suppress(InputError):
+            if mentions(path, has_keywords, workspace) and (text := workspace.read(path)):
                 yield text
+
+
+def mentions(path: str, has_keywords: Callable[[str], bool], workspace: Workspace) -> bool:
+    """Return whether a file has keywords, even an unloadable one, without marking it as used."""
+    try:
+        content = searchable(workspace.source(path))
+    except LimitExceeded:
+        # Other files of that size are logs or data, which only quote commands.
+        is_script = path.endswith((".sh", ".bash"))
+        return is_script and has_keywords(workspace.searchable_text(path))
+    except (InputError, OSError):
+        return False
+    return has_keywords(content.decode(errors="replace"))
 
 
 def glob(

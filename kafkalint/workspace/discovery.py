@@ -431,6 +431,8 @@ class _Search:
             return True
         if is_loaded_by_name(path, self.conventions) and disk.file_matches(path, _KAFKA):
             return True
+        if posixpath.basename(path) == "Chart.yaml":  # Any chart may depend on one with Kafka.
+            return True
         is_definition = path.endswith(_DEFINITION_FORMATS)
         return is_definition and bool(self.claims(path, searchable(disk.excerpt(path))))
 

@@ -10,12 +10,24 @@ from dataclasses import replace
 from posixpath import basename, dirname, join
 
 from kafkalint.core import paths
+from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, platform_of
+from kafkalint.model.addresses import MEMBERSHIP_KEYS
 from kafkalint.model.inputs import Caveat, UnreadInput, repair_advice
 from kafkalint.readers import alerts, ansible, helm, terraform
-from kafkalint.readers.commands import is_illustration, shared_depth
-from kafkalint.syntax.manifest_files import has_source_path
+from kafkalint.readers.commands import (
+    ADMIN_REQUIREMENTS,
+    ADMIN_TOOLS,
+    PIPELINE_ENDINGS,
+    SERVER,
+    SERVER_FILES,
+    TOPIC_TASK,
+    is_illustration,
+    shared_depth,
+)
+from kafkalint.readers.properties import brokers, zookeeper
+from kafkalint.syntax.manifest_files import has_source_path, is_kustomization
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.workspace import InvalidFile
 
@@ -27,6 +39,12 @@ _RELATIVE_PATH = regex(r"(?<![\w.])\.\.?/[\w./-]+")
 _TOPIC_OR_ACL = regex(r'resource "\w{0,30}(?:kafka|msk)_(?:topic|acl)"')
 _CLUSTER_RESOURCE = regex(r'resource "\w{0,30}_(?:kafka|(?:kafka|msk)\w{0,20}_cluster)"')
 _KAFKA_TASK = regex(r"kafka[-_](?:topic|acl|config)s?\b|server\.properties")
+_ADMIN_COMMAND = regex(rf"(?:{'|'.join(ADMIN_TOOLS)})(?:\.sh)?\s|(?<!\w){TOPIC_TASK.pattern}")
+_HELM_INSTALL = regex(r"\bhelm (?:install|upgrade|template)\b")
+_TERRAFORM_VARIABLE = regex(r"\s-var\b|\bTF_VAR_")
+_COMPOSE_SERVICES = regex(r"(?m)^services:")
+_ADDRESS = regex(r"[\w.-]+:\d+")
+_PROPERTY_READERS = (brokers.NAME, zookeeper.NAME)
 _NODE_KINDS = frozenset({"Kafka", "KafkaNodePool", "KRaftController", "Zookeeper", "StatefulSet"})
 _GITOPS_KINDS = frozenset({"Application", "ApplicationSet", "Kustomization"})
 _DEPLOYMENT_KINDS = _GITOPS_KINDS | {"Kafka", "StatefulSet", "HelmRelease"}
@@ -39,7 +57,9 @@ def affected_clusters(file: InvalidFile, clusters: Sequence[Cluster]) -> list[Cl
         return users
     depths = {}
     for cluster in clusters:
-        if _is_for_environment(file, cluster) and _may_extend(file, cluster):
+        if not _is_for_environment(file, cluster):
+            continue
+        if _may_extend(file, cluster) or _has_admin_commands(file):
             files = (cluster.anchor.path, *cluster.files)
             depths[cluster] = max(shared_depth(file.path, path) for path in files)
     nearest = max(depths.values(), default=0)
@@ -53,15 +73,20 @@ def with_invalid_file(cluster: Cluster, file: InvalidFile) -> Cluster:
         return cluster.with_caveats([replace(caveat, requirements=("monitoring",))])
     if _kinds(file) == {"KafkaTopic"}:  # No topic repairs what the other files break.
         return cluster.with_caveats([caveat])
+    if _has_only_commands(file, cluster):
+        return cluster.with_caveats([replace(caveat, requirements=ADMIN_REQUIREMENTS)])
 
     overridden_files = _input_files(cluster) if terraform.is_override(file.path) else ()
     unread = UnreadInput(
         caveat.reason, repair_advice(caveat.reason), default_files=frozenset(overridden_files)
     )
     gaps = replace(cluster.gaps, unread=(unread, *cluster.gaps.unread))
-    if _kinds(file) & _NODE_KINDS:
+    if _kinds(file) & _NODE_KINDS or _may_be_sibling(file, cluster):
         gaps = replace(gaps, unknown_nodes_reason=caveat.reason, has_all_brokers=False)
-    return replace(cluster, gaps=gaps).with_caveats([caveat])
+    nodes = cluster.nodes
+    if _may_set_up_nodes(file, cluster) and not _may_be_sibling(file, cluster):
+        nodes = tuple(replace(node, unread=(*node.unread, unread)) for node in nodes)
+    return replace(cluster, nodes=nodes, gaps=gaps).with_caveats([caveat])
 
 
 def is_beside_or_above(file: InvalidFile, clusters: Sequence[Cluster]) -> bool:
@@ -105,6 +130,9 @@ def _may_apply(file: InvalidFile, cluster: Cluster) -> bool:
     name = basename(file.path)
     if name.startswith(".argocd-source"):
         return own_directory == directory
+    if is_kustomization(file.path):
+        is_applied = directory == own_directory or directory in _referenced_paths(file)
+        return is_applied and platform_of(cluster).runs_on_kubernetes
     if "argoproj.io/" in file.content or "toolkit.fluxcd.io/" in file.content:
         return platform_of(cluster).runs_on_kubernetes and has_source_path(file.content, directory)
 
@@ -116,8 +144,12 @@ def _may_apply(file: InvalidFile, cluster: Cluster) -> bool:
     else:
         is_stack = name.endswith((".hcl", ".tf", ".tofu"))
         targets = [directory] if is_stack and cluster.source.reader == terraform.NAME else []
-    references = _RELATIVE_PATH.findall(file.content) if targets else []
-    return any(paths.absolute(join(own_directory, path)) in targets for path in references)
+    return bool(targets) and not _referenced_paths(file).isdisjoint(targets)
+
+
+def _referenced_paths(file: InvalidFile) -> set[str]:
+    directory = dirname(paths.absolute(file.path))
+    return {paths.absolute(join(directory, path)) for path in _RELATIVE_PATH.findall(file.content)}
 
 
 def _is_chart_file(path: str) -> bool:
@@ -140,6 +172,12 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
         return cluster.source.reader == terraform.NAME and not _has_own_cluster(file)
     if "hosts:" in file.content and _KAFKA_TASK.search(file.content):
         return cluster.source.reader == ansible.NAME
+    if basename(file.path) == ".env" and "COMPOSE_FILE" in file.content:
+        return cluster.platform in ("compose", "swarm") and _is_beside(file, cluster)
+    if _may_be_sibling(file, cluster) or _may_set_up_nodes(file, cluster):
+        return True
+    if _may_pass_values(file, cluster):
+        return True
 
     kinds = _kinds(file)
     if not kinds or kinds & _DEPLOYMENT_KINDS or not platform_of(cluster).runs_on_kubernetes:
@@ -148,6 +186,67 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
         # A connector belongs to a Connect cluster.
         return kinds != {"KafkaConnector"} and _refers_to(file, cluster)
     return file.mentions_kafka and _is_beside(file, cluster)
+
+
+def _may_be_sibling(file: InvalidFile, cluster: Cluster) -> bool:
+    """Return whether a file may configure another node of a cluster of lone property files."""
+    if cluster.source.reader not in _PROPERTY_READERS:
+        return False
+    content = file.content.encode(errors="replace")
+    if zookeeper.may_be_zookeeper(file.path, content) and "zookeeper.connect" not in file.content:
+        is_ensemble = cluster.source.reader == zookeeper.NAME
+        return is_ensemble or any("zookeeper.connect" in node.settings for node in cluster.nodes)
+    if not brokers.may_be_broker(file.path, content):
+        return False
+    addresses = _quorum_addresses(cluster)
+    return not addresses or not addresses.isdisjoint(_ADDRESS.findall(file.content))
+
+
+def _quorum_addresses(cluster: Cluster) -> set[str]:
+    addresses: set[str] = set()
+    for node in cluster.nodes:
+        for key in node.settings.keys() & MEMBERSHIP_KEYS:
+            addresses.update(_ADDRESS.findall(node.settings[key].or_else("")))
+    return addresses
+
+
+def _may_set_up_nodes(file: InvalidFile, cluster: Cluster) -> bool:
+    """Return whether a script, a unit or a Dockerfile may start the nodes or edit their files."""
+    if isinstance(file.problem, SyntaxProblem):  # Its commands are still read line by line.
+        return False
+    if cluster.platform not in ("vm", "compose", "swarm") or _is_deployment(file):
+        return False
+    return any(name in file.content for name in (SERVER, *SERVER_FILES))
+
+
+def _may_pass_values(file: InvalidFile, cluster: Cluster) -> bool:
+    """Return whether a script may install the chart or apply the root module of a cluster."""
+    if isinstance(file.problem, SyntaxProblem) or not file.path.endswith(PIPELINE_ENDINGS):
+        return False
+    if cluster.source.reader == terraform.NAME:
+        return _TERRAFORM_VARIABLE.search(file.content) is not None
+    if not _HELM_INSTALL.search(file.content):
+        return False
+    charts = {basename(dirname(path)) for path in cluster.files if _is_chart_file(path)}
+    names = {basename(name.rstrip("/")) for name in _NAME.findall(file.content)}
+    is_at_root = "" in charts  # Its directory has no name here.
+    return is_at_root or not charts.isdisjoint(names)
+
+
+def _is_deployment(file: InvalidFile) -> bool:
+    if _kinds(file) & _DEPLOYMENT_KINDS or _has_own_cluster(file):
+        return True
+    return _COMPOSE_SERVICES.search(file.content) is not None
+
+
+def _has_admin_commands(file: InvalidFile) -> bool:
+    return _ADMIN_COMMAND.search(file.content) is not None and not _is_deployment(file)
+
+
+def _has_only_commands(file: InvalidFile, cluster: Cluster) -> bool:
+    if not _has_admin_commands(file):
+        return False
+    return not _is_used(file, cluster) and not _may_extend(file, cluster)
 
 
 def _refers_to(file: InvalidFile, cluster: Cluster) -> bool:

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from kafkalint.core import crashes, render_commands
 from kafkalint.core import paths as local_paths
+from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.obstacles import Obstacle
@@ -54,7 +55,7 @@ from kafkalint.readers.helm.overrides import Overrides
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
 from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
-from kafkalint.syntax import yaml
+from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.go_templates.data import unknown_function
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, plain
@@ -555,6 +556,7 @@ class Units:
             self._output.installers.extend(installers.find(text))
         elif "kafka" in text.plain:
             self._notices.append(Notice("skipped", text.path, 0, _TOO_LONG))
+            failures.report(text, LimitExceeded(_TOO_LONG, path=text.path))
 
     def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
         for file in built:

@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from itertools import chain
 from posixpath import basename, dirname, splitext
 
-from kafkalint.core.errors import InputError
+from kafkalint.core.errors import InputError, UnreadableError
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
@@ -44,6 +44,7 @@ from kafkalint.readers.properties.settings import read_settings
 from kafkalint.readers.properties.terraform_templates import passed_variables
 from kafkalint.readers.properties.zookeeper import is_zookeeper
 from kafkalint.readers.properties.zookeeper.ensembles import Server, read_server
+from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import no_value, placeholder, split_list
 
 _IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
@@ -178,6 +179,8 @@ def broker_files(
         if brokers.looks_like_broker(text):
             path = problem.path or file.path  # The error may be in an included template.
             notices.append(Notice("unreadable", path, problem.line, problem.reason))
+            if path == file.path and not isinstance(problem, UnreadableError):
+                failures.report(text, problem)
         return
     if brokers.is_fully_generated(settings, text):
         message = phrase("template.only-generated")

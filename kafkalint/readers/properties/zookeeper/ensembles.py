@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from kafkalint.core import paths
-from kafkalint.core.errors import InputError
+from kafkalint.core.errors import InputError, UnreadableError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -20,6 +20,7 @@ from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.file_grouping import Footprint, Member, mask_numbers
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.readers.properties.zookeeper import is_zookeeper, may_be_zookeeper
+from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
 
@@ -43,6 +44,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             notice = Notice("unreadable", file.path, problem.line, problem.reason)
             if "zoo" in file.path.rsplit("/", 1)[-1].lower():
                 reading.notices.append(notice)
+                if not isinstance(problem, UnreadableError):
+                    failures.report(file.text, problem)
             continue
         if is_zookeeper(file.path, server.file.settings):
             servers.append(server)
