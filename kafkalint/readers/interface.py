@@ -86,6 +86,9 @@ class Workspace(Protocol):
     def is_ignored(self, path: str) -> bool:
         """Return whether Git ignores the file."""
 
+    def is_excluded(self, path: str) -> bool:
+        """Return whether the user has excluded the file, so that no search may find it."""
+
     def may_be_tracked(self, path: str) -> bool:
         """Return whether Git tracks the file; outside Git, whether it exists."""
 

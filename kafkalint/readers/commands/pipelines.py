@@ -7,10 +7,11 @@ from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import NamedTuple
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers.commands import embedded, is_test_or_documentation
 from kafkalint.syntax import failures
-from kafkalint.syntax.text import Text, split_lines
+from kafkalint.syntax.text import Text, limit_error, split_lines
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
@@ -27,6 +28,8 @@ _VARIABLE = regex(
 )
 _MAX_REFERENCE_DEPTH = 3
 _MAX_VALUE = 500
+_MAX_CONTEXT_LINES = 500_000
+"""Our limit for all contexts of a file, whose total size is quadratic in its length."""
 
 _NAME_KEYS = ("name", "environment", "stage", "displayName", "job")
 _SETTING_KEYS = frozenset(
@@ -63,6 +66,8 @@ class Pipeline:
     def __init__(self, text: Text) -> None:
         self.text = text
         self.lines = dict(enumerate(split_lines(text.code), 1))
+        self._contexts: dict[int, Context] = {}
+        self._remaining_lines = _MAX_CONTEXT_LINES
 
     def environment(self, number: int) -> str:
         """Return the environment that the names around a line show, or "".
@@ -78,7 +83,16 @@ class Pipeline:
         return ""
 
     def context(self, number: int) -> Context:
-        """Return the surroundings of a line."""
+        """Return the surroundings of a line. Beyond our limit, the file counts as invalid."""
+        if number in self._contexts or self._remaining_lines < 0:
+            return self._contexts.get(number, Context())
+        context = self._contexts[number] = self._find_context(number)
+        self._remaining_lines -= len(context.scope) + len(context.shell)
+        if self._remaining_lines < 0:
+            failures.report(self.text, limit_error(self.text, phrase("limit.commands"), number))
+        return context
+
+    def _find_context(self, number: int) -> Context:
         if self._documents:
             return self._yaml_context(number)
         if embedded.is_makefile(self.text.path):

@@ -80,7 +80,7 @@ class PipelineVariables:
         paths = workspace.below(top)
         assignments: list[Assignment] = []
         for text in file_search.files_with(paths, may_set_variables, workspace, PIPELINE_ENDINGS):
-            if not workspace.is_ignored(text.path):
+            if not workspace.is_excluded(text.path) and not workspace.is_ignored(text.path):
                 assignments += _assignments(Pipeline(text), top)
         return assignments
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from directories import Tree, commit
 from invocation import Cli
-from ready_clusters import DURABILITY_UNKNOWN, example, unmet_requirements
+from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN, example, unmet_requirements
 
 STACK = example("msk", "infra/bus")
 STACK["infra/bus/main.tf"] = STACK["infra/bus/main.tf"].replace("factor=3", "factor=${var.copies}")
@@ -72,6 +72,20 @@ def test_other_commands_change_nothing(tree: Tree, files: dict[str, str]) -> Non
     tree({**STACK, **files})
 
     assert unmet_requirements() == {}
+
+
+def test_excluded_script_changes_nothing(tree: Tree, cli: Cli) -> None:
+    tree({**STACK, "up.sh": f"{APPLY} -var copies=1\n"})
+
+    assert "✓ replication" in cli("check", "--exclude", "up.sh").stdout
+
+
+@pytest.mark.slow
+def test_script_beyond_the_limit_withholds_every_tick(tree: Tree) -> None:
+    commands = (f"export TF_VAR_v{n}=1\nterraform -chdir=s{n} apply -var a=1\n" for n in range(900))
+    tree({**STACK, "up.sh": "".join(commands)})
+
+    assert unmet_requirements() == ALL_UNKNOWN
 
 
 def test_report_names_the_line_and_its_hint_decides(tree: Tree, cli: Cli) -> None:
