@@ -25,7 +25,8 @@ class MissingInput:
     """A variable or file.
 
     Helm values also have their local `chart` and all its `values` files, with "" for missing ones.
-    A variable has the `path:line` at which a script or a CI job sets it as `set_at`.
+    A variable has the `path:line` at which a script or a CI job sets it as `set_at`, and a
+    `digest` of that value, by which a comparison notices an edit.
     """
 
     kind: InputKind
@@ -33,3 +34,4 @@ class MissingInput:
     chart: str = ""
     values: tuple[str, ...] = ()
     set_at: str = ""
+    digest: str = ""

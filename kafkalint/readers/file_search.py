@@ -32,16 +32,18 @@ def repository_root(path: str, workspace: Workspace) -> str:
     return resolve("", root if local_paths.is_absolute(path) else local_paths.relative(root))
 
 
+def _is_yaml(path: str) -> bool:
+    return path.endswith((".yaml", ".yml"))
+
+
 def files_with(
     paths: Iterable[str],
     has_keywords: Callable[[str], bool],
     workspace: Workspace,
-    endings: tuple[str, ...] = (".yaml", ".yml"),
+    has_name: Callable[[str], bool] = _is_yaml,
 ) -> Iterator[Text]:
-    """Yield the files among `paths` with an ending and keywords. Others do not count as used."""
-    for path in paths:
-        if not path.endswith(endings):
-            continue
+    """Yield the files among `paths` with a name and keywords. The others do not count as used."""
+    for path in filter(has_name, paths):
         with suppress(InputError):
             if mentions(path, has_keywords, workspace) and (text := workspace.read(path)):
                 yield text

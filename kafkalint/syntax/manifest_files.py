@@ -10,7 +10,7 @@ FLUX_API = "kustomize.toolkit.fluxcd.io/"
 
 _KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
-_ENDINGS = (".yaml", ".yml", ".json", ".tpl", ".j2", ".tmpl", ".template")
+_ENDINGS = (".yaml", ".yml", ".json", ".tpl", ".tftpl", ".j2", ".tmpl", ".template")
 _SOURCE_PATH = regex(r"\bpath:[ \t\"'\[]{0,9}([\w./-]+)")
 
 

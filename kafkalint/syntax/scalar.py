@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from kafkalint.core.regex import regex
+from kafkalint.syntax import properties
 from kafkalint.syntax.tree_node import Scalar
 
 _BOOLEANS = {
@@ -25,12 +26,12 @@ _WHOLE = regex(r"[+-]?[0-9]{1,30}")
 
 def boolean(scalar: Scalar) -> bool | None:
     """Parse a YAML 1.1 or 1.2 boolean, ignoring case."""
-    return _BOOLEANS.get(scalar.text.strip().lower())
+    return _BOOLEANS.get(properties.trimmed(scalar.text).lower())
 
 
 def text(scalar: Scalar) -> str:
     """Return the trimmed text, expanding Helm's exponent notation (8.64e+07) to an integer."""
-    trimmed = scalar.text.strip()
+    trimmed = properties.trimmed(scalar.text)
     is_large = (
         not scalar.style and _LARGE.fullmatch(trimmed) and float(trimmed) < _MAX_EXACT_INTEGER
     )

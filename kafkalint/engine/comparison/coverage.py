@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from pathlib import PurePath
 from typing import NamedTuple
 
+from kafkalint.core.missing_inputs import MissingInput
 from kafkalint.core.notices import NO_CLUSTER, UNCHECKED_EDIT, Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.requirement_ids import RequirementId
@@ -156,6 +157,7 @@ def new_caveat_notices(comparison: Comparison) -> Iterator[Notice]:
         if base is None:
             continue
         yield from _edited_caveat_notices(comparison, base, head)
+        yield from _edited_variable_notices(comparison, base, head)
         lost_by_caveat: dict[Caveat, list[RequirementId]] = {}
         for requirement_id, in_head in _newly_unknown_requirements(comparison, base, head).items():
             if in_head.caveat and not in_head.caveat.blocks_pull_request:
@@ -184,6 +186,26 @@ def _edited_caveat_notices(
         if caveat.digest and origin.path in paths and is_edited:
             message = joined(": ", (UNCHECKED_EDIT, caveat.reason, caveat.advice))
             yield Notice("compared", origin.path, origin.line, _printable(comparison, message))
+
+
+def _edited_variable_notices(
+    comparison: Comparison, base: Cluster, head: Cluster
+) -> Iterator[Notice]:
+    """Yield a notice for each variable that a pipeline sets in both revisions, to other values."""
+    before = {item.name: item.digest for item in _scripted(comparison.base.checklist_of(base))}
+    for item in _scripted(comparison.head.checklist_of(head)):
+        if before.get(item.name, item.digest) != item.digest:
+            path, _, line = item.set_at.rpartition(":")
+            cause = phrase("terraform.set-by-pipeline", name=item.name, location=item.set_at)
+            message = joined(": ", (UNCHECKED_EDIT, cause))
+            yield Notice("compared", path, int(line), _printable(comparison, message))
+
+
+def _scripted(checklist: Checklist) -> list[MissingInput]:
+    """Return the variables that a pipeline sets, and that leave a requirement unknown."""
+    reasons = (assessment.values.get("reason") for assessment in checklist.values())
+    inputs = [item for reason in reasons if isinstance(reason, Reason) for item in reason.inputs]
+    return [item for item in dict.fromkeys(inputs) if item.set_at]
 
 
 def _printable(comparison: Comparison, reason: Reason) -> Reason:

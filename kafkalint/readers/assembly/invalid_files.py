@@ -19,11 +19,11 @@ from kafkalint.readers import alerts, ansible, helm, terraform
 from kafkalint.readers.commands import (
     ADMIN_REQUIREMENTS,
     ADMIN_TOOLS,
-    PIPELINE_ENDINGS,
     SERVER,
     SERVER_FILES,
     TOPIC_TASK,
     is_illustration,
+    may_be_pipeline,
     shared_depth,
 )
 from kafkalint.readers.properties import brokers, zookeeper
@@ -221,7 +221,7 @@ def _may_set_up_nodes(file: InvalidFile, cluster: Cluster) -> bool:
 
 def _may_pass_values(file: InvalidFile, cluster: Cluster) -> bool:
     """Return whether a script may install the chart or apply the root module of a cluster."""
-    if isinstance(file.problem, SyntaxProblem) or not file.path.endswith(PIPELINE_ENDINGS):
+    if isinstance(file.problem, SyntaxProblem) or not may_be_pipeline(file.path):
         return False
     if cluster.source.reader == terraform.NAME:
         return _TERRAFORM_VARIABLE.search(file.content) is not None

@@ -150,5 +150,8 @@ def _effect(topic: Topic) -> CommandEffect:
 
 
 def _one_with(cluster: Cluster, owner: Cluster, part: Cluster) -> Cluster:
-    paths = dict.fromkeys((owner.entry_point, *cluster.source.paths_as_one, part.entry_point))
+    own_paths = [owner.entry_point]
+    if owner.unit is None:  # Its nodes may each have a file.
+        own_paths += [node.anchor.path for node in owner.nodes]
+    paths = dict.fromkeys((*own_paths, *cluster.source.paths_as_one, part.entry_point))
     return replace(cluster, source=replace(cluster.source, paths_as_one=tuple(paths)))

@@ -32,8 +32,7 @@ TOPIC_MODULES = ("kafka_topic", "kafka_topics", "kafka_lib")
 TOPIC_TASK = regex(rf"(?:{'|'.join(TOPIC_MODULES)}):")
 SERVER_FILES = ("server.properties", "broker.properties", "controller.properties")
 """The names of the files in Kafka's distribution."""
-PIPELINE_ENDINGS = (".yaml", ".yml", ".sh", ".bash", ".mk", "Makefile", "justfile", "Jenkinsfile")
-"""The names of the files that may hold the commands which deploy a chart or a module."""
+_PIPELINE = regex(r"(?:\.(?:ya?ml|sh|bash|mk)|(?:^|/)(?:[^./]+|Jenkinsfile[^/]*))\Z")
 
 _KEYWORDS = (b"--override", b".properties", b"sed -", b"yq ", b"kubectl", b"oc ", b"kafka update-")
 _ADMIN_TOOL = regex("|".join((*ADMIN_TOOLS, STORAGE_TOOL, TOPIC_TASK.pattern)).encode())
@@ -55,6 +54,11 @@ def may_have_commands(content: bytes) -> bool:
     if _ADMIN_TOOL.search(content):
         return True
     return any(keyword in content for keyword in _KEYWORDS)
+
+
+def may_be_pipeline(path: str) -> bool:
+    """Return whether a file is named like a script, a Makefile or the definition of a CI job."""
+    return _PIPELINE.search(path) is not None
 
 
 def setting_keys(script: str) -> frozenset[str]:

@@ -16,6 +16,8 @@ from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequ
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _TARGET = regex(r"([\w.%/-][^:=]*):(?!=)")
+_RULE = regex(r"(?!if|else\b|endif\b)\S")
+"""A line that ends a recipe, unlike the conditions of Make."""
 _FUNCTION = regex(r"(?:function +)?([\w:-]+) *\(\) *\{?\s*\Z")
 _BRANCH = regex(r"""\s*+(?:["']?([\w|"'-]++)\)|(?:el)?if .*? ==? ["']?([\w-]++))""")
 """The label of a `case`, or the word with which an `if` compares a variable."""
@@ -69,18 +71,21 @@ class Pipeline:
         self._contexts: dict[int, Context] = {}
         self._remaining_lines = _MAX_CONTEXT_LINES
 
-    def environment(self, number: int) -> str:
-        """Return the environment that the names around a line show, or "".
+    def environment(self, number: int, *, counts_trials: bool = True) -> str:
+        """Return the environment that the names around a line show, or "". Production wins.
 
-        A test or a trial counts as development.
+        With `counts_trials`, a test or a trial counts as development.
         """
+        environments: list[str] = []
         for name in self.context(number).names:
-            if word := environment_word(name.replace("/", " ")):
-                return environment_of(word)
             is_trial = is_test_or_documentation(name) or _TRIAL.search(name)
-            if is_trial and not _DEPLOYMENT.search(name):
-                return "development"
-        return ""
+            environment = environment_of(environment_word(name.replace("/", " ")))
+            if is_trial and environment != "production":
+                if counts_trials and not _DEPLOYMENT.search(name):
+                    environments.append(environment or "development")
+            elif environment:
+                environments.append(environment)
+        return "production" if "production" in environments else next(iter(environments), "")
 
     def context(self, number: int) -> Context:
         """Return the surroundings of a line. Beyond our limit, the file counts as invalid."""
@@ -131,7 +136,8 @@ class Pipeline:
 
     def _recipe_context(self, number: int) -> Context:
         shared = [row for row, line in self.lines.items() if not line.startswith(("\t", " "))]
-        start = max((row for row in shared if row <= number and self.lines[row]), default=0)
+        rules = (row for row in shared if row <= number and _RULE.match(self.lines[row]))
+        start = max(rules, default=0)
         target = _TARGET.match(self.lines.get(start, ""))
         recipe = range(number, start, -1)
         is_one_shell = ".ONESHELL" in self.text.content

@@ -6,7 +6,7 @@ import os
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
-from kafkalint.readers.commands import PIPELINE_ENDINGS
+from kafkalint.readers.commands import may_be_pipeline
 from kafkalint.readers.interface import SourceFile, Workspace, reader
 
 NAME = "helm"
@@ -40,7 +40,6 @@ _HELM_CALL = regex(
 _TOOL_KEYS = (b"apps:", b"helm:", b"targetCustomizations:", b"[apps")
 """The top-level keys of Helmsman and Fleet."""
 _OTHER_TOOL = regex(rb'argocd app (?:create|set) |"argocd_application"')
-INSTALLER_ENDINGS = (*PIPELINE_ENDINGS, ".tf", ".toml")
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 _HELMFILE = regex(r"(?:^|/)(?:helmfile\.d/|(?:[^/]*[._-])?helmfile)[^/]*\.ya?ml(?:\.gotmpl)?\Z")
 
@@ -83,7 +82,14 @@ def claims(path: str, content: bytes) -> bool:
 
 def may_pass_values(path: str, content: bytes) -> bool:
     """Return whether the file may be a script, a CI job or a tool's file that installs a chart."""
-    return path.endswith(INSTALLER_ENDINGS) and has_installer_keywords(content)
+    return may_be_installer(path) and has_installer_keywords(content)
+
+
+def may_be_installer(path: str) -> bool:
+    """Return whether a file is named like a script, a CI job or the file of a tool."""
+    name = path.rpartition("/")[2]
+    is_pipeline = may_be_pipeline(path) and not name.isupper()  # such as README
+    return is_pipeline or name.endswith((".tf", ".toml"))
 
 
 def has_installer_keywords(content: bytes) -> bool:

@@ -32,6 +32,8 @@ _COMMON_KEYS = frozenset(
     "affinity global enabled name namespace labels annotations env persistence metrics".split()
 )
 """The keys of `helm create`, and others that do not show which chart they are for."""
+_REGION = regex(r"(?i)[\w-]{0,20}(?:north|south|east|west|central)[\w-]{0,9}|(?:eu|us|ap)-?\d*")
+"""The names of the regions of AWS, Google Cloud and Azure."""
 _DEPLOYMENT_DIRECTORIES = releases.TARGETS | {"deploy", "deployment", "deployments", "config"}
 
 
@@ -198,6 +200,6 @@ def _names_other_component(path: str, chart: _Chart) -> bool:
     for name in reversed(posixpath.splitext(path)[0].split("/")):
         if name in _DEPLOYMENT_DIRECTORIES:
             return False
-        if subject := releases.subject(name):
+        if (subject := releases.subject(name)) and not _REGION.fullmatch(name):
             return "kafka" not in subject and subject not in map(releases.subject, chart.names)
     return False

@@ -54,6 +54,7 @@ _REPOSITORY_CHART = regex(r"oci://.*|\w[\w-]*/[\w-]+")
 _TEMPORARY_PATH = regex(r"(?<![a-z])(?:hack|kind|minikube|k3d|devcontainer|pr|preview)(?![a-z])")
 _COPY = regex(r"\b(?:cp|ln|mv|rsync|helm package) ")
 _TOOL_SECTION = regex(r"(?m)^(?:apps|helm|targetCustomizations):")
+_OVERRIDE_SEPARATOR = regex(r"[,\n]")  # in the Helm task of Azure Pipelines
 _TEMPLATE_LINE = regex(r"\s*\{\{(?!-?\s*end\b)")
 _WORD = regex(r"[\w./*-]+")
 _RELEASE_KEYS = (*VALUES_FILE_KEYS, *CHART_KEYS)
@@ -503,6 +504,9 @@ def _mapping_parameters(release: Mapping) -> Iterator[Layer]:
     for key in _PARAMETER_KEYS:
         for entry in release.mapping(key) or ():
             yield from _parameter(release.path, entry.key.text, "".join(_texts(entry.value)))
+    for assignment in _OVERRIDE_SEPARATOR.split("".join(_texts(release.get("overrideValues")))):
+        name, _, value = assignment.strip().partition("=")
+        yield from _parameter(release.path, name, value)
     if "parameters" not in release:
         return
     parameters = release.sequence("parameters")

@@ -106,7 +106,7 @@ class Overrides:
         selection = self._selection
         paths = [path for path in self._files.below(top) if not selection.includes(path)]
         found: list[Installer] = []
-        texts = file_search.files_with(paths, _may_install, self._files, helm.INSTALLER_ENDINGS)
+        texts = file_search.files_with(paths, _may_install, self._files, helm.may_be_installer)
         for text in texts:
             if not selection.excluded.ignores(text.path) and not self._files.is_ignored(text.path):
                 found += installers.find(text)

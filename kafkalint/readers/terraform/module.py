@@ -23,6 +23,7 @@ from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model.cluster import ModuleRelease
+from kafkalint.model.fingerprint import digest
 from kafkalint.readers import file_search
 from kafkalint.readers.cloud import alerts, cloudwatch_alarms
 from kafkalint.readers.cloud.resource import (
@@ -168,17 +169,20 @@ class RootModule:
         """Return a variable's externally supplied value."""
         return self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
 
-    def replacing_line(self, name: str, value: Value[Any], *, is_default: bool) -> Origin | None:
-        """Return where a script or a CI job gives a variable another value than the files do."""
+    def replacement(self, name: str, value: Value[Any], *, is_default: bool) -> Assignment | None:
+        """Return how a script or a CI job gives a variable another value than the files do."""
         workspace = self.loader.workspace
         is_chosen = workspace.declared.paths or workspace.var_files() or workspace.variables()
         if is_chosen and not is_default:
             return None
         data = value.known_part
         text = str(data).lower() if isinstance(data, bool) else str(data)
+        # Terragrunt passes its inputs as TF_VAR_, unless the environment has them.
+        is_input = self.unit is not None and value is self.unit.inputs.get(name)
         for item in self._pipeline_assignments:
-            if item.name == name and item.value != text and (is_default or item.is_option):
-                return item.origin
+            has_precedence = is_default or is_input or item.is_option
+            if item.name == name and item.value != text and has_precedence:
+                return item
         return None
 
     @cached_property
@@ -500,13 +504,16 @@ class Module(EvaluationContext):
         """Return a root module's variable, or an unknown if a script or a CI job replaces it."""
         if self.call_arguments is not None:
             return value
-        line = self.root.replacing_line(name, value, is_default=is_default)
-        if line is None:
+        assignment = self.root.replacement(name, value, is_default=is_default)
+        if assignment is None:
             return value
         for origin in value.origins:
             self.root.switches.pop(origin, None)
-        missing = MissingInput(InputKind.PARAMETER, name, set_at=f"{line.path}:{line.line}")
-        reason = phrase("terraform.set-by-pipeline", name=name, location=missing.set_at)
+        location = f"{assignment.origin.path}:{assignment.origin.line}"
+        missing = MissingInput(
+            InputKind.PARAMETER, name, set_at=location, digest=digest(assignment.value)
+        )
+        reason = phrase("terraform.set-by-pipeline", name=name, location=location)
         return tf.unknown_from(reason.with_inputs([missing])).at(value.origins)
 
     @cached_property

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import cache
@@ -11,7 +12,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.readers import file_search
-from kafkalint.readers.commands import PIPELINE_ENDINGS, embedded, is_illustration
+from kafkalint.readers.commands import embedded, is_illustration, may_be_pipeline
 from kafkalint.readers.commands.pipelines import Pipeline
 from kafkalint.readers.interface import Workspace
 from kafkalint.workspace.environment_files import environment_of, environment_word
@@ -20,13 +21,20 @@ _APPLY = regex(
     r"(?:(?i:terraform|tofu|terragrunt)\b|\$[({]?(?:TF|TERRAFORM)\w{0,9}\b)[^\n;&|]{0,200}?"
     r" (?:apply\b|plan\b(?=[^;&|]{0,2000} -out\b))[^;&|]*"
 )
-_OPTION = regex(r"""(?<!\S)["']?--?var[ =]+["']?([\w-]+)=(\S*)""")
+_OPTION = regex(r"""(?<![\w-])--?var[ =]+["']?([\w-]+)=(\S*)""")
 _VAR_FILE = regex(r"""-var-file[ =]+["']?([^\s"']+)""")
 _ENVIRONMENT = regex(r"""\bTF_VAR_(\w+)["']? *[:?]?[=:] *(\S*)""")
+_ENVIRONMENT_OPTION = regex(r"""-var[ =]+["']?(?:env|environment|stage)=["']?([\w-]+)""")
+_WORKSPACE = regex(r"\bworkspace (?:select|new) +(?:-\S+ +)?([\w-]+)")
+_ALTERNATIVES = regex(r"\$\{\{[^{}|&]{0,200}[|&][^{}]{0,200}\}\}")
+"""An expression of GitHub whose operators would end a shell command."""
+_SUBSHELL = regex(r"\( *cd [^()]*\)")
+_ARGUMENT = regex(r"\$\{?\d\}?")
+_ANYWHERE = "**"
 _CHDIR = regex(r"-chdir=(\S+)")
 _DIRECTORY = regex(
-    r"(?i)(?:\b(?:cd|pushd) +|(?:working[-_]?dir(?:ectory)?|\bdir|\bTF_ROOT): *|\bdir ?\()"
-    r"([^\s;&|)]+)"
+    r"(?i)(?:\b(?:cd|pushd|make -C) +|(?:working[-_]?dir(?:ectory)?|\bdir|\bTF_ROOT): *|\bdir ?\()"
+    r"([^\s;&|),}]+)"
 )
 
 
@@ -45,9 +53,9 @@ class Assignment(NamedTuple):
     value: str
     origin: Origin
     is_option: bool
-    directories: tuple[str, ...]
-    environment: str
-    var_files: tuple[str, ...]
+    directories: tuple[str, ...] = ()
+    environment: str = ""
+    var_files: tuple[str, ...] = ()
 
     def is_for(self, directory: str, var_files: Sequence[str]) -> bool:
         """Return whether its command may apply a root module with these variable files."""
@@ -79,78 +87,113 @@ class PipelineVariables:
         workspace = self._workspace
         paths = workspace.below(top)
         assignments: list[Assignment] = []
-        for text in file_search.files_with(paths, may_set_variables, workspace, PIPELINE_ENDINGS):
+        for text in file_search.files_with(paths, _may_set_variables, workspace, may_be_pipeline):
             if not workspace.is_excluded(text.path) and not workspace.is_ignored(text.path):
                 assignments += _assignments(Pipeline(text), top)
         return assignments
 
 
-def may_set_variables(content: str) -> bool:
+def _may_set_variables(content: str) -> bool:
     """Return whether a text has the keywords of a command that applies a module with variables."""
-    has_variables = "TF_VAR_" in content or "-var" in content
-    return has_variables and ("apply" in content or "-out" in content)
+    if "TF_VAR_" not in content and "-var" not in content:
+        return False
+    return any(word in content for word in ("apply", "deploy", "-out", "include:"))
 
 
 def _assignments(pipeline: Pipeline, top: str) -> Iterator[Assignment]:
-    path = pipeline.text.path
-    for number, line in embedded.command_lines(pipeline.text).items():
+    has_command = False
+    for number, source in embedded.command_lines(pipeline.text).items():
+        line = _ALTERNATIVES.sub("*", source)
         for match in _APPLY.finditer(line):
-            if "-destroy" in match[0]:
-                continue
-            command = pipeline.expanded(match[0])
-            directories = _directories(pipeline, number, line[: match.start()], command, top)
-            var_files = _VAR_FILE.findall(command)
-            patterns = tuple(map(posixpath.basename, var_files))
-            environment = _environment(" ".join(var_files)) or pipeline.environment(number)
-            for row, name, value, is_option in _settings(pipeline, number, line, match[0]):
-                yield Assignment(
-                    name,
-                    pipeline.expanded(value).strip("\"'"),
-                    Origin(path, Span(row, 1, row, 1)),
-                    is_option,
-                    directories,
-                    pipeline.environment(row) or environment or _environment(path),
-                    patterns,
-                )
+            has_command = True
+            if "-destroy" not in match[0]:
+                yield from _of_command(pipeline, number, line[: match.start()], match[0], top)
+    if not has_command and pipeline.text.path.endswith((".yaml", ".yml")):
+        yield from _of_delegating_jobs(pipeline, top)
+
+
+def _of_command(
+    pipeline: Pipeline, number: int, before: str, command: str, top: str
+) -> Iterator[Assignment]:
+    stored = pipeline.stored_options(command, "-")
+    expanded = pipeline.expanded(" ".join((command, *stored.values())))
+    context = pipeline.context(number)
+    earlier = [before, *(pipeline.lines.get(row, "") for row in context.shell)]
+    directories = _directories(pipeline, earlier, expanded, top)
+    var_files = _VAR_FILE.findall(expanded)
+    patterns = tuple(map(posixpath.basename, var_files))
+    workspaces = [name for line in earlier for name in _WORKSPACE.findall(line)][:1]
+    options = _ENVIRONMENT_OPTION.findall(expanded)
+    named = _environment(" ".join((*var_files, *options, *workspaces)))
+    # A saved plan is applied later, whatever its step is called.
+    counts_trials = " -out" not in command
+    environment = named or pipeline.environment(number, counts_trials=counts_trials)
+
+    settings = {row: pipeline.lines.get(row, "") for row in context.scope}
+    # An assignment before another command applies only to that one.
+    settings = {row: text for row, text in settings.items() if not _is_prefix(text)}
+    stored |= {row: text for row, text in settings.items() if "TF_CLI_ARGS" in text}
+    sources = ((_ENVIRONMENT, settings | {number: before}), (_OPTION, stored | {number: command}))
+    for pattern, texts in sources:
+        for row, text in texts.items():
+            for setting in _settings(pipeline, row, text, pattern):
+                own = ""
+                if row != number:
+                    own = pipeline.environment(row, counts_trials=counts_trials)
+                yield _for(setting, directories, own or environment, patterns)
+
+
+def _of_delegating_jobs(pipeline: Pipeline, top: str) -> Iterator[Assignment]:
+    """Yield the variables of jobs that leave the command to a Makefile, an action or a template."""
+    named = _DIRECTORY.findall(pipeline.expanded(pipeline.text.code))
+    directories = tuple(file_search.resolve(top, name.strip("\"'")) for name in named)
+    for row, text in pipeline.lines.items():
+        for setting in _settings(pipeline, row, text, _ENVIRONMENT):
+            yield _for(setting, directories or (_ANYWHERE,), pipeline.environment(row), ())
 
 
 def _settings(
-    pipeline: Pipeline, number: int, line: str, command: str
-) -> Iterator[tuple[int, str, str, bool]]:
-    """Yield the line, name and value of each variable of a command, and whether it is a `-var`."""
-    for row, options in {number: command, **pipeline.stored_options(command, "-var")}.items():
-        for name, value in _OPTION.findall(options):
-            yield row, name, value, True
-    scope = {row: pipeline.lines.get(row, "") for row in pipeline.context(number).scope}
-    for row, text in (scope | {number: line}).items():
-        for name, value in _ENVIRONMENT.findall(text):
-            yield row, name, value, False
+    pipeline: Pipeline, row: int, text: str, pattern: re.Pattern[str]
+) -> Iterator[Assignment]:
+    origin = Origin(pipeline.text.path, Span(row, 1, row, 1))
+    for name, value in pattern.findall(text):
+        yield Assignment(name, pipeline.expanded(value).strip("\"'"), origin, pattern is _OPTION)
 
 
-def _directories(
-    pipeline: Pipeline, number: int, before: str, command: str, top: str
-) -> tuple[str, ...]:
-    """Return the patterns of the directories in which a command may run."""
+def _for(
+    setting: Assignment, directories: tuple[str, ...], environment: str, var_files: tuple[str, ...]
+) -> Assignment:
+    environment = environment or _environment(setting.origin.path)
+    return setting._replace(directories=directories, environment=environment, var_files=var_files)
+
+
+def _is_prefix(line: str) -> bool:
+    return "TF_VAR_" in line and "export" not in line and _APPLY.search(line) is not None
+
+
+def _directories(pipeline: Pipeline, earlier: list[str], command: str, top: str) -> tuple[str, ...]:
+    """Return the patterns of the directories in which a command may run after some lines."""
     path = pipeline.text.path
     own = posixpath.dirname(path)
-    names = _CHDIR.findall(command)
-    earlier = (pipeline.lines.get(row, "") for row in pipeline.context(number).shell)
-    for line in (before, *earlier):
-        if names:
+    names = _CHDIR.findall(command)[:1]
+    for line in (earlier[0], *(_SUBSHELL.sub("", line) for line in earlier[1:])):
+        if _DIRECTORY.search(line):
+            names += reversed(_DIRECTORY.findall(pipeline.expanded(_ARGUMENT.sub(_ANYWHERE, line))))
+        if len(names) > 1:
             break
-        names = _DIRECTORY.findall(pipeline.expanded(line))[-1:]
     if not names:  # People and CI jobs start a script in its own directory or in the repository's.
         return (own,) if embedded.is_makefile(path) else (own, top)
-    name = names[0].strip("\"'").removeprefix("*/")
-    if not name.strip("*/"):  # In a script, that is usually its own directory.
-        return ("**",) if path.endswith((".yaml", ".yml")) else (own,)
-    return tuple({file_search.resolve(start, name) for start in (own, top)})
+    name, *outer = (name.strip("\"'").removeprefix("*/") for name in names[:2])
+    if not name.strip("*/"):  # In a script, a variable usually holds its own directory.
+        return (_ANYWHERE,) if name == _ANYWHERE or path.endswith((".yaml", ".yml")) else (own,)
+    relative = [name, *(posixpath.join(parent, name) for parent in outer)]
+    return tuple({file_search.resolve(start, item) for start in (own, top) for item in relative})
 
 
 def _matches(directory: str, pattern: str) -> bool:
     if pattern.startswith("../"):  # It follows another `cd`.
         return fnmatchcase(f"/{directory}", f"*/{pattern.lstrip('./')}")
-    has_same_depth = pattern == "**" or directory.count("/") == pattern.count("/")
+    has_same_depth = pattern == _ANYWHERE or directory.count("/") == pattern.count("/")
     return has_same_depth and fnmatchcase(directory, pattern)
 
 

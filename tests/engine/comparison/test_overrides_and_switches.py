@@ -44,6 +44,15 @@ def test_edited_override_is_not_called_checked(check_change: CheckChange) -> Non
     assert "this edit was not checked" in result.comment
 
 
+def test_edited_variable_is_not_called_checked(check_change: CheckChange) -> None:
+    main = MSK.replace("factor=3", "factor=${var.copies}") + 'variable "copies" { default = 3 }\n'
+    base = {"main.tf": main, "up.sh": "terraform apply -var copies=4"}
+
+    result = check_change(base, {"up.sh": "terraform apply -var copies=1"})
+
+    assert "this edit was not checked" in result.comment
+
+
 @pytest.mark.parametrize(("enabled", "status"), [("false", 1), ("true", 0)])
 def test_disabled_cluster_is_deleted(check_change: CheckChange, enabled: str, status: int) -> None:
     result = check_change({"main.tf": MSK}, with_lifecycle(enabled))

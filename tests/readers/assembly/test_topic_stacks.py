@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from directories import Tree
 from invocation import Cli
@@ -100,6 +102,17 @@ def test_hint_declares_them_as_one(tree: Tree, cli: Cli) -> None:
     tree({".kafkalint.yaml": entry})
 
     assert "✗ replication" in cli("check").stdout
+
+
+def test_hint_lists_the_files_of_all_nodes(tree: Tree, cli: Cli) -> None:
+    tree({**example("vms", "vms"), "topics/main.tf": topics(REMOTE_STATE)})
+    (entry,) = set(re.findall(r"`(clusters: [^`]+)`", cli("check", "--full").stdout))
+
+    tree({".kafkalint.yaml": entry})
+
+    report = cli("check").stdout
+    assert "✗ replication" in report
+    assert "✓ quorum" in report
 
 
 @pytest.mark.parametrize("copies", [1, 3])

@@ -75,6 +75,9 @@ slow = pytest.mark.slow
         ("sites/prod.yaml", "web: {port: 80}\nbus: {copies: 1}"),
         pytest.param("sites/qa.yaml", "bus: {copies: 1}", marks=slow),
         pytest.param("deploy/envs/prod/values.yaml", "copies: 1", marks=slow),
+        pytest.param("deploy/envs/prod/eu-west-1/values.yaml", "copies: 1", marks=slow),
+        pytest.param("bin/up", f"#!/bin/sh\n{INSTALL} --set copies=1", marks=slow),
+        pytest.param("azure.yml", f"chartPath: {BUS}\noverrideValues: copies=1", marks=slow),
     ],
 )
 def test_only_the_changed_requirements_become_unknown(tree: Tree, path: str, text: str) -> None:

@@ -23,6 +23,11 @@ jobs:
     steps:
       - run: terraform apply -auto-approve
 """
+SAVED_PLAN = """\
+plan:
+  stage: test
+  script: [terraform -chdir=infra/bus plan -var copies=1 -out plan]
+"""
 GITLAB = """\
 .apply:
   script:
@@ -46,6 +51,12 @@ JOB:
         {".github/workflows/cd.yml": WORKFLOW.replace("JOB", "ship")},
         {".gitlab-ci.yml": GITLAB.replace("JOB", "prod")},
         {"up.sh": f"{APPLY} -var copies=1", **VALUES},
+        {"bin/up": f"#!/bin/sh\n{APPLY} -var copies=1"},
+        {"up.sh": "cd infra\ncd bus\n(cd ../web && make)\nterraform apply -var copies=1"},
+        {"up.sh": 'cd "$1"\nexport TF_CLI_ARGS="-var copies=1"\nterraform apply'},
+        {"Makefile": "TF := terraform -chdir=infra/bus\nup:\n\t$(TF) apply -var copies=1"},
+        {".gitlab-ci.yml": "include: [terraform.yml]\nvariables: {TF_VAR_copies: 1}"},
+        {".gitlab-ci.yml": SAVED_PLAN},
     ],
 )
 def test_replaced_variable_is_unknown(tree: Tree, files: dict[str, str]) -> None:
@@ -63,6 +74,9 @@ def test_replaced_variable_is_unknown(tree: Tree, files: dict[str, str]) -> None
         {"up.sh": f"{APPLY} -var-file=dev.tfvars -var copies=1"},
         {"up.sh": "cd infra/cache\nterraform apply -var copies=1"},
         {"up.sh": f"TF_VAR_copies=1 {APPLY}", **VALUES},
+        {"up.sh": f"TF_VAR_copies=1 terraform -chdir=infra/cache apply\n{APPLY}"},
+        {"up.sh": f"terraform workspace select dev\n{APPLY} -var copies=1"},
+        {"up.sh": f"{APPLY} -var environment=dev -var copies=1"},
         {"infra/bus/Makefile": "dev: export TF_VAR_copies=1\ndev: apply\napply:\n\ttofu apply"},
         {".github/workflows/ci.yml": WORKFLOW.replace("JOB", "staging")},
         {".gitlab-ci.yml": GITLAB.replace("JOB", "dev")},
