@@ -44,7 +44,7 @@ _BROKER_SETTINGS = regex(
 
 _LFS_POINTER = b"version https://git-lfs.github.com/spec/"
 _LFS_MESSAGE = phrase("file.lfs-pointer")
-_DEFINITION_FORMATS = (".yaml", ".yml", ".tf", ".tofu", ".hcl")
+_DEFINITION_FORMATS = (".yaml", ".yml", ".tf", ".tofu", ".hcl", ".sh", ".bash")
 """Unlike JSON and plain text, these are rarely dumps of data."""
 _COMMON_FORMATS = (".yaml", ".yml", ".properties")
 
