@@ -13,7 +13,7 @@ from kafkalint.audit.units import AuditUnit
 from kafkalint.core import crashes, log
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, joined
-from kafkalint.core.requirement_ids import REQUIREMENT_IDS
+from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine import readiness, violations
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
@@ -81,16 +81,20 @@ def _caveat(override: Override, own: _Answers | None, other: _Answers | None) ->
     if own is None or other is None:
         return replace(override.caveat, problems=own.problems if own else frozenset())
 
+    requirements = _changed_requirements(own, other)
+    problems = own.problems - other.problems
+    if not requirements and not problems:
+        return None
+    return replace(override.caveat, requirements=requirements, problems=problems)
+
+
+def _changed_requirements(own: _Answers, other: _Answers) -> tuple[RequirementId, ...]:
     changed = {key for key in REQUIREMENT_IDS if own.statuses[key] != other.statuses[key]}
     if other.monitoring_problems - own.monitoring_problems:
         changed.add("monitoring")  # Its alerts may lie outside the chart.
     if not changed and other.serious_problems - own.serious_problems:
-        changed.update(REQUIREMENT_IDS)  # The cluster may not work at all.
-    problems = own.problems - other.problems
-    if not changed and not problems:
-        return None
-    requirements = tuple(key for key in REQUIREMENT_IDS if key in changed)
-    return replace(override.caveat, requirements=requirements, problems=problems)
+        return REQUIREMENT_IDS  # The cluster may not work at all.
+    return tuple(key for key in REQUIREMENT_IDS if key in changed)
 
 
 def _answers(

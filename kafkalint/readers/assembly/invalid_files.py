@@ -135,14 +135,18 @@ def _may_apply(file: InvalidFile, cluster: Cluster) -> bool:
         return is_applied and platform_of(cluster).runs_on_kubernetes
     if "argoproj.io/" in file.content or "toolkit.fluxcd.io/" in file.content:
         return platform_of(cluster).runs_on_kubernetes and has_source_path(file.content, directory)
+    return _may_depend_on(file, cluster, directory)
 
+
+def _may_depend_on(file: InvalidFile, cluster: Cluster, directory: str) -> bool:
+    """Return whether a chart, a helmfile or a stack refers to the chart or stack of a cluster."""
     charts = [paths.absolute(dirname(path)) for path in cluster.files if _is_chart_file(path)]
     if _is_chart_file(file.path):
         return not set(map(basename, charts)).isdisjoint(_NAME.findall(file.content))
     if helm.is_helmfile(file.path):
         targets = charts
     else:
-        is_stack = name.endswith((".hcl", ".tf", ".tofu"))
+        is_stack = file.path.endswith((".hcl", ".tf", ".tofu"))
         targets = [directory] if is_stack and cluster.source.reader == terraform.NAME else []
     return bool(targets) and not _referenced_paths(file).isdisjoint(targets)
 
@@ -176,9 +180,11 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
         return cluster.platform in ("compose", "swarm") and _is_beside(file, cluster)
     if _may_be_sibling(file, cluster) or _may_set_up_nodes(file, cluster):
         return True
-    if _may_pass_values(file, cluster):
-        return True
+    return _may_pass_values(file, cluster) or _may_add_resources(file, cluster)
 
+
+def _may_add_resources(file: InvalidFile, cluster: Cluster) -> bool:
+    """Return whether a manifest may hold Kubernetes resources of a cluster."""
     kinds = _kinds(file)
     if not kinds or kinds & _DEPLOYMENT_KINDS or not platform_of(cluster).runs_on_kubernetes:
         return False

@@ -299,12 +299,7 @@ def _unquoted(arguments: str) -> str:
 
 def _of_definitions(text: Text) -> Iterator[Installer]:
     if text.path.endswith(".tf"):
-        with suppress(InputError):  # Terraform cannot apply an invalid file.
-            for block in hcl.read(text).of_type("resource"):
-                if block.labels[:1] == ("helm_release",):
-                    yield replace(_of_terraform(text.path, block.body), lines=(block.span.line,))
-                elif block.labels[:1] == ("argocd_application",):
-                    yield from _of_terraform_application(text.path, block.body)
+        yield from _of_resources(text)
     elif text.path.endswith((".yaml", ".yml")) and _TOOL_SECTION.search(text.plain):
         with failures.probing():
             documents = yaml.mappings(text)
@@ -317,6 +312,15 @@ def _of_definitions(text: Text) -> Iterator[Installer]:
             for node in root.all():
                 if isinstance(node, Mapping) and any(key in node for key in _RELEASE_KEYS):
                     yield _of_mapping(node)
+
+
+def _of_resources(text: Text) -> Iterator[Installer]:
+    with suppress(InputError):  # Terraform cannot apply an invalid file.
+        for block in hcl.read(text).of_type("resource"):
+            if block.labels[:1] == ("helm_release",):
+                yield replace(_of_terraform(text.path, block.body), lines=(block.span.line,))
+            elif block.labels[:1] == ("argocd_application",):
+                yield from _of_terraform_application(text.path, block.body)
 
 
 def _of_helmsman_toml(text: Text) -> Iterator[Installer]:
