@@ -177,8 +177,6 @@ examples:
       controller.listener.names=CONTROLLER
       # finding: trailing-comment
       min.insync.replicas=2   # of three
-      # finding: special-space
-      num.partitions=6\u00a0
       # finding: not-number
       log.retention.bytes=10GB
       # finding: not-allowed
@@ -186,6 +184,16 @@ examples:
       # finding: not-allowed
       ssl.client.auth=Required
       default.replication.factor=3
+  - bad: server.properties
+    name: a no-break space after a number
+    by-hand: it is written as an escape here, to be visible
+    text: |
+      process.roles=broker
+      node.id=10
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      controller.listener.names=CONTROLLER
+      # finding: special-space
+      num.partitions=6\u00a0
   - bad: server.properties
     name: an empty value
     by-hand: what was intended is not in the file
