@@ -72,7 +72,7 @@ def assess(requirement_id: RequirementId, cluster: Cluster, violations: Violatio
     if requirement_id not in violations.possible:
         return _prove(requirement_id, cluster)
     for caveat in cluster.gaps.caveats:
-        if caveat.problems and violations.possible[requirement_id].find(caveat.reason.key):
+        if caveat.problems and caveat.reason in violations.possible[requirement_id].walk():
             return _because_of(caveat)
 
     # The proof has the more specific hint, if it finds an unknown value too.

@@ -150,6 +150,26 @@ def test_violation_of_a_replaced_default_is_withdrawn(tree: Tree) -> None:
 
 
 @slow
+def test_each_withdrawn_violation_names_its_own_override(tree: Tree, cli: Cli) -> None:
+    template = f"{BUS}/templates/kafka.yaml"
+    tree(
+        {
+            **CHART,
+            template: CHART[template].replace("tls: true", "tls: {{ .Values.encrypted }}"),
+            f"{BUS}/values.yaml": "copies: 1\nthreads: 8\nencrypted: false\n",
+            "copies.sh": f"{INSTALL} --set copies=3\n",
+            "tls.sh": f"{INSTALL} --set encrypted=true\n",
+        }
+    )
+
+    (cluster,) = cli("check", "--format", "json").json["clusters"]
+
+    evidence = {row["id"]: row["evidence"] for row in cluster["requirements"]}
+    assert "copies.sh:1" in evidence["replication"]
+    assert "tls.sh:1" in evidence["tls"]
+
+
+@slow
 @pytest.mark.parametrize(
     ("path", "text"),
     [
