@@ -30,6 +30,9 @@ No stage names a reader. The units are not fully independent:
   a declaration hides what it covers. It also attaches parts to their cluster, so two revisions
   cannot share the parts of a unit.
 
+`policy` puts an organisation's policy above the configuration. `statements` lists what a
+repository still decides, and `unknown_results` what the policy needs, but the files do not show.
+
 `addresses` locates findings in rendered input (docs/reference/rendered.md) by their resource.
 `drift` compares a running cluster with its files, and `pull_requests` the working tree with a base
 revision. `merging` combines the reports of `live --all`.
@@ -48,7 +51,6 @@ read again. The language server reads the open file with its siblings, and the d
 path.
 """
 
-from kafkalint.audit.configuration import find as find_configuration
 from kafkalint.audit.drift import audit_against, audit_running
 from kafkalint.audit.evaluation import load_rules
 from kafkalint.audit.merging import merge_reports
@@ -59,6 +61,7 @@ from kafkalint.audit.pipeline import (
     audit_with_sources,
     read_clusters,
 )
+from kafkalint.audit.policy import find_configuration
 from kafkalint.audit.solutions import with_edits
 from kafkalint.fixes.solver import Audit, Sources
 

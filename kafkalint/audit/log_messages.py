@@ -25,8 +25,8 @@ def log_options(options: Options) -> None:
     _log_list("option exclude", (*options.configuration.values.exclude, *options.exclude))
     if options.pedantic:
         _logger.debug("option pedantic: true")
-    if options.kafka_version:
-        _logger.debug("option kafka-version: %s", options.kafka_version)
+    if kafka_version := options.kafka_version or options.stated_kafka_version:
+        _logger.debug("option kafka-version: %s", kafka_version)
 
 
 def log_unit(unit: AuditUnit) -> None:

@@ -1,6 +1,9 @@
 """The environments for which a cluster can be audited."""
 
+from collections.abc import Mapping
 from typing import Literal, get_args
+
+from kafkalint.core.closed_sets import parse_member
 
 EnvironmentName = Literal[
     "production",
@@ -15,6 +18,18 @@ EnvironmentChoice = Literal["auto", EnvironmentName]
 
 ENVIRONMENTS: tuple[EnvironmentName, ...] = get_args(EnvironmentName)
 ENVIRONMENT_CHOICES: tuple[EnvironmentChoice, ...] = get_args(EnvironmentChoice)
+
+SHORT_NAMES: Mapping[str, EnvironmentName] = {
+    "prod": "production",
+    "staging": "test",
+    "dev": "development",
+}
+"""The other words that users may write for an environment."""
+
+
+def environment_named(word: str) -> EnvironmentName:
+    """Return the environment for its name or short name. Raises ValueError for another word."""
+    return SHORT_NAMES.get(word) or parse_member(word, ENVIRONMENTS)
 
 
 def without_detection(choice: EnvironmentChoice) -> EnvironmentName:

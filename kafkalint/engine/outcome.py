@@ -94,6 +94,7 @@ class Note(StrEnum):
     ACCEPTED_GAP = "accepted-gap"
     ACCEPTED_FINDING = "accepted-finding"
     ADDED_SUPPRESSION = "added-suppression"
+    CHANGED_STATEMENT = "changed-statement"
     MEDIUM_FINDINGS = "medium-findings"
     REPEATED_PROBLEM = "repeated-problem"
 
@@ -216,6 +217,8 @@ def notes(report: Report) -> Iterator[Note]:
         yield Note.ACCEPTED_FINDING
     elif any(notice.is_added_suppression for notice in report.notices):
         yield Note.ADDED_SUPPRESSION
+    if any(notice.is_changed_statement for notice in report.notices):
+        yield Note.CHANGED_STATEMENT
     if medium_findings_in_production(report):
         yield Note.MEDIUM_FINDINGS
     if any(finding.comparison.repeating_subjects for finding in report.findings):

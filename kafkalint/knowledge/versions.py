@@ -181,6 +181,14 @@ def plain_release(version: str) -> str:
     return ".".join(map(str, release_numbers(version)))
 
 
+def known_release(version: str) -> str:
+    """Return `plain_release` for a user's text. Raises ValueError if Kafka has no such version."""
+    if minor(version) not in _RELEASED:
+        oldest, *_, newest = _RELEASED
+        raise ValueError(f"'{version}' is not a known Apache Kafka version ({oldest} to {newest})")
+    return plain_release(version)
+
+
 def has_patch_level(version: str) -> bool:
     """Return whether the text names one release ("4.3.1") rather than a minor version."""
     return len(release_numbers(version)) > 2

@@ -57,6 +57,8 @@ def _run_annotations(report: Report, style: Style) -> Iterator[tuple[str, str, s
     for notice in report.notices:
         if notice.kind == "base":
             yield "error", "The check is incomplete", visible(notice.message)
+    if lines := [notice.message for notice in report.notices if notice.kind == "mandatory"]:
+        yield "error", "The check is incomplete", _as_text(lines)
     if report.unread:
         lines = [f"{cluster.name}: {cluster.reason}" for cluster in report.unread]
         yield "error", "Clusters not audited", _as_text(lines)

@@ -17,7 +17,7 @@ from kafkalint.reporters import PLAIN, Style, _changes, acceptance, readiness
 from kafkalint.reporters._locations import address
 
 _Outcome = Literal["", "failure", "error", "skipped"]
-_NOT_READ: tuple[NoticeKind, ...] = ("bug", "unreadable", "permission")
+_NOT_READ: tuple[NoticeKind, ...] = ("bug", "unreadable", "permission", "mandatory")
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:

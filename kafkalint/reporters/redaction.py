@@ -319,7 +319,7 @@ class Redaction:
             assignment=finding.assignment and finding.assignment.sanitized(self._sentence),
             supplier=finding.supplier and finding.supplier.sanitized(self._sentence),
             short_fix=self._sentence(finding.short_fix),
-            suppressed=finding.suppressed and self._sentence(finding.suppressed),
+            suppressed=finding.suppressed and self._sentence(self._prose(finding.suppressed)),
             item=self._sentence(finding.item),
             comparison=self._comparison(finding.comparison),
             marks=tuple(map(self._sentence, finding.marks)),

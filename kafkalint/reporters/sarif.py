@@ -284,7 +284,7 @@ def _notification(
 
 def _is_failure(report: Report, notice: Notice) -> bool:
     is_optional = notice.deployment in report.optional
-    return notice.kind in ("bug", "unreadable", "permission") and not is_optional
+    return notice.kind in ("bug", "unreadable", "permission", "mandatory") and not is_optional
 
 
 def _message(text: str) -> om.Message:

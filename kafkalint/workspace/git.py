@@ -163,6 +163,22 @@ def path_in_repository(path: str) -> str | None:
     return None
 
 
+def is_in_own_checkout(path: str) -> bool:
+    """Return whether `path` is in the working directory's repository, and not in one inside it.
+
+    A job can check out another repository at any path, whatever a commit has there.
+    """
+    with disk.showing(disk.WORKING_TREE):
+        name = path_in_repository(path)
+        if name is None:
+            return False
+        repository = disk.repository(".")
+        nearest = disk.repository(paths.join(repository, name))
+        # A commit cannot contain a `.git`, but it can contain a link to a directory that has one.
+        links = set(disk.links_in_path(nearest)).difference(disk.links_in_path(repository))
+        return nearest == repository or bool(links)
+
+
 def changes(revision: str) -> dict[str, str] | None:
     """Map the files changed since `revision` to their earlier paths; "" for added files.
 

@@ -290,7 +290,7 @@ class TestRevision:
         (notice,) = (each for each in result["notices"] if each["kind"] == "suppression")
         assert (notice["path"], notice["message"]) == (
             path,
-            "changes of policy since HEAD are ignored",
+            "changes of settings since HEAD are ignored",
         )
 
     def test_renamed_file_keeps_the_policy_of_the_base(self, base: Path) -> None:

@@ -12,7 +12,8 @@ An edit that `ignore_changes` hides has no effect, so `ignored_edits` reports it
 
 `acceptance` applies commit trailers to effects and to the gaps that make a check incomplete. For
 what still fails, it chooses a trailer (`trailer_labels`) or an entry of `suppress`
-(`suppression_entries`). `added_suppressions` shows the reviewer what the change suppresses.
+(`suppression_entries`). `added_suppressions` shows the reviewer what the change suppresses, and
+`suppression_reach` keeps old suppressions out of further production clusters.
 
 `states` gives each cluster of a revision its `State`, and lists the parts that do not exist.
 Readers supply the evidence: `Source.omitted_files` (`readers/kustomize/omissions.py`) and

@@ -34,7 +34,7 @@ _UNUSED = phrase("accept.unused")
 
 
 @dataclass(frozen=True)
-class Policy:
+class Criteria:
     """The rules that nothing accepts, and the results that fail the check."""
 
     mandatory: Container[str]
@@ -49,17 +49,17 @@ class Policy:
         return finding.matches(self.mandatory) or finding.effect is Effect.REFUSED
 
 
-def with_acceptance(report: Report, messages: str, policy: Policy) -> Report:
+def with_acceptance(report: Report, messages: str, criteria: Criteria) -> Report:
     """Return the report with the results accepted that the trailers in commit messages match.
 
     Every result that still fails the check gets what accepts it, or `must_be_fixed`.
     """
     report = replace(report, findings=tuple(_separately_accepted(report.findings)))
     names = _ClusterNames(report)
-    trailers = _Trailers(report, names, messages, policy)
+    trailers = _Trailers(report, names, messages, criteria)
     changes = tuple(map(trailers.decide, report.changes))
     findings = []
-    for finding in _with_entries(report, names, policy):
+    for finding in _with_entries(report, names, criteria):
         findings.append(trailers.decide(finding) if finding.effect else finding)
 
     gaps = []
@@ -84,18 +84,20 @@ def with_acceptance(report: Report, messages: str, policy: Policy) -> Report:
     )
 
 
-def _with_entries(report: Report, names: _ClusterNames, policy: Policy) -> Iterator[Finding]:
+def _with_entries(report: Report, names: _ClusterNames, criteria: Criteria) -> Iterator[Finding]:
     """Yield the findings, and give those that fail the check an entry of `suppress`."""
 
     def needs_entry(finding: Finding) -> bool:
-        return not finding.effect and policy.is_failure(finding) and not policy.needs_fix(finding)
+        return (
+            not finding.effect and criteria.is_failure(finding) and not criteria.needs_fix(finding)
+        )
 
     entries = Entries(report, list(filter(needs_entry, report.findings)), names.is_ambiguous)
     for finding in report.findings:
         details = finding.comparison
         if needs_entry(finding):
             details = replace(details, suppression_entry=entries.entry_for(finding))
-        elif not finding.effect and policy.is_failure(finding):
+        elif not finding.effect and criteria.is_failure(finding):
             details = replace(details, must_be_fixed=True)
         yield finding._replace(comparison=details)
 
@@ -157,12 +159,14 @@ class _ClusterNames:
 class _Trailers:
     """Matches the trailers of a change to its effects and gaps, and records the ignored ones."""
 
-    def __init__(self, report: Report, names: _ClusterNames, messages: str, policy: Policy) -> None:
+    def __init__(
+        self, report: Report, names: _ClusterNames, messages: str, criteria: Criteria
+    ) -> None:
         self._report = report
-        self._policy = policy
+        self._criteria = criteria
         self._names = names
         effects = (result for result in (*report.changes, *report.active) if result.effect)
-        targets = [self._target(effect) for effect in effects if policy.is_failure(effect)]
+        targets = [self._target(effect) for effect in effects if criteria.is_failure(effect)]
         targets += map(self._gap_target, _all_gaps(report))
         self._offered = offered_labels(targets)
         texts = map(_unwrapped, _TRAILER.split(messages)[1:])
@@ -173,7 +177,7 @@ class _Trailers:
         if not effect.new:
             return effect
         objection = NO_REASON
-        if effect.matches(self._policy.mandatory):
+        if effect.matches(self._criteria.mandatory):
             objection = phrase("suppression.mandatory", rule=effect.rule.id)
         # A suppressed effect is looked up too, so that its trailer does not count as unused.
         reason = self._reason(self._labels(effect), objection)
@@ -182,9 +186,9 @@ class _Trailers:
         if reason and effect.suppressed is None:
             details = replace(details, is_accepted=True)
             return self._report.hide_finding(effect._replace(suppressed=reason, comparison=details))
-        if not self._policy.is_failure(effect):
+        if not self._criteria.is_failure(effect):
             return effect
-        if self._policy.needs_fix(effect):
+        if self._criteria.needs_fix(effect):
             return effect._replace(comparison=replace(details, must_be_fixed=True))
         trailer = _trailer(self._offered[self._target(effect)])
         return effect._replace(comparison=replace(details, trailer=trailer))
@@ -196,7 +200,7 @@ class _Trailers:
         related = _effects_on(gap.cluster, effects) if gap.cluster else []
         reason = self._reason([offered, *labels]) or _first(map(_accepted_reason, related))
         trailer = _first(effect.comparison.trailer for effect in related) or _trailer(offered)
-        return reason, "" if self._policy.conditions.allow_incomplete else trailer
+        return reason, "" if self._criteria.conditions.allow_incomplete else trailer
 
     def notices(self) -> Iterator[Notice]:
         """Yield a notice for every trailer that accepted nothing."""

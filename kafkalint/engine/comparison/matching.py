@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache, cached_property, partial
 from typing import NamedTuple
 
@@ -97,6 +98,19 @@ class FindingMatcher:
     def matches(self, finding: Finding) -> bool:
         """Return whether the base has a finding of the head, in every cluster that shares it."""
         return all(self._matches_in_cluster(member) for member in finding.per_cluster())
+
+    def with_new_subjects(self, finding: Finding) -> Finding:
+        """Return a new finding with those of its subjects that the base does not have it for."""
+        if not finding.is_active or finding.effect:
+            return finding
+        new_subjects: set[EntityIdentity] = set()
+        for member in finding.per_cluster():
+            subjects = _subjects(member)
+            if self._comparison.base_of(member.cluster) is not None:
+                subjects = self._unmatched(member, subjects)
+            new_subjects |= subjects
+        details = replace(finding.comparison, new_subjects=frozenset(new_subjects))
+        return finding._replace(comparison=details)
 
     def _matches_in_cluster(self, finding: Finding) -> bool:
         head = finding.cluster

@@ -25,7 +25,7 @@ class Precedence:
         for failure in failures:
             by_entity = self._by_rule.setdefault(failure.rule.id, {})
             by_entity.setdefault(failure.subject.entity, []).append(failure)
-            if failure.rule.is_about_release:
+            if failure.rule.is_about_release and not failure.rule.is_preview:  # It fails nothing.
                 release_defects.append(failure)
         self._worst_release_defect = max(release_defects, key=self._release_rank, default=None)
 

@@ -29,6 +29,7 @@ from kafkalint.engine.rules.problem_type import (
     Impact,
     ProblemType,
     Severities,
+    Severity,
     severities,
 )
 from kafkalint.engine.rules.rule_file import Field
@@ -103,9 +104,14 @@ class Rule:
     @property
     def severity(self) -> Severities:
         """The default severities of its problems; one that the user sets applies everywhere."""
+        by_environment = self._declared_severity
         if word := self.configured_severity(self.id):
-            return dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
-        return self._declared_severity
+            by_environment = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
+        if minimum := self.minimum_severity(self.id):
+            return {
+                name: max(minimum, by_environment.get(name) or minimum) for name in ENVIRONMENTS
+            }
+        return by_environment
 
     @cached_property
     def _declared_severity(self) -> Severities:
@@ -206,6 +212,12 @@ class Rule:
         if not self.selection.severities:
             return ""
         return self.selection.severity(self.selectors(code, violated))
+
+    def minimum_severity(self, code: str, violated: tuple[str, ...] = ()) -> Severity | None:
+        """Return the severity to which a repository under a policy raises a finding, or None."""
+        if not self.selection.minimums:
+            return None
+        return SEVERITIES.get(self.selection.minimum(self.selectors(code, violated)))
 
     @property
     def codes(self) -> tuple[str, ...]:

@@ -1,0 +1,77 @@
+"""The settings with which a repository narrows its audit.
+
+A *statement*, such as `exclude`, is one that kafkalint cannot verify. So it counts even under a
+policy, and reviewers and auditors must see it. No value is shown, as `variables` may be secret.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kafkalint.audit.configuration import Configuration
+from kafkalint.core.environments import environment_named
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import phrase
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import FOR_PRODUCTION
+from kafkalint.engine.register import Row
+from kafkalint.syntax import checked_yaml
+
+_STATEMENTS = "exclude discover environments declared zones kafka-version policy".split()
+_CLUSTER_STATEMENTS = ("declared", "kafka-version", "variables", "environment")
+_RULE_SETTINGS = ("select", "ignore", "severity", "fail-on", "min-isr")
+_GUARDS = ("environments", "environment", "policy")
+"""The statements without which less may be checked: a guess could demote a cluster."""
+
+
+def register_rows(configuration: Configuration) -> list[Row]:
+    """Return a row for each statement and each setting of rules, in the order of the file."""
+    locations: list[checked_yaml.Path] = []
+    locations += ((key,) for key in _RULE_SETTINGS if key in configuration.written)
+    for where, value in _statements(configuration).items():
+        if not _is_production(where, value):
+            locations.append(where)
+    rows = []
+    for where in sorted(locations, key=configuration.line):
+        line = configuration.line(where)
+        rows.append(Row("setting", None, None, _name(where), configuration.path, line))
+    return rows
+
+
+def changes(base: Configuration, head: Configuration) -> Iterator[Notice]:
+    """Yield a notice for each statement that a pull request adds or changes."""
+    before = _statements(base)
+    after = _statements(head)
+    for where, value in after.items():
+        if value != before.get(where) and not _is_production(where, value):
+            yield _notice(head, where, head.line(where))
+    for where in before:
+        if where not in after and where[-1] in _GUARDS:
+            yield _notice(head, where, line=0)
+
+
+def _statements(configuration: Configuration) -> dict[checked_yaml.Path, object]:
+    """Return the values of the statements, and the environments of all declared clusters."""
+    statements: dict[checked_yaml.Path, object] = {}
+    for key, value in configuration.written.items():
+        if key == "environments":  # The first that matches counts, so their order is a value too.
+            statements[key,] = list(configuration.values.environments.items())
+        elif key in _STATEMENTS:
+            statements[key,] = value
+    for name, entry in configuration.values.clusters.items():
+        for key, value in entry.items() if isinstance(entry, dict) else ():
+            if key in _CLUSTER_STATEMENTS:
+                statements["clusters", name, key] = value
+    return statements
+
+
+def _is_production(where: checked_yaml.Path, value: object) -> bool:
+    return where[-1] == "environment" and environment_named(str(value)) in FOR_PRODUCTION
+
+
+def _name(where: checked_yaml.Path) -> str:
+    return visible(".".join(map(str, where)))
+
+
+def _notice(head: Configuration, where: checked_yaml.Path, line: int) -> Notice:
+    return Notice("compared", head.path, line, phrase("policy.statement", key=_name(where)))
