@@ -37,6 +37,9 @@ inputs:
   rules:
     description: Directory with your own rules.
     default: ""
+  policy:
+    description: File with your organisation's policy, which the repository cannot relax.
+    default: ""
   var-file:
     description: >-
       File of NAME=value lines with values for variables that the files leave open. If Git does
@@ -53,7 +56,7 @@ inputs:
     default: "true"
   suppressions-from:
     description: >-
-      The Git revision that supplies the configuration, the baseline, custom rules and the
+      The Git revision that supplies the configuration, the policy, the baseline, custom rules and the
       suppressions of effects. The default is the base of a pull request or merge queue, and
       elsewhere what is checked. Suppressions of findings always come from what is checked.
     default: ""
@@ -242,6 +245,7 @@ runs:
         KAFKALINT_PEDANTIC: ${{ inputs.pedantic }}
         KAFKALINT_KAFKA_VERSION: ${{ inputs.kafka-version }}
         KAFKALINT_RULES: ${{ inputs.rules }}
+        KAFKALINT_POLICY: ${{ inputs.policy }}
         KAFKALINT_VAR_FILE: ${{ inputs.var-file }}
         KAFKALINT_ALLOW_INCOMPLETE: ${{ inputs.allow-incomplete }}
         KAFKALINT_SHOW: "" # a value of the workflow would add suppressed results to the upload
@@ -287,6 +291,7 @@ runs:
         LOG_FILE: ${{ steps.check.outputs.log-file }}
         MARKDOWN_FILE: ${{ steps.check.outputs.markdown-file }}
         SARIF_FILE: ${{ steps.check.outputs.sarif-file }}
+        # A further line would give every existing workflow a new category, and new alerts.
         SCOPE_INPUTS: |
           ${{ inputs.working-directory }}
           ${{ inputs.path }}
@@ -297,7 +302,7 @@ runs:
           ${{ inputs.select }}
           ${{ inputs.ignore }}
           ${{ inputs.pedantic }}
-          ${{ inputs.rules }}
+          ${{ inputs.rules }}${{ inputs.policy }}
         INTERPRETER: ${{ steps.find.outputs.python || steps.setup.outputs.python-path }}
         LD_LIBRARY_PATH: ${{ steps.key.outputs.library-path }}
       run: |

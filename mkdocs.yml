@@ -20,6 +20,7 @@ nav:
       - guides/kubernetes.md
       - guides/existing-repository.md
       - guides/github-action.md
+      - guides/policy.md
       - guides/live.md
       - guides/ci.md
       - guides/nightly.md

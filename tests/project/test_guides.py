@@ -60,6 +60,15 @@ def test_adoption_guide_ends_with_a_passing_check(cli: Cli, checkout: Path, upda
     assert cli("check").status == 0
 
 
+def test_policy_guide_ends_with_an_exception_in_the_register(checkout: Path, update: bool) -> None:
+    page = checkout / "docs/guides/policy.md"
+
+    current = replay(page)
+
+    assert "| payments team |" in current
+    assert_current(page, current, update)
+
+
 def test_custom_rules_guide_shows_the_real_finding(checkout: Path, update: bool) -> None:
     page = checkout / "docs/writing-a-rule.md"
 
