@@ -18,7 +18,7 @@ from kafkalint.core.requirement_ids import SECURITY_REQUIREMENTS
 _KEY = "kafkalint.cli.invocation"
 _FOR_ONE_RUN = frozenset(
     {"--format", "--output", "--edits", "--quiet", "--verbose", "--color", "--show"}
-    | {"--write-baseline", "--snapshot", "--canary"}
+    | {"--write-baseline", "--prune-baseline", "--snapshot", "--canary"}
 )
 """Options that no other command repeats: they shape one report, or write something."""
 _MODES = ("--new", "--write")

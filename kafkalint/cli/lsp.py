@@ -80,8 +80,11 @@ def audit(path: str, texts: Mapping[str, str]) -> Audit:
     selection = replace(
         audit_setup.selection_of(ctx, args), contents=contents, compose_default=DEVELOPMENT_COMPOSE
     )
-    report, sources = audit_with_sources([path], audit_setup.for_files(ctx, args, selection))
-    report = with_baseline(report, audit_setup.baseline_of(ctx, args, writes=False))
+    audit_options = audit_setup.for_files(ctx, args, selection)
+    report, sources = audit_with_sources([path], audit_options)
+    files = audit_setup.audited_files(args, audit_options)
+    baseline = replace(audit_setup.baseline_of(ctx, args, writes=False), files=files)
+    report = with_baseline(report, baseline)
     return Audit(localization.localized(report), sources)
 
 

@@ -327,6 +327,7 @@ class TestSeveralClusters:
         count = len(check_as_json("--write-baseline", FILE)["findings"])
         shutil.rmtree("msk")
         shutil.rmtree("envs")
+        tree({"compose.yml": compose({"kafka1": frozenset()}, ["kafka1"])})
 
         (message,) = stale_notices()
 

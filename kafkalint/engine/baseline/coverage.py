@@ -1,0 +1,272 @@
+"""Decides for which entries of a baseline an audit has an answer.
+
+The absence of a finding proves nothing by itself: its file, cluster or rule may not have been
+checked, or the result may be unknown.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Container, Sequence
+from functools import cache, cached_property
+from typing import NamedTuple
+
+from kafkalint.core import paths as local_paths
+from kafkalint.core.environments import EnvironmentName
+from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON
+from kafkalint.core.record import Record
+from kafkalint.core.values import is_piped
+from kafkalint.engine import requirements
+from kafkalint.engine.baseline.derived_names import is_subject_of, stored_cluster_name
+from kafkalint.engine.baseline.entries import Known
+from kafkalint.engine.baseline.matching import Matcher
+from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
+from kafkalint.engine.evaluation.subjects import Subject
+from kafkalint.engine.findings import Environment
+from kafkalint.engine.rules import vocabulary
+from kafkalint.engine.rules.rule import Rule
+from kafkalint.engine.rules.selection import Selection
+from kafkalint.model import Cluster
+from kafkalint.workspace import disk
+
+_LIVE_GROUPS = ("drift", "health")
+"""The groups of rules that only a running cluster can fail, even if a finding is in a file."""
+
+
+class Scope(Record):
+    """What an audit was asked to check. By default, that includes no file.
+
+    Attributes:
+        declared_names: The names of all declared clusters, including those not audited.
+        paths: The files and directories that the user named.
+        is_excluded: Returns whether the user excludes a path.
+        searched_files: Returns the files at `paths` that were offered to the readers.
+        selects_clusters: Whether only some of the clusters at `paths` were asked for.
+        discovers: Whether clusters are audited without being declared.
+    """
+
+    declared_names: Container[str] = ()
+    paths: Sequence[str] = ()
+    is_excluded: Callable[[str], bool] = lambda path: False
+    searched_files: Callable[[], Sequence[str]] = tuple
+    selects_clusters: bool = False
+    discovers: bool = True
+
+
+class _Evaluation(NamedTuple):
+    """The result of one rule in one cluster.
+
+    Attributes:
+        is_conclusive: Whether nothing is unknown, and the report has every failure.
+        subjects: The stored form of the subjects of the rule.
+    """
+
+    is_conclusive: bool
+    subjects: frozenset[str]
+
+
+class Coverage:
+    """The entries of a baseline that an audit has checked."""
+
+    def __init__(self, matcher: Matcher, scope: Scope) -> None:
+        self._matcher = matcher
+        self._baseline = matcher.baseline
+        self._report = matcher.report
+        self._owners = matcher.owners
+        self._scope = scope
+        self._rules = {rule.id: rule for rule in self._report.rules}
+        self._evaluation = cache(self._evaluate)
+        self._is_requested = cache(self._is_within_scope)
+        self.is_complete = not self._report.incomplete and not self._report.crashes
+
+    def fixed_entries(self) -> set[Known]:
+        """Return the entries whose findings no longer exist."""
+        failing = self._matcher.keys_of(self._matcher.failures)
+        entries = self._baseline.findings
+        missing = (entry for entry in entries if self._matcher.key_of(entry) not in failing)
+        return set(filter(self.decides, missing))
+
+    def decides(self, entry: Known) -> bool:
+        """Return whether the report has the finding of an entry if that still exists."""
+        rule = self._rules.get(entry.rule)
+        if not self.is_complete or rule is None or not _is_selected(rule, entry.problem):
+            return False
+        audited = self._owners.clusters_of(self._owners.of_entry(entry))
+        running = [cluster for cluster in audited if self._is_of_running(entry, cluster, rule)]
+        if running:
+            return all(self._decides_in_running(cluster, rule) for cluster in running)
+        if rule.group in _LIVE_GROUPS or not self._covers_location(entry):
+            return False
+        clusters = self.clusters_of(entry)
+        if clusters:
+            return all(self._decides_in(cluster, entry, rule) for cluster in clusters)
+        return self._is_cluster_gone(entry, rule)
+
+    def clusters_of(self, entry: Known) -> list[Cluster]:
+        """Return the audited clusters in files to which an entry may belong."""
+        owner = self._owners.of_entry(entry)
+        clusters = self._owners.clusters_of(owner) if any(owner) else self._users_of_file(entry)
+        own = (cluster for cluster in clusters if is_subject_of(entry.subject, cluster))
+        return [cluster for cluster in own if cluster.running is None]
+
+    def is_deleted(self, place: str) -> bool:
+        """Return whether a path is missing, and neither piped input nor a file that Git ignores."""
+        path = self._baseline.path_of(place)
+        return not disk.exists(path) and not is_piped(path) and self._report.is_in_repository(path)
+
+    def _users_of_file(self, entry: Known) -> list[Cluster]:
+        place = self._matcher.current_place(entry.place)
+        clusters = self._owners.clusters_of(self._owners.of_entry(entry))
+        return [cluster for cluster in clusters if place in self._owners.places_used_by(cluster)]
+
+    def _is_of_running(self, entry: Known, cluster: Cluster, rule: Rule) -> bool:
+        """Return whether an entry is that of a running cluster, rather than of its files."""
+        if entry.place == cluster.id and entry.place not in self._baseline.files:
+            return True
+        if cluster.running is None:
+            return False
+        if entry.cluster:
+            return rule.group == "drift" or entry.place in self._owners.places_used_by(cluster)
+        # Undeclared clusters can share their client properties, but not a snapshot.
+        is_snapshot = self._is_requested(entry.place)
+        return is_snapshot and entry.place in self._owners.places_used_by(cluster)
+
+    def _decides_in_running(self, cluster: Cluster, rule: Rule) -> bool:
+        evaluation = self._evaluation(cluster, rule)
+        if rule.group == "drift" or rule.is_about_files:
+            return evaluation.is_conclusive and cluster.described is not None
+        # What was not queried, such as the certificates with --no-probe, has no subjects.
+        return evaluation.is_conclusive and bool(evaluation.subjects)
+
+    def _covers_location(self, entry: Known) -> bool:
+        """Return whether the audit was asked about the file of an entry, or about its unit."""
+        if self._scope.is_excluded(self._baseline.path_of(entry.place)):
+            return False
+        return self._is_requested(entry.place) or self._is_requested(entry.unit)
+
+    def _is_within_scope(self, place: str) -> bool:
+        path = self._baseline.path_of(place)
+        if not place or self._scope.is_excluded(path) or self._scope.is_excluded(f"{path}/"):
+            return False
+        if is_piped(path):
+            return "-" in self._scope.paths
+        return any(local_paths.is_within(path, parent) for parent in self._scope.paths)
+
+    def _decides_in(self, cluster: Cluster, entry: Known, rule: Rule) -> bool:
+        evaluation = self._evaluation(cluster, rule)
+        if not evaluation.is_conclusive:
+            return False
+        is_used = entry.place in self._owners.places_used_by(cluster)
+        if not is_used and not self._was_searched(entry):
+            return False
+        return entry.subject in evaluation.subjects or self._is_subject_gone(entry)
+
+    def _is_subject_gone(self, entry: Known) -> bool:
+        """Return whether a subject that was not found is removed, rather than unread."""
+        if self._has_notice(entry):
+            return False
+        # Loose files form other clusters, with other names, if only some of them are checked.
+        names_file = entry.subject.endswith(entry.place.rpartition("/")[2])
+        is_loose = not entry.unit and not entry.cluster
+        may_be_regrouped = is_loose and names_file and not self.is_deleted(entry.place)
+        return not may_be_regrouped or self._covers_all_files
+
+    def _is_cluster_gone(self, entry: Known, rule: Rule) -> bool:
+        """Return whether the audit would have found the cluster of an entry, if it existed."""
+        if self._scope.selects_clusters or not self._is_requested(entry.unit or entry.place):
+            return False
+        if not self._was_searched(entry) or not self._is_subject_gone(entry):
+            return False
+        users = self._users_of_file(entry)
+        if not all(self._evaluation(cluster, rule).is_conclusive for cluster in users):
+            return False
+
+        name = self._owners.of_entry(entry).name
+        if name:
+            return any(cluster.configured.declaration == name for cluster in self._report.clusters)
+        if self.is_deleted(entry.unit or entry.place):
+            return True
+        if not self._scope.discovers:
+            return False
+        if entry.unit:
+            return self._was_unit_searched(entry)
+        # Otherwise it may be that of a running cluster, at its client properties.
+        return bool(users or stored_cluster_name(entry.subject))
+
+    def _was_searched(self, entry: Known) -> bool:
+        """Return whether the file of an entry is known to be no part of an unaudited cluster."""
+        path = self._baseline.path_of(entry.place)
+        is_file = bool(entry.unit) or entry.place in self._baseline.files
+        if not disk.exists(path):
+            return is_file and self.is_deleted(entry.place)
+        is_shared_module = bool(entry.unit) and not self._is_requested(entry.place)
+        return is_shared_module or path in self._searched_files
+
+    def _was_unit_searched(self, entry: Known) -> bool:
+        path = self._baseline.path_of(entry.unit)
+        if disk.is_directory(path):
+            return any(local_paths.is_within(file, path) for file in self._searched_files)
+        # Another file may be an input that counts only if an option passes it.
+        return entry.unit == entry.place and path in self._searched_files
+
+    def _has_notice(self, entry: Known) -> bool:
+        """Return whether a part of the file or of the unit of an entry was not evaluated."""
+        path = self._baseline.path_of(entry.place)
+        unit = self._baseline.path_of(entry.unit or entry.place)
+        for notice in self._report.notices:
+            if notice.kind not in ("skipped", "unresolved", "unreadable"):
+                continue
+            for unread in filter(None, (notice.path, notice.deployment)):
+                if local_paths.is_within(path, unread) or local_paths.is_within(unread, unit):
+                    return True
+        return False
+
+    @cached_property
+    def _searched_files(self) -> frozenset[str]:
+        return frozenset(map(local_paths.relative, self._scope.searched_files()))
+
+    @cached_property
+    def _covers_all_files(self) -> bool:
+        files = self._baseline.files
+        return all(self._is_requested(file) or self._baseline.is_gone(file) for file in files)
+
+    @cached_property
+    def _reported(self) -> dict[tuple[Cluster, str], set[str]]:
+        """The subjects that fail in the report, by cluster and rule."""
+        subjects: defaultdict[tuple[Cluster, str], set[str]] = defaultdict(set)
+        for finding in self._matcher.failures:
+            subjects[finding.cluster, finding.rule.id].update(finding.marks)
+        return subjects
+
+    def _evaluate(self, cluster: Cluster, rule: Rule) -> _Evaluation:
+        """Run a rule in full: a report omits results by environment, selection and path."""
+        rule = rule.with_selection(Selection(pedantic=True))
+        environment = self._environment_for(cluster, rule)
+        if environment is None:
+            return _Evaluation(is_conclusive=False, subjects=frozenset())
+        crashes: list[Notice] = []
+        evaluator = ClusterEvaluator(cluster, Environment(environment, NO_REASON), crashes)
+        evaluator.evaluate_all([rule])
+        failing = {failure.subject.stable_id for failure in evaluator.failures}
+        unreported = failing - self._reported[cluster, rule.id]
+        if crashes or unreported or evaluator.undecided:
+            return _Evaluation(is_conclusive=False, subjects=frozenset())
+        entities = vocabulary.subjects(rule.kind, cluster)
+        subjects = (Subject(rule.kind, entity, cluster, {}).stable_id for entity in entities)
+        return _Evaluation(is_conclusive=True, subjects=frozenset(subjects))
+
+    def _environment_for(self, cluster: Cluster, rule: Rule) -> EnvironmentName | None:
+        """Return an environment in which a rule is on, if possible that of the cluster."""
+        own = self._report.environment_of(cluster).name
+        names: tuple[EnvironmentName, ...] = (own, "production", "large-scale")
+        return next((name for name in names if rule.severity.get(name)), None)
+
+
+def _is_selected(rule: Rule, problem_key: str) -> bool:
+    """Return whether the user asked for a problem, or for all of a rule if there is no code."""
+    code = problem_key.partition(" ")[0]
+    violated = tuple(requirement.id for requirement in requirements.of_rule(rule.id))
+    codes = [code] if code in rule.codes else rule.codes
+    is_off = any(rule.configured_severity(each) == "off" for each in codes)
+    return not is_off and all(rule.reports(each) or rule.reports(each, violated) for each in codes)
