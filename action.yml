@@ -9,7 +9,9 @@ inputs:
     description: Files and directories to check, one per line.
     default: .
   cluster:
-    description: Check only this cluster of .kafkalint.yaml.
+    description: >-
+      Check only these clusters, one per line - a name in .kafkalint.yaml, or env:production for
+      all clusters of that environment.
     default: ""
   env:
     description: Environment that the deployment is for - auto (the default), production, test (or staging), development or large-scale.

@@ -17,7 +17,7 @@ An audit has four stages:
 2. `reading` reads the `Parts` of one unit, from a workspace of its own that records the files used.
 3. `linking`, `commands` and `observers` join them into clusters with their nodes, ensembles,
    topics, mirrors and alerts. Declared clusters replace discovered ones.
-4. `evaluation` produces the redacted report.
+4. `evaluation` produces the redacted report, of the clusters that `environment_filter` leaves.
 
 No stage names a reader. The units are not fully independent:
 

@@ -52,7 +52,7 @@ class FileArguments(Record):
     """The options that select the files to audit, and supply values from outside them."""
 
     paths: tuple[str, ...]
-    declared_cluster: str
+    clusters: tuple[str, ...]
     kafka_version: str | None
     var_files: tuple[str, ...]
     values: tuple[str, ...]

@@ -8,12 +8,14 @@ from dataclasses import dataclass, replace
 
 import click
 
+from kafkalint.audit.cluster_selection import parse_selection
 from kafkalint.cli.group import kafkalint
 from kafkalint.cli.local_path import LocalPath
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.render_commands import TF_WORKSPACE, in_workspace
 from kafkalint.core.requirement_ids import SECURITY_REQUIREMENTS
+from kafkalint.engine.findings import AUTO
 
 _KEY = "kafkalint.cli.invocation"
 _FOR_ONE_RUN = frozenset(
@@ -51,7 +53,13 @@ class Invocation:
     def explaining(self, name: str) -> str:
         """Return the command line that explains a rule or a requirement for its paths."""
         paths = self.arguments or (".",)
-        return self.with_arguments(name, *paths).command_line("explain")
+        invocation = self.with_arguments(name, *paths)
+        has_common_environment = self.options.get("--env", (AUTO,)) != (AUTO,)
+        selection = parse_selection(self.options.get("--cluster", ()))
+        if has_common_environment and selection.environments:
+            # With --env, which `explain` lacks, env:NAME has selected every cluster.
+            invocation = invocation.without({"--cluster"})
+        return invocation.command_line("explain")
 
     def without(self, names: Container[str]) -> Invocation:
         """Return it without these options."""

@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 import click
 
 from kafkalint.audit import Audit, Sources
+from kafkalint.audit.cluster_selection import ClusterSelection
 from kafkalint.audit.configuration import NAMES as CONFIGURATION_NAMES
 from kafkalint.audit.units import STANDARD_INPUT
 from kafkalint.cli.configured import configuration_of
@@ -45,6 +46,7 @@ class Run:
         sources: The audited files; None for a running cluster.
         select: The names of `--select`, or of the configuration.
         ignore: The names of `--ignore`, or of the configuration.
+        selection: The values of `--cluster`.
     """
 
     command: str
@@ -56,6 +58,7 @@ class Run:
     sources: Sources | None
     select: tuple[str, ...]
     ignore: tuple[str, ...]
+    selection: ClusterSelection
 
     @property
     def failures(self) -> list[Finding]:
@@ -103,6 +106,8 @@ def _for_development(run: Run) -> NextCommand | None:
     clusters = {finding.cluster for finding in run.failures}
     if not clusters or not all(_may_be_for_development(run.report, member) for member in clusters):
         return None
+    if run.selection.environments:
+        return None  # With --env, env:NAME would select other clusters.
     if run.is_piped:
         return NextCommand(phrase("next.development"), "--env development")
     invocation = run.invocation.with_option("--env", "development")
@@ -219,6 +224,8 @@ def _narrowed(run: Run, clusters: Sequence[Cluster]) -> Invocation | None:
         return invocation
     for environment in environments:
         if environment.is_compose_default:  # Alone, Compose is assumed to be for production.
+            if run.selection.environments:
+                return None  # With --env, env:NAME would select other clusters.
             return invocation.with_option("--env", environment.name)
     return invocation
 
@@ -226,15 +233,18 @@ def _narrowed(run: Run, clusters: Sequence[Cluster]) -> Invocation | None:
 def _selecting(run: Run, clusters: Sequence[Cluster]) -> Invocation | None:
     others = [other for other in run.report.kafka_clusters if other not in clusters]
     names = {cluster.configured.declaration for cluster in clusters}
-    name = names.pop() if len(names) == 1 else ""
-    if name and any(other.configured.declaration == name for other in others):
+    # Paths do not limit the clusters that `--cluster` names.
+    is_by_name = "" not in names and (len(names) == 1 or bool(run.selection.names))
+    if is_by_name and any(other.configured.declaration in names for other in others):
         return None
     if run.command == "live":
         # With --all, --since is a directory of snapshots.
         alone = run.invocation.without({"--all", "--since"})
-        return alone.with_arguments(name) if name else None
-    if name:
-        return run.invocation.with_option("--cluster", name)
+        return alone.with_arguments(*names) if is_by_name else None
+    if is_by_name:
+        return run.invocation.with_option("--cluster", *sorted(names))
+    if run.selection.names:
+        return None
     return _selecting_by_path(run, clusters, others)
 
 
@@ -307,8 +317,8 @@ def _for_new_cluster(
     if files is None or _shares_files_with_unaffected(run.report):
         return None
     if invocation != run.invocation:  # The edit must be one for the selected clusters.
-        (name,) = invocation.options.get("--cluster", ("",))
-        files = files.sources.audit_part(invocation.arguments, name)
+        clusters = invocation.options.get("--cluster", ())
+        files = files.sources.audit_part(invocation.arguments, clusters)
     cluster_ids = {finding.cluster.id for finding in findings}
     if not editability.has_edit_for_new_cluster(files, run.select, run.ignore, cluster_ids):
         return None

@@ -115,7 +115,9 @@ cluster_options = options.combine_options(
     click.option(
         "--cluster",
         metavar="NAME",
-        default="",
+        type=options.ClusterName(),
+        multiple=True,  # Otherwise click would silently take the last of several.
+        callback=options.single_cluster,
         is_eager=True,
         help="Cluster that .kafkalint.yaml defines below `live:`.",
     ),

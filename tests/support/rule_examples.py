@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import contextlib
-import tempfile
 from pathlib import Path
 from typing import NamedTuple
 
 from empty_values import texts_with_gaps
 
 from kafkalint import audit
-from kafkalint.audit.examples import BEFORE, SNAPSHOT, audit_example, without_markers
+from kafkalint.audit import examples
+from kafkalint.audit.examples import BEFORE, SNAPSHOT, results, without_markers
 from kafkalint.core.errors import raise_all
-from kafkalint.engine import requirements
 from kafkalint.engine.expression import checker
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules import rule_validation, vocabulary
@@ -97,11 +95,7 @@ def expected_locations(rule: Rule, example: Example) -> list[Location]:
 def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outcome:
     """Audit the files of `example` with `rule` and the rules in its `yields_to`."""
     is_strict = example.verdict == "good" and rule.built_in
-    # A rule that always yields to a violation is only reported if it is selected alone.
-    expects_finding = any(without_markers(text)[1] for text in example.files.values())
-    replacing = [
-        name for name in rule.yields_to if not expects_finding or not requirements.of_rule(name)
-    ]
+    replacing = examples.replacing_rule_ids(rule, example)
     options = audit.Options(
         environment=example.environment,
         select=(rule.group if is_strict else rule.id, *replacing),
@@ -109,10 +103,9 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
         kafka_version=example.kafka_version or None,
         rules_dirs=tuple(str(Path(directory).resolve()) for directory in rules_dirs),
     )
-    with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
-        report = audit_example(example, audit.load_rules(options))
+    report = examples.audit_in_temporary_directory(example, audit.load_rules(options))
     outcome = _outcome(rule, report)
-    for finding in _results(report):
+    for finding in results(report):
         if finding.rule.id == rule.id:
             _validate_templates(rule, finding)
         elif is_strict and finding.rule.group == rule.group and finding.severity >= Severity.HIGH:
@@ -128,10 +121,6 @@ def _validate_templates(rule: Rule, finding: Finding) -> None:
     raise_all(rule_validation._problem_errors(rule, finding.problem.code, scope))
 
 
-def _results(report: Report) -> list[Finding]:
-    return [*(finding for finding in report.active if not finding.effect), *report.changes]
-
-
 def _outcome(rule: Rule, report: Report) -> Outcome:
     problems = [
         f"{notice.path}: {notice.message}"
@@ -139,10 +128,10 @@ def _outcome(rule: Rule, report: Report) -> Outcome:
         if notice.kind in ("bug", "unreadable")
     ]
     problems += [f"a value is missing in: {text}" for text in texts_with_gaps(report)]
-    if not report.clusters and rule.kind != "removal":
+    if examples.verdict(rule, report) == examples.NO_CLUSTER:
         problems.append("no cluster was found")
     return Outcome(
-        sorted(_location(finding) for finding in _results(report) if finding.rule.id == rule.id),
+        sorted(_location(finding) for finding in results(report) if finding.rule.id == rule.id),
         [str(undecided.reason) for undecided in report.undecided if undecided.rule.id == rule.id],
         problems,
     )
