@@ -54,23 +54,25 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 def _run_annotations(report: Report, style: Style) -> Iterator[tuple[str, str, str]]:
     """Yield the level, title and text of the annotations that are about no single finding."""
-    for notice in report.notices:
-        if notice.kind == "base":
-            yield "error", "The check is incomplete", visible(notice.message)
-    if lines := [notice.message for notice in report.notices if notice.kind == "mandatory"]:
-        yield "error", "The check is incomplete", _as_text(lines)
-    if report.unread:
-        lines = [f"{cluster.name}: {cluster.reason}" for cluster in report.unread]
-        yield "error", "Clusters not audited", _as_text(lines)
-    if gaps := [gap for gap in report.gaps if gap.trailer]:
-        lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
-        lines += acceptance.lines(report, gaps)
-        yield "error", "The check is incomplete", _as_text(lines)
+    for title, lines in _incompleteness(report):
+        yield "error", title, _as_text(lines)
     is_comparison = report.affected is not None
     if is_comparison and (verdict := required_readiness(report, style)):
         yield "error", "Readiness is required", visible(verdict)
     if lines := [f"{change.cluster.id}: {change.message}" for change in _changes.remarks(report)]:
         yield "notice", _changes.title(report), _as_text(lines)
+
+
+def _incompleteness(report: Report) -> Iterator[tuple[str, list[str]]]:
+    """Yield the title and the lines for each kind of reason why the check is incomplete."""
+    for kind in ("base", "mandatory"):
+        if lines := [notice.message for notice in report.notices if notice.kind == kind]:
+            yield "The check is incomplete", lines
+    if report.unread:
+        yield "Clusters not audited", [f"{each.name}: {each.reason}" for each in report.unread]
+    if gaps := [gap for gap in report.gaps if gap.trailer]:
+        lines = [": ".join(filter(None, (gap.path, str(gap.text)))) for gap in gaps]
+        yield "The check is incomplete", [*lines, *acceptance.lines(report, gaps)]
 
 
 def _as_text(lines: Sequence[str]) -> str:
