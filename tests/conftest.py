@@ -70,6 +70,13 @@ def tree(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Tree:
 
 
 @pytest.fixture
+def subdirectory(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Work one level lower, so that the test can write files outside its repository."""
+    Path("repository").mkdir()
+    monkeypatch.chdir("repository")
+
+
+@pytest.fixture
 def audit(tree: Tree) -> Audit:
     """Return `audit_files`, which writes files into the temporary directory and audits them."""
     return audit_files
