@@ -49,7 +49,8 @@ def run(rule: Rule, custom_rules: Sequence[Rule]) -> Iterator[ExampleResult]:
     """
     known = [*catalogue.built_in(), *custom_rules]
     for index, example in enumerate(rule.examples):
-        ids = {rule.id, *examples.replacing_rule_ids(rule, example)}
+        replacing = examples.replacing_rule_ids(rule, expects_finding=example.verdict == "bad")
+        ids = {rule.id, *replacing}
         rules = [item.with_selection(Selection(pedantic=True)) for item in known if item.id in ids]
         where = ("examples", index, example.verdict)
         try:

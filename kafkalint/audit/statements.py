@@ -6,9 +6,10 @@ policy, and reviewers and auditors must see it. No value is shown, as `variables
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import is_within
 from kafkalint.core.environments import environment_named
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -43,11 +44,21 @@ def changes(base: Configuration, head: Configuration) -> Iterator[Notice]:
     before = _statements(base)
     after = _statements(head)
     for where, value in after.items():
-        if value != before.get(where) and not _is_production(where, value):
+        # A change that promotes a cluster is still checked for its former environment.
+        versions = (before.get(where, value), value)
+        is_only_production = all(_is_production(where, version) for version in versions)
+        if value != before.get(where) and not is_only_production:
             yield _notice(head, where, head.line(where))
     for where in before:
         if where not in after and where[-1] in _GUARDS:
             yield _notice(head, where, line=0)
+
+
+def policy_changes(policy: Configuration, changed_paths: Iterable[str]) -> Iterator[Notice]:
+    """Yield a notice for each file of the policy and its rules that a pull request changes."""
+    for path in changed_paths:
+        if is_within(path, (policy.path, *policy.rule_directories)):
+            yield Notice("compared", path, 0, phrase("policy.statement", key="policy"))
 
 
 def _statements(configuration: Configuration) -> dict[checked_yaml.Path, object]:

@@ -74,7 +74,7 @@ def with_unknown_results(
         if not environment.is_production:
             continue
         audited = AuditedCluster(cluster.configured.declaration, environment.name)
-        bases = comparison.pairing.bases.get(cluster, ()) if comparison else ()
+        bases = comparison.production_bases(cluster) if comparison else ()
         old = {(result.name, result.identity) for base in bases for result in in_base[base]}
         for result in results:
             if match := _accepting_entry(result, entries, audited):

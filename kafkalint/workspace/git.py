@@ -94,6 +94,11 @@ def ignored(repository: str) -> frozenset[str]:
     return frozenset(name.rstrip("/") for name in _records(output))
 
 
+def would_ignore(path: str) -> bool:
+    """Return whether Git would ignore a file, which need not exist."""
+    return _run(".", "check-ignore", "--quiet", "--", f"./{paths.relative(path)}") is not None
+
+
 @lru_cache(maxsize=4)
 def tree(repository: str, commit_id: str) -> Tree:
     """List all entries of a commit, without reading their content.

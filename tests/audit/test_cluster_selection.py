@@ -178,7 +178,7 @@ def test_plan_keeps_its_effects_and_removes_no_unselected_cluster(
 
 def test_no_suppression_is_reported_as_unused(audit: Audit) -> None:
     files = brokers("prod", data="/srv/kafka")
-    files["prod/server.properties"] += f"# kafkalint: ignore {RULE} -- scratch\nnum.io.threads=8\n"
+    files["prod/server.properties"] += f"# kafkalint: ignore[{RULE}] scratch\nnum.io.threads=8\n"
 
     def count(**options: str) -> int:
         return sum(notice.kind == "suppression" for notice in audit(files, **options).notices)

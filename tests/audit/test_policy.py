@@ -194,7 +194,13 @@ class TestPullRequest:
 
         assert check_change({"policy.yaml": "exclude: [a]"}, "--policy=policy.yaml").status == 2
 
-    def test_base_does_not_replace_another_checkout(self, cli: Cli) -> None:
+    @pytest.mark.parametrize(("files", "status"), [({"own.yaml": "bogus: 1"}, 2), ({}, 0)])
+    def test_own_policy_is_valid_or_missing(self, files: dict[str, str], status: int) -> None:
+        commit_base(TLS, {"kafka.yaml": ENCRYPTED})
+
+        assert check_change({CONFIGURATION: "policy: own.yaml", **files}).status == status
+
+    def test_base_does_not_replace_another_checkout(self) -> None:
         lax = {"org/policy.yaml": "fail-on: never", f"org/{HOUSE_PATH}": "not a rule"}
         commit_base("", lax)
         write(Path(), {"kafka.yaml": ENCRYPTED})

@@ -21,6 +21,7 @@ DECLARED = "clusters: {orders: {path: prod/kafka.yaml, environment: production}}
         ("{}", "declared: {monitoring: another team}", "declared"),
         ("{}", "kafka-version: '3.9'", "kafka"),
         (DECLARED, DECLARED.replace("production", "staging"), "clusters.orders.environment"),
+        (DECLARED.replace("production", "staging"), DECLARED, "clusters.orders.environment"),
     ],
 )
 def test_changed_statement_is_listed(before: str, after: str, key: str) -> None:
@@ -38,3 +39,12 @@ def test_other_edits_are_not_listed(after: str) -> None:
     commit_base("mandatory: [tls]", {"prod/kafka.yaml": ENCRYPTED, CONFIGURATION: "exclude: [a/]"})
 
     assert "this change edits" not in check_change({CONFIGURATION: after}).stdout
+
+
+def test_edit_of_the_policy_is_listed() -> None:
+    commit_base("", {"prod/kafka.yaml": ENCRYPTED, "policy.yaml": "mandatory: [tls]"})
+
+    result = check_change({"policy.yaml": "{}"}, "--policy=policy.yaml")
+
+    assert "ℹ️" in result.stdout
+    assert "this change edits policy" in result.stdout

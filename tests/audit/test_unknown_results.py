@@ -35,6 +35,7 @@ resource "kafka_topic" "orders" {
         ("select: [tls]", "mandatory: [tls]", 0),
         (TLS + "suppress: [{rule: tls, reason: the pipeline sets it}]", "{}", 0),
         (TLS + "suppress: [{rule: tls, reason: it is old, until: 2020-01-01}]", "{}", 3),
+        (TLS + "suppress: [{rule: tls, reason: ok until 2099-01-01, until: 2020-01-01}]", "{}", 3),
         (TLS + "suppress: [{rule: tls, reason: it is a test, environment: test}]", "{}", 3),
     ],
 )
@@ -68,3 +69,23 @@ def test_result_that_the_base_has_as_unknown_does_not_count() -> None:
     commit_base(TLS, {"main.tf": UNKNOWN_TLS})
 
     assert check_change({"main.tf": "# The brokers.\n" + UNKNOWN_TLS}).status == 0
+
+
+def test_promoted_cluster_has_no_old_unknown_results() -> None:
+    commit_base(TLS, {"dev/main.tf": UNKNOWN_TLS})
+    git("mv", "dev", "prod")
+
+    assert "the policy requires tls" in check_change({}).stdout
+
+
+@pytest.mark.parametrize("condition", ['topic.name.startsWith("a")', 'topic.name != "tmp"'])
+def test_rule_about_an_unknown_name_is_unknown(condition: str) -> None:
+    rule = f"id: named\nfor: topic\nseverity: high\nrequire: {condition}\nmessage: Bad name.\n"
+    topic = TOPIC.replace("var.copies", "3").replace('= "orders"', "= var.copies")
+    policy = "rules: [house]\nselect: [house]\nmandatory: [house]"
+    write(Path(), {POLICY: policy, "../house/named.yaml": rule, "main.tf": topic})
+
+    result = check()
+
+    assert result.status == 3
+    assert "the topic name is not known" in notices(result)

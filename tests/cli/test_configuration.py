@@ -239,7 +239,7 @@ class TestPrecedence:
         ("kafka-version: 9.9\n", "1:16: '9.9' is not a known Apache Kafka version"),
         ("environments:\n  test: ['[z-a]']\n", "2:11: '[z-a]' is not a valid path pattern"),
         ("fail-on: low\nfail-on: high\n", "2:1: key 'fail-on' is set twice"),
-        ("environments:\n  prod: []\n", "2:3: unknown key 'prod'; did you mean 'production'?"),
+        ("environments:\n  tset: []\n", "2:3: unknown key 'tset'; did you mean 'test'?"),
         ("kafka-version: [4]\n", "1:1: expected a text or a number"),
         ("exclude: [\n", "2:1: not valid YAML"),
         ("- exclude\n", "1:1: must be a YAML mapping"),

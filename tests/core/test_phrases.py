@@ -30,6 +30,7 @@ from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 from kafkalint.readers.live.permissions import NEEDS
+from kafkalint.reporters import register
 from kafkalint.reporters.notices import NOTICE_KINDS
 
 PACKAGE = Path(kafkalint.__file__).parent
@@ -62,6 +63,8 @@ COMPUTED = {
     "notice.": [*NOTICE_KINDS],
     "possible-harm.": HARMS,
     "explain.first-": ["storage", "quorum", "authentication"],
+    "register.": [*register._COLUMNS],
+    "register.kind-": ["comment", "entry", "policy", "baseline", "setting"],
     "remedy.": ["heal", "lower-min-isr", "spread", "raise-replication", "add-brokers", "add-rack"],
     "signal.": [name.replace(" ", "-") for name in REQUIRED_SIGNALS],
     "status.": [*Status],

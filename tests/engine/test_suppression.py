@@ -108,13 +108,13 @@ services:
 """
     ALIAS = "  {}: {{image: apache/kafka:4.1.0, environment: *kafka}}\n"
 
-    def test_old_comment_that_covers_another_broker_is_listed(self, cli: Cli, tree: Tree) -> None:
+    def test_old_comment_for_another_test_cluster_is_listed(self, cli: Cli, tree: Tree) -> None:
         directory = tree({"compose.yml": self.SHARED + self.ALIAS.format("test")})
         commit(directory)
         with (directory / "compose.yml").open("a") as file:
             file.write(self.ALIAS.format("orders"))
 
-        result = cli("check", "--env=production", "--suppressions-from=HEAD", "--format=markdown")
+        result = cli("check", "--env=staging", "--suppressions-from=HEAD", "--format=markdown")
 
         assert result.stdout.count("(accepted: may stop)") == 1
 

@@ -8,7 +8,7 @@ from typing import get_args
 
 import pytest
 
-from kafkalint.core.environments import ENVIRONMENTS
+from kafkalint.core.environments import ENVIRONMENTS, SHORT_NAMES
 from kafkalint.core.package_data import json_table, read_data
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.engine import requirements
@@ -55,7 +55,11 @@ def test_images_have_known_roles():
 
 @pytest.mark.parametrize(
     ("schema", "members"),
-    [("rule", IMPACTS), ("rule", (*ENVIRONMENTS, "auto")), ("config", ENVIRONMENTS)],
+    [
+        ("rule", IMPACTS),
+        ("rule", (*ENVIRONMENTS, "auto")),
+        ("config", (*ENVIRONMENTS, *SHORT_NAMES)),
+    ],
 )
 def test_schemas_offer_the_members(schema, members):
     document = json.loads(read_data("schemas", f"{schema}.schema.json"))

@@ -95,7 +95,8 @@ def expected_locations(rule: Rule, example: Example) -> list[Location]:
 def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outcome:
     """Audit the files of `example` with `rule` and the rules in its `yields_to`."""
     is_strict = example.verdict == "good" and rule.built_in
-    replacing = examples.replacing_rule_ids(rule, example)
+    expects_finding = any(without_markers(text)[1] for text in example.files.values())
+    replacing = examples.replacing_rule_ids(rule, expects_finding=expects_finding)
     options = audit.Options(
         environment=example.environment,
         select=(rule.group if is_strict else rule.id, *replacing),

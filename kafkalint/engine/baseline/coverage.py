@@ -28,7 +28,8 @@ from kafkalint.engine.rules import vocabulary
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.rules.selection import Selection
 from kafkalint.model import Cluster
-from kafkalint.workspace import disk
+from kafkalint.model.facts import once
+from kafkalint.workspace import disk, git
 
 _LIVE_GROUPS = ("drift", "health")
 """The groups of rules that only a running cluster can fail, even if a finding is in a file."""
@@ -41,6 +42,7 @@ class Scope(Record):
         declared_names: The names of all declared clusters, including those not audited.
         paths: The files and directories that the user named.
         is_excluded: Returns whether the user excludes a path.
+        is_never_checked: Returns whether the configuration does, so that no audit reads it.
         searched_files: Returns the files at `paths` that were offered to the readers.
         selects_clusters: Whether only some of the clusters at `paths` were asked for.
         discovers: Whether clusters are audited without being declared.
@@ -49,6 +51,7 @@ class Scope(Record):
     declared_names: Container[str] = ()
     paths: Sequence[str] = ()
     is_excluded: Callable[[str], bool] = lambda path: False
+    is_never_checked: Callable[[str], bool] = lambda path: False
     searched_files: Callable[[], Sequence[str]] = tuple
     selects_clusters: bool = False
     discovers: bool = True
@@ -77,6 +80,8 @@ class Coverage:
         self._scope = scope
         self._rules = {rule.id: rule for rule in self._report.rules}
         self._evaluation = cache(self._evaluate)
+        self._is_generated = cache(git.would_ignore)
+        self._may_lack_files = cache(self._is_beside_unread_file)
         self._is_requested = cache(self._is_within_scope)
         self.is_complete = not self._report.incomplete and not self._report.crashes
 
@@ -113,7 +118,9 @@ class Coverage:
     def is_deleted(self, place: str) -> bool:
         """Return whether a path is missing, and neither piped input nor a file that Git ignores."""
         path = self._baseline.path_of(place)
-        return not disk.exists(path) and not is_piped(path) and self._report.is_in_repository(path)
+        if disk.exists(path) or is_piped(path):
+            return False
+        return self._report.is_in_repository(path) and not self._is_generated(path)
 
     def _users_of_file(self, entry: Known) -> list[Cluster]:
         place = self._matcher.current_place(entry.place)
@@ -154,17 +161,40 @@ class Coverage:
         return any(local_paths.is_within(path, parent) for parent in self._scope.paths)
 
     def _decides_in(self, cluster: Cluster, entry: Known, rule: Rule) -> bool:
-        evaluation = self._evaluation(cluster, rule)
-        if not evaluation.is_conclusive:
+        if not self._is_conclusive(cluster, rule):
             return False
         is_used = entry.place in self._owners.places_used_by(cluster)
         if not is_used and not self._was_searched(entry):
             return False
-        return entry.subject in evaluation.subjects or self._is_subject_gone(entry)
+        subjects = self._evaluation(cluster, rule).subjects
+        return entry.subject in subjects or self._is_subject_gone(entry)
+
+    def _is_conclusive(self, cluster: Cluster, rule: Rule) -> bool:
+        return self._evaluation(cluster, rule).is_conclusive and not self._may_lack_files(cluster)
+
+    def _is_beside_unread_file(self, cluster: Cluster) -> bool:
+        """Return whether a listed file that this audit leaves out may be a part of a cluster.
+
+        A finding can depend on another file, as a topic's does on the number of brokers. A baseline
+        does not say which files form a cluster, so this goes by their directories.
+        """
+        if not cluster.nodes and not cluster.unit:
+            return bool(self._unread_directories)
+        return not self._unread_directories.isdisjoint(map(local_paths.parent, cluster.files))
+
+    @cached_property
+    def _unread_directories(self) -> set[str]:
+        """The directories of the listed files that exist, and that only this audit leaves out."""
+        unread = set(self._baseline.files - self._baseline.units)
+        for cluster in self._report.clusters:
+            unread -= self._owners.places_used_by(cluster)
+        paths = (self._baseline.path_of(file) for file in unread if not self._is_requested(file))
+        checked_otherwise = (path for path in paths if not self._scope.is_never_checked(path))
+        return set(map(local_paths.parent, filter(disk.exists, checked_otherwise)))
 
     def _is_subject_gone(self, entry: Known) -> bool:
         """Return whether a subject that was not found is removed, rather than unread."""
-        if self._has_notice(entry):
+        if self._has_notice(entry) or any(map(_has_unknown_names, self._users_of_file(entry))):
             return False
         # Loose files form other clusters, with other names, if only some of them are checked.
         names_file = entry.subject.endswith(entry.place.rpartition("/")[2])
@@ -179,7 +209,7 @@ class Coverage:
         if not self._was_searched(entry) or not self._is_subject_gone(entry):
             return False
         users = self._users_of_file(entry)
-        if not all(self._evaluation(cluster, rule).is_conclusive for cluster in users):
+        if not all(self._is_conclusive(cluster, rule) for cluster in users):
             return False
 
         name = self._owners.of_entry(entry).name
@@ -261,6 +291,12 @@ class Coverage:
         own = self._report.environment_of(cluster).name
         names: tuple[EnvironmentName, ...] = (own, "production", "large-scale")
         return next((name for name in names if rule.severity.get(name)), None)
+
+
+@once
+def _has_unknown_names(cluster: Cluster) -> bool:
+    """Return whether a cluster or one of its topics may stand for any number of others."""
+    return "[*]" in cluster.name or any(topic.unnamed for topic in cluster.declared_topics)
 
 
 def _is_selected(rule: Rule, problem_key: str) -> bool:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Container, Iterable
 from dataclasses import replace
+from pathlib import Path
 
 import msgspec
 
@@ -92,7 +92,7 @@ def read_for_update(path: str, mandatory: Container[str] = ()) -> Baseline:
         UsageError: The file is invalid, so that writing it would lose what it holds.
     """
     known = empty(path, mandatory)
-    if not os.path.isfile(path):  # Reading a device such as /dev/stdout could block.
+    if not Path(path).is_file():  # Reading a device such as /dev/stdout could block.
         return known
     try:
         content = _content(path)

@@ -140,6 +140,11 @@ class Comparison:
         """Return whether a cluster has zero replicas only in the head."""
         return self.is_started_or_stopped(base, head) and self.deployment(head).state == "stopped"
 
+    def production_bases(self, head: Cluster) -> list[Cluster]:
+        """Return the former versions of a cluster that were checked for production."""
+        bases = self.pairing.bases.get(head, ())
+        return [base for base in bases if self.base.environment_of(base).is_production]
+
     def is_edited(self, head: Cluster) -> bool:
         """Return whether a cluster is new, or one of its files in either revision changed."""
         base = self.base_of(head)

@@ -76,7 +76,9 @@ class _Reach:
         if not finding.suppressions or finding.effect:
             return finding.suppressions
         is_production = self._comparison.head.environment_of(finding.cluster).is_production
-        if not is_production or self._was_suppressed(finding):
+        if not is_production:
+            return finding.suppressions
+        if self._comparison.production_bases(finding.cluster) and self._was_suppressed(finding):
             return finding.suppressions
         return tuple(match for match in finding.suppressions if self._reaches(match, finding))
 
@@ -110,10 +112,10 @@ class _Reach:
         return versions
 
     def _suppressions_used_in(self, head: Cluster) -> set[Hashable]:
-        """Return the suppressions that accepted something in the base version of a cluster."""
+        """Return the suppressions that accepted something in a cluster, as production."""
         report = self._comparison.base
         used: set[Hashable] = set()
-        for base in self._comparison.pairing.bases.get(head, ()):
+        for base in self._comparison.production_bases(head):
             implied = (finding for finding in report.implied if finding.cluster is base)
             for finding in (*report.findings_of(base), *implied):
                 used.update(_key(*match) for match in finding.suppressions)

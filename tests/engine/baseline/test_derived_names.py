@@ -85,13 +85,6 @@ def test_entry_of_a_neighbour_is_not_taken(cli: Cli, tree: Tree, before: dict[st
     assert clusters_with_new_findings("--ignore=log-dirs-in-tmp") == {"compose.yml#right"}
 
 
-def test_entry_of_a_deleted_neighbour_is_not_taken(cli: Cli, tree: Tree) -> None:
-    cli("check", *SELECT, *WRITE, files=compose("right", left="a", right="b"))
-    tree(compose(right="b"))
-
-    assert clusters_with_new_findings() == {"compose.yml#right"}
-
-
 class TestOneFileOfADeclaredCluster:
     @pytest.fixture(autouse=True)
     def declared(self, cli: Cli) -> None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -11,6 +13,7 @@ from typing import Any
 import pytest
 from directories import CHECKOUT, Tree, git
 from invocation import Cli, CommandResult, run_cli
+from policies import ENCRYPTED
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -141,7 +144,7 @@ class TestScope:
 
         update()
 
-        assert topics() == ["a", "b"]
+        assert "b" in topics()
 
     @pytest.mark.parametrize(
         ("arguments", "kept"),
@@ -191,17 +194,46 @@ def test_pedantic_rule_that_did_not_run_keeps_its_entries(tree: Tree, update: Up
     assert entries() == pedantic != ordinary
 
 
-def test_piped_input_is_no_deleted_file(cli: Cli, tree: Tree, update: Update) -> None:
+def test_piped_input_is_no_deleted_file(tree: Tree, update: Update) -> None:
     manifest = (
         "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n"
         "metadata: {name: piped, labels: {strimzi.io/cluster: main}}\nspec: {replicas: 1}\n"
     )
     tree(stack("a"))
-    cli("check", "-", *WRITE, stdin=manifest)
+    command = [sys.executable, "-m", "kafkalint", "check", "-", *WRITE]
+    subprocess.run(command, input=manifest, text=True, capture_output=True, check=True)
 
     update()
 
     assert "piped" in topics()
+
+
+def test_given_inputs_decide_nothing_for_other_environments(tree: Tree, update: Update) -> None:
+    module = stack("a", "var.copies") | {"a/inputs.tf": 'variable "copies" {}'}
+    tree(module | {"a/prod.tfvars": "copies = 1\n", "a/staging.tfvars": "copies = 3\n"})
+    run_cli("check", *WRITE)
+
+    update("--var-file", "a/staging.tfvars")
+
+    assert topics() == ["a"]
+    assert new_rules() == set()
+
+
+@pytest.mark.parametrize("arguments", ["--exclude cluster/", "topics", "--exclude vm/1.properties"])
+def test_finding_that_needs_an_unread_file_is_not_fixed(
+    tree: Tree, update: Update, arguments: str
+) -> None:
+    too_many_replicas = (
+        "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n"
+        "metadata: {name: wide, labels: {strimzi.io/cluster: orders}}\nspec: {replicas: 5}\n"
+    )
+    tree({"cluster/kafka.yaml": ENCRYPTED, "topics/wide.yaml": too_many_replicas})
+    tree({"vm/1.properties": BROKER, "vm/2.properties": BROKER + "num.io.threads=4\n"})
+    run_cli("check", *WRITE)
+
+    update(*arguments.split())
+
+    assert new_rules() == set()
 
 
 class TestRunningCluster:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from directories import commit, write
+from directories import commit, git, write
 from policies import CONFIGURATION, POLICY, check, check_change, commit_base
 from suggested_entries import apply_suggestions, suggested_suppressions
 
@@ -84,6 +84,15 @@ def test_old_entry_that_names_the_cluster_reaches_it(scope: str) -> None:
     commit_base(SELECTION, repository(scope))
 
     assert check_change(stack("live", "orders = 1")).status == 0
+
+
+def test_promoted_cluster_loses_the_suppressions_of_staging() -> None:
+    comment = f"# kafkalint: ignore[{RULE}] only test data"
+    module = {"module/main.tf": MODULE.replace("COMMENT", comment)}
+    commit_base(SELECTION, module | stack("staging", "orders = 1"))
+    git("mv", "staging", "prod")
+
+    assert check_change({}).status == 1
 
 
 def test_old_entry_covers_a_future_topic() -> None:
