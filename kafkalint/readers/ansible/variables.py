@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 from itertools import chain
 from posixpath import basename, join, splitext
 from typing import Any, NamedTuple
@@ -219,6 +220,7 @@ class Variables:
         return None if result.data.startswith(("[", "{'", '{"', "True", "False")) else result
 
 
+@lru_cache(maxsize=4096)  # Each host may read the variables of all others, and parsing is slow.
 def _typed(text: str) -> str | bool | int | float | None:
     """Convert a plain scalar as Ansible does, with YAML 1.1 booleans and numbers."""
     try:
