@@ -30,6 +30,7 @@ from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.fixes.changes import changes
 from kafkalint.reporters import Style, localization
 from kafkalint.reporters.prose import first_sentence
 from kafkalint.reporters.text.paint import Paint
@@ -187,9 +188,14 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
         ]
         # The edits of one rule are reviewed together, such as one setting on all brokers.
         rules = {finding.rule for finding in in_range}
-        related = [finding for finding in audited.report.active if finding.rule in rules]
-        report = with_edits(audited.report, audited.sources, related)
         identities = {finding.identity for finding in in_range}
+        related = [
+            finding
+            for finding in audited.report.active
+            if finding.identity in identities
+            or (finding.rule in rules and not _edits_topics(finding))
+        ]
+        report = with_edits(audited.report, audited.sources, related)
         return [
             types.CodeAction(
                 title=_title(finding),
@@ -200,6 +206,11 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
             for finding in report.active
             if finding.identity in identities and _has_quick_fix(finding)
         ]
+
+
+def _edits_topics(finding: Finding) -> bool:
+    """Return whether the fix of a finding is independent of those for other subjects."""
+    return all(change.target == "topic" for change in changes(finding))
 
 
 def _findings_in(report: Report, document: TextDocument) -> Iterator[Finding]:

@@ -70,7 +70,7 @@ class Boundary:
         self._real_paths: dict[str, str] = {}
         self._listings: dict[str, list[disk.Entry]] = {}
         self._permitted: set[str] = set()  # listed files that are not links
-        self._areas = tuple({paths.as_prefix(self._area(path)) for path in checked})
+        self._areas = tuple({paths.as_prefix(self._area(path)) for path in _distinct(checked)})
         self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
 
     def objection(self, path: str) -> Reason:
@@ -266,6 +266,15 @@ class Boundary:
         """Return the first link in `path` that Git tracks or may track, or ""."""
         links = disk.links_in_path(path)
         return next((link for link in links if self.tracked.holds(link) is not False), "")
+
+
+def _distinct(checked: Iterable[str]) -> Iterable[str]:
+    """Return the paths with only one plain file of each directory, since those share their area."""
+    distinct = {}
+    for path in checked:
+        is_plain_file = not disk.is_link(path) and not _is_directory(path)
+        distinct[is_plain_file, paths.parent(path) if is_plain_file else path] = path
+    return distinct.values()
 
 
 def _refusal_notice(path: str, reason: Reason) -> Notice:

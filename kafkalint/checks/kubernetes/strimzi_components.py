@@ -118,8 +118,10 @@ def invalid_components(resource: StrimziResource) -> Iterator[Problem]:
 def _effective_fields(
     resource: StrimziResource, paths_by_kind: Mapping[str, tuple[str, ...]]
 ) -> Iterator[tuple[str, Field]]:
+    if resource.manifest.kind not in paths_by_kind:
+        return
     ignored = (*_ignored_paths(resource), *_unused_templates(resource))
-    for path in paths_by_kind.get(resource.manifest.kind, ()):
+    for path in paths_by_kind[resource.manifest.kind]:
         field = resource.get(*path.split("."))
         if is_resolved(field) and not path.startswith(ignored):
             yield path, field

@@ -17,6 +17,7 @@ from kafkalint.core.values import HIDDEN, MASK
 from kafkalint.core.visible import visible
 from kafkalint.engine.edits import Edit, cut_at_comments
 from kafkalint.engine.findings import Report
+from kafkalint.fixes.editing.anchored_matcher import AnchoredMatcher
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.editing.variable_files import mask_unchanged_values
 from kafkalint.knowledge.secrets import possible_credentials
@@ -163,8 +164,10 @@ class _File:
 
 
 def _matcher(old: _File, new: _File) -> SequenceMatcher[str]:
-    # `autojunk` takes frequent lines such as "}" for changed ones, but long files need it.
-    return SequenceMatcher(None, old.lines, new.lines, autojunk=len(old.lines) > _MANY_LINES)
+    if len(old.lines) > _MANY_LINES:
+        return AnchoredMatcher(old.lines, new.lines)
+    # `autojunk` takes frequent lines such as "}" for changed ones.
+    return SequenceMatcher(None, old.lines, new.lines, autojunk=False)
 
 
 def _hunks(old: _File, new: _File) -> Iterator[bytes]:

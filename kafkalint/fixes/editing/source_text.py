@@ -157,6 +157,17 @@ def apply_replacements(
     return contents
 
 
+def flatten_edits(candidates: Iterable[CandidateEdit]) -> list[Replacement]:
+    """Flatten edits into distinct replacements.
+
+    The first replacement of every edit comes first, so that a new mount at the end of a file
+    precedes the declaration of its volume.
+    """
+    candidates = list(candidates)
+    first = [part for edit in candidates for part in edit[:1]]
+    return list(dict.fromkeys([*first, *(part for edit in candidates for part in edit)]))
+
+
 def group_by_path(replacements: Iterable[Replacement]) -> dict[str, list[Replacement]]:
     """Return the replacements of each file."""
     by_path: dict[str, list[Replacement]] = {}

@@ -286,6 +286,18 @@ class YamlDocument:
         if node is None or node.resolved() != value:
             self._edit(path, value)
 
+    def replacement(self, path: KeyPath, number: int) -> Replacement | None:
+        """Return the edit of a scalar, or None unless it is written at its path without an anchor.
+
+        Unlike `set`, this does not parse the file again, so a caller can apply thousands at once.
+        """
+        node: Node | None = self._root
+        for key in path:
+            node = node.children.get(key) if node else None
+        if node is None or node.anchor or node.target or node.style not in ("", '"', "'"):
+            return None
+        return Replacement(self.file, node.start, node.end, str(number))
+
     def merge(self, path: KeyPath, values: Mapping[str, object]) -> None:
         """Set the keys of a mapping, recursively, and keep its other keys."""
         for key, value in values.items():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import reduce
 from itertools import takewhile
 from operator import getitem
@@ -151,20 +151,26 @@ def _replication(deployment: _Deployment) -> None:
     if is_relaxed or deployment.described.broker_count.or_else(0) < factor:
         return
 
-    def raise_to(minimum: int, parent: Field, *keys: str, is_required: bool = False) -> None:
-        field = parent.get(*keys)
-        is_low = is_required if field.is_absent else field.integer().or_else(minimum) < minimum
-        if is_low:
-            deployment.manifests.set(parent, keys, minimum)
-
     if any(replication_factor(topic).is_unknown for topic in topics(deployment.cluster)):
         target = {key: value for key, value in target.items() if key.endswith(REPLICAS)}
     for key, value in target.items():
-        raise_to(value, deployment.kafka, "config", key, is_required=key in _DEFAULTS_TO_ONE)
-    for topic in deployment.specs("KafkaTopic"):
-        raise_to(factor, topic, "replicas")
-        if "min.insync.replicas" in target:
-            raise_to(min_isr, topic, "config", "min.insync.replicas")
+        field = deployment.kafka.get("config", key)
+        if _is_below(field, value) or (field.is_absent and key in _DEFAULTS_TO_ONE):
+            deployment.manifests.set(deployment.kafka, ("config", key), value)
+
+    minimums: dict[tuple[str, ...], int] = {("replicas",): factor}
+    if "min.insync.replicas" in target:
+        minimums["config", "min.insync.replicas"] = min_isr
+    deployment.manifests.replace_numbers(
+        (topic, keys, minimum)
+        for topic in deployment.specs("KafkaTopic")
+        for keys, minimum in minimums.items()
+        if _is_below(topic.get(*keys), minimum)
+    )
+
+
+def _is_below(field: Field, minimum: int) -> bool:
+    return field.integer().or_else(minimum) < minimum
 
 
 def _zones(deployment: _Deployment) -> None:
@@ -523,6 +529,7 @@ class Manifests:
         paths = filter(is_kustomization, resource.unit.files if resource.unit else ())
         path = next(paths, None)
         self._kustomization = YamlDocument(draft, path) if path else None
+        self._documents: dict[str, dict[tuple[str, str], list[YamlDocument]]] = {}
         self._directory = posixpath.dirname(path or resource.root.path)
 
     def is_editable(self) -> bool:
@@ -550,6 +557,20 @@ class Manifests:
             document.remove(path)
         else:
             document.set(path, value)
+
+    def replace_numbers(self, numbers: Iterable[tuple[Field, tuple[str, ...], int]]) -> None:
+        """Replace existing numbers like `set`, but those in plain documents all at once."""
+        replacements = []
+        others = []
+        for parent, keys, number in numbers:
+            document = self._written_in(parent.get(*keys).place.path, parent.owner)
+            if document and (edit := document.replacement((*_path_of(parent), *keys), number)):
+                replacements.append(edit)
+            else:
+                others.append((parent, keys, number))
+        self._draft.replace(replacements)
+        for parent, keys, number in others:
+            self.set(parent, keys, number)
 
     def complete(self, parent: Field, source: Any, *keys: str) -> bool:
         """Copy the value at `keys` of `source` if `parent` has none, and return whether it did."""
@@ -579,12 +600,7 @@ class Manifests:
     def _written_in(self, file: str, owner: KubernetesObject) -> YamlDocument | None:
         if owner.unit and file in owner.unit.inherited:
             return None
-        matching = [
-            document
-            for document in documents(self._draft, file)
-            if document.get(("kind",)) == owner.kind
-            and self.deployed_name(document.get(("metadata", "name"))) == owner.name
-        ]
+        matching = self._documents_by_name(file).get((owner.kind, owner.name), [])
         if len(matching) > 1:
             matching = [
                 document
@@ -592,6 +608,16 @@ class Manifests:
                 if document.get(("metadata", "namespace")) == owner.namespace
             ]
         return matching[0] if len(matching) == 1 else None
+
+    def _documents_by_name(self, file: str) -> dict[tuple[str, str], list[YamlDocument]]:
+        """Return the documents of a file by kind and deployed name, which no edit changes."""
+        if file not in self._documents:
+            by_name: dict[tuple[str, str], list[YamlDocument]] = {}
+            for document in documents(self._draft, file):
+                name = self.deployed_name(document.get(("metadata", "name")))
+                by_name.setdefault((str(document.get(("kind",))), name), []).append(document)
+            self._documents[file] = by_name
+        return self._documents[file]
 
     def _patch(self, owner: KubernetesObject) -> YamlDocument:
         if self._kustomization is None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -42,7 +43,8 @@ def _enclosing_charts(discovered: Discovery, selection: Selection, files: Files)
     paths += [f"{path}/" for path in selection.paths]
     paths += discovered.packed_charts
     charts = set()
-    for path in paths:
+    one_in_each_directory = {posixpath.dirname(path): path for path in paths}
+    for path in one_in_each_directory.values():
         chart = helm.enclosing_chart(path.removeprefix("./"), files)
         if chart is not None:
             charts.add(chart)

@@ -66,7 +66,7 @@ def fix(tree: Tree, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fix:
     The function takes the files, the rule's `require` expression and the YAML of its fix. These
     tests are about syntax, so the safety review, which rejects many of their edits, is disabled.
     """
-    monkeypatch.setattr("kafkalint.fixes.solver.guesses", lambda *_: iter(()))
+    monkeypatch.setattr("kafkalint.fixes.batches.guesses", lambda *_: iter(()))
     monkeypatch.setattr("kafkalint.fixes.review.Reviewer.review", lambda *_: Solution())
 
     def fix_files(

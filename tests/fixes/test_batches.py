@@ -1,0 +1,87 @@
+"""The work of verifying edits does not grow with the number of topics."""
+
+from __future__ import annotations
+
+import runpy
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from directories import CHECKOUT, write
+from invocation import run_cli
+
+from kafkalint.audit import pipeline
+
+pytestmark = pytest.mark.usefixtures("tree")
+
+SHAPES = runpy.run_path(str(CHECKOUT / "bench/shapes.py"))
+CountReads = Callable[..., int]
+
+
+@pytest.fixture
+def count_reads(monkeypatch: pytest.MonkeyPatch) -> CountReads:
+    """Return a function that runs a command, and returns how often it read the clusters."""
+    read = pipeline.read
+    units = []
+
+    def recording(unit, *arguments):
+        units.append(unit)
+        return read(unit, *arguments)
+
+    def count(*arguments: str) -> int:
+        units.clear()
+        assert run_cli(*arguments).status in (0, 1)
+        return len(units)
+
+    monkeypatch.setattr(pipeline, "read", recording)
+    return count
+
+
+@pytest.mark.parametrize("shape", ["terraform_resources", "strimzi_documents"])
+def test_more_topics_need_no_more_reviews(count_reads: CountReads, shape: str) -> None:
+    counts = []
+    for size in (20, 90):
+        write(Path(), SHAPES[shape](size))
+        counts.append(count_reads("check", "--full"))
+
+    assert counts[0] == counts[1]
+
+
+def test_objection_to_one_topic_does_not_stop_the_others() -> None:
+    write(Path(), SHAPES["strimzi_files"](20))
+
+    run_cli("fix", "--write", "--select", "min-isr-too-low,replication-factor-below-two")
+
+    texts = [Path(f"topics/events-{number}.yaml").read_text() for number in (0, 5, 10, 15)]
+    assert ["min.insync.replicas: 2" in text for text in texts] == [False, True, False, True]
+
+
+@pytest.mark.parametrize("configuration", ["{}", "clusters: {shop: {path: .}}"])
+def test_hint_for_a_large_cluster_needs_no_trial(
+    count_reads: CountReads, configuration: str
+) -> None:
+    write(Path(), SHAPES["strimzi_documents"](101) | {".kafkalint.yaml": configuration})
+
+    assert count_reads("check") == count_reads("check", "--format=json")
+    assert "kafkalint fix --new" in run_cli("check").stdout
+
+
+def test_overlays_of_one_base_are_verified_together(count_reads: CountReads) -> None:
+    counts = []
+    for size in (2, 4):
+        write(Path(), SHAPES["overlays"](size))
+        counts.append(count_reads("explain", "replication", "."))
+
+    assert counts[0] == counts[1]
+
+
+def test_topics_in_one_file_are_raised_in_place() -> None:
+    files = SHAPES["strimzi_documents"](11)
+    files["topics.yaml"] = files["topics.yaml"].replace("replicas: 1\n", "replicas: 1 # few\n")
+    write(Path(), files)
+
+    run_cli("fix", "--new", "--write", "--select", "replication")
+
+    text = Path("topics.yaml").read_text()
+    assert ": 1" not in text
+    assert text.count("  replicas: 3 # few") == 2
