@@ -58,14 +58,20 @@ class Command:
     words: Sequence[str]
     directories: Sequence[Path]
     statuses: Container[int] = (0,)
+    stdin: Path = Path(os.devnull)
 
     def run(self) -> Cost:
         """Return the total cost. Raises CalledProcessError, so that a crash never looks fast."""
         begun, processor, peak = time.perf_counter(), 0.0, 0
         for directory in self.directories:
-            process = subprocess.Popen(
-                self.words, cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
-            )
+            with self.stdin.open("rb") as stdin:
+                process = subprocess.Popen(
+                    self.words,
+                    cwd=directory,
+                    stdin=stdin,
+                    stdout=subprocess.DEVNULL,
+                    stderr=subprocess.DEVNULL,
+                )
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
             if process.returncode not in self.statuses:
