@@ -117,7 +117,7 @@ def test_file_that_terragrunt_units_include_is_parsed_once(
     monkeypatch.setattr(
         hcl.reader, "_parse", lambda text, data: paths.append(text.path) or parse(text, data)
     )
-    hcl.read.cache_clear()
+    monkeypatch.setattr(hcl.reader, "_recent", hcl.reader._RecentBodies())
 
     read_clusters(["."], Options())
 

@@ -56,6 +56,9 @@ Deployment = tuple[RootModule, Stack | None]
 # Our limit: the combinations grow exponentially, and each costs an evaluation of the module.
 _MAX_ATTEMPTS = 8
 
+_STEPS_PER_CLUSTER = 4_000
+"""The cost of checking a cluster, which is far more than that of evaluating its resource."""
+
 
 def build_stack(root: RootModule) -> Stack:
     """Evaluate a root module and its child modules into a stack. Raises BudgetExceeded."""
@@ -150,9 +153,11 @@ def _resources(modules: list[Module]) -> Iterator[Resource]:
         data_sources = module.configuration.data.items()
         policies = [block for (type_, _), block in data_sources if type_ == _POLICY]
         for block in _in_order([*module.configuration.resources.values(), *policies]):
-            for address, instance in module.declared(block).items():
+            instances = module.declared(block)
+            for address, instance in instances.items():
                 yield _resource(module, block, address, instance.scope)
             if block.labels[0] in CLUSTERS:
+                module.budget.spend(_STEPS_PER_CLUSTER * len(instances))
                 _report_disabled_cluster(module, block)
         yield from _providers(module)
         for _, block in sorted(module.configuration.calls.items()):

@@ -305,6 +305,7 @@ class _File(EvaluationContext):
         depth: int = 0,
     ) -> None:
         super().__init__(budget)
+        budget.allow_for(text.path, len(text.content))
         budget.spend(len(text.content) // 10)
         self.path = text.path
         self.body = hcl.read(text)
@@ -356,7 +357,10 @@ class _File(EvaluationContext):
         # In an include, only an absolute path is unambiguous.
         if self._including_unit and not local_paths.is_absolute(path):
             return None
-        return self._read(Value(path))
+        text = self._read(Value(path))
+        if text is not None:
+            self.budget.allow_for(text.path, len(text.content))
+        return text
 
     def environment(self) -> str:
         """Return the environment that a local declares, or ""."""

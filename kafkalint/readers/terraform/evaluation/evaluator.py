@@ -11,7 +11,7 @@ import operator
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from kafkalint.core.errors import InputError
+from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.unknown_reasons import because
@@ -52,6 +52,8 @@ from kafkalint.syntax.text import Text
 MAX_DEPTH = 1_000
 
 _NONSENSITIVE = frozenset({"nonsensitive", "length"})
+_ACCESSORS = frozenset({"element", "length", "lookup"})
+"""Functions whose cost does not depend on the size of their first argument."""
 _SERIALIZERS = frozenset({"jsonencode", "yamlencode", "join", "format", "templatefile"})
 """Functions that serialize nested arguments into one string."""
 _DEFEATS_REDACTION = frozenset(
@@ -106,10 +108,20 @@ def located(value: Value[Any], expression: tree.Expression, use: Origin) -> Valu
     return supplied_to(value, use)
 
 
-def as_argument(value: Value[Any], attribute: tree.Attribute) -> Value[Any]:
-    """Return the value of an argument, which is also a use of its members and lines."""
+def as_argument(value: Value[Any], attribute: tree.Attribute, scope: Scope) -> Value[Any]:
+    """Return the value of an argument, which is also a use of its members and lines.
+
+    That copies the value. Raises BudgetExceeded.
+    """
+    budget = scope.world.budget
+    budget.spend(budget.weigh(value))
     use = attribute.origin
-    with_use = map_locations(value, lambda origin: origin.passed_to(use))
+
+    def passed(origin: Origin) -> Origin:
+        budget.spend()
+        return origin.passed_to(use)
+
+    with_use = map_locations(value, passed)
     return located(with_use.at(value.origins), attribute.value, use)
 
 
@@ -195,6 +207,7 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
     if isinstance(data, Reference):
         return _index_reference(collection, key, scope)
     if (unknown_key := tf.find_unknown(key)) is not None:
+        scope.world.budget.spend(scope.world.budget.weigh(collection) // 16)
         return _with_operands(_any_item(data, unknown_key), collection)
     if not isinstance(data, tuple):
         return _member(collection, tf.to_text(key.data), scope)
@@ -439,7 +452,8 @@ def _call(expression: tree.Call, scope: Scope) -> Value[Any]:
         return _attempt(expression, scope, only_test=name == "can")
     arguments = _arguments(expression, scope)
     budget = scope.world.budget
-    budget.spend(1 + sum(budget.weigh(argument) for argument in arguments) // 4)
+    traversed = arguments[1:] if name in _ACCESSORS else arguments
+    budget.spend(1 + sum(map(budget.weigh, traversed)) // 4)
     if name not in FUNCTIONS:
         custom = scope.world.function(name, arguments)
         return custom or tf.unknown_from(phrase("terraform.function", name=name), *arguments)
@@ -545,6 +559,8 @@ def render_template(text: Text, variables: Value[Any], scope: Scope) -> Value[An
     tf.require_known(variables)
     try:
         template = hcl.read_template(text)
+    except LimitExceeded as problem:
+        raise functions.over_limit(problem) from None
     except InputError as problem:
         location = verbatim(f"{problem.path}:{problem.line}")
         raise tf.EvaluationError(because(location, problem.reason)) from None

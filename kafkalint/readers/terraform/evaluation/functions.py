@@ -17,9 +17,11 @@ from ipaddress import ip_network
 from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
-from kafkalint.core.errors import InputError
-from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.phrases import Reason, phrase, verbatim
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.assembled_text import (
     Base64,
@@ -51,9 +53,12 @@ from kafkalint.readers.terraform.evaluation.values import (
 from kafkalint.syntax import json as json_nodes
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Node
 
 _MAX_RANGE_ITEMS = 1024
 """The maximum length of a `range` result."""
+_STEPS_PER_NODE = 2
+"""The cost of parsing and converting a key or a value of a document."""
 _MIN_ZONES_PER_REGION = 3
 """The minimum number of zones assumed for a region that hosts brokers."""
 _VARIABLE_PART = regex(r"\$?\{[^{}]*+\}|\[[^\[\]]*+\]|\\.")
@@ -423,21 +428,42 @@ def _source_text(text: Value[Any]) -> Text:
     return Text(lines[0].path if lines else "", tf.to_text(text.data))
 
 
-def _jsondecode(text: Value[Any]) -> Value[Any]:
+def _jsondecode(scope: Scope, text: Value[Any]) -> Value[Any]:
+    tf.require_known(text)
     try:
-        return document(json_nodes.read(_source_text(text)), text)
+        root = json_nodes.read(_source_text(text))
+    except LimitExceeded as problem:
+        raise over_limit(problem) from None
     except InputError:
         raise tf.EvaluationError(phrase("hcl.invalid-json")) from None
+    return _decoded(root, text, scope)
 
 
-def _yamldecode(text: Value[Any]) -> Value[Any]:
+def _yamldecode(scope: Scope, text: Value[Any]) -> Value[Any]:
+    tf.require_known(text)
     if _ODD_NUMBER.search(tf.to_text(text.data)):
         raise tf.EvaluationError(phrase("hcl.ambiguous-number"))
     try:
         documents = yaml.read(_source_text(text))
+    except LimitExceeded as problem:
+        raise over_limit(problem) from None
     except InputError:
         raise tf.EvaluationError(phrase("hcl.invalid-yaml")) from None
-    return document(documents[0].root if documents else None, text)
+    return _decoded(documents[0].root if documents else None, text, scope)
+
+
+def _decoded(root: Node | None, text: Value[Any], scope: Scope) -> Value[Any]:
+    """Convert a document to a value. It is counted first, because that copies each alias."""
+    for _ in root.all() if root is not None else ():
+        scope.world.budget.spend(_STEPS_PER_NODE)
+    return document(root, text)
+
+
+def over_limit(problem: LimitExceeded) -> BudgetExceeded:
+    """Return the error for a text that Terraform accepts, so that `try` must not catch it."""
+    if not problem.path:
+        return BudgetExceeded(problem.reason)
+    return BudgetExceeded(because(verbatim(problem.path), problem.reason))
 
 
 # Filesystem functions.
@@ -466,7 +492,11 @@ def read_file(path: Value[Any], scope: Scope) -> Text:
 
 def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
     text = read_file(path, scope)
-    lines = Lines(text)
+    try:
+        lines = Lines(text)
+    except LimitExceeded as problem:
+        raise over_limit(problem) from None
+    scope.world.budget.spend(len(lines.starts))
     origins = (lines.origin(*line.span()) for line in _LINE.finditer(text.content))
     return Value(LocatedText(text.content, tuple(origins)), (Origin(text.path),))
 
@@ -519,8 +549,6 @@ _KNOWN = {
     "one": _one,
     "sort": _sort,
     "values": lambda of: [item for _, item in sorted(tf.to_map(of.data).items())],
-    "jsondecode": _jsondecode,
-    "yamldecode": _yamldecode,
 }
 _ANY = {
     "base64encode": _base64encode,
@@ -549,9 +577,11 @@ _ANY = {
     "fileset": _fileset,
     "format": _format,
     "join": _join,
+    "jsondecode": _jsondecode,
     "jsonencode": _jsonencode,
     "replace": _replace,
     "trimspace": _trimspace,
+    "yamldecode": _yamldecode,
     "yamlencode": _jsonencode,
 }
 _TEXTS = {
