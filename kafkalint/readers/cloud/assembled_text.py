@@ -290,18 +290,19 @@ def is_key_or_blank(text: str) -> bool:
 
 def map_locations(value: Value[Any], change: Callable[[Origin], Origin]) -> Value[Any]:
     """Apply `change` to the primary origin of a value, of all nested values and of their lines."""
+    return map_values(value, lambda item: _relocated(item, change))
 
-    def changed(item: Value[Any]) -> Value[Any]:
-        text = item.known_part
-        if type(text) is LocatedText:
-            item = item.with_known_part(text.at_lines(map(change, text.lines)))
-        elif isinstance(text, Base64):
-            item = item.with_known_part(Base64(text, value=changed(text.value)))
-        if not item.origins:
-            return item
-        return item.at((change(item.origins[0]), *item.origins[1:]))
 
-    return map_values(value, changed)
+def _relocated(item: Value[Any], change: Callable[[Origin], Origin]) -> Value[Any]:
+    # As a closure, it would be a reference cycle for each argument, which commands never collect.
+    text = item.known_part
+    if type(text) is LocatedText:
+        item = item.with_known_part(text.at_lines(map(change, text.lines)))
+    elif isinstance(text, Base64):
+        item = item.with_known_part(Base64(text, value=_relocated(text.value, change)))
+    if not item.origins:
+        return item
+    return item.at((change(item.origins[0]), *item.origins[1:]))
 
 
 def is_scalar(data: object) -> bool:
