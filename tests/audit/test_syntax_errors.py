@@ -12,7 +12,7 @@ from invocation import Cli, audit_files
 from ready_clusters import ALL_UNKNOWN, ONE_REPLICA, example, unmet_requirements
 
 from kafkalint.engine.findings import Report
-from kafkalint.workspace.disk import MAX_BYTES
+from kafkalint.workspace import disk
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -207,7 +207,7 @@ def as_utf16_without_mark(content: str) -> bytes:
 
 def oversized(content: str) -> bytes:
     comment = b"#" * 999 + b"\n"
-    return content.encode() + comment * (MAX_BYTES // len(comment) + 1)
+    return content.encode() + comment * (disk.MAX_BYTES // len(comment) + 1)
 
 
 UNLOADABLE = [
@@ -252,6 +252,7 @@ def test_broken_file_is_reported_and_decides_nothing(
         assert status in ("unknown", before.get(key, status)), key
 
 
+@pytest.mark.usefixtures("low_size_limit")
 @pytest.mark.parametrize("spoiled", UNLOADABLE)
 @pytest.mark.parametrize(("files", "path"), LOADED_FILES)
 def test_unloadable_file_is_reported_and_decides_nothing(
@@ -275,6 +276,7 @@ def test_unloadable_file_is_reported_and_decides_nothing(
             assert status != "met" or key[1] not in unmet, key
 
 
+@pytest.mark.usefixtures("low_size_limit")
 @pytest.mark.parametrize("spoiled", UNLOADABLE)
 @pytest.mark.parametrize(
     ("path", "content"),

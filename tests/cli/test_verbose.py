@@ -14,7 +14,7 @@ from invocation import Cli, run_cli
 
 from kafkalint.cli import check
 from kafkalint.cli.group import kafkalint
-from kafkalint.syntax.text import MAX_BYTES
+from kafkalint.workspace import disk
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -63,6 +63,7 @@ class TestFiles:
         assert "read .kafkalint.yaml: as the configuration" in log
         assert "read billing.properties: as server.properties; only as context" in log
 
+    @pytest.mark.usefixtures("low_size_limit")
     def test_skipped_files_have_their_reason(self, tree: Tree) -> None:
         tree(
             {
@@ -76,7 +77,7 @@ class TestFiles:
                 "tools/pyvenv.cfg": "home = /usr/bin\n",
                 "notes.txt": "Renew the domain.\n",
                 "README.md": COMPOSE,
-                "dump.json": " " * (MAX_BYTES + 1),
+                "dump.json": " " * (disk.MAX_BYTES + 1),
             }
         )
         Path("copy.yml").symlink_to("compose.yml")

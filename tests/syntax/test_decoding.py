@@ -79,7 +79,7 @@ def test_wrong_byte_order_mark_is_reported() -> None:
 
 
 def test_a_large_file_is_refused_before_it_is_decoded() -> None:
-    with pytest.raises(LimitExceeded, match="10 MB; files like this one are read up to 10 MB"):
+    with pytest.raises(LimitExceeded, match="50 MB; files like this one are read up to 50 MB"):
         decode("a.yml", b"\xff" * (MAX_BYTES + 1))
 
 

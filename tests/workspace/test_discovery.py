@@ -17,7 +17,7 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.syntax.text import MAX_BYTES
-from kafkalint.workspace import exclusion
+from kafkalint.workspace import disk, exclusion
 from kafkalint.workspace.discovery import Discovery, discover, looks_like_kafka
 from kafkalint.workspace.exclusion import Excluded
 
@@ -442,11 +442,12 @@ class TestUnreadableFiles:
             ("z.yaml", b"apiVersion: kafka.strimzi.io/v1", ["unreadable"]),
         ],
     )
+    @pytest.mark.usefixtures("low_size_limit")
     def test_oversized_kafka_file_is_reported(
         self, tree: Tree, name: str, content: bytes, kinds: list[str]
     ) -> None:
         here = tree({})
-        (here / name).write_bytes(content + b" " * (MAX_BYTES + 1))
+        (here / name).write_bytes(content + b" " * (disk.MAX_BYTES + 1))
 
         discovery = discover(["."], claims, conventions=readers.conventions())
 

@@ -99,7 +99,7 @@ class TestRead:
         with Path("dump.json").open("wb") as file:
             file.truncate(2 * MAX_BYTES)
 
-        with pytest.raises(LimitExceeded, match=r"20\.0 MB; files up to 10 MB"):
+        with pytest.raises(LimitExceeded, match=r"100\.0 MB; files up to 50 MB"):
             Files().read("dump.json")
 
     def test_a_file_that_grows_while_it_is_read_is_read_to_its_old_end(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
+from hashlib import sha256
 from typing import Any
 
 from kafkalint.core.errors import SyntaxProblem
@@ -49,15 +50,22 @@ def as_list(data: Any) -> Sequence[Any]:
 
 def object_sources(text: Text, wanted: Sequence[Any]) -> list[Text]:
     """Return the source text and position of each `wanted` object in a JSON document."""
-    slices: list[Text | None] = [None] * len(wanted)
+    missing: dict[bytes, list[int]] = {}  # the indexes in `wanted`, by the hash of their object
+    for index, target in enumerate(wanted):
+        missing.setdefault(_hash_of(target), []).append(index)
+    sources: dict[int, Text] = {}
     lines = Lines(text)
     decoder = json.JSONDecoder()
     for match in _OBJECT.finditer(text.content):
         data, end = decoder.raw_decode(text.content, match.end())
-        for index, target in enumerate(wanted):
-            if slices[index] is None and target == data:
-                line, column = lines.place(match.end())
-                slices[index] = Text(text.path, text.content[match.end() : end], line, column)
-        if all(slices):
+        if indexes := missing.pop(_hash_of(data), None):
+            line, column = lines.place(match.end())
+            source = Text(text.path, text.content[match.end() : end], line, column)
+            sources.update(dict.fromkeys(indexes, source))
+        if not missing:
             break
-    return [part for part in slices if part is not None]
+    return [sources[index] for index in sorted(sources)]
+
+
+def _hash_of(data: Any) -> bytes:
+    return sha256(json.dumps(data, sort_keys=True).encode()).digest()

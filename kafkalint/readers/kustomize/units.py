@@ -119,6 +119,8 @@ class _Builder:
             patches = [text for text in texts if text.path in entry_point.files]
             self.result.replaced.update(_replaced(entry_point, patches, build, self._loader))
             return
+        for text in texts:
+            build.budget.allow_for(text.path, len(text.content))
         allowed_steps = min(build.budget.steps, self._remaining_steps)
         build.budget.steps = allowed_steps
         with crashes.contained(self.result.notices, "building it", entry_point.root.path):

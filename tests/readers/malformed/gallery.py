@@ -71,7 +71,7 @@ def template_of(reader: Reader) -> Reader:
 
 
 DEEP = "nested more than 200 levels deep"
-MANY = "more than 300,000 values"
+MANY = "more than 100,000 entries in one list, map or file"
 REFINED = "100,000 blocks, anchors, tags or placeholders"
 LARGE = "files like this one are read up to"
 
@@ -117,8 +117,8 @@ HOSTILE = (
     Broken("many-anchors.yml", text(lambda: "- &a x\n" * 1_200_000), REFINED),
     Broken("many-merges.yml", text(lambda: many_merges(900_000)), "100,000 aliases"),
     Broken("many-documents.yml", text(lambda: "---\n" * 2_000_000), MANY),
-    Broken("many-values.json", text(lambda: "[" + "1," * 4_900_000), "300,000 val", json.read),
-    Broken("many-lines.json", text(lambda: "\n" * 9_900_000), "1,000,000 lines", json.read),
+    Broken("many-values.json", text(lambda: "[" + "1," * 4_900_000), MANY, json.read),
+    Broken("many-lines.json", text(lambda: "\n" * 9_900_000), "2,000,000 lines", json.read),
     Broken("many.properties", text(lambda: "a\n" * 450_000), "50,000 entries", properties.read),
     Broken(
         "continued.properties",
@@ -159,7 +159,8 @@ HOSTILE = (
     Broken("minus.tf", text(lambda: "a = " + "-" * 490_000), DEEP_HCL, hcl.read),
     Broken("operators.tf", text(lambda: "a = 1" + "+1" * 240_000), DEEP_HCL, hcl.read),
     Broken("conditions.tf", text(lambda: "a = " + "b?c:" * 120_000 + "d"), DEEP_HCL, hcl.read),
-    Broken("attributes.tf", text(lambda: "a=1\n" * 124_000), "too many values|too long", hcl.read),
+    Broken("attributes.tf", text(lambda: "a=1\n" * 124_000), f"{MANY}|too long", hcl.read),
+    Broken("numbers.tf", text(lambda: "a = [" + "1," * 2_900_000), "words and symbols", hcl.read),
     Broken("dots.tf", text(lambda: "a = b" + ".c" * 240_000), DEEP_HCL, hcl.read),
     # A fast machine parses all of it, and a slow one times out.
     Broken(

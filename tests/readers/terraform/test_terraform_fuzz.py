@@ -222,4 +222,6 @@ def test_too_many_module_calls_are_rejected() -> None:
     assert spent.seconds < 4
     assert not found.stacks
     (notice,) = found.notices
-    assert notice.startswith("unreadable kafka0/main.tf:0 calls more than 500 modules; run ")
+    assert notice.startswith(
+        "unreadable kafka0/main.tf:0 has more than 5,000 resources and module calls; run "
+    )

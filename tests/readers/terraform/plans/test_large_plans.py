@@ -15,13 +15,15 @@ from kafkalint.workspace import disk
 
 PLAN = Path(__file__).parents[2] / "cloud" / "deployments" / "public" / "plan" / "plan.json"
 
+pytestmark = pytest.mark.usefixtures("low_size_limit")
+
 
 @pytest.fixture
 def large_plan(tree: Tree) -> Path:
-    """Write a plan of 12 MB, mostly of unrelated EC2 instances, and return its path."""
+    """Write a plan of over 2 MB, mostly of unrelated EC2 instances, and return its path."""
     plan = json.loads(PLAN.read_text())
     values = {f"attribute_{number}": "value" * 5 for number in range(40)}
-    for number in range(6000):
+    for number in range(1200):
         address = f"aws_instance.web[{number}]"
         plan["planned_values"]["root_module"]["resources"].append(
             {
@@ -38,7 +40,7 @@ def large_plan(tree: Tree) -> Path:
 
 @pytest.mark.slow
 def test_large_plan_is_audited(audit: Audit, large_plan: Path) -> None:
-    assert large_plan.stat().st_size > 10_000_000
+    assert large_plan.stat().st_size > 2_000_000
 
     report = audit(paths=["plan.json"])
 
@@ -49,12 +51,12 @@ def test_large_plan_is_audited(audit: Audit, large_plan: Path) -> None:
 def test_oversized_plan_is_reported(
     audit: Audit, large_plan: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(disk, "MAX_PLAN_BYTES", 11_000_000)
+    monkeypatch.setattr(disk, "MAX_PLAN_BYTES", 2_000_000)
 
     (notice,) = audit(paths=["plan.json"]).notices
 
     assert notice.kind == "unreadable"
-    assert notice.message.endswith("files up to 11 MB are read")
+    assert notice.message.endswith("files up to 2 MB are read")
 
 
 @pytest.mark.slow
@@ -79,7 +81,7 @@ def test_size_limit_does_not_depend_on_the_encoding(
 
 @pytest.mark.slow
 def test_other_file_in_utf16_may_have_twice_the_bytes(audit: Audit) -> None:
-    comments = f"# {'-' * 97}\n" * 60_000
+    comments = f"# {'-' * 97}\n" * 6_000
     compose = f"services:\n  kafka:\n    image: apache/kafka:4.1.0\n{comments}"
     Path("compose.yml").write_text(compose, encoding="utf-16")
 
@@ -87,11 +89,11 @@ def test_other_file_in_utf16_may_have_twice_the_bytes(audit: Audit) -> None:
 
 
 def test_other_files_stay_small(audit: Audit) -> None:
-    files = {"kafka.json": json.dumps({"kafka": "x" * 11_000_000})}
+    files = {"kafka.json": json.dumps({"kafka": "x" * 1_100_000})}
 
     (notice,) = audit(files, paths=["kafka.json"]).notices
 
-    assert notice.message.endswith("files up to 10 MB are read")
+    assert notice.message.endswith("files up to 1 MB are read")
 
 
 def test_binary_plan_suggests_terraform_show(audit: Audit) -> None:

@@ -1,0 +1,161 @@
+"""Thousands of topics are read, and a small file that expands to as many is rejected."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from invocation import Audit
+
+from kafkalint.core import limits
+from kafkalint.engine.findings import Report
+from kafkalint.syntax import hcl, yaml
+from kafkalint.syntax.text import Text
+
+CLUSTER = """\
+resource "aws_msk_cluster" "orders" {
+  cluster_name           = "orders"
+  kafka_version          = "3.9.x.kraft"
+  number_of_broker_nodes = 3
+}
+provider "kafka" {
+  bootstrap_servers = split(",", aws_msk_cluster.orders.bootstrap_brokers_tls)
+}
+variable "topics" {}
+"""
+
+
+def topic(repetition: str, name: str = '"orders"', replicas: str = "3") -> str:
+    return (
+        f'resource "kafka_topic" "this" {{\n  {repetition}\n  name = {name}\n'
+        f"  partitions = 6\n  replication_factor = {replicas}\n}}\n"
+    )
+
+
+def replicas_by_name(count: int) -> dict[str, int]:
+    """Return topics of which only "unsafe", the last one, has a single replica."""
+    names = (f"orders.fulfilment.shipment-updated.v{number}" for number in range(count - 1))
+    return {**dict.fromkeys(names, 3), "unsafe": 1}
+
+
+def reports_last_topic(report: Report) -> bool:
+    return any(
+        finding.rule.id == "replication-factor-below-two" and "unsafe" in finding.message
+        for finding in report.findings
+    )
+
+
+def check(audit: Audit, files: dict[str, str]) -> Report:
+    return audit(files, select=("replication-factor-below-two",))
+
+
+@pytest.mark.slow
+def test_lookup_in_a_large_map_is_evaluated_for_each_topic(audit: Audit) -> None:
+    resource = topic("for_each = var.topics", "each.key", "lookup(var.topics, each.key)")
+    values = json.dumps(replicas_by_name(2_000))
+
+    report = check(audit, {"main.tf": CLUSTER + resource, "terraform.tfvars": f"topics = {values}"})
+
+    assert reports_last_topic(report)
+    assert not report.incomplete
+
+
+@pytest.mark.slow
+def test_each_topic_may_have_its_own_module_call(audit: Audit) -> None:
+    calls = "".join(
+        f'module "t{number}" {{\n  source = "./topic"\n  name = "{name}"\n  rf = {replicas}\n}}\n'
+        for number, (name, replicas) in enumerate(replicas_by_name(600).items())
+    )
+    module = 'variable "name" {}\nvariable "rf" {}\n' + topic("", "var.name", "var.rf")
+
+    report = check(audit, {"main.tf": CLUSTER + calls, "topic/main.tf": module})
+
+    assert reports_last_topic(report)
+    assert not report.incomplete
+
+
+@pytest.mark.parametrize(
+    ("source", "path", "form"),
+    [
+        ("var.topics", "terraform.tfvars", "topics = {}"),
+        ("var.topics", "prod.tfvars", "topics = {}"),
+        ("local.topics", "locals.tf", "locals {{\n  topics = {}\n}}"),
+        ('yamldecode(file("topics.yaml"))', "topics.yaml", "{}"),
+    ],
+)
+def test_the_limit_on_instances_grows_with_each_kind_of_file(
+    audit: Audit, monkeypatch: pytest.MonkeyPatch, source: str, path: str, form: str
+) -> None:
+    monkeypatch.setattr(limits, "MAX_INSTANCES", 20)
+    monkeypatch.setattr(limits, "SOURCE_PER_SHARE", 600)
+    resource = topic(f"for_each = {source}", "each.key", "each.value")
+    values = form.format(json.dumps(replicas_by_name(50)))
+
+    report = check(audit, {"main.tf": CLUSTER + resource, path: values})
+
+    assert reports_last_topic(report)
+
+
+@pytest.mark.parametrize(
+    ("files", "message"),
+    [
+        ({"topics.tf": topic("count = 1000000000")}, "more than 5,000 resources and module calls"),
+        (
+            {
+                "topics.tf": 'module "a" {\n  source = "./a"\n  count = 900\n}\n',
+                "a/main.tf": topic("count = 900"),
+            },
+            "more than 5,000 resources and module calls",
+        ),
+        (
+            {
+                "topics.tf": topic('for_each = try(yamldecode(file("topics.yaml")), {})'),
+                "topics.yaml": "[" * 300 + "]" * 300,
+            },
+            "topics.yaml: nested more than 200 levels deep",
+        ),
+    ],
+    ids=["count", "count of counts", "try around a limit"],
+)
+def test_module_beyond_a_limit_is_incomplete(
+    audit: Audit, files: dict[str, str], message: str
+) -> None:
+    report = audit({"main.tf": CLUSTER, **files})
+
+    assert report.incomplete
+    assert not report.clusters
+    assert message in report.notices[0].message
+
+
+@pytest.mark.slow
+def test_copies_of_a_large_value_are_limited(audit: Audit) -> None:
+    doubling = "".join(f"  l{n + 1} = [local.l{n}, local.l{n}]\n" for n in range(14))
+    source = f"locals {{\n  l0 = [1, 2]\n{doubling}}}\n" + topic("count = 1000", "local.l14")
+
+    (notice,) = audit({"main.tf": CLUSTER + source}).notices
+
+    assert "too many steps" in notice.message
+
+
+@pytest.mark.slow
+def test_yaml_of_thousands_of_topics_is_parsed() -> None:
+    item = "- {" + ", ".join(f"key{number}: value" for number in range(37)) + "}\n"
+
+    (document,) = yaml.read(Text("topics.yaml", item * 4_200))
+
+    assert document.root is not None
+
+
+@pytest.mark.slow
+def test_hcl_of_thousands_of_topics_is_parsed() -> None:
+    assert len(hcl.read(Text("topics.tf", topic("") * 5_500)).blocks) == 5_500
+
+
+def test_old_versions_of_an_edited_file_are_not_kept(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(hcl.reader, "_MAX_CACHED_CHARACTERS", 1_000)
+    versions = [Text("edited.tf", topic(f"count = {number}")) for number in range(20)]
+
+    bodies = [hcl.read(version) for version in versions]
+
+    assert hcl.read(versions[-1]) is bodies[-1]
+    assert hcl.read(versions[0]) is not bodies[0]
