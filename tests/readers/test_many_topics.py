@@ -6,6 +6,7 @@ import json
 
 import pytest
 from invocation import Audit
+from yaml import safe_dump
 
 from kafkalint.core import limits
 from kafkalint.engine.findings import Report
@@ -22,6 +23,27 @@ provider "kafka" {
   bootstrap_servers = split(",", aws_msk_cluster.orders.bootstrap_brokers_tls)
 }
 variable "topics" {}
+"""
+STRIMZI = """\
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata: {name: orders, namespace: kafka}
+spec:
+  kafka:
+    listeners:
+      - {name: tls, port: 9093, type: internal, tls: true}
+    config:
+      default.replication.factor: 3
+      min.insync.replicas: 2
+  entityOperator: {topicOperator: {}}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata: {name: nodes, namespace: kafka, labels: {strimzi.io/cluster: orders}}
+spec:
+  replicas: 3
+  roles: [broker, controller]
+  storage: {type: persistent-claim, size: 100Gi}
 """
 
 
@@ -114,8 +136,15 @@ def test_the_limit_on_instances_grows_with_each_kind_of_file(
             },
             "topics.yaml: nested more than 200 levels deep",
         ),
+        (
+            {
+                "a.tf": 'provider "aws" {\n  region = kafka_topic.this[0].name\n}\n',
+                "topics.tf": topic("count = 6000"),
+            },
+            "more than 5,000 resources and module calls",
+        ),
     ],
-    ids=["count", "count of counts", "try around a limit"],
+    ids=["count", "count of counts", "try around a limit", "first met in a provider"],
 )
 def test_module_beyond_a_limit_is_incomplete(
     audit: Audit, files: dict[str, str], message: str
@@ -159,3 +188,38 @@ def test_old_versions_of_an_edited_file_are_not_kept(monkeypatch: pytest.MonkeyP
 
     assert hcl.read(versions[-1]) is bodies[-1]
     assert hcl.read(versions[0]) is not bodies[0]
+
+
+def topic_statuses(report: Report) -> set[str]:
+    (cluster,) = report.kafka_clusters
+    checklist = report.checklist_of(cluster)
+    return {checklist[name].status.value for name in ("replication", "min-isr")}
+
+
+def test_topics_beyond_a_limit_leave_the_cluster_of_another_module_unknown(audit: Audit) -> None:
+    zones = 'broker_node_group_info {\n    client_subnets = ["a", "b", "c"]\n  }\n}'
+    files = {"msk/main.tf": CLUSTER.replace("}", f"  {zones}", 1)}
+    assert topic_statuses(audit(files)) == {"met"}
+
+    report = audit({**files, "topics/main.tf": topic("count = 6000")})
+
+    assert topic_statuses(report) == {"unknown"}
+    assert len(report.notices) == 1
+
+
+@pytest.mark.usefixtures("low_size_limit")
+@pytest.mark.parametrize("path", ["exported/topics.json", "exported/topics.yaml"])
+def test_oversized_list_of_topics_leaves_its_cluster_unknown(audit: Audit, path: str) -> None:
+    item = {
+        "apiVersion": "kafka.strimzi.io/v1",
+        "kind": "KafkaTopic",
+        "metadata": {"name": "payments", "labels": {"strimzi.io/cluster": "orders"}},
+    }
+    dump = json.dumps if path.endswith(".json") else safe_dump
+    listing = dump({"apiVersion": "v1", "items": [item], "kind": "List"})
+    assert topic_statuses(audit({"kafka.yaml": STRIMZI})) == {"met"}
+
+    report = audit({"kafka.yaml": STRIMZI, path: listing + " " * 1_000_000})
+
+    assert topic_statuses(report) == {"unknown"}
+    assert report.incomplete

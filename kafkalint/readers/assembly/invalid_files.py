@@ -32,6 +32,8 @@ from kafkalint.workspace.environment_files import environment_of, environment_wo
 from kafkalint.workspace.workspace import InvalidFile
 
 _KIND = regex(r"(?m)^kind:\W{0,9}(\w+)")
+_ITEMS = regex(r'(?m)^items:|"items"\s*+:')
+_MEMBER_KIND = regex(r'\bkind"?:\W{0,9}Kafka(?:Topic|User)\b')
 _NAMESPACE = regex(r"\bnamespace:[ \t\"']*[\w-]+")
 _NAME = regex(r"[\w./-]+")
 """A whole name, so that `kafka` is not found in `kafka.strimzi.io` or in an image."""
@@ -186,12 +188,21 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
 def _may_add_resources(file: InvalidFile, cluster: Cluster) -> bool:
     """Return whether a manifest may hold Kubernetes resources of a cluster."""
     kinds = _kinds(file)
-    if not kinds or kinds & _DEPLOYMENT_KINDS or not platform_of(cluster).runs_on_kubernetes:
+    if kinds & _DEPLOYMENT_KINDS or not platform_of(cluster).runs_on_kubernetes:
+        return False
+    if _is_list_of_members(file) and _refers_to(file, cluster):
+        return True
+    if not kinds:
         return False
     if any(kind.startswith("Kafka") for kind in kinds):
         # A connector belongs to a Connect cluster.
         return kinds != {"KafkaConnector"} and _refers_to(file, cluster)
     return file.mentions_kafka and _is_beside(file, cluster)
+
+
+def _is_list_of_members(file: InvalidFile) -> bool:
+    """Return whether a file lists topics or users, as `kubectl get` does in YAML or JSON."""
+    return bool(_ITEMS.search(file.content) and _MEMBER_KIND.search(file.content))
 
 
 def _may_be_sibling(file: InvalidFile, cluster: Cluster) -> bool:

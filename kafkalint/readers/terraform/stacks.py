@@ -12,6 +12,7 @@ from functools import reduce
 from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
+from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.limits import BudgetExceeded
@@ -430,7 +431,19 @@ def _build_stack(root: RootModule) -> Stack | None:
         path = (root.configuration.files or [root.directory])[0]
         message = joined("; ", (problem.reason, root.plan_advice()))
         root.notices[Notice("unreadable", path, 0, message)] = None
+        for source in _files_for_other_cluster(root):
+            root.loader.workspace.record_unreadable(source, LimitExceeded(message, path=source))
         return None
+
+
+def _files_for_other_cluster(root: RootModule) -> list[str]:
+    """Return the files with topics or ACLs of a root module that creates no cluster itself."""
+    configurations = [root.loader.load(directory) for directory in sorted(root.directories)]
+    blocks = [block for module in configurations for block in module.resources.values()]
+    if any(block.labels[0] in module_resources.CLUSTERS for block in blocks):
+        return []
+    members = (block for block in blocks if block.labels[0].endswith(("_topic", "_acl")))
+    return sorted({block.lines.text.path for block in members})
 
 
 class _ModuleScan(NamedTuple):

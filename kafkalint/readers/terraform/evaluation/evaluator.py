@@ -50,6 +50,7 @@ from kafkalint.syntax.hcl import tree
 from kafkalint.syntax.text import Text
 
 MAX_DEPTH = 1_000
+_STEPS_PER_ARGUMENT = 4
 
 _NONSENSITIVE = frozenset({"nonsensitive", "length"})
 _ACCESSORS = frozenset({"element", "length", "lookup"})
@@ -114,7 +115,7 @@ def as_argument(value: Value[Any], attribute: tree.Attribute, scope: Scope) -> V
     That copies the value. Raises BudgetExceeded.
     """
     budget = scope.world.budget
-    budget.spend(budget.weigh(value))
+    budget.spend(_STEPS_PER_ARGUMENT + budget.weigh(value))
     use = attribute.origin
 
     def passed(origin: Origin) -> Origin:
