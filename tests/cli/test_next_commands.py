@@ -170,7 +170,7 @@ def test_new_is_not_offered_if_the_selection_leaves_it_no_edit(tree: Tree) -> No
 
 def fail_in_the_fixer(monkeypatch: pytest.MonkeyPatch) -> Mock:
     fixer = Mock(side_effect=RuntimeError)
-    monkeypatch.setattr(rounds, "has_edit", fixer)
+    monkeypatch.setattr(rounds, "has_draft", fixer)
     return fixer
 
 
