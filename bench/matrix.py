@@ -38,7 +38,7 @@ COLUMNS = {
     **{name: Column(f"check --format={name}") for name in OTHER_FORMATS},
     "html": Column("check --format=html", (3, 3)),
     "full": Column("check --full", (3, 3)),
-    "since": Column("check --since=HEAD~1", (3, 3)),
+    "since": Column("check --since=HEAD~1", (3, 6)),
     "explain": Column("explain replication .", (4, 6)),
     "fix": Column("fix", (4, 5)),
     "fix-new": Column("fix --new", (5, 10)),

@@ -46,7 +46,7 @@ def apply_patch(build: Build, patch: Node, item: Node, *, is_legacy: bool = Fals
     """
     target = item.mapping("target")
     if target is not None:
-        selected = build.find(lambda resource: resource.is_target(target))
+        selected = build.targets(target)
         if not selected and build.unread:
             build.unmatched.append(target)
     elif isinstance(patch, Mapping):

@@ -180,6 +180,11 @@ class Resource:
         """All names with their namespaces, from the original to the current one."""
         return (*self.former, (self.name, self.namespace))
 
+    @cached_property
+    def selectable_names(self) -> tuple[str, str]:
+        """The original and the current name, by which a patch can select it."""
+        return self.names[0][0], self.name
+
     def changed(self, root: Mapping) -> Resource:
         """Return the resource with new content, remembering its name if that changes."""
         if root is self.root:
@@ -206,7 +211,7 @@ class Resource:
         """Return whether the target of a patch, whose fields are patterns, selects it."""
         return (
             all(_matches(selector, key, word) for key, word in self.type.items())
-            and _matches(selector, "name", self.names[0][0], self.name)
+            and _matches(selector, "name", *self.selectable_names)
             and _matches(selector, "namespace", self.names[0][1], self.namespace)
             and self.has_labels(selector)
         )
@@ -253,6 +258,14 @@ class Build:
         """Return the indexes of the selected resources."""
         self.budget.spend(1 + len(self.resources) // 8)
         return [index for index, resource in enumerate(self.resources) if is_selected(resource)]
+
+    def targets(self, selector: Node) -> list[int]:
+        """Return the indexes of the resources that the target of a patch selects."""
+        name = selector.word("name")
+        if not name or not _LITERAL.fullmatch(name):
+            return self.find(lambda resource: resource.is_target(selector))
+        # An overlay can have a patch for each of thousands of topics.
+        return self.find(lambda each: name in each.selectable_names and each.is_target(selector))
 
     def set(self, index: int, root: Mapping) -> None:
         """Replace the content of a resource."""
