@@ -1,11 +1,11 @@
 # docker build -t kafkalint . && docker run --rm -v "$PWD:/work" kafkalint
-FROM python:3.13.16-slim-trixie@sha256:70729b46c69b4f1e97c4822c1af3df53a1476cf5ddc6c087c0c10bc3a5678c2f AS build
+FROM python:3.15.1-slim-trixie@sha256:533b0b2f9b5d46fd097091cf826f27902f1d6c3bca714b6dc74551356aa97a51 AS build
 WORKDIR /src
 COPY . .
 RUN python3 -m venv --without-pip /opt/kafkalint \
     && pip --python /opt/kafkalint install --no-cache-dir --constraint constraints.txt .
 
-FROM python:3.13.16-slim-trixie@sha256:70729b46c69b4f1e97c4822c1af3df53a1476cf5ddc6c087c0c10bc3a5678c2f
+FROM python:3.15.1-slim-trixie@sha256:533b0b2f9b5d46fd097091cf826f27902f1d6c3bca714b6dc74551356aa97a51
 # Git tells what is tracked, and what a branch adds.
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends git=1:2.47.* \

@@ -116,10 +116,10 @@ runs:
       shell: bash
       working-directory: ${{ runner.temp }}
       run: |
-        for name in python3 python python3.14 python3.13 python3.12 python3.11; do
+        for name in python3 python python3.15 python3.14; do
           if python=$("$name" -I -c '
         import sys, venv, ensurepip
-        sys.exit(sys.version_info < (3, 11) or print(sys.executable, end=""))' 2>/dev/null); then
+        sys.exit(sys.version_info < (3, 14) or print(sys.executable, end=""))' 2>/dev/null); then
             echo "python=$python" >> "$GITHUB_OUTPUT"
             break
           fi
@@ -130,7 +130,7 @@ runs:
       if: ${{ steps.find.outputs.python == '' }}
       uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
       with:
-        python-version: "3.13"
+        python-version: "3.15"
         update-environment: false
 
     - name: Compute the cache key

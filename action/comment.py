@@ -72,7 +72,7 @@ def publish_with_retries(text: str) -> str:
             publish(text)
         except urllib.error.HTTPError as error:
             failure = rejection(error, backoff)
-        except (OSError, HTTPException, json.JSONDecodeError):
+        except OSError, HTTPException, json.JSONDecodeError:
             failure = Failure("GitHub's API gave no complete answer.", backoff)
         else:
             return ""
@@ -106,7 +106,7 @@ def error_message(error: urllib.error.HTTPError) -> str:
     """Return the first sentence of GitHub's message, or else the name of the status."""
     try:
         message = str(json.load(error)["message"])
-    except (OSError, HTTPException, ValueError, TypeError, KeyError):
+    except OSError, HTTPException, ValueError, TypeError, KeyError:
         message = error.reason
     return UNSAFE.sub(" ", message).partition(". ")[0].strip(" .")
 

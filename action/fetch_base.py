@@ -117,7 +117,7 @@ def git(*arguments: str) -> str | None:
             stderr=subprocess.DEVNULL,
             timeout=SECONDS,
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     return output.decode(errors="replace").strip()
 

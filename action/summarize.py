@@ -38,7 +38,7 @@ def main() -> None:
         lines += f"affects-kafka={json.dumps(affects_kafka(report, status))}\n"
         lines += f"alerts-file={write_alerts(os.environ['SARIF_FILE'])}\n"
         summary = read(os.environ["MARKDOWN_FILE"]) + old_findings(report)
-    except (OSError, ValueError, TypeError, KeyError):
+    except OSError, ValueError, TypeError, KeyError:
         status = BUG if status == OK else status
         lines = ""
         cause = f"the exit status is {status}" if status else "a step before the check failed"

@@ -185,7 +185,7 @@ def _brokers(random: Random, count: int, topics: Sequence[live.Topic]) -> Iterat
             "advertised.listeners": f"INTERNAL://{host}:9091,CLIENT://{host}:9092",
         }
         configs = _defaults("broker") | {key: _static(key, value) for key, value in static.items()}
-        log_dirs = tuple(map(_log_dir, LOG_DIRS, disks[number]))
+        log_dirs = tuple(map(_log_dir, LOG_DIRS, disks[number], strict=False))
         yield live.Broker(number, host, 9092, rack, False, configs, log_dirs)
 
 

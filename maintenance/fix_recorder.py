@@ -10,16 +10,13 @@ import runpy
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from typing import ParamSpec
 from unittest.mock import patch
 
 from kafkalint.cli import proposed_edits
 from kafkalint.fixes.rounds import Outcome
 
-P = ParamSpec("P")
 
-
-def recording(fix_paths: Callable[P, Outcome], record: Path) -> Callable[P, Outcome]:
+def recording[**P](fix_paths: Callable[P, Outcome], record: Path) -> Callable[P, Outcome]:
     def fix_and_record(*args: P.args, **kwargs: P.kwargs) -> Outcome:
         outcome = fix_paths(*args, **kwargs)
         fixed = [(edit.finding.cluster.id, edit.finding.fingerprint) for edit in outcome.edited]

@@ -15,18 +15,16 @@ unset PIP_CONSTRAINT
 
 venv=$(mktemp -d)
 trap 'rm -rf "$venv"' EXIT
-"$(command -v python3.11 || command -v python3)" -m venv "$venv"
+"python$(cat .python-version)" -m venv "$venv"
 # shellcheck disable=SC1091
 . "$venv/bin/activate"
 pip install --quiet -e '.[test,kerberos]' # needs krb5-config on PATH
 
-# Each `sed` expression lifts one pin where its version cannot be installed. On Intel Macs,
-# pyproject.toml selects the last cryptography that has wheels.
+# On Intel Macs, pyproject.toml selects the last cryptography that has wheels, so its pin is lifted.
 {
   echo "# The versions that the tests run with, written by maintenance/refresh_constraints.sh."
   pip freeze --exclude-editable | sed \
-    -e "/^cryptography==/s/$/; sys_platform != 'darwin' or platform_machine != 'x86_64'/" \
-    -e "/^pymdown-extensions==/s/$/; python_full_version >= '3.11.5'/"
+    -e "/^cryptography==/s/$/; sys_platform != 'darwin' or platform_machine != 'x86_64'/"
 } > "$venv/constraints.txt"
 mv "$venv/constraints.txt" "$constraints"
 git --no-pager diff --unified=0 -- "$constraints"
@@ -40,7 +38,7 @@ print(*project["build-system"]["requires"], sep="\n")
 PYTHON
 {
   echo "# What the Action installs, written by maintenance/refresh_constraints.sh."
-  uv pip compile --quiet --universal --python-version 3.11 --only-binary :all: --generate-hashes \
+  uv pip compile --quiet --universal --python-version 3.14 --only-binary :all: --generate-hashes \
     --no-header --no-annotate --constraints "$constraints" pyproject.toml "$venv/build.txt"
 } > "$venv/requirements.txt"
 mv "$venv/requirements.txt" "$requirements"

@@ -24,6 +24,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: pip install --editable '.[test]'
       - run: pytest -n auto

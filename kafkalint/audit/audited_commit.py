@@ -54,5 +54,5 @@ def _is_committed(path: str, repository: str, commit: str) -> bool:
             return _is_committed(path, paths.join(repository, directory), entry.object_id)
     try:
         return entry is not None and git.is_blob(disk.content(path), entry.object_id)
-    except (InputError, OSError):
+    except InputError, OSError:
         return False

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from kafkalint.core import crashes
 from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster
 
-R = TypeVar("R")
 
-
-def without_crashing_clusters(
+def without_crashing_clusters[R](
     stage: Callable[[Sequence[Cluster]], R], clusters: Sequence[Cluster], activity: str
 ) -> tuple[R, list[Notice]]:
     """Return the result of a stage, and a notice for each cluster that it had to leave unchecked.

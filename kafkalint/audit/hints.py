@@ -80,7 +80,7 @@ def _possible_outputs(parts: Parts, options: Options) -> Iterator[tuple[str, byt
     for path in candidates[:_MAX_OPENED_FILES]:
         try:
             yield path, parts.boundary.content(path)
-        except (InputError, OSError):
+        except InputError, OSError:
             continue
 
 

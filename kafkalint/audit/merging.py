@@ -5,16 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import chain
-from typing import TypeVar
 
 from kafkalint.audit.options import Options
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, verbatim
 from kafkalint.core.unknown_reasons import because
 from kafkalint.engine.findings import Environment, Report
-
-K = TypeVar("K")
-T = TypeVar("T")
 
 
 def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
@@ -27,7 +23,7 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
     """
     parts = list(reports.values())
 
-    def concatenated(field: Callable[[Report], Iterable[T]]) -> tuple[T, ...]:
+    def concatenated[T](field: Callable[[Report], Iterable[T]]) -> tuple[T, ...]:
         return tuple(chain.from_iterable(map(field, parts)))
 
     # Every field is listed, even with its default: a test fails if a new one is missing here.
@@ -105,13 +101,13 @@ def _hide_line(reports: Sequence[Report], path: str, line: str) -> str:
     return line
 
 
-def _apply_all(functions: Sequence[Callable[[T], T]], value: T) -> T:
+def _apply_all[T](functions: Sequence[Callable[[T], T]], value: T) -> T:
     for function in functions:
         value = function(value)
     return value
 
 
-def _union(mappings: Iterable[Mapping[K, T]]) -> dict[K, T]:
+def _union[K, T](mappings: Iterable[Mapping[K, T]]) -> dict[K, T]:
     result: dict[K, T] = {}
     for mapping in mappings:
         result.update(mapping)

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Sequence
 from itertools import zip_longest
-from typing import TypeVar
 
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import is_within
@@ -19,8 +18,6 @@ from kafkalint.model.cluster import Observer
 from kafkalint.readers.assembly import monitoring
 from kafkalint.readers.assembly.collectors import attach_collectors
 from kafkalint.readers.interface import Reading
-
-_Observer = TypeVar("_Observer", bound=Observer)
 
 
 def with_observers(by_unit: ClustersByUnit, configuration: Configuration) -> ClustersByUnit:
@@ -78,7 +75,9 @@ def _shared_observers(by_unit: ClustersByUnit, configuration: Configuration) -> 
     for declaration in configuration.clusters.values():
         reserved_paths += declaration.alerts
 
-    def add_new(collected: list[_Observer], observers: Iterable[_Observer]) -> None:
+    def add_new[ObserverT: Observer](
+        collected: list[ObserverT], observers: Iterable[ObserverT]
+    ) -> None:
         known_sources = set(map(_source, collected))
         for observer in observers:
             if _source(observer) in known_sources:
@@ -109,7 +108,7 @@ def _audited_alerts(parts: Parts, clusters: Sequence[Cluster]) -> list[Alert]:
 def _reserved_observers(
     reading: Reading, paths: Sequence[str], configuration: Configuration
 ) -> Reading:
-    def reserved(observers: Iterable[_Observer]) -> list[_Observer]:
+    def reserved[ObserverT: Observer](observers: Iterable[ObserverT]) -> list[ObserverT]:
         return [observer for observer in observers if _is_reserved(observer, paths, configuration)]
 
     return Reading(

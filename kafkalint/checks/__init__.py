@@ -9,7 +9,7 @@ from __future__ import annotations
 import importlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from typing import Any, Generic, Never, TypeVar
+from typing import Any, Never
 
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Undecided, Value
@@ -17,7 +17,6 @@ from kafkalint.model import Entity
 
 __all__ = ["Check", "CheckResult", "Problem", "Problems", "check", "find"]
 
-E = TypeVar("E", bound=Entity)
 
 Problems = Iterator[Problem | Value[object]]
 """The output of a check: problems, and an unknown value for each part that it cannot decide."""
@@ -37,7 +36,7 @@ class CheckResult:
 
 
 @dataclass(frozen=True)
-class Check(Generic[E]):
+class Check[E: Entity]:
     """A function that rule files may refer to."""
 
     function: Callable[[E], Problems]
@@ -59,7 +58,7 @@ class Check(Generic[E]):
         return CheckResult(tuple(problems.values()), unknown)
 
 
-def check(function: Callable[[E], Problems]) -> Check[E]:
+def check[E: Entity](function: Callable[[E], Problems]) -> Check[E]:
     """Mark a generator of problems as a check."""
     return Check(function)
 

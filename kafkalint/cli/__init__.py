@@ -77,7 +77,7 @@ def run(arguments: Sequence[str]) -> int:
 
         click.echo(f"kafkalint: {redact_error(problem)}", err=True)
         return problem.exit_status
-    except (KeyboardInterrupt, click.Abort):
+    except KeyboardInterrupt, click.Abort:
         click.echo("kafkalint: interrupted", err=True)
         return ExitStatus.INTERRUPTED
     except BrokenPipeError:

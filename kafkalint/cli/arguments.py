@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import wraps
-from typing import TypeVar
 
 import click
 
@@ -19,11 +18,8 @@ from kafkalint.core.environments import EnvironmentChoice
 from kafkalint.core.record import Record
 from kafkalint.engine.outcome import FailOn, PassConditions
 
-Arguments = TypeVar("Arguments", bound=Record)
-Result = TypeVar("Result")
 
-
-def pass_arguments(
+def pass_arguments[Arguments: Record, Result](
     record: type[Arguments],
 ) -> Callable[[Callable[[click.Context, Arguments], Result]], Callable[..., Result]]:
     """Return a decorator that calls a command with its context, and its parameters as `record`."""

@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 import click
 
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from pygls.lsp.server import LanguageServer
     from pygls.workspace import TextDocument
 
-    Answer: TypeAlias = tuple[int | None, Audit]
+    type Answer = tuple[int | None, Audit]
 
 PAUSE = 0.3
 """Seconds without a change after which a document is checked again."""

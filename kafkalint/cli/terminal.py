@@ -46,7 +46,7 @@ def _columns(stream: TextIO) -> int:
         return int(width)
     try:
         return os.get_terminal_size(stream.fileno()).columns or 80
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 100
 
 

@@ -155,7 +155,7 @@ def is_re2(pattern: str) -> bool:
         return False
     try:
         re.compile(pattern)
-    except (re.error, RecursionError):
+    except re.error, RecursionError:
         return False
     return True
 

@@ -1,12 +1,9 @@
 """Conversion of input to the members of closed sets, which are `Literal` types."""
 
 from collections.abc import Sequence
-from typing import TypeVar
-
-Member = TypeVar("Member", bound=str)
 
 
-def find_member(text: str, members: Sequence[Member]) -> Member | None:
+def find_member[Member: str](text: str, members: Sequence[Member]) -> Member | None:
     """Return `text` with the type of the set, or None if it is not a member."""
     for member in members:
         if member == text:
@@ -14,7 +11,7 @@ def find_member(text: str, members: Sequence[Member]) -> Member | None:
     return None
 
 
-def parse_member(text: str, members: Sequence[Member]) -> Member:
+def parse_member[Member: str](text: str, members: Sequence[Member]) -> Member:
     """Return `text`, which a schema or an option has validated, with the type of the set.
 
     Raises:

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import TypeVar
 
 from kafkalint.core.values import Value
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
 def differs(before: Value[object], after: Value[object]) -> bool:
@@ -17,7 +13,9 @@ def differs(before: Value[object], after: Value[object]) -> bool:
     return before.is_known and after.is_known and before.data != after.data
 
 
-def pair_by_key(one: Mapping[K, V], other: Mapping[K, V]) -> Iterator[tuple[K, V | None, V | None]]:
+def pair_by_key[K, V](
+    one: Mapping[K, V], other: Mapping[K, V]
+) -> Iterator[tuple[K, V | None, V | None]]:
     """Yield each key with its item on both sides, or None; the keys of `one` come first."""
     return ((key, one.get(key), other.get(key)) for key in {**one, **other})
 

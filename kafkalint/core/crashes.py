@@ -8,7 +8,6 @@ import traceback
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import islice
-from typing import TypeVar
 
 from kafkalint import __version__
 from kafkalint.core import paths
@@ -24,8 +23,6 @@ _OUT_OF_MEMORY = phrase("limit.memory")
 _PROPAGATED = (UsageError, KeyboardInterrupt, SystemExit, GeneratorExit)
 """Exceptions that end the run. All others are crashes: Rust parsers raise a BaseException."""
 
-T = TypeVar("T")
-R = TypeVar("R")
 
 _MODULE = paths.with_slashes(__file__)
 _PACKAGE = _MODULE.removesuffix("core/crashes.py")
@@ -91,7 +88,7 @@ def contained(notices: list[Notice], part: str, path: str = "") -> Iterator[None
             notices.append(crash)
 
 
-def until_crash(
+def until_crash[T](
     items: Iterable[T], notices: list[Notice], part: str, path: str = ""
 ) -> Iterator[T]:
     """Yield `items` until producing one crashes, and record that crash as a notice.
@@ -108,7 +105,7 @@ def until_crash(
         yield made[0]
 
 
-def skip_crash(
+def skip_crash[T, R](
     work: Callable[[Sequence[T]], R],
     items: Sequence[T],
     nothing: R,

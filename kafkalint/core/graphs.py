@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def connected_components(
+def connected_components[T](
     things: Sequence[T], links: Callable[[T], Iterable[Hashable]]
 ) -> list[list[T]]:
     """Group the items that share a link, directly or transitively.

@@ -6,9 +6,7 @@ import json
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
 @cache
@@ -40,7 +38,7 @@ def json_table(*path: str) -> dict[str, Any]:
     return table
 
 
-def load_record(record_type: Callable[..., T], directory: str, name: str) -> T:
+def load_record[T](record_type: Callable[..., T], directory: str, name: str) -> T:
     """Load `schemas/data/<directory>/<name>.json` as a named tuple of type `record_type`.
 
     The key `like` inherits from another file. Lists take the type of the field's default.

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from typing import TypeAlias
 
 import yaml
 
@@ -13,7 +12,7 @@ from kafkalint.core.generated_names import korean_name
 from kafkalint.core.missing_inputs import MissingInput
 from kafkalint.core.package_data import read_data
 
-Argument: TypeAlias = "Reason | str | float"
+type Argument = "Reason | str | float"
 """The value of a placeholder: a name, a number or another reason."""
 
 # These two keys have no entry in phrases.yaml.

@@ -21,6 +21,6 @@ class _LazyPattern:
         return getattr(compiled, name)
 
 
-def regex(text: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
+def regex[AnyStr: (bytes, str)](text: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Return a lazy `re.compile(text, flags)`. An invalid pattern raises on first use."""
     return cast("re.Pattern[AnyStr]", _LazyPattern(text, flags))

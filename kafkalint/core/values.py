@@ -16,11 +16,8 @@ from typing import Any, Generic, NamedTuple, Never, TypeVar, overload
 
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 
+# Declared, because the `__replace__` of a dataclass makes the inferred parameter invariant.
 T_co = TypeVar("T_co", covariant=True)
-T = TypeVar("T")
-T1 = TypeVar("T1")
-T2 = TypeVar("T2")
-T3 = TypeVar("T3")
 
 HIDDEN = "‹hidden›"
 """The text that replaces a secret."""
@@ -161,7 +158,7 @@ class Undecided(Exception):
         self.value = unknown(reason, *origins)
 
 
-class Value(Generic[T_co]):
+class Value(Generic[T_co]):  # noqa: UP046
     """Data with its locations and provenance. Values are shared, so never modify one.
 
     Attributes:
@@ -250,7 +247,7 @@ class Value(Generic[T_co]):
     @overload
     def or_else(self, default: None) -> T_co | None: ...
     @overload
-    def or_else(self: Value[T], default: T) -> T: ...
+    def or_else[T](self: Value[T], default: T) -> T: ...
     def or_else(self, default: object) -> object:
         """Return the data, or `default` if the value is absent or unknown."""
         if self.provenance is _UNKNOWN or self.provenance is _ABSENT:
@@ -273,11 +270,11 @@ class Value(Generic[T_co]):
         """Return a copy with other origins."""
         return self._copy(origins, self.sensitive)
 
-    def with_data(self, data: T) -> Value[T]:
+    def with_data[T](self, data: T) -> Value[T]:
         """Return a copy of a known value with other data."""
         return Value(data, self.origins, self.provenance, self.reason, self.sensitive)
 
-    def with_known_part(self, data: T) -> Value[T]:
+    def with_known_part[T](self, data: T) -> Value[T]:
         """Return a copy with other data, which is only partial if the value is not known."""
         if self.is_known:
             return self.with_data(data)
@@ -299,7 +296,7 @@ class Value(Generic[T_co]):
         data = self.data if self.is_known else _NO_DATA
         return Value(data, origins, self.provenance, self.reason, sensitive, self.partial)
 
-    def map(self, function: Callable[[T_co], T]) -> Value[T]:
+    def map[T](self, function: Callable[[T_co], T]) -> Value[T]:
         """Apply `function` to known data. An absent or unknown value stays absent or unknown."""
         if not self.is_known:
             return self.propagate()
@@ -316,7 +313,7 @@ class Value(Generic[T_co]):
         return f"<{description} @ {locations}>"
 
 
-def known(
+def known[T](
     data: T,
     *origins: Origin,
     provenance: Provenance = Provenance.DERIVED,
@@ -340,14 +337,16 @@ def unknown(reason: Reason, *origins: Origin) -> Value[Never]:
 
 
 @overload
-def derive(function: Callable[[T1], T], first: Value[T1], /) -> Value[T]: ...
+def derive[T1, T](function: Callable[[T1], T], first: Value[T1], /) -> Value[T]: ...
 @overload
-def derive(function: Callable[[T1, T2], T], first: Value[T1], second: Value[T2], /) -> Value[T]: ...
+def derive[T1, T2, T](
+    function: Callable[[T1, T2], T], first: Value[T1], second: Value[T2], /
+) -> Value[T]: ...
 @overload
-def derive(
+def derive[T1, T2, T3, T](
     function: Callable[[T1, T2, T3], T], first: Value[T1], second: Value[T2], third: Value[T3], /
 ) -> Value[T]: ...
-def derive(function: Callable[..., T], *values: Value[object]) -> Value[T]:
+def derive[T](function: Callable[..., T], *values: Value[object]) -> Value[T]:
     """Apply `function` to the data of `values`, and keep all their origins.
 
     The result is unknown if any value is absent or unknown. A single default stays a default, so
@@ -356,7 +355,7 @@ def derive(function: Callable[..., T], *values: Value[object]) -> Value[T]:
     return collect(values).map(lambda arguments: function(*arguments))
 
 
-def collect(values: Iterable[Value[T]]) -> Value[list[T]]:
+def collect[T](values: Iterable[Value[T]]) -> Value[list[T]]:
     """Return the data of any number of values as one value, in the same way as `derive`."""
     operands = list(values)
     for value in operands:

@@ -78,5 +78,5 @@ def _parse(text: str) -> tuple[PemCertificate, ...]:
             )
             for certificate in x509.load_pem_x509_certificates(text.encode())
         )
-    except (ValueError, x509.DuplicateExtension, x509.UnsupportedGeneralNameType):
+    except ValueError, x509.DuplicateExtension, x509.UnsupportedGeneralNameType:
         return ()

@@ -98,7 +98,7 @@ class UpdateBehaviour(NamedTuple):
         old, new = old[: len(new)], new[: len(old)]  # 3.7.x is not older than 3.7.1
         is_directed = {"down": new < old, "up": new > old}.get(self.direction, True)
         patterns = self.tools, self.before, self.after
-        return is_directed and all(map(re.fullmatch, patterns, (tool, before, after)))
+        return is_directed and all(map(re.fullmatch, patterns, (tool, before, after), strict=False))
 
 
 @cache

@@ -96,7 +96,9 @@ class AclEntry(NamedTuple):
 
     def overlaps(self, other: AclEntry, ranges: bool) -> bool:
         """Return whether a request exists to which both entries apply."""
-        return all(map(or_, self._coverage(other, ranges), other._coverage(self, ranges)))
+        return all(
+            map(or_, self._coverage(other, ranges), other._coverage(self, ranges), strict=False)
+        )
 
     def _coverage(
         self, other: AclEntry, ranges: bool, implied_by: tuple[str, ...] = ()
@@ -110,7 +112,7 @@ class AclEntry(NamedTuple):
             Resource("", entry.resource_name, entry.pattern) for entry in (self, other)
         )
         yield may_match(self.resource_type, other.resource_type, "any") and (
-            resource.covers(theirs) or all(map(may_match, resource, theirs))
+            resource.covers(theirs) or all(map(may_match, resource, theirs, strict=False))
         )
 
 

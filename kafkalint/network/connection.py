@@ -158,7 +158,7 @@ def _contact(settings: Settings, address: Address, seconds: float) -> Connection
             wire.fetch_api_versions()
     except TimeoutError:
         return no_response_problem(address)
-    except (OSError, ClosedError, InvalidResponseError):
+    except OSError, ClosedError, InvalidResponseError:
         return False  # later requests report a more specific error
     return True
 
@@ -185,7 +185,7 @@ def to_controller(
         conversation.start_with_controller(wire)
         try:
             yield wire
-        except (ClosedError, ConnectionError):
+        except ClosedError, ConnectionError:
             raise conversation.closed_problem() from None
 
 
@@ -346,7 +346,7 @@ class _Conversation:
                 "Check that this is your broker's address, and connect with TLS: another server "
                 "may be impersonating it.",
             ) from None
-        except (ClosedError, ConnectionError):
+        except ClosedError, ConnectionError:
             raise ConnectionProblem(
                 f"{self.address} closes the connection when the {sasl.mechanism} login starts",
                 "Check that the listener on this port uses SASL, and that the user has "
@@ -394,7 +394,7 @@ class _Conversation:
     def _fetch_brokers(self, wire: BrokerConnection) -> Mapping[int, Address]:
         try:
             answer = wire.describe()
-        except (ClosedError, ConnectionError):
+        except ClosedError, ConnectionError:
             raise self.closed_problem() from None
         brokers = {node.node_id: Address(node.host or "", node.port) for node in answer.brokers}
         return {

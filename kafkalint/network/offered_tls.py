@@ -110,7 +110,7 @@ def _context_of(version: str) -> ssl.SSLContext | None:
             context.minimum_version = ssl.TLSVersion.TLSv1 if not version else only
             context.maximum_version = only
             context.set_ciphers(_ANYTHING if version else _WEAK)
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         return None
     return context
 
@@ -134,20 +134,12 @@ def chain(address: Address, seconds: float) -> tuple[Certificate, ...] | None:
 
     try:
         with _handshake(address, trusting_context(), seconds) as connection:
-            shown = _shown(connection)
-        return tuple(_certificate(x509.load_pem_x509_certificate(pem.encode())) for pem in shown)
-    except (OSError, ValueError, x509.UnsupportedGeneralNameType):
+            # `getpeercert` gives only the leaf, and nothing if TLS 1.2 ends the handshake for lack
+            # of a client certificate, as listeners between nodes do.
+            shown = connection.get_unverified_chain()
+        return tuple(_certificate(x509.load_der_x509_certificate(der)) for der in shown)
+    except OSError, ValueError, x509.UnsupportedGeneralNameType:
         return None
-
-
-def _shown(connection: Any) -> list[str]:
-    """Return the peer's certificates in PEM.
-
-    This method is public only since Python 3.13. `getpeercert` gives only the leaf, and nothing if
-    TLS 1.2 ends the handshake for lack of a client certificate, as listeners between nodes do.
-    """
-    certificates = connection._sslobj.get_unverified_chain() or ()
-    return [certificate.public_bytes() for certificate in certificates]
 
 
 def _certificate(seen: Any) -> Certificate:

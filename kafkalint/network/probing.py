@@ -412,7 +412,7 @@ def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
     except ssl.SSLError as problem:
         wants = "certificate" in str(problem).lower() or "handshake failure" in str(problem).lower()
         return _Service(False, True) if wants else _Service(None)
-    except (ClosedError, ConnectionResetError, BrokenPipeError):
+    except ClosedError, ConnectionResetError, BrokenPipeError:
         return _Service(False)
     except _SILENCE:
         return _Service(None)

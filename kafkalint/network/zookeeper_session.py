@@ -45,5 +45,5 @@ def _call(connection: socket.socket, request: bytes) -> bytes:
         with connection.makefile("rb") as stream:
             (length,) = _LENGTH.unpack(stream.read(_LENGTH.size))
             return stream.read(length) if 0 < length <= _MAX_RESPONSE_BYTES else b""
-    except (OSError, struct.error):
+    except OSError, struct.error:
         return b""

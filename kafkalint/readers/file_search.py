@@ -57,7 +57,7 @@ def mentions(path: str, has_keywords: Callable[[str], bool], workspace: Workspac
         # Other files of that size are logs or data, which only quote commands.
         is_script = path.endswith((".sh", ".bash"))
         return is_script and has_keywords(workspace.searchable_text(path))
-    except (InputError, OSError):
+    except InputError, OSError:
         return False
     return has_keywords(content.decode(errors="replace"))
 

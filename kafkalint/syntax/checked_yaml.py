@@ -87,7 +87,8 @@ def schema_errors(path: str, content: str, schema_name: str) -> Iterator[FileErr
         remedy = example(root_schema, repeated)
         yield error(path, content, repeated, message, -len(name), remedy=remedy)
 
-    violations = Draft202012Validator(root_schema).iter_errors(values)
+    # The stubs allow unset attributes, which the errors of `iter_errors` do not have.
+    violations: Iterable[Any] = Draft202012Validator(root_schema).iter_errors(values)
     for violation in sorted(violations, key=_vagueness):
         where = tuple(violation.absolute_path)
         described_by = violation.schema if where else root_schema

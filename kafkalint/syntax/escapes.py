@@ -37,7 +37,7 @@ def unescaped(content: bytes) -> bytes:
     return b"\n".join([_BINARY.sub(_decoded, content), *words])
 
 
-def has_keyword(content: AnyStr, keywords: Iterable[AnyStr]) -> bool:
+def has_keyword[AnyStr: (bytes, str)](content: AnyStr, keywords: Iterable[AnyStr]) -> bool:
     """Search for lower-case words in any case, many times as fast as a regular expression."""
     lower = content.lower()
     return any(word in lower for word in keywords)

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.missing_inputs import InputKind, MissingInput
 from kafkalint.core.phrases import NO_REASON, Argument, Reason, phrase
@@ -19,9 +19,6 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Value, unknown
 from kafkalint.syntax.text import Text, check_size
-
-T = TypeVar("T")
-
 
 MORE_ENTRIES = "__MORE_ENTRIES__"
 """A key or list item that stands for entries of a template that could not be rendered."""
@@ -205,7 +202,7 @@ def may_set_option(options: Value[str], name: str) -> bool:
     return name in options.data or any(map(is_placeholder, words))
 
 
-def typed(value: Value[str], parse: Callable[[str], T | None], type_name: Reason) -> Value[T]:
+def typed[T](value: Value[str], parse: Callable[[str], T | None], type_name: Reason) -> Value[T]:
     """Convert a value with `parse`; unknown if it has a placeholder or is not a valid `what`."""
     if not value.is_known:
         return value.propagate()

@@ -224,7 +224,7 @@ class Boundary:
         prefix = _prefix(directory)
         try:
             entries = self.entries(directory)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return []
         if or_directories:
             return [prefix + entry.name for entry in entries if entry.is_directory]
@@ -289,5 +289,5 @@ def _prefix(directory: str) -> str:
 def _is_directory(path: str) -> bool:
     try:
         return disk.is_directory(path)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False

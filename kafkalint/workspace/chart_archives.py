@@ -53,7 +53,7 @@ class ChartArchives:
             except LimitExceeded as problem:
                 message = because(problem.reason, render_commands.helm_archive(archive))
                 self._report(Notice("skipped", visible(archive), 0, message))
-            except (InputError, OSError):
+            except InputError, OSError:
                 pass  # the same as a dependency that is not vendored
         return self._members[archive]
 
@@ -90,5 +90,5 @@ class ChartArchives:
                     if member.isfile() and member.size >= 0 and member.offset_data >= end:
                         end = member.offset_data + member.size
                         yield member.name, data[member.offset_data : end]
-        except (tarfile.TarError, zlib.error, EOFError, ValueError, OverflowError, RecursionError):
+        except tarfile.TarError, zlib.error, EOFError, ValueError, OverflowError, RecursionError:
             raise UnreadableError(phrase("file.invalid-archive")) from None

@@ -229,7 +229,7 @@ class CommitFiles:
             return disk.Entry(child, is_directory, is_file=not is_directory, is_link=False)
         try:
             is_directory = self.is_directory(prefix + child)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return disk.Entry(child, is_directory=False, is_file=False, is_link=True)
         return disk.Entry(child, is_directory, is_file=not is_directory, is_link=True)
 
@@ -335,6 +335,6 @@ def committed(revision: str, path: str) -> bytes | None:
     with disk.showing(files):
         try:
             return None if disk.is_directory(path) else disk.content(path)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             files.raise_unavailable()  # a link in the path
             return None

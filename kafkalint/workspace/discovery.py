@@ -210,7 +210,7 @@ class _Search:
             return
         try:
             is_directory = disk.is_directory(path)
-        except (FileNotFoundError, NotADirectoryError, ValueError):
+        except FileNotFoundError, NotADirectoryError, ValueError:
             raise _missing_path_error(path) from None
         except OSError as error:
             self._notify("unreadable", shown, phrase("file.unreadable", cause=error_message(error)))
@@ -273,7 +273,7 @@ class _Search:
             return
         try:
             content = searchable(raw_content := self.boundary.content(path))
-        except (InputError, OSError):
+        except InputError, OSError:
             return
         if is_binary(content):
             return
@@ -459,7 +459,7 @@ def _similar_path(path: str) -> str:
             return ""
     try:
         names = [entry.name for entry in disk.entries(directory or ".")]
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return ""
     closest = get_close_matches(name, names, n=1)
     return posixpath.join(directory, closest[0]) if closest else ""

@@ -196,14 +196,14 @@ def _own_content(path: str) -> bytes:
     """Read a file; return no bytes if it is unreadable or a link."""
     try:
         return b"" if disk.is_link(path) else disk.content(path)
-    except (OSError, InputError):
+    except OSError, InputError:
         return b""
 
 
 def _is_pattern(line: str) -> bool:
     try:
         return any(pattern.include is not None for pattern in _spec([line]).patterns)
-    except (ValueError, re.error):
+    except ValueError, re.error:
         return False
 
 

@@ -348,7 +348,7 @@ def _run(directory: str, *arguments: str, output: IO[bytes] | None = None) -> by
     except subprocess.TimeoutExpired:
         message = phrase("git.timeout", arguments=arguments[0], seconds=_TIMEOUT_SECONDS)
         raise UnavailableError(message) from None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     if process.returncode != 0:
         return None

@@ -58,7 +58,7 @@ class TextCache:
         """
         try:
             return self.take(path, source(path))
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return None
 
     def content(self, path: str) -> str | None:
@@ -95,7 +95,7 @@ def decode_file(path: str, content: bytes) -> Text:
 def _load(path: str, source: Callable[[str], bytes]) -> LoadResult:
     try:
         return decode_file(path, source(path))
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     except InputError as error:
         return error

@@ -5,15 +5,12 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Callable
 from functools import cache
-from typing import TypeVar
 
 from kafkalint.core import paths
 from kafkalint.core.errors import UnavailableError
 from kafkalint.core.phrases import Reason
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.commits import CommitFiles
-
-T = TypeVar("T")
 
 _GITMODULES = ".gitmodules"
 
@@ -103,7 +100,7 @@ class TrackedFiles:
             name = name.rpartition("/")[0]
         return bool(name)
 
-    def _ask(self, query: Callable[[], T]) -> T | None:
+    def _ask[T](self, query: Callable[[], T]) -> T | None:
         try:
             return query()
         except UnavailableError as timeout:

@@ -29,7 +29,7 @@ ENVIRONMENTS = [
         "python_version": python,
         "python_full_version": f"{python}.0",
     }
-    for (platform, machine), python in product(SYSTEMS, ["3.11", "3.15"])
+    for (platform, machine), python in product(SYSTEMS, ["3.14", "3.15"])
 ]
 
 

@@ -44,7 +44,7 @@ def remove_blob(name: str) -> None:
 def result_or_error(operation: Callable[[str], object], path: str) -> object:
     try:
         return operation(path)
-    except (OSError, UnreadableError):
+    except OSError, UnreadableError:
         return "error"
 
 

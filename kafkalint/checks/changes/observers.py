@@ -6,7 +6,6 @@ Adding or tuning them is safe. The rules of `monitoring` see only the loss of a 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from typing import TypeVar
 
 from kafkalint.checks.changes.keys import Difference, changed_keys
 from kafkalint.checks.monitoring.collection import scraped_member
@@ -15,8 +14,6 @@ from kafkalint.model import Alert, Cluster, ScrapeTarget, Transition
 from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.container import flatten
 from kafkalint.model.facts.monitoring import is_enabled, notifies
-
-_Observer = TypeVar("_Observer", bound=Observer)
 
 
 def changed_observers(transition: Transition) -> Iterator[Difference]:
@@ -47,17 +44,17 @@ def _changed_labels(old: MonitoringResource, new: MonitoringResource) -> Iterato
         yield difference._replace(owner=name)
 
 
-def _pairs(
-    before: Sequence[_Observer],
-    after: Sequence[_Observer],
-    content: Callable[[_Observer], Hashable],
-    subject: Callable[[_Observer], Hashable],
-) -> list[tuple[_Observer, _Observer | None]]:
+def _pairs[ObserverT: Observer](
+    before: Sequence[ObserverT],
+    after: Sequence[ObserverT],
+    content: Callable[[ObserverT], Hashable],
+    subject: Callable[[ObserverT], Hashable],
+) -> list[tuple[ObserverT, ObserverT | None]]:
     """Pair each of the base with itself: unchanged, edited, renamed or both. None if it is gone."""
-    successors: dict[_Observer, _Observer] = {}
+    successors: dict[ObserverT, ObserverT] = {}
     for key in (lambda item: (item.name, content(item)), lambda item: item.name, content, subject):
         taken = set(successors.values())
-        available: dict[Hashable, list[_Observer]] = {}
+        available: dict[Hashable, list[ObserverT]] = {}
         for item in after:
             if item not in taken:
                 available.setdefault(key(item), []).append(item)

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass
 from enum import IntEnum
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.checks.changes.provisioning import is_released, new_stack
 from kafkalint.core.values import Origin
@@ -25,7 +25,6 @@ from kafkalint.model.kubernetes.strimzi import StrimziResource, target_of
 from kafkalint.model.target import NAMESPACE, Selector, Target
 
 _Part = Topic | Acl | KubernetesResource
-_PartT = TypeVar("_PartT", Topic, Acl, StrimziResource)
 
 
 class TargetChange(NamedTuple):
@@ -47,7 +46,7 @@ class TargetChange(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Succession(Generic[_PartT]):
+class Succession[PartT: (Topic, Acl, StrimziResource)]:
     """What becomes of a topic, an ACL or a user of the base.
 
     Attributes:
@@ -57,8 +56,8 @@ class Succession(Generic[_PartT]):
         changes: The selectors that its declaration changes.
     """
 
-    old: _PartT
-    new: _PartT | None
+    old: PartT
+    new: PartT | None
     is_removed: bool
     changes: tuple[TargetChange, ...] = ()
 
@@ -263,9 +262,9 @@ def _unmanaged(cluster: Cluster, kind: str, managed: Iterable[_Part]) -> Iterato
             yield _declaration(resource, cluster)
 
 
-def _successions(
-    transition: Transition, deployed: Sequence[_PartT], candidates: Sequence[_Declaration]
-) -> list[Succession[_PartT]]:
+def _successions[PartT: (Topic, Acl, StrimziResource)](
+    transition: Transition, deployed: Sequence[PartT], candidates: Sequence[_Declaration]
+) -> list[Succession[PartT]]:
     declarations = [_declaration(part, transition.base) for part in deployed]
     successors = _match(transition, declarations, candidates)
     successions = []

@@ -130,7 +130,7 @@ def _may_match(name: str, host: str) -> bool:
     host_labels = (_address(host) or host.rstrip(".")).split(".")
     if len(name_labels) != len(host_labels):
         return False
-    return all(map(_may_match_label, name_labels, host_labels))
+    return all(map(_may_match_label, name_labels, host_labels, strict=False))
 
 
 def _may_match_label(name: str, host: str) -> bool:

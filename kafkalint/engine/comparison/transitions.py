@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.notices import NO_CLUSTER
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
@@ -20,8 +20,6 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.workspace import disk
-
-_PartT = TypeVar("_PartT", bound=Part | DeclaredResource)
 
 
 class ClusterChange(NamedTuple):
@@ -250,7 +248,7 @@ def _manifests(cluster: Cluster) -> list[KubernetesObject]:
 
 
 def _with_parts(cluster: Cluster, is_kept: Callable[[Part | DeclaredResource], bool]) -> Cluster:
-    def copy_kept(parts: tuple[_PartT, ...]) -> tuple[_PartT, ...]:
+    def copy_kept[PartT: Part | DeclaredResource](parts: tuple[PartT, ...]) -> tuple[PartT, ...]:
         # A cluster takes ownership of its parts, and the report still needs the originals.
         return tuple(replace(part) for part in parts if is_kept(part))
 

@@ -129,7 +129,7 @@ class SourceText:
             if self._is_big_endian:
                 return f"\ufeff{content}".encode(f"{self._encoding}-be")
             return content.encode(self._encoding, "surrogateescape")
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return None
 
     @cached_property

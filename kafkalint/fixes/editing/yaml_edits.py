@@ -187,7 +187,7 @@ def _can_be_plain(text: str) -> bool:
         return False
     try:
         return bool(yaml.load(text, yaml.CSafeLoader) == text)
-    except (yaml.YAMLError, ValueError):
+    except yaml.YAMLError, ValueError:
         return False
 
 
@@ -344,7 +344,7 @@ class YamlDocument:
                     child = child[key]
                 content = text.with_child(parent, path[depth], child)
             is_verified = [root.data for root in parse(content)] == expected
-        except (yaml.YAMLError, LookupError):
+        except yaml.YAMLError, LookupError:
             is_verified = False
         if not is_verified:
             raise self._error(path)

@@ -11,14 +11,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from kafkalint.core.values import Undecided
 from kafkalint.model import Cluster, Entity
-
-F = TypeVar("F", bound=Callable[[Any], Any])
-K = TypeVar("K")
-T = TypeVar("T")
 
 _MISSING = object()
 
@@ -48,7 +44,7 @@ _FIELD_SUBJECTS = {
 """Subjects that are fields of the cluster: class name, attribute path and description."""
 
 
-def fact(function: F) -> F:
+def fact[F: Callable[[Any], Any]](function: F) -> F:
     """Register `function` as a fact of the class that annotates its only parameter.
 
     Its return annotation is its type in rules: `Value[int]`, `Value[tuple[str, ...]]`,
@@ -60,12 +56,12 @@ def fact(function: F) -> F:
     return memoized
 
 
-def once(function: F) -> F:
+def once[F: Callable[[Any], Any]](function: F) -> F:
     """Cache the result of `function` per entity, without exposing it to rules."""
     return _memoize(function, f"{function.__module__}.{function.__name__}")
 
 
-def once_per_key(function: Callable[[Cluster, K], T]) -> Callable[[Cluster, K], T]:
+def once_per_key[K, T](function: Callable[[Cluster, K], T]) -> Callable[[Cluster, K], T]:
     """Cache the result of `function` per cluster and second argument."""
     results: Callable[[Cluster], dict[K, T]]
     results = _memoize(lambda _: {}, f"{function.__module__}.{function.__name__}")
@@ -80,7 +76,7 @@ def once_per_key(function: Callable[[Cluster, K], T]) -> Callable[[Cluster, K], 
     return memoized
 
 
-def _memoize(function: F, key: str) -> F:
+def _memoize[F: Callable[[Any], Any]](function: F, key: str) -> F:
     @wraps(function)
     def memoized(entity: Any) -> Any:
         memo = entity.memo
@@ -96,7 +92,7 @@ def _memoize(function: F, key: str) -> F:
     return memoized  # type: ignore[return-value]
 
 
-def subject(kind: str) -> Callable[[F], F]:
+def subject[F: Callable[[Any], Any]](kind: str) -> Callable[[F], F]:
     """Register a function that lists the subjects of the given kind."""
 
     def register(function: F) -> F:

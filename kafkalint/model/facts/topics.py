@@ -8,7 +8,7 @@ ShareCoordinatorConfig).
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, Final, NamedTuple, TypeVar, overload
+from typing import Any, Final, NamedTuple, overload
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.unknown_reasons import because
@@ -65,8 +65,6 @@ _SHARE_GROUP_SWITCHES = {
     "group.coordinator.rebalance.protocols": "share",
 }
 DEFAULT_TOPIC = "topics using broker defaults"
-
-T = TypeVar("T")
 
 
 @subject("topic")
@@ -392,7 +390,7 @@ def topics_by_name(cluster: Cluster) -> dict[str, Topic]:
     return {topic.name: topic for topic in cluster.declared_topics}
 
 
-def controller_value(cluster: Cluster, key: str, on_brokers: Value[T], since: str) -> Value[T]:
+def controller_value[T](cluster: Cluster, key: str, on_brokers: Value[T], since: str) -> Value[T]:
     """Return the effective value of a setting that KRaft controllers decide.
 
     Args:

@@ -6,7 +6,7 @@ import math
 import posixpath
 from collections.abc import Callable, Iterable, Iterator
 from decimal import Decimal
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
@@ -17,8 +17,6 @@ from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
-
-T = TypeVar("T")
 
 SYNC_OPTIONS = "argocd.argoproj.io/sync-options"
 
@@ -240,7 +238,7 @@ class Field(NamedTuple):
         """Return a quantity of Kubernetes ("1400Mi", "2G") in bytes."""
         return self._value(_bytes, phrase("value.memory-quantity"))
 
-    def _value(self, convert: Callable[[Scalar], T | None], expected: Reason) -> Value[T]:
+    def _value[T](self, convert: Callable[[Scalar], T | None], expected: Reason) -> Value[T]:
         if self.reason:
             return unknown(self.reason, self.place)
         if self.is_absent:

@@ -79,7 +79,7 @@ class StrictScram(SaslMechanismScram):  # type: ignore[misc]
             _check_server_first(auth_bytes, self._client_nonce)
         try:
             return bool(super().receive(auth_bytes))
-        except (ValueError, KeyError):
+        except ValueError, KeyError:
             problem = (
                 "the server could not prove that it has the user's credential"
                 if self._is_proof_sent
@@ -227,7 +227,7 @@ def _endpoint_token(tokens: Tokens) -> str:
     except (OSError, ValueError, RecursionError, http.client.HTTPException) as problem:
         reason = str(getattr(problem, "reason", problem))[:_MOST_REASON]
         raise TokenProblem(f"cannot reach the token endpoint: {reason}") from None
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         raise TokenProblem("the answer of the token endpoint has no access_token") from None
     return text
 

@@ -151,7 +151,7 @@ def _sasl(properties: Properties, addresses: Sequence[str]) -> Sasl:
 def _kerberos(properties: Properties, key: str, module: LoginModule | None) -> Kerberos:
     try:
         import_module("gssapi")
-    except (ImportError, OSError):
+    except ImportError, OSError:
         remedy = "Run pip install '.[kerberos]' in a checkout; it needs MIT Kerberos (libkrb5-dev)."
         raise properties.problem(key, "Kerberos needs the extra 'kerberos'", remedy) from None
     options = module.options if module else {}
@@ -309,7 +309,7 @@ def _assertion_form(properties: Properties, client: str) -> dict[str, str]:
         return {}
     try:
         assertion = read_limited(properties.get(_ASSERTION_FILE)).decode().strip()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise properties.problem(_ASSERTION_FILE, "the file cannot be read") from None
     SENT_CREDENTIALS.extend((assertion, quote_plus(assertion)))
     if is_grant:
@@ -332,7 +332,7 @@ def _strimzi(properties: Properties, options: dict[str, str]) -> Tokens:
         path = options.get(f"{name}.location")
         try:
             text = read_limited(path).decode().strip() if path else options.get(name, "")
-        except (OSError, ValueError):
+        except OSError, ValueError:
             raise properties.problem(_JAAS, f"oauth.{name}.location cannot be read") from None
         SENT_CREDENTIALS.extend((text, quote_plus(text)))
         return text

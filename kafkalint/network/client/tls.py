@@ -12,7 +12,7 @@ from contextlib import suppress
 from hashlib import sha1
 from hmac import compare_digest
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
@@ -34,8 +34,6 @@ from kafkalint.core.regex import regex
 from kafkalint.network.client.connection_settings import Tls
 from kafkalint.network.client.files import read_limited
 from kafkalint.network.client.properties import Properties
-
-T = TypeVar("T")
 
 _ENGINE = "ssl.engine.factory.class"
 _IDENTIFICATION = "ssl.endpoint.identification.algorithm"
@@ -164,7 +162,7 @@ def _check_type(properties: Properties, key: str) -> None:
         )
 
 
-def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
+def _from_file[T](properties: Properties, key: str, read: Callable[[str], T]) -> T:
     path = properties.get(key)
     try:
         return read(path)
@@ -177,7 +175,7 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None
 
 
-def _try(properties: Properties, key: str, read: Callable[[str], T]) -> T:
+def _try[T](properties: Properties, key: str, read: Callable[[str], T]) -> T:
     try:
         return read(_on_lines(properties.get(key)))
     except KeystoreProblem as problem:
@@ -257,7 +255,7 @@ def _validated(certificates: str, message: str) -> str:
     """
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=certificates)
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         raise KeystoreProblem(message) from None
     return certificates
 
@@ -301,7 +299,7 @@ def _jks_client_certificate(
         key = load_der_private_key(_decrypt_jks_key(store.keys[0], secret), None)
     except _BadPasswordError as problem:
         raise KeystoreProblem(str(problem), "Check ssl.key.password.") from None
-    except (_BadStoreError, ValueError):
+    except _BadStoreError, ValueError:
         raise KeystoreProblem("the key in it cannot be read") from None
     return ClientCertificate(_pem_of_der(store.keys[0].chain), _pem_of_key(key))
 

@@ -11,7 +11,7 @@ version lacks, kafka-python returns the default of Kafka's schema.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import kafka.protocol.admin as messages
 from kafka.admin import ConfigSourceType
@@ -20,13 +20,11 @@ from kafkalint.knowledge.secrets.detection import HOLDS_PASSWORD, is_secret
 from kafkalint.network.read_only_client import Reader, enum_name, refusal
 from kafkalint.readers.live.snapshot import Broker, Config, Plain, Refusal, Synonym, storable
 
-P = TypeVar("P", bound=Plain)
-
 TOPIC = 2
 BROKER = 4
 
 
-def query_brokers(
+def query_brokers[P: Plain](
     reader: Reader,
     brokers: Sequence[Broker],
     call: str,

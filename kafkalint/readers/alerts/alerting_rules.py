@@ -9,7 +9,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.errors import InputError, SyntaxProblem
@@ -67,9 +67,6 @@ class _Routes(NamedTuple):
         if any(name not in self.receivers or _notifies(self.receivers[name]) for name in names):
             return []
         return [self.receivers[name].origin for name in sorted(names)]
-
-
-_Configuration = TypeVar("_Configuration", tree_node.Mapping, _Routes)
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -217,7 +214,9 @@ def alerts_of(node: tree_node.Mapping) -> Iterator[Alert]:
         yield from _alerts_by_metric(rule)
 
 
-def _closest(path: str, nodes: Sequence[_Configuration]) -> list[_Configuration]:
+def _closest[ConfigurationT: (tree_node.Mapping, _Routes)](
+    path: str, nodes: Sequence[ConfigurationT]
+) -> list[ConfigurationT]:
     """Return the nodes whose files are nearest to `path`, within `_LEVELS` directories.
 
     Prometheus refers to files by their deployed paths, so proximity has to link them here.

@@ -49,7 +49,7 @@ def _literal(text: str) -> tuple[object, str]:
         with warnings.catch_warnings(action="ignore"):  # about unknown escapes
             expression = ast.parse(text.lstrip(" \t"), mode="eval").body
         return ast.literal_eval(expression), ast.get_source_segment(text, expression) or text
-    except (SyntaxError, ValueError, TypeError, OverflowError, MemoryError, RecursionError):
+    except SyntaxError, ValueError, TypeError, OverflowError, MemoryError, RecursionError:
         return text, text
 
 

@@ -138,7 +138,7 @@ class LineInFile:
                 raise UnknownEdit
             try:
                 lines = File.of_text(match.expand(self.literal) + "\n", origin).lines
-            except (re.error, IndexError):
+            except re.error, IndexError:
                 raise UnknownEdit from None
         return replace(file, lines=(*file.lines[:index], *lines, *file.lines[index + 1 :]))
 
@@ -195,7 +195,7 @@ class Replace:
                 raise UnknownEdit
             self.budget.write(len(text) * len(self.replacement))
             return re.sub(self.pattern, self.replacement, text)
-        except (PatternError, re.error, IndexError):
+        except PatternError, re.error, IndexError:
             raise UnknownEdit from None
 
 

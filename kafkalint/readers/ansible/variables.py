@@ -225,6 +225,6 @@ def _typed(text: str) -> str | bool | int | float | None:
     """Convert a plain scalar as Ansible does, with YAML 1.1 booleans and numbers."""
     try:
         data = yaml.safe_load(text)
-    except (yaml.YAMLError, ValueError):
+    except yaml.YAMLError, ValueError:
         return text
     return data if data is None or isinstance(data, (bool, int, float)) else text

@@ -275,5 +275,5 @@ def _configuration(text: Text) -> dict[str, Any]:
         return plain(root, scalar_text) if isinstance(root, Mapping) else {}
     try:
         return tomllib.loads(text.content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise SyntaxProblem(phrase("syntax.toml"), path=text.path) from None

@@ -417,7 +417,7 @@ def _compose_files(env_file: Text) -> list[str]:
                 variables[entry.key] = VariableValue(entry.value)
             elif entry.is_set:
                 variables[entry.key] = interpolate(entry.value, variables, budget)
-    except (InputError, BudgetExceeded):
+    except InputError, BudgetExceeded:
         return []
     texts = {name: value.text for name, value in variables.items()}
     listed = texts.get("COMPOSE_FILE", "").split(texts.get("COMPOSE_PATH_SEPARATOR") or ":")

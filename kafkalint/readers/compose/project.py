@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property, reduce
 from types import MappingProxyType
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -35,7 +35,6 @@ from kafkalint.workspace import environment_files
 _REFERENCE = regex(r"(?<!\$)\$[{\w]")
 _BRACED_NAME = regex(r"\$\{(\w+)")
 _ASSIGNED_NAME = regex(r"\b(\w++)[ \t]*+[=:]")
-T = TypeVar("T")
 
 _MAX_LAYERS = 100
 """The maximum number of included files, or of services in an `extends` chain."""
@@ -179,7 +178,7 @@ class Project:
         steps = _STEPS_PER_LINE * text.content.count("\n")
         return self.affords(steps, text.origin(1, 1, 1, 1))
 
-    def first(self, items: Iterable[T], noun: Reason, location: Node | Origin) -> Iterator[T]:
+    def first[T](self, items: Iterable[T], noun: Reason, location: Node | Origin) -> Iterator[T]:
         """Yield at most `MAX_ITEMS` items and add a notice if there are more."""
         for count, item in enumerate(items):
             if count == MAX_ITEMS:

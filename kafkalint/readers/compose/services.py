@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -28,9 +28,6 @@ from kafkalint.syntax.docker_units import parse_duration, parse_size
 from kafkalint.syntax.placeholders import is_placeholder, literal, may_stand_for, placeholder, typed
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
-
-T = TypeVar("T")
-
 
 _SCALAR_FIELDS = (
     "hostname command entrypoint restart restart_policy stop_grace memory_limit open_files "
@@ -106,7 +103,7 @@ class Reader:
         """Return the text at a key path; unknown if it has an unresolved variable."""
         return literal(self.raw(*keys))
 
-    def typed(self, parse: Callable[[str], T | None], type_name: Reason, *keys: str) -> Value[T]:
+    def typed[T](self, parse: Callable[[str], T | None], type_name: Reason, *keys: str) -> Value[T]:
         """Parse the text at a key path; unknown if invalid. Messages use `type_name`."""
         return typed(self.raw(*keys), parse, type_name)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
@@ -31,9 +31,6 @@ from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, nested
-
-T = TypeVar("T")
-
 
 _KNOWN = {
     charts.BITNAMI: regex(r"(?is)\A(?>.*?bitnami)\S*/kafka/?\Z|soldevelo/kafka-chart\Z"),
@@ -168,7 +165,7 @@ class ChartValues(NamedTuple):
         value = self._or_default(path, self.field(path).boolean())
         return value.map(bool) if not value.is_absent else Value(False, value.origins)
 
-    def _or_default(self, path: str, value: Value[T]) -> Value[T]:
+    def _or_default[T](self, path: str, value: Value[T]) -> Value[T]:
         if not value.is_absent:
             return value
         if self.unseen:

@@ -421,7 +421,7 @@ class ApplicationSet:
             return _TAG.sub(lambda tag: self._look_up(tag[1].strip(), parameters), text)
         try:
             return Evaluator({}, self._budget).render(parse(text), parameters)
-        except (TemplateError, RecursionError):
+        except TemplateError, RecursionError:
             return _TAG.sub(UNRESOLVED, text)
 
     def _look_up(self, name: str, parameters: Parameters) -> str:

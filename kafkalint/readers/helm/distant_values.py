@@ -111,7 +111,7 @@ class DistantValues:
                 continue
             try:
                 content = as_utf8(self._files.source(path))
-            except (InputError, OSError):
+            except InputError, OSError:
                 content = self._files.searchable_text(path).encode()
             keys = {key.decode() for key in _TOP_LEVEL_KEY.findall(b"\n" + content)}
             if releases.are_values(keys) and not releases.is_example(path):

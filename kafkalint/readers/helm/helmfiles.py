@@ -444,7 +444,7 @@ class _State:
                 self._record_variables(text.content)
                 text = self._render(text, release)
             return Layer(path, releases.parse_values(text))
-        except (TemplateError, InputError):
+        except TemplateError, InputError:
             return Layer(path, None)
 
     def _with_inherited(self, item: Mapping) -> Mapping:

@@ -636,7 +636,7 @@ def _common_output(installed: str, upgraded: str) -> str:
     others = without_marks(upgraded).split("\n")
     if len(lines) != len(others):
         raise TemplateError(_DEPENDS)
-    return "\n".join(map(_common_line, lines, others))
+    return "\n".join(map(_common_line, lines, others, strict=False))
 
 
 def _common_line(marked: str, other: str) -> str:

@@ -706,7 +706,7 @@ def _error_line(content: str) -> int:
     except TemplateSyntaxError as error:
         may_be_extension = "unknown tag" in str(error) and "unknown tag 'end" not in str(error)
         return 0 if may_be_extension else error.lineno
-    except (RecursionError, ValueError):  # Python's limits on depth and on digits
+    except RecursionError, ValueError:  # Python's limits on depth and on digits
         return 0
     return 0
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import file_server, is_zone_label
@@ -38,8 +38,6 @@ from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
 from kafkalint.workspace.workspace import error_origin
-
-T = TypeVar("T")
 
 _PROPERTY_KEY = regex(r"(?m)^[ \t]*+([\w.-]++)[ \t]*+[=:]")
 
@@ -275,7 +273,7 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
     return settings
 
 
-def supplied(data: T, origin: Origin, reason: Reason) -> Value[T]:
+def supplied[T](data: T, origin: Origin, reason: Reason) -> Value[T]:
     """Return a value marked as set by an operator or chart."""
     return Value(data, (origin,), Provenance.PLATFORM, reason)
 

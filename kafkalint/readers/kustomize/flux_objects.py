@@ -57,7 +57,7 @@ class FluxObjects:
         """
         try:
             return self._find(source, reference, namespace)
-        except (InputError, BudgetExceeded, RecursionError):
+        except InputError, BudgetExceeded, RecursionError:
             return []
 
     def find_values(

@@ -8,7 +8,7 @@ Times are milliseconds since 1970, or ISO 8601 in UTC. Secrets are never in a sn
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Annotated, Literal, NoReturn, TypeVar
+from typing import Annotated, Literal, NoReturn
 
 import msgspec
 from msgspec.structs import replace
@@ -489,10 +489,7 @@ class Snapshot(Plain, frozen=True):
     refusals: tuple[Refusal, ...] = ()
 
 
-P = TypeVar("P", bound=Plain)
-
-
-def storable(piece: P) -> P:
+def storable[P: Plain](piece: P) -> P:
     """Return `piece` after checking that it survives a JSON round trip; raise otherwise.
 
     A broker may send null names, oversized strings or NaN.

@@ -10,7 +10,7 @@ import math
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.prefixes import common_prefix
@@ -131,10 +131,7 @@ class Member:
         raise NotImplementedError
 
 
-M = TypeVar("M", bound=Member)
-
-
-def grouped(members: Sequence[M]) -> list[list[M]]:
+def grouped[M: Member](members: Sequence[M]) -> list[list[M]]:
     """Group files by cluster, and sort each group by node ID."""
     return [
         sorted(part, key=_node_order)
@@ -164,7 +161,7 @@ def names(members: Sequence[Member]) -> tuple[str, list[str]]:
     return f"{directory}#{','.join(sorted(node_names))}", node_names
 
 
-def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
+def _without_alternatives[M: Member](members: list[M], depth: int = 0) -> list[list[M]]:
     """Split a group into the fewest parts in which no node appears twice.
 
     Split by file name without numbers (`server-1.properties`, `server-1.tls.properties`), by
@@ -278,7 +275,7 @@ def mask_node_id(path: str, number: str) -> str:
     return f"{before}#{after}" if separator and not _NUMBER.search(before[-1:] + after) else ""
 
 
-def _group_by(members: Sequence[M], key: Callable[[M], Hashable]) -> list[list[M]]:
+def _group_by[M: Member](members: Sequence[M], key: Callable[[M], Hashable]) -> list[list[M]]:
     parts: dict[Hashable, list[M]] = {}
     for member in members:
         parts.setdefault(key(member), []).append(member)

@@ -430,7 +430,7 @@ def internal_security(
         return supplied("", origin, _OPERATOR_TLS_REASON)
     try:
         kind = json.loads(annotation).get(layer, {}).get("type", "")
-    except (ValueError, AttributeError, RecursionError):
+    except ValueError, AttributeError, RecursionError:
         return unknown(phrase("operator.invalid-security-json", name=INTERNAL_SECURITY), origin)
     return literal(known(str(kind), origin))
 

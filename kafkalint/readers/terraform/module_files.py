@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
@@ -28,7 +27,6 @@ from kafkalint.syntax.hcl.tree import (
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
-K = TypeVar("K")
 Named = dict[str, Block]
 Typed = dict[tuple[str, str], Block]
 
@@ -197,7 +195,7 @@ def _put(table: dict[str, Attribute], name: str, attribute: Attribute, overrides
         table[name] = attribute
 
 
-def _declare(table: dict[K, Block], key: K, block: Block, overrides: bool) -> None:
+def _declare[K](table: dict[K, Block], key: K, block: Block, overrides: bool) -> None:
     before = table.get(key)
     if before is None:
         table[key] = block

@@ -5,7 +5,6 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
@@ -20,9 +19,6 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import environment_of, environment_word
-
-T = TypeVar("T")
-
 
 _EXPONENTIAL = regex(r"\d+(?:\.\d+)?[eE]\+?\d{1,2}")
 _MINUTE_MS = 60_000
@@ -257,5 +253,5 @@ def _milliseconds(field: Field, unit_ms: int) -> Value[str]:
     return field.integer().map(lambda count: str(max(count * unit_ms, -1)))
 
 
-def _or_default(value: Value[T], data: T) -> Value[T]:
+def _or_default[T](value: Value[T], data: T) -> Value[T]:
     return known(data, *value.origins, provenance=Provenance.PLATFORM) if value.is_absent else value

@@ -104,7 +104,7 @@ class Evaluator:
         if name in self._special:
             try:
                 return self._special[name](*arguments)
-            except (TypeError, AttributeError):
+            except TypeError, AttributeError:
                 raise syntax.TemplateError(
                     phrase("go-template.invalid-arguments", name=name)
                 ) from None

@@ -101,7 +101,7 @@ def _apply(name: str, arguments: list[object], budget: Budget) -> object:
         if isinstance(result, list):
             budget.spend(len(result))
         return result
-    except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError, StopIteration):
+    except TypeError, ValueError, LookupError, AttributeError, ArithmeticError, StopIteration:
         raise TemplateError(phrase("go-template.invalid-arguments", name=name)) from None
 
 

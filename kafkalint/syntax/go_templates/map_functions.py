@@ -131,7 +131,7 @@ def is_deep_equal(one: object, other: object) -> bool:
             return False
         return all(is_deep_equal(one[key], other[key]) for key in one)
     if isinstance(one, list) and isinstance(other, list):
-        return len(one) == len(other) and all(map(is_deep_equal, one, other))
+        return len(one) == len(other) and all(map(is_deep_equal, one, other, strict=False))
     if isinstance(one, str) and isinstance(other, str):
         return without_marks(one) == without_marks(other)
     return _same(one, other)

@@ -375,7 +375,7 @@ def _number(text: str) -> int | float:
         if digits.startswith("0x") and "p" in digits:
             return float.fromhex(text.replace("_", ""))
         return int(text, 8) if is_octal else float(text)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise TemplateError(phrase("value.not-number", text=text)) from None
 
 

@@ -77,7 +77,7 @@ def tool_of(path: str, content: bytes) -> str:
         if _is_other_format(document):
             return ""
         return "terraform" if has_envelopes(document) and is_named_as_outputs(path) else "pulumi"
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return _tool_of_invalid(path, content)
 
 

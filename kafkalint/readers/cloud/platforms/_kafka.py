@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
@@ -30,8 +30,6 @@ from kafkalint.readers.cloud.typed_arguments import (
 )
 from kafkalint.readers.connector_topics import connector_topics
 from kafkalint.syntax.placeholders import literal
-
-T = TypeVar("T")
 
 ELSEWHERE = phrase("unknown.cluster-described-elsewhere")
 MORE_ACLS = phrase("unknown.more-acls")
@@ -172,7 +170,7 @@ def with_listener(
     return replace(cluster, nodes=(replace(node, explicit_listeners=(only_listener,)),))
 
 
-def by_platform(data: T, reason: Reason, *origins: Origin) -> Value[T]:
+def by_platform[T](data: T, reason: Reason, *origins: Origin) -> Value[T]:
     """Return a value marked as set by the platform."""
     return Value(data, origins, Provenance.PLATFORM, reason)
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TypeVar
 
 from kafkalint.core.values import Value
 from kafkalint.knowledge.platforms import cluster_types
@@ -24,8 +23,6 @@ from kafkalint.readers.cloud.resource import (
 )
 from kafkalint.readers.cloud.typed_arguments import msk_cluster_name, refers_to, text
 
-_PartT = TypeVar("_PartT", Topic, Acl)
-
 _REPLACING_ARGUMENTS = {
     "aiven_kafka_acl": ("project", "service_name"),
     "aiven_kafka_topic": ("project", "service_name"),
@@ -41,7 +38,7 @@ def with_targets(cluster: Cluster, stack: Stack) -> Cluster:
     """Return the cluster with the `target` of each topic and ACL that a resource declares."""
     owner = _resource(cluster.provisioned, stack)
 
-    def with_target(part: _PartT) -> _PartT:
+    def with_target[PartT: (Topic, Acl)](part: PartT) -> PartT:
         resource = _resource(part.provisioned, stack)
         if resource is None:
             return part

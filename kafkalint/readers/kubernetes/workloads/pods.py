@@ -177,7 +177,7 @@ def _entries(field: Field, is_encoded: bool, is_secret: bool) -> Iterator[tuple[
 def _decoded(scalar: Scalar) -> Text:
     try:
         content = base64.b64decode(scalar.text, validate=False).decode("utf-8", "replace")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         content = scalar.text
     return Text(scalar.path, content, within=scalar.span)
 

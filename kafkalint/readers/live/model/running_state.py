@@ -6,7 +6,6 @@ from base64 import urlsafe_b64encode
 from collections import Counter
 from collections.abc import Container, Iterator
 from datetime import datetime
-from typing import TypeVar
 from uuid import UUID
 
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
@@ -29,8 +28,6 @@ from kafkalint.readers.live.snapshot import (
 )
 from kafkalint.readers.live.snapshot import Certificate as SeenCertificate
 from kafkalint.readers.live.snapshot import OpenPort as SeenPort
-
-T = TypeVar("T")
 
 _BROKER = regex(r"broker (-?\d{1,10})")
 _OTHER_BROKER_ANSWERED = "Unexpected broker id"
@@ -230,7 +227,7 @@ def _authorizer(snapshot: Snapshot, origin: Origin) -> Value[bool]:
     return _reported(snapshot, snapshot.authorizer, "DescribeAcls", origin)
 
 
-def _reported(snapshot: Snapshot, data: T | None, call: str, origin: Origin) -> Value[T]:
+def _reported[T](snapshot: Snapshot, data: T | None, call: str, origin: Origin) -> Value[T]:
     if data is None:
         return unknown(refusal(snapshot, call) or phrase("request.not-sent", call=call), origin)
     return known(data, origin)
@@ -334,7 +331,7 @@ def _endpoint(probe: Probe, broker_ids: Container[int]) -> Endpoint:
     anchor = logical_origin(node_name, probe.listener or name)
     chain = None if probe.chain is None else tuple(_certificate(seen) for seen in probe.chain)
 
-    def or_absent(data: T | None) -> Value[T]:
+    def or_absent[T](data: T | None) -> Value[T]:
         return absent(anchor) if data is None else Value(data, (anchor,))
 
     return Endpoint(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple, Never, TypeVar
+from typing import NamedTuple, Never
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Value, known, unknown
@@ -19,9 +19,6 @@ from kafkalint.readers.live.snapshot import Acl as SeenAcl
 from kafkalint.readers.live.snapshot import Group, Offset, PartitionHealth, Reassignment, Snapshot
 from kafkalint.readers.live.snapshot import Partition as SeenPartition
 from kafkalint.readers.live.snapshot import Topic as SeenTopic
-
-T = TypeVar("T")
-
 
 INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
 TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
@@ -200,7 +197,7 @@ def _is_consumer_group(group: Group) -> bool:
 def _group(group: Group) -> ConsumerGroup:
     anchor = logical_origin(f"group {group.id}")
 
-    def or_unknown(data: T | None, reason: Reason) -> Value[T]:
+    def or_unknown[T](data: T | None, reason: Reason) -> Value[T]:
         return unknown(reason, anchor) if data is None else known(data, anchor)
 
     offsets = group.offsets or ()

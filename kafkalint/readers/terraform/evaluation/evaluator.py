@@ -486,7 +486,7 @@ def _result(name: str, arguments: list[Value[Any]], scope: Scope) -> Value[Any]:
         result = _apply(FUNCTIONS[name], arguments, scope)
     except tf.NotKnown as stopped:
         result = stopped.value
-    except (LookupError, TypeError, ValueError, OverflowError):
+    except LookupError, TypeError, ValueError, OverflowError:
         raise tf.EvaluationError(phrase("hcl.invalid-arguments", name=name)) from None
     if name in ("min", "max"):  # The chosen argument supplies the result.
         arguments = sorted(arguments, key=lambda argument: argument.known_part != result)

@@ -361,7 +361,7 @@ def _convert_object(members: dict[str, Value[Any]], to: Type) -> dict[str, Value
 def _convert_tuple(items: tuple[Value[Any], ...], to: Type) -> tuple[Value[Any], ...]:
     if len(items) != len(to.items):
         raise EvaluationError(phrase("hcl.expected-tuple", count=len(to.items)))
-    return tuple(map(convert, items, to.items))
+    return tuple(map(convert, items, to.items, strict=False))
 
 
 def _convert_collection(data: object, to: Type) -> object:

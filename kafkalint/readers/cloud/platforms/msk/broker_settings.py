@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.requirement_ids import RequirementId
@@ -30,8 +30,6 @@ from kafkalint.readers.cloud.typed_arguments import (
     switch,
     text,
 )
-
-T = TypeVar("T")
 
 # Public ports are 100 above the private ones ("Port information" in the MSK Developer Guide).
 _PUBLIC_SHIFT = 100
@@ -105,7 +103,7 @@ def _deciding_variables(stack: Stack, cluster: Resource, block: Value[object]) -
     return default_variables(block.at(own_origins), stack.defaults)
 
 
-def _through(variables: Sequence[str], value: Value[T]) -> Value[T]:
+def _through[T](variables: Sequence[str], value: Value[T]) -> Value[T]:
     """Return MSK's default with the variables whose own defaults leave it in effect."""
     if not variables or value.reason.key != "default.of-source":
         return value
@@ -230,7 +228,7 @@ def client_access(stack: Stack, cluster: Resource) -> Access:
     )
 
 
-def or_default(value: Value[T], default: T, cluster: Resource, key: str = "") -> Value[T]:
+def or_default[T](value: Value[T], default: T, cluster: Resource, key: str = "") -> Value[T]:
     """Return the value, or MSK's `default` if it is absent; `key` appears in the reason."""
     if not value.is_absent:
         return value
