@@ -39,7 +39,8 @@ def is_forbidden() -> bool:
         urllib.request.urlopen(request, timeout=SECONDS).close()
     except urllib.error.HTTPError as error:
         # A rate limit can have the same status. The upload retries, and reports its own failure.
-        return error.code == HTTPStatus.FORBIDDEN and b"rate limit" not in error.read()
+        with error:
+            return error.code == HTTPStatus.FORBIDDEN and b"rate limit" not in error.read()
     except OSError:
         return False
     return False

@@ -71,7 +71,8 @@ def publish_with_retries(text: str) -> str:
         try:
             publish(text)
         except urllib.error.HTTPError as error:
-            failure = rejection(error, backoff)
+            with error:
+                failure = rejection(error, backoff)
         except OSError, HTTPException, json.JSONDecodeError:
             failure = Failure("GitHub's API gave no complete answer.", backoff)
         else:
