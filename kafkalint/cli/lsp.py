@@ -186,16 +186,6 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
             for finding in _findings_in(audited.report, document)
             if first <= _location_in(document, finding).line - 1 <= last
         ]
-        # The edits of one rule are reviewed together, such as one setting on all brokers.
-        rules = {finding.rule for finding in in_range}
-        identities = {finding.identity for finding in in_range}
-        related = [
-            finding
-            for finding in audited.report.active
-            if finding.identity in identities
-            or (finding.rule in rules and not _edits_topics(finding))
-        ]
-        report = with_edits(audited.report, audited.sources, related)
         return [
             types.CodeAction(
                 title=_title(finding),
@@ -203,13 +193,39 @@ def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]
                 diagnostics=[_diagnostic(finding, document)],
                 edit=types.WorkspaceEdit(changes=_changes(finding.solution.edits, server)),
             )
-            for finding in report.active
-            if finding.identity in identities and _has_quick_fix(finding)
+            for finding in _solved(in_range, audited)
+            if _has_quick_fix(finding)
         ]
 
 
+def _solved(findings: Sequence[Finding], audited: Audit) -> list[Finding]:
+    """Return the findings with their edits.
+
+    The edits of one rule are verified together, such as one setting on all brokers. Other topics
+    can be thousands, so they are included only if no edit leaves them alone.
+    """
+    identities = {finding.identity for finding in findings}
+    rules = {finding.rule for finding in findings}
+    of_rules = [finding for finding in audited.report.active if finding.rule in rules]
+
+    def solve(related: Sequence[Finding]) -> list[Finding]:
+        report = with_edits(audited.report, audited.sources, related)
+        return [finding for finding in report.active if finding.identity in identities]
+
+    nearest = [
+        other for other in of_rules if other.identity in identities or not _edits_topics(other)
+    ]
+    solved = solve(nearest)
+    may_share_value = any(map(_lacks_edits, solved)) and len(nearest) < len(of_rules)
+    return solve(of_rules) if may_share_value else solved
+
+
+def _lacks_edits(finding: Finding) -> bool:
+    solution = finding.solution
+    return bool(changes(finding)) and not solution.edits and not solution.objection
+
+
 def _edits_topics(finding: Finding) -> bool:
-    """Return whether the fix of a finding is independent of those for other subjects."""
     return all(change.target == "topic" for change in changes(finding))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
@@ -135,7 +136,7 @@ class BatchReviewer:
         joint = self._joint[key]
         if joint is None:
             return None
-        own = joint.observations.about({change.name for change in self._plans[batch]})
+        own = joint.observations.about(self._topic_names(batch))
         return Review(self._reviewer.conclude(own), joint.remaining)
 
     def _review_jointly(self, batches: Sequence[Batch], threshold: Severity) -> _JointReview | None:
@@ -144,15 +145,21 @@ class BatchReviewer:
         plan = self._edits.plan_for(findings)
         if plan.keys() != self._edits.edits_for(*findings).keys():
             return None
+        # Topics of several clusters can have one name, which then tells no batch from another.
+        batch_counts = Counter(name for batch in batches for name in self._topic_names(batch))
+        ambiguous = {name for name, count in batch_counts.items() if count > 1}
         plans = [plan]
         if _only_adds_other_topics(self._edits.last_proven, plan):  # Its clusters are loaded.
             plans.insert(0, self._edits.last_proven)
         for joint in plans:
             head = self._edits.load(joint)
             observed = self._reviewer.observe(self._base, head, threshold, {findings[0].rule.id})
-            if observed.are_about(_separate_topics(joint)):
+            if observed.are_about(_separate_topics(joint) - ambiguous):
                 return _JointReview(observed, self._remaining(head))
         return None
+
+    def _topic_names(self, batch: Batch) -> set[str]:
+        return {change.name for change in self._edits.edits_for(*batch.findings)}
 
     def _remaining(self, head: Load) -> RemainingProblems:
         return RemainingProblems(self._reviewer.report, self._base.clusters, head.clusters)

@@ -109,6 +109,37 @@ async def _rules_on_opening(file: Path) -> set[object]:
     return {diagnostic.code for diagnostic in diagnostics}
 
 
+async def _quick_fixes(file: Path, line: int) -> list[str]:
+    editor = Editor()
+    await editor.start_io(sys.executable, "-m", "kafkalint", "lsp")
+    await editor.initialize_async(types.InitializeParams(types.ClientCapabilities()))
+    item = types.TextDocumentItem(file.as_uri(), "terraform", 1, file.read_text())
+    editor.text_document_did_open(types.DidOpenTextDocumentParams(item))
+    context = types.CodeActionContext(await editor.diagnostics(file))
+    cursor = types.Position(line, 0)
+    document = types.TextDocumentIdentifier(item.uri)
+    request = types.CodeActionParams(document, types.Range(cursor, cursor), context)
+    actions = await editor.text_document_code_action_async(request) or []
+    await editor.shutdown_async(None)
+    editor.exit(None)
+    await editor.stop()
+    return [edit.new_text for action in actions for edit in action.edit.changes[item.uri]]
+
+
+def test_topics_that_share_a_variable_have_a_quick_fix(tree: Tree) -> None:
+    topics = "".join(
+        f'resource "kafka_topic" "{name}" {{\n  name = "{name}"\n  replication_factor = 1\n'
+        '  config = { "min.insync.replicas" = var.isr }\n}\n'
+        for name in ("orders", "payments")
+    )
+    cluster = 'resource "aws_msk_cluster" "shop" {\n  number_of_broker_nodes = 3\n}\n'
+    directory = tree({"main.tf": topics + cluster + 'variable "isr" { default = 1 }\n'})
+
+    lines = asyncio.run(asyncio.wait_for(_quick_fixes(directory / "main.tf", 2), 300))
+
+    assert "  replication_factor = 3\n" in lines
+
+
 def test_low_violations_in_development_get_no_diagnostic(tree: Tree) -> None:
     directory = tree(
         {

@@ -56,6 +56,44 @@ def test_objection_to_one_topic_does_not_stop_the_others() -> None:
     assert ["min.insync.replicas: 2" in text for text in texts] == [False, True, False, True]
 
 
+def topic(name: str, cluster: str, settings: str) -> str:
+    return (
+        "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\n"
+        f"metadata:\n  name: {name}\n  labels:\n    strimzi.io/cluster: {cluster}\n"
+        f"spec:\n  partitions: 3\n  replicas: 3\n{settings}"
+    )
+
+
+SMALL_SEGMENTS = "  config:\n    segment.bytes: 1000\n"
+SMALL_RETENTION = "    retention.bytes: 1000\n"
+
+
+def test_objection_does_not_reach_a_topic_of_that_name_in_another_cluster() -> None:
+    shop = SHAPES["strimzi_files"](0)["kafka.yaml"]
+    bank = shop.replace("shop", "bank").replace("name: nodes", "name: others")
+    topics = topic("events", "shop", SMALL_SEGMENTS)
+    topics += topic("other", "bank", f"  topicName: events\n{SMALL_SEGMENTS}{SMALL_RETENTION}")
+    write(Path(), {"kafka.yaml": f"{shop}---\n{bank}{topics}"})
+
+    run_cli("fix", "--write", "--unsafe", "--select", "topic-value-hazardous")
+
+    text = Path("kafka.yaml").read_text()
+    assert text.count("segment.bytes") == 1
+    assert text.endswith(SMALL_SEGMENTS + SMALL_RETENTION)
+
+
+def test_problem_that_one_topic_loses_is_no_excuse_for_another() -> None:
+    topics = topic("a", "shop", SMALL_SEGMENTS + SMALL_RETENTION) + topic(
+        "b", "shop", SMALL_SEGMENTS
+    )
+    topics += topic("c", "shop", "  config:\n    retention.bytes: 100000000\n")
+    write(Path(), {"kafka.yaml": SHAPES["strimzi_files"](0)["kafka.yaml"] + topics})
+
+    words = " ".join(run_cli("check", "--full").stdout.split())
+
+    assert "would cause topic-segment-retention-mismatch/segment-large" in words
+
+
 @pytest.mark.parametrize("configuration", ["{}", "clusters: {shop: {path: .}}"])
 def test_hint_for_a_large_cluster_needs_no_trial(
     count_reads: CountReads, configuration: str
