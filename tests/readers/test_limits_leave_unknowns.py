@@ -38,10 +38,10 @@ def test_instances_beyond_the_limit(tree: Tree) -> None:
           bootstrap_servers = split(",", aws_msk_cluster.orders.bootstrap_brokers_sasl_iam)
         }
         resource "kafka_topic" "shard" {
-          count              = 1001
+          count              = 5001
           name               = "shard-${count.index}"
           partitions         = 3
-          replication_factor = count.index == 1000 ? 1 : 3
+          replication_factor = count.index == 5000 ? 1 : 3
         }
     """
     tree({**example("msk"), "topics.tf": topics})

@@ -45,6 +45,17 @@ spec:
   roles: [broker, controller]
   storage: {type: persistent-claim, size: 100Gi}
 """
+MANIFEST = """\
+resource "kubernetes_manifest" "topic" {
+  count = 900
+  manifest = {
+    apiVersion = "kafka.strimzi.io/v1"
+    kind       = "KafkaTopic"
+    metadata   = { name = "t${count.index}", labels = { "strimzi.io/cluster" = "orders" } }
+  }
+}
+"""
+FILLER = 'resource "aws_ssm_parameter" "flag" {\n  count = 4500\n}\n'
 
 
 def topic(repetition: str, name: str = '"orders"', replicas: str = "3") -> str:
@@ -52,6 +63,12 @@ def topic(repetition: str, name: str = '"orders"', replicas: str = "3") -> str:
         f'resource "kafka_topic" "this" {{\n  {repetition}\n  name = {name}\n'
         f"  partitions = 6\n  replication_factor = {replicas}\n}}\n"
     )
+
+
+def beyond_the_limit(module: str, directory: str = "") -> dict[str, str]:
+    """Return the files of a root module that calls another one 900 times."""
+    call = 'module "a" {\n  source = "./a"\n  count = 900\n}\n'
+    return {f"{directory}topics.tf": call, f"{directory}a/main.tf": module}
 
 
 def replicas_by_name(count: int) -> dict[str, int]:
@@ -121,14 +138,7 @@ def test_the_limit_on_instances_grows_with_each_kind_of_file(
 @pytest.mark.parametrize(
     ("files", "message"),
     [
-        ({"topics.tf": topic("count = 1000000000")}, "more than 5,000 resources and module calls"),
-        (
-            {
-                "topics.tf": 'module "a" {\n  source = "./a"\n  count = 900\n}\n',
-                "a/main.tf": topic("count = 900"),
-            },
-            "more than 5,000 resources and module calls",
-        ),
+        (beyond_the_limit(topic("count = 900")), "more than 5,000 resources and module calls"),
         (
             {
                 "topics.tf": topic('for_each = try(yamldecode(file("topics.yaml")), {})'),
@@ -139,12 +149,13 @@ def test_the_limit_on_instances_grows_with_each_kind_of_file(
         (
             {
                 "a.tf": 'provider "aws" {\n  region = kafka_topic.this[0].name\n}\n',
-                "topics.tf": topic("count = 6000"),
+                "b.tf": FILLER,
+                "topics.tf": topic("count = 900"),
             },
             "more than 5,000 resources and module calls",
         ),
     ],
-    ids=["count", "count of counts", "try around a limit", "first met in a provider"],
+    ids=["count of counts", "try around a limit", "first met in a provider"],
 )
 def test_module_beyond_a_limit_is_incomplete(
     audit: Audit, files: dict[str, str], message: str
@@ -201,7 +212,58 @@ def test_topics_beyond_a_limit_leave_the_cluster_of_another_module_unknown(audit
     files = {"msk/main.tf": CLUSTER.replace("}", f"  {zones}", 1)}
     assert topic_statuses(audit(files)) == {"met"}
 
-    report = audit({**files, "topics/main.tf": topic("count = 6000")})
+    report = audit(files | beyond_the_limit(topic("count = 900"), "topics/"))
+
+    assert topic_statuses(report) == {"unknown"}
+    assert len(report.notices) == 1
+
+
+@pytest.mark.parametrize("module", [topic("count = 900"), MANIFEST], ids=["provider", "manifest"])
+def test_terraform_beyond_a_limit_leaves_a_strimzi_cluster_unknown(
+    audit: Audit, module: str
+) -> None:
+    provider = 'provider "kafka" {\n  bootstrap_servers = ["orders-kafka-bootstrap:9093"]\n}\n'
+    files = {"kafka.yaml": STRIMZI, "topics/main.tf": provider}
+
+    report = audit(files | beyond_the_limit(module, "topics/"))
+
+    assert topic_statuses(report) == {"unknown"}
+    assert len(report.notices) == 1
+
+
+def test_large_block_beyond_the_limit_leaves_the_others_checked(audit: Audit) -> None:
+    unrelated = 'resource "aws_ssm_parameter" "flag" {\n  count = 1000000000\n}\n'
+
+    report = check(audit, {"main.tf": CLUSTER + unrelated + topic("", '"unsafe"', "1")})
+
+    assert reports_last_topic(report)
+
+
+def test_each_module_instance_may_get_all_topics(audit: Audit) -> None:
+    call = """module "t" {
+      source   = "./topic"
+      for_each = var.topics
+      name     = each.key
+      topics   = var.topics
+    }"""
+    module = 'variable "name" {}\nvariable "topics" {\n  type = map(number)\n}\n'
+    files = {
+        "main.tf": CLUSTER + call,
+        "topic/main.tf": module + topic("", "var.name", "var.topics[var.name]"),
+        "terraform.tfvars": f"topics = {json.dumps(replicas_by_name(500))}",
+    }
+
+    assert reports_last_topic(check(audit, files))
+
+
+@pytest.mark.parametrize("rest", ["[" * 300 + "]" * 300, "[}"], ids=["limit", "syntax"])
+def test_unparsed_topic_in_json_leaves_its_cluster_unknown(audit: Audit, rest: str) -> None:
+    manifest = (
+        '{"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaTopic", "metadata": {"name": "a", '
+        f'"labels": {{"strimzi.io/cluster": "orders"}}}}, "status": {rest}}}'
+    )
+
+    report = audit({"kafka.yaml": STRIMZI, "exported/topic.json": manifest})
 
     assert topic_statuses(report) == {"unknown"}
     assert len(report.notices) == 1

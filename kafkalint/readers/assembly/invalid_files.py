@@ -14,6 +14,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.addresses import MEMBERSHIP_KEYS
+from kafkalint.model.facts.listeners.client_connections import mentions_broker
 from kafkalint.model.inputs import Caveat, UnreadInput, repair_advice
 from kafkalint.readers import alerts, ansible, helm, terraform
 from kafkalint.readers.commands import (
@@ -32,8 +33,7 @@ from kafkalint.workspace.environment_files import environment_of, environment_wo
 from kafkalint.workspace.workspace import InvalidFile
 
 _KIND = regex(r"(?m)^kind:\W{0,9}(\w+)")
-_ITEMS = regex(r'(?m)^items:|"items"\s*+:')
-_MEMBER_KIND = regex(r'\bkind"?:\W{0,9}Kafka(?:Topic|User)\b')
+_MEMBER_KIND = regex(r'\bkind"?\s*+[:=]\W{0,9}Kafka(?:Topic|User)\b')
 _NAMESPACE = regex(r"\bnamespace:[ \t\"']*[\w-]+")
 _NAME = regex(r"[\w./-]+")
 """A whole name, so that `kafka` is not found in `kafka.strimzi.io` or in an image."""
@@ -65,7 +65,11 @@ def affected_clusters(file: InvalidFile, clusters: Sequence[Cluster]) -> list[Cl
             files = (cluster.anchor.path, *cluster.files)
             depths[cluster] = max(shared_depth(file.path, path) for path in files)
     nearest = max(depths.values(), default=0)
-    return [cluster for cluster, depth in depths.items() if depth == nearest]
+    return [
+        cluster
+        for cluster in clusters
+        if depths.get(cluster) == nearest or _manages_topics_of(file, cluster)
+    ]
 
 
 def with_invalid_file(cluster: Cluster, file: InvalidFile) -> Cluster:
@@ -185,12 +189,21 @@ def _may_extend(file: InvalidFile, cluster: Cluster) -> bool:
     return _may_pass_values(file, cluster) or _may_add_resources(file, cluster)
 
 
+def _manages_topics_of(file: InvalidFile, cluster: Cluster) -> bool:
+    """Return whether Terraform's topics or ACLs are for a cluster that another tool deploys."""
+    if not _TOPIC_OR_ACL.search(file.content) or not _is_for_environment(file, cluster):
+        return False
+    if platform_of(cluster).runs_on_kubernetes and _refers_to(file, cluster):
+        return True
+    return mentions_broker(file.content, cluster)
+
+
 def _may_add_resources(file: InvalidFile, cluster: Cluster) -> bool:
     """Return whether a manifest may hold Kubernetes resources of a cluster."""
     kinds = _kinds(file)
     if kinds & _DEPLOYMENT_KINDS or not platform_of(cluster).runs_on_kubernetes:
         return False
-    if _is_list_of_members(file) and _refers_to(file, cluster):
+    if _has_nested_members(file) and _refers_to(file, cluster):
         return True
     if not kinds:
         return False
@@ -200,9 +213,9 @@ def _may_add_resources(file: InvalidFile, cluster: Cluster) -> bool:
     return file.mentions_kafka and _is_beside(file, cluster)
 
 
-def _is_list_of_members(file: InvalidFile) -> bool:
-    """Return whether a file lists topics or users, as `kubectl get` does in YAML or JSON."""
-    return bool(_ITEMS.search(file.content) and _MEMBER_KIND.search(file.content))
+def _has_nested_members(file: InvalidFile) -> bool:
+    """Return whether a file has topics or users other than as YAML documents."""
+    return not _kinds(file) - {"List"} and _MEMBER_KIND.search(file.content) is not None
 
 
 def _may_be_sibling(file: InvalidFile, cluster: Cluster) -> bool:

@@ -362,7 +362,7 @@ class _Deployer(NamedTuple):
         if unit.deploys_remote_kafka and not unit.published:
             inputs = supplied.fallback | supplied.overriding
             root.remote_calls.append(Resource("module", "module", unit.anchor, inputs))
-        return root, _build_stack(root)
+        return root, _build_stack(root, self.graph)
 
     def deploy_roots(
         self, files: Sequence[SourceFile], usage: _TerragruntUsage
@@ -414,7 +414,7 @@ class _Deployer(NamedTuple):
         configuration = self.loader.load(directory)
         for supplied in variable_sets(configuration, self.loader.workspace, self.variables):
             root = RootModule(directory, self.loader, supplied, in_units)
-            stack = _build_stack(root)
+            stack = _build_stack(root, self.graph)
             yield root, stack
             if stack is None or not self.graph.may_declare_kafka(directory):
                 return
@@ -424,26 +424,26 @@ def _is_production(directory: str) -> bool:
     return environment_word(directory).lower() in PRODUCTION
 
 
-def _build_stack(root: RootModule) -> Stack | None:
+def _build_stack(root: RootModule, graph: ModuleGraph) -> Stack | None:
     try:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
         path = (root.configuration.files or [root.directory])[0]
         message = joined("; ", (problem.reason, root.plan_advice()))
         root.notices[Notice("unreadable", path, 0, message)] = None
-        for source in _files_for_other_cluster(root):
-            root.loader.workspace.record_unreadable(source, LimitExceeded(message, path=source))
+        _record_unevaluated(root, graph, LimitExceeded(message, path=path))
         return None
 
 
-def _files_for_other_cluster(root: RootModule) -> list[str]:
-    """Return the files with topics or ACLs of a root module that creates no cluster itself."""
-    configurations = [root.loader.load(directory) for directory in sorted(root.directories)]
-    blocks = [block for module in configurations for block in module.resources.values()]
-    if any(block.labels[0] in module_resources.CLUSTERS for block in blocks):
-        return []
-    members = (block for block in blocks if block.labels[0].endswith(("_topic", "_acl")))
-    return sorted({block.lines.text.path for block in members})
+def _record_unevaluated(root: RootModule, graph: ModuleGraph, problem: LimitExceeded) -> None:
+    """Record a root module that creates no cluster, since it may have the topics of another."""
+    directories = root.directories | graph.reached_from(root.directory)
+    modules = [root.loader.load(directory) for directory in sorted(directories)]
+    types = {type_ for module in modules for type_, _ in module.resources}
+    if types.isdisjoint(module_resources.CLUSTERS):
+        files = {path for module in modules for path in module.files}
+        others = files.union(root.read, root.supplied.source_paths()) - {problem.path}
+        root.loader.workspace.record_unreadable(problem.path, problem, sorted(others))
 
 
 class _ModuleScan(NamedTuple):
