@@ -87,7 +87,8 @@ def test_problem_that_one_topic_loses_is_no_excuse_for_another() -> None:
         "b", "shop", SMALL_SEGMENTS
     )
     topics += topic("c", "shop", "  config:\n    retention.bytes: 100000000\n")
-    write(Path(), {"kafka.yaml": SHAPES["strimzi_files"](0)["kafka.yaml"] + topics})
+    cluster = SHAPES["strimzi_files"](0)["kafka.yaml"].replace("enable: true", "enable: false")
+    write(Path(), {"kafka.yaml": cluster + topics})
 
     words = " ".join(run_cli("check", "--full").stdout.split())
 
