@@ -42,6 +42,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.network.aws.account import AuditedClusters
 from kafkalint.network.aws.calls import policy
 from kafkalint.network.client.settings import is_address_list
+from kafkalint.network.threads import abandon
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.model.running_state import SNAPSHOTS
 from kafkalint.readers.live.notices import snapshot_notices
@@ -243,7 +244,7 @@ def _audit_all(args: LiveArguments, audit_options: Options, rules: Sequence[Rule
                     report = _unread(problem, member.args, member.audit_options, rules)
                 reports[member.args.cluster] = report
     finally:
-        pool.shutdown(wait=False, cancel_futures=True)
+        abandon(pool)
     return merge_reports(reports, audit_options)
 
 

@@ -26,6 +26,7 @@ from kafkalint.network.collection import (
     topic_metadata,
 )
 from kafkalint.network.read_only_client import Reader, refusal
+from kafkalint.network.threads import abandon
 from kafkalint.readers.live.permissions import with_incomplete_lists
 from kafkalint.readers.live.snapshot import Broker, Plain, Refusal, Snapshot, storable
 
@@ -133,7 +134,7 @@ def take(
                     pending = beginning.result()
                 progress(", ".join(pending.values()))
     finally:
-        pool.shutdown(wait=False, cancel_futures=True)
+        abandon(pool)
         reading.close()
     if not reading.pieces:
         raise UnreachableCluster(because(verbatim(", ".join(settings.bootstrap)), LATE))

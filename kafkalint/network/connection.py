@@ -34,6 +34,7 @@ from kafkalint.network.connection_problems import (
     socket_problem,
 )
 from kafkalint.network.probing import answers, offered_mechanisms
+from kafkalint.network.threads import abandon
 from kafkalint.readers.live.permissions import IAM_CONNECT
 
 SECONDS = 3.0
@@ -93,7 +94,7 @@ def connect(settings: Settings, seconds: float = SECONDS) -> ReachableBrokers:
                 except ConnectionProblem as problem:
                     problems[address] = problem
     finally:
-        pool.shutdown(wait=False, cancel_futures=True)
+        abandon(pool)
     failure = _combine_problems([problems[address] for address in addresses])
     failure.remedy = "\n  ".join(filter(None, (failure.remedy, *settings.hints)))
     raise failure
@@ -128,7 +129,7 @@ def _reached(
         pool = ThreadPoolExecutor(len(batch))
         tried = {number: pool.submit(contact, named[number]) for number in batch}
         done = wait(tried.values(), 1.5 * seconds).done  # of several steps, rarely two are slow
-        pool.shutdown(wait=False, cancel_futures=True)
+        abandon(pool)
         for number, trial in tried.items():
             late = socket_problem(named[number], TimeoutError())
             results[number] = trial.result() if trial in done else late

@@ -34,6 +34,7 @@ from kafkalint.network.client.single_connection import (
     SaslRefusedError,
     context_for,
 )
+from kafkalint.network.threads import abandon
 from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.readers.live.snapshot import Permission, Refusal
 
@@ -173,7 +174,7 @@ class Reader:
                     return finished.result()
                 error = problem
         finally:
-            pool.shutdown(wait=False, cancel_futures=True)
+            abandon(pool)
         raise error
 
     def _addresses(self, broker: int | None, turn: int = 0) -> list[Address]:

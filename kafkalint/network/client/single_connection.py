@@ -36,6 +36,7 @@ from kafkalint.network.client.sasl import (
     kerberos_log_in,
     token_provider,
 )
+from kafkalint.network.threads import abandon
 
 _logger = logging.getLogger(__name__)
 
@@ -143,7 +144,7 @@ def resolve(address: Address, seconds: float) -> list[Any]:
     except (socket.gaierror, UnicodeError) as problem:
         _UNRESOLVED[address] = getattr(problem, "strerror", None) or str(problem)
     finally:
-        pool.shutdown(wait=False, cancel_futures=True)
+        abandon(pool)
     raise UnresolvedError(_UNRESOLVED[address])
 
 
