@@ -82,7 +82,7 @@ def test_objection_does_not_reach_a_topic_of_that_name_in_another_cluster() -> N
     assert text.endswith(SMALL_SEGMENTS + SMALL_RETENTION)
 
 
-def test_problem_that_one_topic_loses_is_no_excuse_for_another() -> None:
+def test_problem_that_one_topic_loses_is_still_new_for_another() -> None:
     topics = topic("a", "shop", SMALL_SEGMENTS + SMALL_RETENTION) + topic(
         "b", "shop", SMALL_SEGMENTS
     )
