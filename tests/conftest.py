@@ -18,6 +18,8 @@ from real_kafka_summary import (  # noqa: F401
     pytest_testnodedown,
 )
 
+from kafkalint.core import limits
+
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 # Virtual environments that tests create get the pinned versions too.
 os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
@@ -92,6 +94,11 @@ def cli(tree: Tree) -> Cli:
 def multitool() -> Multitool:
     """Install and return the SARIF Multitool, Microsoft's validator of SARIF files."""
     return install()
+
+
+def pytest_sessionstart() -> None:
+    """Raise the limit of memory, which is meant for one command, in a process that runs many."""
+    limits.MAX_PROCESS_BYTES = 6 << 30
 
 
 def pytest_collection_finish() -> None:

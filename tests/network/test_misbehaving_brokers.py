@@ -328,7 +328,7 @@ def test_only_hosts_of_the_metadata_are_probed(
 
 
 def test_memory_is_limited(cluster: ClusterFactory, monkeypatch: pytest.MonkeyPatch) -> None:
-    greedy = cluster_reading.Task("quotas", "DescribeClientQuotas", lambda *_: bytearray(3 << 30))
+    greedy = cluster_reading.Task("quotas", "DescribeClientQuotas", lambda *_: bytearray(7 << 30))
     monkeypatch.setattr(cluster_reading, "_TASKS", (greedy,))
 
     snapshot = take(Settings(cluster().bootstrap), TOTAL_TIMEOUT, CALL_TIMEOUT, probe=False)

@@ -94,6 +94,7 @@ def test_wheel_produces_the_same_report(installed: Path, checkout: Path, tmp_pat
     here: Any = json.loads(run_program(sys.executable, *command, cwd=checkout))
     there = json.loads(run_program(installed, *command, cwd=tmp_path))
     assert here["findings"]
+    here.pop("commit", None)  # The copy is in no repository.
     assert there == here
 
 
