@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from ipaddress import ip_address
-from posixpath import commonprefix
 
+from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 
@@ -112,7 +112,7 @@ def _is_typo(short: str, long: str) -> bool:
     if len(short) == len(long):
         differing = "".join(a + b for a, b in zip(short, long, strict=True) if a != b)
         return len(differing) == 4 and differing.isalpha() and differing == differing[::-1]
-    added = len(commonprefix([short, long]))
+    added = len(common_prefix([short, long]))
     return long[added].isalpha() and long[added + 1 :] == short[added:]
 
 

@@ -11,9 +11,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from itertools import pairwise
-from posixpath import basename, commonprefix, dirname, join
+from posixpath import basename, dirname, join
 
 from kafkalint.core.phrases import phrase
+from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.readers.commands.overrides import STARTS_KAFKA
@@ -129,7 +130,7 @@ def unit_of(files: ServiceFiles, properties_path: str) -> ServiceUnit:
         pattern = _properties_pattern(files, unit)
         if not fnmatchcase(basename(properties_path), basename(pattern)):
             continue
-        shared_end = commonprefix([pattern.split("/")[::-1], properties_path.split("/")[::-1]])
+        shared_end = common_prefix([pattern.split("/")[::-1], properties_path.split("/")[::-1]])
         is_adjacent = dirname(path) == dirname(properties_path)
         by_rank.setdefault((len(shared_end), is_adjacent), []).append(unit)
     best = by_rank[max(by_rank)] if by_rank else []

@@ -10,9 +10,9 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from io import BytesIO
-from posixpath import commonprefix
 from typing import NamedTuple
 
+from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import HIDDEN, MASK
 from kafkalint.core.visible import visible
 from kafkalint.engine.edits import Edit, cut_at_comments
@@ -150,7 +150,8 @@ class _File:
         if without_secrets in (line, without_values):
             return without_values
         # A masked value can be the name that identifies a later one as a secret.
-        return commonprefix([without_secrets, without_values]).removesuffix(HIDDEN) + HIDDEN
+        shown = "".join(common_prefix([without_secrets, without_values]))
+        return shown.removesuffix(HIDDEN) + HIDDEN
 
     def _without_possible_credentials(self, line: str, masked_line: str) -> str:
         for word in possible_credentials.find(line):

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import product
-from posixpath import basename, commonprefix, dirname, join, normpath
+from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core.paths import parents
+from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import all_origins
@@ -71,7 +72,7 @@ def started_file(start: CommandEffect, files: Iterable[str]) -> str:
     shortest = 2 if is_installed else 1
     by_rank: dict[tuple[int, int], list[str]] = {}
     for file in files:
-        ending = commonprefix([names, file.split("/")[::-1]])
+        ending = common_prefix([names, file.split("/")[::-1]])
         if len(ending) >= shortest:
             rank = len(ending), shared_depth(start.origin.path, file)
             by_rank.setdefault(rank, []).append(file)
