@@ -27,10 +27,10 @@ from typing import Any, NamedTuple
 import yaml
 
 from kafkalint.core.package_data import json_table
+from kafkalint.interpreters.stacks.resource import wrap
 from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
 from kafkalint.model.cluster import is_within
 from kafkalint.readers.cloud import aws_shapes
-from kafkalint.readers.cloud.resource import wrap
 
 SAMPLES = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
 SOURCE = "registry.terraform.io/hashicorp/aws"

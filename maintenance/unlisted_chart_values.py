@@ -17,8 +17,8 @@ from dataclasses import replace
 import yaml
 
 from kafkalint.core.values import Span
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.knowledge import charts
-from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax.tree_node import Scalar, nested
 
 CHART = "bitnami/kafka"

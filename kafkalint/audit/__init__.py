@@ -43,7 +43,7 @@ audited files goes through `workspace/disk.py`. The whole base is audited, unles
 was used by the head or claimed in the base.
 
 If there is no cluster, `hints` fills `Report.hints` from the files that discovery saw
-(`readers/input_hints.py`). Hints are printed like notices, but are kept apart because they affect
+(`audit/input_hints.py`). Hints are printed like notices, but are kept apart because they affect
 neither the exit status nor a comparison.
 
 To verify an edit, only the declared units and the discovered clusters with the edited files are

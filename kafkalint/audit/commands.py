@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import cache, partial
 from posixpath import basename
 
+from kafkalint.assembly.mounts import with_script_edits
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.reading import ClustersByUnit
 from kafkalint.core import crashes
@@ -18,12 +19,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model import Cluster, Topic
-from kafkalint.model.commands import CommandEffect, DeployedEffect
-from kafkalint.model.facts.durability import reaches
-from kafkalint.model.inputs import UnreadInput
-from kafkalint.readers.assembly.mounts import with_script_edits
-from kafkalint.readers.commands import (
+from kafkalint.interpreters.commands import (
     ADMIN_TOOLS,
     SERVER,
     SERVER_FILES,
@@ -36,8 +32,12 @@ from kafkalint.readers.commands import (
     shared_depth,
     topics,
 )
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.commands.invocations import EDITORS, Script
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.commands.invocations import EDITORS, Script
+from kafkalint.model import Cluster, Topic
+from kafkalint.model.commands import CommandEffect, DeployedEffect
+from kafkalint.model.facts.durability import reaches
+from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.interface import SourceFile, Workspace
 from kafkalint.readers.unsupported_formats import sets_up_machine
 from kafkalint.syntax import failures

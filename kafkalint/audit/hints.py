@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.audit import input_hints
 from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts
 from kafkalint.core import paths as local_paths
@@ -12,7 +13,6 @@ from kafkalint.core.notices import Notice, hint
 from kafkalint.core.phrases import phrase
 from kafkalint.core.render_commands import advised_pipeline
 from kafkalint.core.values import PIPED
-from kafkalint.readers import input_hints
 from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.workspace import disk
 from kafkalint.workspace.workspace import as_utf8, report_path

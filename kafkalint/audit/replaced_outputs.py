@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from kafkalint.assembly.outputs import describes
 from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
@@ -14,7 +15,6 @@ from kafkalint.engine.findings import Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly.outputs import describes
 
 
 def contradictions(replaced: Sequence[Cluster], report: Report) -> list[Notice]:

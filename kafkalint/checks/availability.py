@@ -18,17 +18,17 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     writes_survive_broker_loss,
     writes_survive_zone_loss,
 )
-from kafkalint.model.facts.availability.racks import (
-    brokers_without_rack,
-    is_on_one_machine,
-    max_machines_by_address,
-    zone_count,
-)
 from kafkalint.model.facts.availability.running_losses import DomainKind, losses
 from kafkalint.model.facts.durability import two_zones_suffice
 from kafkalint.model.facts.health.partition_state import is_placed, partitions_sharing_racks
 from kafkalint.model.facts.nodes import brokers, described_process_count, has_one_broker
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import (
+    brokers_without_rack,
+    is_on_one_machine,
+    max_machines_by_address,
+    zone_count,
+)
 from kafkalint.model.facts.topics import used_topics
 
 

@@ -24,8 +24,7 @@ from kafkalint.model import (
     Topic,
 )
 from kafkalint.model.facts import fact, once_per_key, subject
-from kafkalint.model.facts.availability.failure_formulas import quorum_continues
-from kafkalint.model.facts.availability.racks import rack
+from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.health import running_cluster
 from kafkalint.model.facts.health.partition_state import (
     PartitionProblem,
@@ -48,6 +47,7 @@ from kafkalint.model.facts.health.running_cluster import (
 )
 from kafkalint.model.facts.nodes import brokers, controllers, is_controller
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import rack
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.data_directories import all_directories
 from kafkalint.model.facts.storage.disk_capacity import (

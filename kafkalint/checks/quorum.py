@@ -24,7 +24,7 @@ from kafkalint.model import Cluster, Container, Member, Node, Quorum, Voter
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, Address
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.availability import failure_formulas as failure
+from kafkalint.model.facts import failure_formulas as failure
 from kafkalint.model.facts.availability.controller_discovery import (
     controller_endpoints,
     loopback_controller_endpoints,
@@ -36,7 +36,6 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     votes_by_host,
     votes_by_zone,
 )
-from kafkalint.model.facts.availability.racks import zone_count
 from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum
 from kafkalint.model.facts.listeners.client_connections import container_names, service_defect
 from kafkalint.model.facts.listeners.container_ports import has_own_network
@@ -54,6 +53,7 @@ from kafkalint.model.facts.nodes import (
     runs,
 )
 from kafkalint.model.facts.quorum import UNSET_ID, VOTER, node_id, quorum
+from kafkalint.model.facts.racks import zone_count
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.syntax.placeholders import may_stand_for, placeholder
 

@@ -10,6 +10,7 @@ from itertools import chain
 
 import click
 
+from kafkalint.assembly.report_scope import is_about_unattached_alerts
 from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.audit.configuration import NAME, NAMES
 from kafkalint.cli import options
@@ -24,7 +25,6 @@ from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import AUTO, Report
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly.report_scope import is_about_unattached_alerts
 from kafkalint.reporters.localization import plural
 from kafkalint.workspace import disk, writing
 

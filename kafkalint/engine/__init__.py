@@ -13,11 +13,11 @@ Each violation of a readiness requirement is decided once, by a rule:
    bug notice. A gap in the rules therefore cannot produce a ✓.
 5. A `Caveat` of the cluster, which is a key or a command that was not evaluated, turns "met" into
    "unknown". Unlike `UnreadInput` it changes no value and no finding. Readers get those for keys
-   from `readers/key_tables.py`.
+   from `interpreters/key_tables.py`.
 
 With `live --against`, all rules also run on the files, and their failures become findings of the
 running cluster unless it refutes them (`evaluation/refutation.py`). In addition,
-`readers/assembly/supplements.py` completes the running model: hidden values come from the files,
+`assembly/supplements.py` completes the running model: hidden values come from the files,
 and so do the settings of unread nodes, on which only the rules of requirements run.
 `readiness/sources.py` marks a ✓ that rests on the files or covers only the brokers.
 

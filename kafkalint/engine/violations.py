@@ -16,8 +16,8 @@ from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.findings import FOR_PRODUCTION
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of
-from kafkalint.model.facts.availability.racks import spreads_itself
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.racks import spreads_itself
 
 _DECIDED_WITHOUT_BROKERS: tuple[RequirementId, ...] = ("quorum", "replication", "min-isr")
 _OUT_OF_SERVICE = "cluster-unusable"

@@ -15,6 +15,7 @@ from kafkalint.core.phrases import NO_REASON, Argument, Reason, joined, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.commands import is_test_or_documentation
 from kafkalint.knowledge.broker_markers import (
     BROKER,
     BROKER_SETTING,
@@ -31,14 +32,13 @@ from kafkalint.knowledge.broker_markers import (
 )
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import StackState
-from kafkalint.readers.commands import is_test_or_documentation
 from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
-from kafkalint.readers.nearby_files import mention_of, referring_files
-from kafkalint.readers.pulumi_previews import production_preview
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import is_for_ci
 from kafkalint.workspace.exclusion import is_program
+from kafkalint.workspace.nearby_files import mention_of, referring_files
+from kafkalint.workspace.pulumi_previews import production_preview
 
 NAME = "unsupported formats"
 
@@ -218,7 +218,7 @@ def _jsonnet_formats(path: str, command: str) -> Iterator[_Format]:
 
 
 def _has_broker_container(path: str, workspace: Workspace) -> bool:
-    from kafkalint.readers.kubernetes import openshift_templates  # only if there is a template
+    from kafkalint.interpreters.containers import openshift_templates  # only if there is a template
 
     text = read_or_none(workspace, path)
     return text is not None and openshift_templates.has_broker(text)
@@ -260,7 +260,7 @@ def _has_namesake(definition: str, script: str, workspace: Workspace) -> bool:
 
 
 def _has_own_broker(text: Text) -> bool:
-    from kafkalint.readers.commands import broker_setup  # only if there is such a script
+    from kafkalint.interpreters.commands import broker_setup  # only if there is such a script
 
     content = _COMMENT.sub(b"", text.plain.encode(errors="replace"))
     return bool(_compiled(_OWN_SETTINGS).search(content)) or broker_setup.has_own_broker(text)
@@ -268,7 +268,7 @@ def _has_own_broker(text: Text) -> bool:
 
 def _deploys_broker(path: str, workspace: Workspace) -> bool:
     """Return whether a script sets up and starts a broker, but not for tests, CI or an image."""
-    from kafkalint.readers.commands import broker_setup
+    from kafkalint.interpreters.commands import broker_setup
 
     text = read_or_none(workspace, path)
     if text is None or is_test_or_documentation(path) or _is_for_tooling(path):

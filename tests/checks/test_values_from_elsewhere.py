@@ -8,7 +8,7 @@ import pytest
 import yaml
 from invocation import Audit, audit_files
 
-from kafkalint.model.facts.availability.racks import zone
+from kafkalint.model.facts.racks import zone
 
 pytestmark = pytest.mark.usefixtures("tree")
 

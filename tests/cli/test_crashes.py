@@ -19,11 +19,10 @@ from kafkalint.engine import environments, readiness
 from kafkalint.engine.comparison import effects
 from kafkalint.engine.evaluation import grouping, ordering
 from kafkalint.engine.findings import Finding, Report
-from kafkalint.model import Cluster
+from kafkalint.model import Cluster, identity
 from kafkalint.model.facts import SUBJECTS, topics
 from kafkalint.model.facts.availability import failure_outcomes
 from kafkalint.readers import compose, terraform
-from kafkalint.readers.assembly import identity
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic, to_json
 from kafkalint.reporters import html

@@ -16,7 +16,7 @@ from kafkalint.core.phrases import NO_REASON, joined, phrase, templates, verbati
 from kafkalint.core.unknown_reasons import because, missing_file
 from kafkalint.core.values import Undecided, known, unknown
 from kafkalint.core.visible import visible
-from kafkalint.readers.cloud.resource import referenced_name
+from kafkalint.interpreters.stacks.resource import referenced_name
 from kafkalint.reporters.redaction import Redaction
 
 

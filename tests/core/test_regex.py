@@ -41,7 +41,7 @@ QUADRATIC = re.compile("a+b")
 """A minimal pattern with quadratic search time, from which the tests derive their time limit."""
 BOUNDED = {
     ("kafkalint.syntax.semver", "_HYPHEN_RANGE"),  # at most 512 characters, as in Helm
-    ("kafkalint.readers.scripts.sed", "_PATTERN_TOKEN"),  # at most `MAX_PATTERN` characters
+    ("kafkalint.interpreters.scripts.sed", "_PATTERN_TOKEN"),  # at most `MAX_PATTERN` characters
 }
 """The regular expressions that may be slow, because their callers limit the input's length."""
 

@@ -37,9 +37,10 @@ from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
-from kafkalint.model.facts.availability import failure_formulas, failure_outcomes, running_losses
-from kafkalint.model.facts.availability.racks import zone_sizes
+from kafkalint.model.facts import failure_formulas
+from kafkalint.model.facts.availability import failure_outcomes, running_losses
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import zone_sizes
 from kafkalint.model.facts.topics import (
     DEFAULT_TOPIC,
     effective_min_isr,

@@ -39,6 +39,6 @@ def test_help_imports_neither_a_command_nor_the_model(checkout: Path) -> None:
 def test_compose_file_without_commands_imports_no_script_evaluator(checkout: Path) -> None:
     modules = imported_modules(checkout, "check", "examples/webshop/compose.yml", "--fail-on=never")
 
-    assert "kafkalint.readers.containers.members" in modules
-    assert "kafkalint.readers.scripts.files" not in modules
+    assert "kafkalint.interpreters.containers.members" in modules
+    assert "kafkalint.interpreters.scripts.files" not in modules
     assert "kafkalint.cli.pages" not in modules

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 import pytest
 from invocation import audit_files
 
-from kafkalint.readers.commands.broker_setup import unread_edit
+from kafkalint.interpreters.commands.broker_setup import unread_edit
 
 pytestmark = pytest.mark.usefixtures("tree")
 

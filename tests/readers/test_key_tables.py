@@ -12,7 +12,7 @@ from directories import Tree, commit
 from invocation import Cli
 
 from kafkalint.core.package_data import data_dir
-from kafkalint.readers.key_tables import key_table
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 

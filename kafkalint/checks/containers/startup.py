@@ -34,7 +34,7 @@ from kafkalint.model import (
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.availability.failure_formulas import quorum_continues
+from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.listeners.container_ports import (
     default_port,
     has_own_network,

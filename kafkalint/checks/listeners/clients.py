@@ -32,6 +32,7 @@ from kafkalint.model.addresses import Address, match_origins, servers
 from kafkalint.model.clients import unsecured_connectors
 from kafkalint.model.exporter_options import ExporterOptions
 from kafkalint.model.facts.authentication import login_modules, mechanisms, rejected_user
+from kafkalint.model.facts.exporter_connections import options_mismatch
 from kafkalint.model.facts.listeners.client_connections import (
     SCHEME,
     broker_by_host,
@@ -49,7 +50,6 @@ from kafkalint.model.facts.listeners.container_ports import (
     is_overridable,
     listens_on,
 )
-from kafkalint.model.facts.listeners.exporter_connections import options_mismatch
 from kafkalint.model.facts.listeners.resolution import PROTOCOLS, listeners
 from kafkalint.model.facts.nodes import is_broker, may_name_container
 from kafkalint.syntax.placeholders import placeholder

@@ -18,7 +18,7 @@ from kafkalint.core.values import Value, absent, all_of, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Node, RelatedService, ScrapeTarget
 from kafkalint.model.exporter_options import EXPORTER, ExporterOptions
-from kafkalint.model.facts.listeners.exporter_connections import options_mismatch
+from kafkalint.model.facts.exporter_connections import options_mismatch
 from kafkalint.model.facts.monitoring import exporter_of, may_be_member
 from kafkalint.syntax.placeholders import placeholder
 

@@ -25,10 +25,10 @@ _GENERAL = "Fields"
 _OTHER = "Other fields"
 _SECTIONS = {
     "Nodes, quorum and platform": ("nodes", "quorum", "zookeeper", "controller_discovery"),
-    "Zones and failures": ("availability", "recommendations"),
+    "Zones and failures": ("availability", "racks", "recommendations"),
     "Topics and replication": ("topics", "durability"),
     "Storage": ("storage",),
-    "Listeners": ("listeners", "listener_migration"),
+    "Listeners": ("listeners", "listener_migration", "exporter_connections"),
     "Security": (
         *("encryption", "authentication", "authorization", "authorizer", "effective_access"),
         *("secrets", "security_target"),

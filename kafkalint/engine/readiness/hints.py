@@ -17,7 +17,7 @@ from kafkalint.core.values import is_piped
 from kafkalint.engine.readiness.sources import as_code
 from kafkalint.engine.requirements import Assessment, Checklist, Status
 from kafkalint.model import Cluster, Unit, platform_of
-from kafkalint.model.facts.availability import racks
+from kafkalint.model.facts import racks
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id, quorum
 from kafkalint.model.facts.settings import text_of

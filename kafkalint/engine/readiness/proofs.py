@@ -30,9 +30,9 @@ from kafkalint.engine.requirements import Assessment, EvidenceValue, Status
 from kafkalint.engine.violations import Violations, is_provided, lacks_brokers
 from kafkalint.knowledge.platforms import defaults_by_zones, is_undocumented_default
 from kafkalint.model import Cluster, Listener, Node, Quorum, Topic, platform_of
-from kafkalint.model.facts import authorization, nodes
+from kafkalint.model.facts import authorization, nodes, racks
 from kafkalint.model.facts.authentication import must_authenticate, requires_authentication
-from kafkalint.model.facts.availability import failure_outcomes, racks, running_losses
+from kafkalint.model.facts.availability import failure_outcomes, running_losses
 from kafkalint.model.facts.durability import mirrored_topics, two_zones_suffice
 from kafkalint.model.facts.effective_access import anonymous_bypasses_acls
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners, uses_tls

@@ -18,8 +18,7 @@ from kafkalint.model.facts.authorization import (
     has_authorizer,
     serves_anonymous_clients,
 )
-from kafkalint.model.facts.availability.failure_formulas import DURABLE_COPIES
-from kafkalint.model.facts.availability.racks import are_spread, zone
+from kafkalint.model.facts.failure_formulas import DURABLE_COPIES
 from kafkalint.model.facts.managed import authenticates_only_by_iam
 from kafkalint.model.facts.nodes import (
     brokers,
@@ -28,6 +27,7 @@ from kafkalint.model.facts.nodes import (
     is_zookeeper_mode,
 )
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import are_spread, zone
 from kafkalint.model.facts.settings import effective
 
 FROM_FILES = "from-files"

@@ -25,7 +25,6 @@ from kafkalint.fixes.plan.procedure import Plan
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Partition, Running
 from kafkalint.model.facts.availability.controller_discovery import omits_voters
-from kafkalint.model.facts.availability.racks import rack, zone
 from kafkalint.model.facts.availability.stopping import restart_order
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import (
@@ -36,6 +35,7 @@ from kafkalint.model.facts.health.running_cluster import (
 )
 from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_version
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import rack, zone
 from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.tool_options import (
     ALTER_BROKER_SETTINGS,

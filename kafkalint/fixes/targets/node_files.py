@@ -11,9 +11,9 @@ from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.editing.edits import delete_lines
 from kafkalint.fixes.editing.written_entry import text_ranges
 from kafkalint.fixes.editing.yaml_edits import KeyPath, YamlDocument
+from kafkalint.interpreters.jinja.templates import is_template
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.settings import has_mounted_config, variable_of
-from kafkalint.readers.jinja.templates import is_template
 from kafkalint.syntax import dotenv, properties
 from kafkalint.syntax.text import Text
 

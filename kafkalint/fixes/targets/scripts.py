@@ -16,8 +16,8 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     is_durable,
     writes_survive_broker_loss,
 )
-from kafkalint.model.facts.availability.racks import REQUIRED_ZONES, zone_count, zone_sizes
 from kafkalint.model.facts.nodes import broker_count, brokers, kafka_nodes
+from kafkalint.model.facts.racks import REQUIRED_ZONES, zone_count, zone_sizes
 from kafkalint.model.facts.topics import used_topics
 
 _BROKERS = 3

@@ -31,8 +31,8 @@ from kafkalint.fixes.targets.monitoring import missing_alerts, rule_groups
 from kafkalint.fixes.targets.other_clients import ask_for_client_credentials
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Alert, Cluster, Node
-from kafkalint.model.facts.availability.racks import possible_zones, spread_over_both_roles
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.racks import possible_zones, spread_over_both_roles
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.disk_capacity import needed_bytes
 from kafkalint.model.facts.storage.volumes import is_ephemeral

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from kafkalint.assembly import supplements
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
@@ -16,6 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, unknown
 from kafkalint.core.visible import visible
+from kafkalint.interpreters.stacks.resource import Resource, Stack
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.platforms import MSK_UNUSABLE_STATES, platform
 from kafkalint.model import Cluster
@@ -24,11 +26,9 @@ from kafkalint.model.inputs import Caveat
 from kafkalint.network.aws import cloudwatch
 from kafkalint.network.aws.calls import AwsProblem, ClientOf, Refused, Region, Session
 from kafkalint.network.client.connection_settings import Sasl, Settings, Tokens
-from kafkalint.readers.assembly import supplements
-from kafkalint.readers.assembly.monitoring import attach_alerts
+from kafkalint.readers.alerts.assignment.monitoring import attach_alerts
 from kafkalint.readers.cloud import aws_responses, platforms
 from kafkalint.readers.cloud import aws_responses as api
-from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.live import model
 from kafkalint.readers.live.model.metrics import with_metrics
 from kafkalint.readers.live.notices import metric_notices, snapshot_notices

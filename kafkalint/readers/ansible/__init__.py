@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import lru_cache
 
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.server_files.file_grouping import has_other_format_name
 from kafkalint.readers.interface import reader
 from kafkalint.readers.properties.brokers import may_be_broker
-from kafkalint.readers.properties.file_grouping import has_other_format_name
 from kafkalint.readers.properties.zookeeper import may_be_zookeeper
 from kafkalint.syntax.comments import without_comments
 

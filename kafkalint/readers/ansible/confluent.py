@@ -13,15 +13,15 @@ from typing import Any
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Provenance, Value, unknown
+from kafkalint.interpreters.jinja.ansible_tasks import RoleDirectory
+from kafkalint.interpreters.jinja.expressions import UNDEFINED, Key, combine
+from kafkalint.interpreters.jinja.variables import Locals, Resolved, definitions, unresolved
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.server_files.host_files import release_of
+from kafkalint.interpreters.systemd import Line
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.tasks import RoleDirectory
-from kafkalint.readers.ansible.variables import Locals, Resolved, definitions, unresolved
-from kafkalint.readers.jinja.expressions import UNDEFINED, Key, combine
-from kafkalint.readers.properties.brokers.host_files import release_of
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.systemd import Line
 from kafkalint.syntax.tree_node import Node, Scalar
 
 BROKERS = "kafka_broker"

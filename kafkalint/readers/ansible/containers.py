@@ -8,11 +8,11 @@ from posixpath import join, normpath
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.readers.ansible.tasks import Step, elements
-from kafkalint.readers.ansible.variables import Locals, Variables
-from kafkalint.readers.commands.invocations import Script
+from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.jinja.ansible_tasks import Step, elements
+from kafkalint.interpreters.jinja.expressions import UNDEFINED
+from kafkalint.interpreters.jinja.variables import Locals, Variables
 from kafkalint.readers.compose.container_tasks import task_service
-from kafkalint.readers.jinja.expressions import UNDEFINED
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import partition
 from kafkalint.syntax.text import Lines

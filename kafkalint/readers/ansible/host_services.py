@@ -12,21 +12,27 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins
+from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.jinja.ansible_tasks import (
+    COMMANDS,
+    SOURCE_DIRECTORIES,
+    Step,
+    Tasks,
+    words,
+)
+from kafkalint.interpreters.jinja.role_variables import RoleVariables
+from kafkalint.interpreters.jinja.variables import Variables
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.server_files.file_grouping import Member
+from kafkalint.interpreters.server_files.host_files import ROLE, HostFiles
 from kafkalint.model import RelatedService
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup, Task
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.installation import Installation, source_paths
 from kafkalint.readers.ansible.inventory import Play, Projects
-from kafkalint.readers.ansible.role_variables import RoleVariables
 from kafkalint.readers.ansible.task_definitions import server_tasks
-from kafkalint.readers.ansible.tasks import COMMANDS, SOURCE_DIRECTORIES, Step, Tasks, words
-from kafkalint.readers.ansible.variables import Variables
-from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.brokers.host_files import ROLE, HostFiles
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import Member
 from kafkalint.syntax.tree_node import Node
 
 _SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")

@@ -9,9 +9,9 @@ from posixpath import dirname, join
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
-from kafkalint.readers.ansible.inventory import Inventory, Play, Project
-from kafkalint.readers.ansible.tasks import Step, elements, words
-from kafkalint.readers.ansible.variables import (
+from kafkalint.interpreters.jinja.ansible_tasks import Step, elements, words
+from kafkalint.interpreters.jinja.expressions import UNDEFINED, Lazy, UnresolvedError, combine
+from kafkalint.interpreters.jinja.variables import (
     Resolved,
     Variables,
     definitions,
@@ -19,9 +19,9 @@ from kafkalint.readers.ansible.variables import (
     unresolved,
     variable_files,
 )
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.readers.ansible.inventory import Inventory, Play, Project
 from kafkalint.readers.ansible.written_files import WrittenFiles
-from kafkalint.readers.jinja.expressions import UNDEFINED, Lazy, UnresolvedError, combine
-from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.syntax.tree_node import Node, Scalar
 
 Layer = dict[str, Node]

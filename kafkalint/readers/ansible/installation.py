@@ -10,15 +10,9 @@ from posixpath import basename, dirname
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.ansible.containers import (
-    HostContainer,
-    command_containers,
-    compose_container,
-    module_containers,
-)
-from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
-from kafkalint.readers.ansible.tasks import (
+from kafkalint.interpreters.commands import may_have_commands
+from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     CONTAINER_MODULES,
     EDITS,
@@ -29,19 +23,25 @@ from kafkalint.readers.ansible.tasks import (
     joined_text,
     literal_ending,
 )
-from kafkalint.readers.ansible.variables import Locals, Variables
-from kafkalint.readers.commands import may_have_commands
-from kafkalint.readers.commands.invocations import Script
-from kafkalint.readers.interface import read_or_none
-from kafkalint.readers.jinja.templates import read_lines, render_script
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.systemd import (
+from kafkalint.interpreters.jinja.templates import read_lines, render_script
+from kafkalint.interpreters.jinja.variables import Locals, Variables
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.systemd import (
     ENVIRONMENT_FILE,
     PACKAGED_UNITS,
     Line,
     installed_path,
     unit_of,
 )
+from kafkalint.model.commands import CommandEffect
+from kafkalint.readers.ansible.containers import (
+    HostContainer,
+    command_containers,
+    compose_container,
+    module_containers,
+)
+from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
+from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar

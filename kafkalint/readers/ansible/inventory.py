@@ -13,16 +13,16 @@ from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
+from kafkalint.interpreters.jinja.ansible_tasks import LINE_EDITS, Step, Tasks, elements, words
+from kafkalint.interpreters.jinja.variables import definitions, variable_files
+from kafkalint.interpreters.server_files.file_grouping import is_named_properties
 from kafkalint.readers.ansible import (
     ini_variables,
     is_inventory,
     is_server_template,
     may_be_inventory,
 )
-from kafkalint.readers.ansible.tasks import LINE_EDITS, Step, Tasks, elements, words
-from kafkalint.readers.ansible.variables import definitions, variable_files
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import blank_to_fill_in
 from kafkalint.syntax.text import Text

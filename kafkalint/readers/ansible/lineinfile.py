@@ -12,8 +12,8 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.readers.scripts.files import File, FileStep, Line, UnknownEdit, edited
-from kafkalint.readers.scripts.settings import unknown_line
+from kafkalint.interpreters.scripts.files import File, FileStep, Line, UnknownEdit, edited
+from kafkalint.interpreters.scripts.settings import unknown_line
 
 _PLACEHOLDER = regex(r"\{\{|\$\(")
 _KEY = regex(r"\s*([\w.-]*)")

@@ -8,14 +8,14 @@ from posixpath import dirname, normpath
 
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import Value
+from kafkalint.interpreters.containers.roles import is_called_kafka
+from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.model import Node
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.facts.storage.data_directories import is_within
 from kafkalint.readers.ansible.containers import HostContainer
 from kafkalint.readers.compose.kafka_services import task_member
-from kafkalint.readers.containers.roles import is_called_kafka
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND, split_list
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text

@@ -16,6 +16,14 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
+from kafkalint.interpreters.jinja.ansible_tasks import EDITS, Step
+from kafkalint.interpreters.jinja.variables import definitions
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.server_files.brokers import MAX_NODES, BrokerFile, surroundings_of
+from kafkalint.interpreters.server_files.file_grouping import is_named_properties
+from kafkalint.interpreters.server_files.host_files import HostFiles
+from kafkalint.interpreters.server_files.zookeeper import Server
+from kafkalint.interpreters.systemd import zookeeper_directives
 from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
 from kafkalint.model.addresses import Address
 from kafkalint.model.target import DeploymentTarget
@@ -29,17 +37,9 @@ from kafkalint.readers.ansible.hosts import Host, Layer, Site
 from kafkalint.readers.ansible.inventory import Inventory, Projects
 from kafkalint.readers.ansible.started_files import files_only_for_formatting, may_start_zookeeper
 from kafkalint.readers.ansible.task_definitions import inventory_tasks
-from kafkalint.readers.ansible.tasks import EDITS, Step
-from kafkalint.readers.ansible.variables import definitions
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.properties.brokers import classify
-from kafkalint.readers.properties.brokers.host_files import HostFiles
-from kafkalint.readers.properties.brokers.server_files import MAX_NODES, BrokerFile, surroundings_of
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.zookeeper import is_zookeeper
-from kafkalint.readers.properties.zookeeper.ensembles import Server
-from kafkalint.readers.systemd import zookeeper_directives
 from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import literal, placeholder, variables_in
 from kafkalint.syntax.text import Text

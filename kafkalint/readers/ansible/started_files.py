@@ -9,18 +9,18 @@ from posixpath import basename, join, normpath
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.readers.ansible.containers import service_mounts, text_mounts
-from kafkalint.readers.ansible.host_services import host_plays, run_playbooks
-from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.tasks import (
+from kafkalint.interpreters.commands import SERVER, SERVER_FILES, STORAGE_TOOL
+from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.jinja.ansible_tasks import (
     CONTAINER_MODULES,
     SERVICE_MODULES,
     Step,
     joined_text,
 )
-from kafkalint.readers.commands import SERVER, SERVER_FILES, STORAGE_TOOL
-from kafkalint.readers.commands.invocations import Script
-from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.readers.ansible.containers import service_mounts, text_mounts
+from kafkalint.readers.ansible.host_services import host_plays, run_playbooks
+from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node
 

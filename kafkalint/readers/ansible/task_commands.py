@@ -10,13 +10,13 @@ from functools import partial
 from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands.effects import MEMORY_FILE_SYSTEM
+from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.jinja.ansible_tasks import EDITS, TRUE_WORDS, Step, Tasks, words
+from kafkalint.interpreters.jinja.templates import render_script
+from kafkalint.interpreters.jinja.variables import Variables
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.ansible.tasks import EDITS, TRUE_WORDS, Step, Tasks, words
-from kafkalint.readers.ansible.variables import Variables
-from kafkalint.readers.commands.effects import MEMORY_FILE_SYSTEM
-from kafkalint.readers.commands.invocations import Script
 from kafkalint.readers.interface import read_or_none
-from kafkalint.readers.jinja.templates import render_script
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 

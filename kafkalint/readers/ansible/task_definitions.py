@@ -12,11 +12,8 @@ from posixpath import basename, dirname
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model.container import flatten
-from kafkalint.model.host_setup import Task
-from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.inventory import Play
-from kafkalint.readers.ansible.tasks import (
+from kafkalint.interpreters.commands import TOPIC_MODULES
+from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     EDITS,
     LINE_EDITS,
@@ -26,10 +23,13 @@ from kafkalint.readers.ansible.tasks import (
     arguments_of,
     is_loop_keyword,
 )
-from kafkalint.readers.ansible.variables import Locals, Variables, definitions
-from kafkalint.readers.commands import TOPIC_MODULES
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.systemd import ENVIRONMENT_FILE, installed_path, unit_of
+from kafkalint.interpreters.jinja.variables import Locals, Variables, definitions
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.systemd import ENVIRONMENT_FILE, installed_path, unit_of
+from kafkalint.model.container import flatten
+from kafkalint.model.host_setup import Task
+from kafkalint.readers.ansible.hosts import Host, Site
+from kafkalint.readers.ansible.inventory import Play
 from kafkalint.syntax.tree_node import Node, Scalar
 
 # From Ansible's "Playbook Keywords". Any other key of a task is its module.

@@ -12,14 +12,14 @@ from posixpath import dirname, join
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
+from kafkalint.interpreters.commands import TOPIC_MODULES, TOPIC_TASK, embedded, is_illustration
+from kafkalint.interpreters.commands.topics import MIN_ISR
+from kafkalint.interpreters.jinja.ansible_tasks import Step, Tasks
+from kafkalint.interpreters.jinja.role_variables import RoleVariables
+from kafkalint.interpreters.jinja.variables import Variables, definitions
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.inventory import Inventory, Play, Projects
-from kafkalint.readers.ansible.role_variables import RoleVariables
-from kafkalint.readers.ansible.tasks import Step, Tasks
-from kafkalint.readers.ansible.variables import Variables, definitions
-from kafkalint.readers.commands import TOPIC_MODULES, TOPIC_TASK, embedded, is_illustration
-from kafkalint.readers.commands.topics import MIN_ISR
 from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.text import Text

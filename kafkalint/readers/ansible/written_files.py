@@ -16,10 +16,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
-from kafkalint.knowledge.images.distribution import sample_files
-from kafkalint.readers.ansible.installation import source_paths
-from kafkalint.readers.ansible.lineinfile import LineInFile, Replace, terminated
-from kafkalint.readers.ansible.tasks import (
+from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     EDITS,
     LINE_EDITS,
@@ -29,16 +26,13 @@ from kafkalint.readers.ansible.tasks import (
     literal_ending,
     words,
 )
-from kafkalint.readers.ansible.variables import Locals, Variables
-from kafkalint.readers.interface import read_or_none
-from kafkalint.readers.jinja.expressions import passes_value
-from kafkalint.readers.jinja.templates import render_file
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import is_named_properties
-from kafkalint.readers.properties.settings import read_settings
-from kafkalint.readers.scripts import files
-from kafkalint.readers.scripts.file_commands import RELEASE_ARCHIVE
-from kafkalint.readers.scripts.files import (
+from kafkalint.interpreters.jinja.expressions import passes_value
+from kafkalint.interpreters.jinja.templates import render_file
+from kafkalint.interpreters.jinja.variables import Locals, Variables
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.scripts import files
+from kafkalint.interpreters.scripts.file_commands import RELEASE_ARCHIVE
+from kafkalint.interpreters.scripts.files import (
     File,
     FileTable,
     Line,
@@ -46,10 +40,16 @@ from kafkalint.readers.scripts.files import (
     may_be_same,
     may_contain,
 )
-from kafkalint.readers.scripts.settings import read_properties, unknown_line
-from kafkalint.readers.scripts.source import ScriptSource
-from kafkalint.readers.scripts.words import UNKNOWN_DIRECTORY
-from kafkalint.readers.systemd import installed_path
+from kafkalint.interpreters.scripts.settings import read_properties, unknown_line
+from kafkalint.interpreters.scripts.source import ScriptSource
+from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY
+from kafkalint.interpreters.server_files.file_grouping import is_named_properties
+from kafkalint.interpreters.server_files.settings import read_settings
+from kafkalint.interpreters.systemd import installed_path
+from kafkalint.knowledge.images.distribution import sample_files
+from kafkalint.readers.ansible.installation import source_paths
+from kafkalint.readers.ansible.lineinfile import LineInFile, Replace, terminated
+from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar

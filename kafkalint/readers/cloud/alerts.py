@@ -11,17 +11,17 @@ from dataclasses import replace
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.interpreters.stacks.resource import Resource, Stack, referenced_name
+from kafkalint.interpreters.stacks.typed_arguments import read_json, text
 from kafkalint.knowledge import signals
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Alert
 from kafkalint.model.cluster import Collector
+from kafkalint.readers.alerts.assignment.alert_selection import cluster_selector
 from kafkalint.readers.alerts.collectors import GENERIC_EXPORTERS
 from kafkalint.readers.alerts.metric_alerts import by_metric, partial_text
-from kafkalint.readers.assembly.alert_selection import cluster_selector
 from kafkalint.readers.cloud import cloudwatch_alarms
 from kafkalint.readers.cloud.composite_alarms import CompositeAlarms
-from kafkalint.readers.cloud.resource import Resource, Stack, referenced_name
-from kafkalint.readers.cloud.typed_arguments import read_json, text
 from kafkalint.syntax.datadog_query import METRIC_MONITOR_TYPES
 
 DATADOG_TYPE = "datadog_monitor"

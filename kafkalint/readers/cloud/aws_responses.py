@@ -13,8 +13,8 @@ from typing import Any
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.interpreters.stacks.resource import Resource
 from kafkalint.readers.cloud import aws_shapes
-from kafkalint.readers.cloud.resource import Resource
 
 Response = Mapping[str, Any]
 

@@ -13,8 +13,8 @@ from typing import Any
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, unknown
-from kafkalint.readers.cloud.resource import snake
-from kafkalint.readers.cloud.typed_arguments import boolean
+from kafkalint.interpreters.stacks.resource import snake
+from kafkalint.interpreters.stacks.typed_arguments import boolean
 
 Arguments = dict[str, Value[Any]]
 Table = Mapping[str, Any]

@@ -8,11 +8,8 @@ from contextlib import suppress
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model.cluster import is_ignored
-from kafkalint.model.fingerprint import Block
-from kafkalint.readers.cloud import fingerprints
-from kafkalint.readers.cloud.assembled_text import Encoded
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.assembled_text import Encoded
+from kafkalint.interpreters.stacks.resource import (
     Resource,
     Stack,
     data_source_type,
@@ -21,6 +18,9 @@ from kafkalint.readers.cloud.resource import (
     walk_values,
     wrap,
 )
+from kafkalint.model.cluster import is_ignored
+from kafkalint.model.fingerprint import Block
+from kafkalint.readers.cloud import fingerprints
 
 _SECRET_MAP = regex(r"(?i)(?<!non)sensitive|secret|password")
 """The name of a map whose keys may be secrets too, so that it is compared as a whole."""

@@ -10,11 +10,18 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import (
+    boolean,
+    decimal,
+    integer,
+    items,
+    region,
+    text,
+)
 from kafkalint.model import Alert
 from kafkalint.readers.alerts import metric_alerts
 from kafkalint.readers.cloud.composite_alarms import CompositeAlarms
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import boolean, decimal, integer, items, region, text
 from kafkalint.syntax import metrics_insights
 from kafkalint.syntax.placeholders import literal
 

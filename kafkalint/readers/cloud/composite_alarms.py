@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
+from kafkalint.interpreters.stacks.assembled_text import substitutions_of
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
 from kafkalint.readers.alerts.metric_alerts import partial_text
-from kafkalint.readers.cloud.assembled_text import substitutions_of
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 from kafkalint.syntax.placeholders import may_stand_for, placeholder
 
 _TYPE = "aws_cloudwatch_composite_alarm"

@@ -21,9 +21,13 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
-from kafkalint.knowledge.secrets.detection import is_distinct
-from kafkalint.readers.cloud.assembled_text import base64_of, concatenate, interpolate, located_text
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.assembled_text import (
+    base64_of,
+    concatenate,
+    interpolate,
+    located_text,
+)
+from kafkalint.interpreters.stacks.resource import (
     Reference,
     UnresolvedData,
     merge_alternatives,
@@ -32,6 +36,7 @@ from kafkalint.readers.cloud.resource import (
     supplied_to,
     used_at,
 )
+from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.readers.cloudformation.template import Template, read, scalar_text
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.scalar import whole_number

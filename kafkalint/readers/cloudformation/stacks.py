@@ -14,12 +14,12 @@ from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, Argument, Reason, phrase
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
+from kafkalint.interpreters.stacks.assembled_text import Encoded
+from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
+from kafkalint.interpreters.stacks.supplied_values import Values, declared_environment, opposite
 from kafkalint.model.cluster import StackState
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import alerts, aws_shapes, cloudwatch_alarms, platforms
-from kafkalint.readers.cloud.assembled_text import Encoded
-from kafkalint.readers.cloud.resource import Resource, Stack, identities
-from kafkalint.readers.cloud.supplied_values import Values, declared_environment, opposite
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.cloudformation.evaluation import (
     Location,

@@ -19,9 +19,9 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Provenance, Value, unknown
-from kafkalint.readers.cloud import supplied_values
+from kafkalint.interpreters.stacks import supplied_values
+from kafkalint.interpreters.stacks.supplied_values import Values, reconcile_with_default
 from kafkalint.readers.cloud.json_documents import get_path
-from kafkalint.readers.cloud.supplied_values import Values, reconcile_with_default
 from kafkalint.readers.cloudformation import is_json, is_template
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import json, yaml

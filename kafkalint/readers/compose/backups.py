@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.nearby_files import mention_of, referring_files
+from kafkalint.workspace.nearby_files import mention_of, referring_files
 
 _BACKUP = regex(
     r"(?i)\.ya?ml[._-](?:bac?k|backup|bkp?|deprecated|disabled?|off|old|orig|original|saved?|unused)"

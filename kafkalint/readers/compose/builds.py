@@ -10,13 +10,13 @@ from typing import NamedTuple
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Value
+from kafkalint.interpreters.containers import command_lines
+from kafkalint.interpreters.containers.files import join
+from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import Image
 from kafkalint.readers.compose.services import Reader
 from kafkalint.readers.compose.trees import pairs
-from kafkalint.readers.containers import command_lines
-from kafkalint.readers.containers.files import join
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.syntax import dockerfile
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.properties import Property

@@ -12,12 +12,12 @@ from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import PIPED, Span
+from kafkalint.interpreters.containers.files import join
 from kafkalint.readers.compose import is_named_compose, may_run_kafka
 from kafkalint.readers.compose.documents import Documents
 from kafkalint.readers.compose.interpolation import VariableValue, interpolate
 from kafkalint.readers.compose.references import RESOURCE_SECTIONS, references
 from kafkalint.readers.compose.trees import dependencies, scalars
-from kafkalint.readers.containers.files import join
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text

@@ -9,7 +9,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import voter_host
-from kafkalint.readers.assembly.identity import (
+from kafkalint.model.identity import (
     container_names,
     listener_addresses,
     quorum,

@@ -15,8 +15,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, absent, is_piped, known, unknown
+from kafkalint.interpreters.containers.files import join
+from kafkalint.interpreters.stacks import supplied_values
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.readers.cloud import supplied_values
 from kafkalint.readers.compose.documents import Documents
 from kafkalint.readers.compose.interpolation import (
     Variables,
@@ -25,7 +26,6 @@ from kafkalint.readers.compose.interpolation import (
     is_one_reference,
 )
 from kafkalint.readers.compose.trees import merge, one_or_more, scalars, unless_reset
-from kafkalint.readers.containers.files import join
 from kafkalint.syntax import dotenv, failures, tree_node
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text

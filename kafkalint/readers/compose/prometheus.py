@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from posixpath import basename, normpath
 
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.containers.files import ContainerFiles
 from kafkalint.model import Container
 from kafkalint.model.prometheus import PrometheusContainer
 from kafkalint.readers.compose import services
 from kafkalint.readers.compose.project import Project
 from kafkalint.readers.compose.services import Reader
 from kafkalint.readers.compose.volumes import ProjectFiles
-from kafkalint.readers.containers.files import ContainerFiles
 
 _RULER = regex(r"thanos|vmalert|mimir|cortex")
 _CONFIG_OPTION = regex(r"""--config\.file[= ]["']?([^\s"']+)""")

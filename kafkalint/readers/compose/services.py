@@ -11,6 +11,7 @@ from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.interpreters.containers.image_references import parse_image, repository_of
 from kafkalint.model import Container, Image, Mount, Port
 from kafkalint.readers.compose import volumes
 from kafkalint.readers.compose.project import Project, entry_origin
@@ -22,7 +23,6 @@ from kafkalint.readers.compose.trees import (
     scalars,
     stringified,
 )
-from kafkalint.readers.containers.image_references import parse_image, repository_of
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.docker_units import parse_duration, parse_size
 from kafkalint.syntax.placeholders import is_placeholder, literal, may_stand_for, placeholder, typed

@@ -6,7 +6,7 @@ import os
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
-from kafkalint.readers.commands import may_be_pipeline
+from kafkalint.interpreters.commands import may_be_pipeline
 from kafkalint.readers.interface import SourceFile, Workspace, reader
 
 NAME = "helm"

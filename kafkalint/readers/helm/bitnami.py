@@ -13,6 +13,8 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, all_origins, any_of, derive, known, unknown
+from kafkalint.interpreters.containers.image_references import parse_image
+from kafkalint.interpreters.key_tables import has_effect, key_table
 from kafkalint.knowledge import images, versions
 from kafkalint.knowledge.images.jvm import heap_conflicts
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable
@@ -22,10 +24,8 @@ from kafkalint.model.container import PortProbe
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.resources import SHARED_CLIENT_AUTH, client_auth_fields
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.helm import bitnami_failures, bitnami_pods
 from kafkalint.readers.helm.chart_values import ChartValues, role_definition
-from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import (
     ListenerPurpose,

@@ -14,8 +14,8 @@ from kafkalint.core.values import Value, any_of, known, unknown
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.model.cluster import Collector, MonitoringResource
 from kafkalint.readers.alerts import alerting_rules, collectors
-from kafkalint.readers.assembly.collectors import with_collectors
-from kafkalint.readers.assembly.monitoring import with_alerts
+from kafkalint.readers.alerts.assignment.collectors import with_collectors
+from kafkalint.readers.alerts.assignment.monitoring import with_alerts
 from kafkalint.readers.helm.chart_values import ChartValues, merged
 from kafkalint.syntax.placeholders import FROM_RELEASE
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested

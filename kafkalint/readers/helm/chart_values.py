@@ -19,6 +19,7 @@ from kafkalint.core.values import (
     known,
     unknown,
 )
+from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Image, Unit
@@ -26,7 +27,6 @@ from kafkalint.model.container import Definition, flatten
 from kafkalint.model.inputs import Caveat, UnreadInput
 from kafkalint.model.kinds import StorageKind
 from kafkalint.model.kubernetes.objects import Field, in_bytes
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
 from kafkalint.syntax.text import Text

@@ -18,16 +18,14 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, root
-from kafkalint.readers import file_search
-from kafkalint.readers.file_search import resolve
 from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.published_charts import with_local_source, with_repository_url
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax import tree_node, yaml
@@ -38,7 +36,9 @@ from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, nested
+from kafkalint.workspace import file_search
 from kafkalint.workspace.environment_files import environment_word
+from kafkalint.workspace.file_search import resolve
 
 _SOURCE_REFERENCE = regex(r"(?:\$[\w-]+)?/")
 """`$values/kafka.yaml` and `/kafka.yaml` are relative to the root of the repository."""

@@ -9,8 +9,8 @@ import posixpath
 from collections.abc import Callable, Sequence
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.file_search import resolve
 from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.file_search import resolve
 
 _REQUIRED = regex(r'\brequiredEnv +"(\w{1,99})"')
 _VARIABLE = regex(r'\b(?:env|requiredEnv) +"(\w{1,99})"')

@@ -17,9 +17,8 @@ from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.model import Unit
-from kafkalint.readers import file_search
-from kafkalint.readers.file_search import resolve
 from kafkalint.readers.helm import helmfile_variables, releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.helmfile_variables import Variables, for_environment
@@ -27,7 +26,6 @@ from kafkalint.readers.helm.local_charts import is_missing_value
 from kafkalint.readers.helm.published_charts import with_local_source
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
 from kafkalint.syntax.go_templates.evaluation import Evaluator
@@ -36,6 +34,8 @@ from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+from kafkalint.workspace import file_search
+from kafkalint.workspace.file_search import resolve
 
 _DEFAULT = "default"
 _MAX_DEPTH = 8

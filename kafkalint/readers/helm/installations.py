@@ -21,7 +21,6 @@ from kafkalint.model import Unit
 from kafkalint.model.container import flatten
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
-from kafkalint.readers import file_search
 from kafkalint.readers.helm import (
     chart_values,
     deployed_charts,
@@ -32,11 +31,12 @@ from kafkalint.readers.helm import (
 from kafkalint.readers.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
-from kafkalint.readers.nearby_files import referring_files
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
+from kafkalint.workspace import file_search
+from kafkalint.workspace.nearby_files import referring_files
 
 _BASE = "values.yaml"
 _IMAGES = ("", "bitnami-kafka")

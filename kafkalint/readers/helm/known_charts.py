@@ -11,6 +11,7 @@ from dataclasses import replace
 from kafkalint.core.obstacles import Obstacle
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.images.jvm import heap_conflicts
 from kafkalint.model import Cluster, Container, Node, Pod, RelatedService, Topic
@@ -27,7 +28,6 @@ from kafkalint.readers.helm import (
 )
 from kafkalint.readers.helm.chart_values import ChartValues, role_definition
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
-from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, supplied
 from kafkalint.syntax.tree_node import Scalar, nested

@@ -16,7 +16,6 @@ from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.readers import file_search
 from kafkalint.readers.helm import chart_values, installations, private_charts, releases
 from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
 from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabled
@@ -28,6 +27,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import from_node
 from kafkalint.syntax.source_map import Marks
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
+from kafkalint.workspace import file_search
 
 _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)

@@ -14,7 +14,7 @@ from posixpath import basename
 from typing import Literal, NamedTuple
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.commands import embedded
+from kafkalint.interpreters.commands import embedded
 from kafkalint.syntax import shell
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence

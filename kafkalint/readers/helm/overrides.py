@@ -14,7 +14,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Span
 from kafkalint.model.fingerprint import digest
 from kafkalint.model.inputs import Caveat, Override
-from kafkalint.readers import file_search, helm
+from kafkalint.readers import helm
 from kafkalint.readers.helm import chart_values, installers, releases
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.distant_values import Candidate, DistantValues
@@ -27,6 +27,7 @@ from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.syntax.tree_node import Sequence as YamlList
+from kafkalint.workspace import file_search
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.workspace import Files
 

@@ -6,12 +6,12 @@ import posixpath
 from collections.abc import Callable
 
 from kafkalint.knowledge.broker_markers import is_broker_chart
-from kafkalint.readers import file_search
 from kafkalint.readers.helm.chart_values import find_bundle, recognise
 from kafkalint.readers.helm.releases import ChartReference
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax import yaml
+from kafkalint.workspace import file_search
 
 
 def with_local_source(chart: ChartReference, top: str, workspace: Workspace) -> ChartReference:

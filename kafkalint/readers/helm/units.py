@@ -21,6 +21,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.commands import is_illustration
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
@@ -28,7 +29,6 @@ from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.fingerprint import digest
 from kafkalint.model.inputs import Caveat, Override, UnreadInput
 from kafkalint.readers import helm
-from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.helm import (
     application_charts,
     chart_values,

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator
 from itertools import islice
 
 from kafkalint.core.regex import regex
-from kafkalint.readers import file_search
 from kafkalint.readers.helm import enclosing_chart, releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.dependencies import ChartIndex
@@ -15,6 +14,7 @@ from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import Layer, Release
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.tree_node import Mapping, Scalar, plain
+from kafkalint.workspace import file_search
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files

@@ -9,13 +9,13 @@ from fnmatch import fnmatchcase
 
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.key_tables import has_effect, key_table
 from kafkalint.model.inputs import Caveat, Destination, Owner
 from kafkalint.model.kubernetes.objects import SYNC_OPTIONS, disables_pruning, keeps_in_argo_cd
-from kafkalint.readers.file_search import alternatives
-from kafkalint.readers.key_tables import has_effect, key_table
 from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
+from kafkalint.workspace.file_search import alternatives
 
 _PARAMETER = regex(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
 _PATCH_KEYS = ("patches", "components")

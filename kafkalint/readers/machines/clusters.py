@@ -11,19 +11,19 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.interpreters.commands import SERVER_FILES, broker_setup, topics
+from kafkalint.interpreters.scripts.files import Obstacle
+from kafkalint.interpreters.server_files.brokers import MAX_NODES
+from kafkalint.interpreters.stacks.resource import Stack
 from kafkalint.model import Cluster, Gaps, Node, Source
 from kafkalint.model.addresses import VOTERS_KEY, voters
 from kafkalint.model.cluster import Machine, without_keys
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers import unsupported_formats
-from kafkalint.readers.cloud.resource import Stack
-from kafkalint.readers.commands import SERVER_FILES, broker_setup, topics
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.machines import instances, quorums, unscripted, user_data, zones
 from kafkalint.readers.machines.disks import disks_of
 from kafkalint.readers.machines.instances import Instance
-from kafkalint.readers.properties.brokers.server_files import MAX_NODES
-from kafkalint.readers.scripts.files import Obstacle
 from kafkalint.syntax.text import Text
 
 _WITHHELD = (

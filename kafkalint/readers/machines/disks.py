@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import boolean, refers_to
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import boolean, refers_to
 
 _VOLUME_TYPES = ("aws_ebs_volume", "azurerm_managed_disk", "google_compute_disk")
 _ATTACHMENTS = {

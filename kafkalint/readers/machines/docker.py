@@ -9,19 +9,19 @@ from posixpath import dirname
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import Origin, Value, absent, known
+from kafkalint.interpreters.containers import command_lines, members, roles
+from kafkalint.interpreters.containers.command_lines import Start
+from kafkalint.interpreters.containers.files import ContainerFiles
+from kafkalint.interpreters.containers.image_references import parse_image
+from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, may_contain
+from kafkalint.interpreters.scripts.programs import Arguments, Call, parse_arguments
+from kafkalint.interpreters.scripts.settings import unknown_line, word_value
+from kafkalint.interpreters.scripts.words import Word, is_known
 from kafkalint.knowledge.images import Family
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Container, Image, Mount, Node, Topic
 from kafkalint.model.kinds import MountKind
 from kafkalint.readers.compose.services import short_ports
-from kafkalint.readers.containers import command_lines, members, roles
-from kafkalint.readers.containers.command_lines import Start
-from kafkalint.readers.containers.files import ContainerFiles
-from kafkalint.readers.containers.image_references import parse_image
-from kafkalint.readers.scripts.files import File, FileTable, Obstacle, may_contain
-from kafkalint.readers.scripts.programs import Arguments, Call, parse_arguments
-from kafkalint.readers.scripts.settings import unknown_line, word_value
-from kafkalint.readers.scripts.words import Word, is_known
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.properties import Property

@@ -9,15 +9,15 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.interpreters.scripts.files import Obstacle
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import text
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.model.cluster import without_keys
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import text
 from kafkalint.readers.machines import ANSIBLE, LAUNCH_TYPES, MACHINE_TYPES, user_data, zones
 from kafkalint.readers.machines.servers import Setup, read_setup
 from kafkalint.readers.machines.user_data import UserData
 from kafkalint.readers.machines.zones import Zone
-from kafkalint.readers.scripts.files import Obstacle
 from kafkalint.syntax.escapes import has_keyword
 
 _MAX_STEPS = 1_500_000

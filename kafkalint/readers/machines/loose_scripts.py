@@ -32,8 +32,8 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _cluster(text: Text) -> Cluster | None:
+    from kafkalint.interpreters.scripts.source import ScriptSource
     from kafkalint.readers.machines.servers import read_setup  # only if there is such a script
-    from kafkalint.readers.scripts.source import ScriptSource
 
     script = ScriptSource.of_text(text)
     setup = read_setup(script, text.path.rpartition("/")[2], text.origin(1, 1, 1, 1))

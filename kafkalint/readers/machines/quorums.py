@@ -8,10 +8,10 @@ from typing import NamedTuple
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_local
 from kafkalint.core.values import absent
+from kafkalint.interpreters.stacks.resource import referenced_name
 from kafkalint.model import Node
 from kafkalint.model.addresses import QUORUM_KEYS, servers, voters
 from kafkalint.model.facts.quorum import SERVER
-from kafkalint.readers.cloud.resource import referenced_name
 from kafkalint.readers.machines.instances import Instance
 from kafkalint.syntax.placeholders import partition, placeholder
 

@@ -10,6 +10,24 @@ from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
+from kafkalint.interpreters import systemd
+from kafkalint.interpreters.commands import ADMIN_TOOLS, SERVER_FILES, STORAGE_TOOL, topics
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.commands.invocations import PRINTERS, Script
+from kafkalint.interpreters.commands.overrides import STARTS_KAFKA
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, may_contain
+from kafkalint.interpreters.scripts.programs import parse_arguments
+from kafkalint.interpreters.scripts.settings import (
+    read_properties,
+    unknown_line,
+    without_later_changes,
+    word_value,
+)
+from kafkalint.interpreters.scripts.source import ScriptSource
+from kafkalint.interpreters.scripts.words import is_known
+from kafkalint.interpreters.server_files.host_files import memory_limit, release_of, restart_policy
+from kafkalint.interpreters.server_files.zookeeper import Server
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.knowledge.images.jvm import start_script_options
@@ -17,27 +35,9 @@ from kafkalint.knowledge.jaas import logins_from_options
 from kafkalint.knowledge.signals import MBean
 from kafkalint.model import Node, Topic
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers import systemd
 from kafkalint.readers.alerts import jmx_exporter
-from kafkalint.readers.commands import ADMIN_TOOLS, SERVER_FILES, STORAGE_TOOL, topics
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.commands.invocations import PRINTERS, Script
-from kafkalint.readers.commands.overrides import STARTS_KAFKA
 from kafkalint.readers.machines import docker
 from kafkalint.readers.machines.starts import Boot, ServerStart
-from kafkalint.readers.properties.brokers.host_files import memory_limit, release_of, restart_policy
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.zookeeper.ensembles import Server
-from kafkalint.readers.scripts.files import File, FileTable, Obstacle, may_contain
-from kafkalint.readers.scripts.programs import parse_arguments
-from kafkalint.readers.scripts.settings import (
-    read_properties,
-    unknown_line,
-    without_later_changes,
-    word_value,
-)
-from kafkalint.readers.scripts.source import ScriptSource
-from kafkalint.readers.scripts.words import is_known
 from kafkalint.syntax import shell, yaml
 from kafkalint.syntax.text import Text
 

@@ -10,16 +10,16 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
+from kafkalint.interpreters import systemd
+from kafkalint.interpreters.commands.overrides import STARTS_KAFKA
+from kafkalint.interpreters.scripts.evaluation import Evaluator
+from kafkalint.interpreters.scripts.files import File, FileStep, FileTable, Obstacle
+from kafkalint.interpreters.scripts.programs import SHELLS, Call, parse_arguments
+from kafkalint.interpreters.scripts.source import ScriptSource
+from kafkalint.interpreters.scripts.words import Variables, Word
+from kafkalint.interpreters.systemd import ServiceFiles, ServiceUnit
 from kafkalint.model.kinds import Software
-from kafkalint.readers import systemd
-from kafkalint.readers.commands.overrides import STARTS_KAFKA
 from kafkalint.readers.machines import docker
-from kafkalint.readers.scripts.evaluation import Evaluator
-from kafkalint.readers.scripts.files import File, FileStep, FileTable, Obstacle
-from kafkalint.readers.scripts.programs import SHELLS, Call, parse_arguments
-from kafkalint.readers.scripts.source import ScriptSource
-from kafkalint.readers.scripts.words import Variables, Word
-from kafkalint.readers.systemd import ServiceFiles, ServiceUnit
 
 _START_SCRIPT = regex(r"(kafka|zookeeper)-server-(start|stop)(?:\.sh)?")
 _MENTIONS_BROKER = regex(r"KAFKA_(?:CFG_)?(?:ADVERTISED_|PROCESS_ROLES|BROKER_ID|NODE_ID)")

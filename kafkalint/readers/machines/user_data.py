@@ -11,8 +11,9 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value, unknown
-from kafkalint.knowledge.secrets.detection import is_distinct
-from kafkalint.readers.cloud.assembled_text import (
+from kafkalint.interpreters.scripts.files import Obstacle
+from kafkalint.interpreters.scripts.source import ScriptSource
+from kafkalint.interpreters.stacks.assembled_text import (
     Base64,
     LocatedText,
     Substitution,
@@ -20,9 +21,8 @@ from kafkalint.readers.cloud.assembled_text import (
     is_scalar,
     substitutions_of,
 )
-from kafkalint.readers.cloud.resource import Reference, Resource
-from kafkalint.readers.scripts.files import Obstacle
-from kafkalint.readers.scripts.source import ScriptSource
+from kafkalint.interpreters.stacks.resource import Reference, Resource
+from kafkalint.knowledge.secrets.detection import is_distinct
 
 _ARGUMENTS = (
     ("user_data_base64",),

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
 from kafkalint.readers.machines import LAUNCH_TYPES
 from kafkalint.readers.machines.user_data import placeholder_of
 

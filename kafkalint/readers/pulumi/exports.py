@@ -12,12 +12,12 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.interpreters.stacks.assembled_text import located_text
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, identities, snake
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import StackState
 from kafkalint.readers.cloud import platforms
-from kafkalint.readers.cloud.assembled_text import located_text
 from kafkalint.readers.cloud.json_documents import as_list, get_path, load, object_sources
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities, snake
 from kafkalint.readers.pulumi import omits_unchanged_resources
 from kafkalint.readers.pulumi.steps import Step, final_steps, has_failed
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type

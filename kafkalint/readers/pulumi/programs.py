@@ -16,11 +16,13 @@ from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
-from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model.cluster import StackState
-from kafkalint.model.kinds import Guard
-from kafkalint.readers.cloud.assembled_text import base64_of, concatenate, interpolate, located_text
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.assembled_text import (
+    base64_of,
+    concatenate,
+    interpolate,
+    located_text,
+)
+from kafkalint.interpreters.stacks.resource import (
     Reference,
     Resource,
     Stack,
@@ -28,7 +30,10 @@ from kafkalint.readers.cloud.resource import (
     snake,
     supplied_to,
 )
-from kafkalint.readers.cloud.supplied_values import declared_environment
+from kafkalint.interpreters.stacks.supplied_values import declared_environment
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.model.cluster import StackState
+from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type

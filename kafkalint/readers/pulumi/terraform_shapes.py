@@ -10,9 +10,9 @@ from typing import Any
 
 from kafkalint.core.package_data import json_table
 from kafkalint.core.values import Value
+from kafkalint.interpreters.stacks.resource import snake
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.model.kinds import Guard
-from kafkalint.readers.cloud.resource import snake
 
 GUARDS: dict[str, Guard] = {"protect": "protect", "retainOnDelete": "retain"}
 """The keys of `Resource.guards`, by resource option."""

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -21,7 +22,6 @@ from kafkalint.model.kubernetes.strimzi_node_ids import (
     may_fit_new_cluster,
     node_ids_without_host,
 )
-from kafkalint.readers.key_tables import key_table
 from kafkalint.readers.strimzi.node_pools import INTERNAL_SECURITY, internal_security
 from kafkalint.syntax.placeholders import MORE_ENTRIES
 

@@ -8,6 +8,9 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
+from kafkalint.interpreters.connector_topics import connector_topics
+from kafkalint.interpreters.containers import roles
+from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Container, RelatedService, Topic, Variable
 from kafkalint.model.addresses import BootstrapService
@@ -22,9 +25,6 @@ from kafkalint.model.kubernetes.strimzi import (
     distance,
     share_namespace,
 )
-from kafkalint.readers.connector_topics import connector_topics
-from kafkalint.readers.containers import roles
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.syntax.placeholders import may_be_same_name
 
 _ROLES: dict[str, ServiceRole] = {

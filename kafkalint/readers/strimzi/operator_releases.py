@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
+from kafkalint.interpreters.commands import is_illustration
 from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -21,7 +22,6 @@ from kafkalint.model.kubernetes.strimzi import (
     share_environment,
     shared_depth,
 )
-from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator
 from kafkalint.core.values import Value
 from kafkalint.model.container import flatten
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.file_search import resolve
 from kafkalint.readers.helm import deployed_charts, installers
 from kafkalint.readers.helm.releases import ChartReference, load_layer
 from kafkalint.readers.interface import Workspace, read_or_none
@@ -16,6 +15,7 @@ from kafkalint.readers.strimzi.operator_releases import CHART
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.file_search import resolve
 
 _RELEASE_KINDS = ("HelmRelease", "Application", "ApplicationSet")
 _VALUES_KEYS = ("valuesFile", "additionalValuesFiles", "valuesInline", "values")

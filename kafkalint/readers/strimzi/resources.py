@@ -11,6 +11,8 @@ from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Value, known
+from kafkalint.interpreters.containers.deployments import client_only_cluster
+from kafkalint.interpreters.containers.related_services import is_auditable_alone
 from kafkalint.model import (
     Acl,
     Cluster,
@@ -44,8 +46,6 @@ from kafkalint.model.kubernetes.strimzi import (
     target_of,
 )
 from kafkalint.model.target import Target
-from kafkalint.readers.containers.deployments import client_only_cluster
-from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.helm import helmfile_environment
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes.node_parts import STORAGE_KINDS

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import Alternative
+from kafkalint.interpreters.stacks.resource import Alternative
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import Scope

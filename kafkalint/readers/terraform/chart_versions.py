@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, known, unknown
-from kafkalint.readers.cloud.typed_arguments import text
+from kafkalint.interpreters.stacks.typed_arguments import text
 from kafkalint.readers.interface import SourceFile, Workspace
 from kafkalint.readers.terraform.stacks import read_stacks
 from kafkalint.syntax.hcl import reader, tree

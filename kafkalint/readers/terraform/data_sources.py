@@ -7,10 +7,10 @@ from contextlib import suppress
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.values import Value
+from kafkalint.interpreters.commands import shared_depth
+from kafkalint.interpreters.stacks.resource import referenced_name
+from kafkalint.interpreters.stacks.typed_arguments import msk_cluster_name, text
 from kafkalint.model import Cluster
-from kafkalint.readers.cloud.resource import referenced_name
-from kafkalint.readers.cloud.typed_arguments import msk_cluster_name, text
-from kafkalint.readers.commands import shared_depth
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.module import DeclaredBlock, RootModule
 from kafkalint.workspace.environment_files import environment_of, environment_word

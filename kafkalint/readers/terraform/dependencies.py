@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
+from kafkalint.interpreters.stacks.resource import Stack, referenced_name, walk_values
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.platforms.msk.attached import CONNECTOR_SERVERS
-from kafkalint.readers.cloud.resource import Stack, referenced_name, walk_values
 from kafkalint.readers.terraform import data_sources
 from kafkalint.readers.terraform.module import RootModule
 from kafkalint.readers.terraform.terragrunt import Dependency, Unit

@@ -6,8 +6,8 @@ from typing import Any
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.values import Origin, Span, Value
-from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
-from kafkalint.readers.cloud.resource import Reference
+from kafkalint.interpreters.stacks.assembled_text import Encoded, LocatedText
+from kafkalint.interpreters.stacks.resource import Reference
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence

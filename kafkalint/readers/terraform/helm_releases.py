@@ -9,9 +9,9 @@ from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, absent
+from kafkalint.interpreters.stacks.resource import Resource, Stack, walk_values
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.cloud.resource import Resource, Stack, walk_values
 from kafkalint.readers.helm import chart_values, installations, installers, known_charts, releases
 from kafkalint.readers.helm.releases import ChartReference, Layer
 from kafkalint.readers.terraform import documents

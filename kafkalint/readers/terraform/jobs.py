@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands import ADMIN_TOOLS, embedded
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.commands.topics import MIN_ISR
+from kafkalint.interpreters.stacks.resource import Resource, Stack
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.commands import ADMIN_TOOLS, embedded
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.commands.topics import MIN_ISR
 from kafkalint.readers.terraform import documents
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Node, nested

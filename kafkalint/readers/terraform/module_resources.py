@@ -15,12 +15,12 @@ from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Span, Value
+from kafkalint.interpreters.stacks.assembled_text import map_locations
+from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.model.kinds import Guard
-from kafkalint.readers.cloud.assembled_text import map_locations
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
-from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import (
     bodies,

@@ -9,15 +9,20 @@ from functools import partial
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value
+from kafkalint.interpreters.commands import ADMIN_REQUIREMENTS, ADMIN_TOOLS
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.commands.invocations import Script, is_resolved
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import (
+    Provisioning,
+    Reference,
+    referenced_name,
+    walk_values,
+)
+from kafkalint.interpreters.stacks.typed_arguments import items, read_settings
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import without_keys
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.resource import Provisioning, Reference, referenced_name, walk_values
-from kafkalint.readers.cloud.typed_arguments import items, read_settings
-from kafkalint.readers.commands import ADMIN_REQUIREMENTS, ADMIN_TOOLS
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.commands.invocations import Script, is_resolved
 from kafkalint.readers.machines import ANSIBLE, MACHINE_TYPES, provisioner_name
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.evaluation.scope import Scope

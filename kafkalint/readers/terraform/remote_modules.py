@@ -15,13 +15,13 @@ from kafkalint.core.package_data import read_data
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins, unknown
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Resource
+from kafkalint.interpreters.stacks.typed_arguments import read_settings
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model import Cluster, Gaps, Node
 from kafkalint.model.cluster import ModuleRelease
-from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.resource import Resource
-from kafkalint.readers.cloud.typed_arguments import read_settings
 from kafkalint.readers.terraform.module_files import Configuration
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text

@@ -22,18 +22,18 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.render_commands import ANY_WORKSPACE
 from kafkalint.core.values import Value
+from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import items, text
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Alert, Cluster, Unit
 from kafkalint.model.cluster import Collector
 from kafkalint.model.commands import CommandEffect, DeployedEffect
+from kafkalint.model.owners import with_part
 from kafkalint.readers.alerts import collectors
-from kafkalint.readers.assembly.owners import with_part
 from kafkalint.readers.cloud import alerts, platforms
-from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import items, text
-from kafkalint.readers.commands import is_illustration
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
 from kafkalint.readers.terraform import (
     dependencies,

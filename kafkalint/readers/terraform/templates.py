@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.evaluation import evaluator, functions
 from kafkalint.readers.terraform.evaluation import values as tf

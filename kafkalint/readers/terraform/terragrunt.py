@@ -24,10 +24,10 @@ from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Origin, Span, Value, absent
+from kafkalint.interpreters.stacks.resource import walk_values
+from kafkalint.interpreters.stacks.supplied_values import Values, declared_environment
+from kafkalint.interpreters.stacks.typed_arguments import visible_items
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.readers.cloud.resource import walk_values
-from kafkalint.readers.cloud.supplied_values import Values, declared_environment
-from kafkalint.readers.cloud.typed_arguments import visible_items
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.readers.terraform import (
     UNIT,

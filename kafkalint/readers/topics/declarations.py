@@ -14,7 +14,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Gaps, RelatedService, Topic, Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
-from kafkalint.readers.assembly.owners import PROVIDER_PREFIX
+from kafkalint.model.owners import PROVIDER_PREFIX
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.model.facts.availability import failure_formulas
+from kafkalint.model.facts import failure_formulas
 
 
 @pytest.mark.parametrize(

@@ -11,14 +11,14 @@ from hypothesis import strategies as st
 from kafkalint.advice.recommendations import Recommendation, remedies
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster, Partition
-from kafkalint.model.facts.availability import failure_formulas
-from kafkalint.model.facts.availability.failure_formulas import FINE, OFFLINE, REFUSES
+from kafkalint.model.facts import failure_formulas
 from kafkalint.model.facts.availability.running_losses import (
     AffectedTopic,
     Loss,
     losses,
     state,
 )
+from kafkalint.model.facts.failure_formulas import FINE, OFFLINE, REFUSES
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
 from kafkalint.readers.live.model.settings import logical_origin

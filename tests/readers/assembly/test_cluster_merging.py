@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
+from kafkalint.assembly.join import assemble
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.model import Cluster, Container, Gaps, Node, RelatedService, Topic
-from kafkalint.readers.assembly.join import assemble
 
 ZOOKEEPER = "zk1:2181,zk2:2181,zk3:2181"
 ENSEMBLE = {"server.1": "zk1:2888:3888", "server.2": "zk2:2888:3888", "server.3": "zk3:2888:3888"}

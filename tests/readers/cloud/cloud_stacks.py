@@ -6,11 +6,11 @@ from typing import Any
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Span, Value, unknown
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, identities
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly.monitoring import attach_alerts
-from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.readers.alerts.assignment.monitoring import attach_alerts
 from kafkalint.readers.cloud.platforms import clusters
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities
 
 PATH = "main.tf"
 

@@ -20,13 +20,13 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Provenance, Span, Value, known, unknown
 from kafkalint.engine import evaluation
 from kafkalint.engine.rules import catalogue, vocabulary
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
 from kafkalint.model import Cluster, Node
-from kafkalint.model.facts.availability.racks import rack, zone_count, zone_sizes
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import broker_count
+from kafkalint.model.facts.racks import rack, zone_count, zone_sizes
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.facts.topics import topics
-from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.platforms import clusters
 
 vocabulary.load()

@@ -15,8 +15,8 @@ from stacks import plain_data
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Value, unknown
+from kafkalint.interpreters.stacks.resource import snake
 from kafkalint.readers.cloud import aws_shapes
-from kafkalint.readers.cloud.resource import snake
 
 SHAPES = json.loads((Path(__file__).parent / "shapes.json").read_text())
 

@@ -12,8 +12,8 @@ import pytest
 from stacks import plain_data
 
 from kafkalint.core.values import Origin, Value
+from kafkalint.interpreters.stacks.resource import Resource
 from kafkalint.readers.cloud import aws_responses as api
-from kafkalint.readers.cloud.resource import Resource
 
 botocore_session = pytest.importorskip("botocore.session")
 

@@ -11,14 +11,14 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Value, unknown
 from kafkalint.engine import evaluation
 from kafkalint.engine.rules import catalogue, vocabulary
+from kafkalint.interpreters.stacks.resource import Stack
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Cluster
-from kafkalint.model.facts.availability.racks import zone_count
 from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.racks import zone_count
 from kafkalint.model.facts.topics import min_isr, replication_factor
 from kafkalint.readers import terraform
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES, clusters, load
-from kafkalint.readers.cloud.resource import Stack
 
 vocabulary.load()
 GUARDED = {"prevent_destroy": Value(True)}

@@ -8,7 +8,7 @@ import pytest
 
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Origin, Span, Value, unknown
-from kafkalint.readers.cloud.resource import Reference, Resource, wrap
+from kafkalint.interpreters.stacks.resource import Reference, Resource, wrap
 
 ANCHOR = Origin("main.tf", Span(1, 1, 1, 10))
 INNER = Origin("main.tf", Span(3, 1, 3, 10))

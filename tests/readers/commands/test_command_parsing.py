@@ -2,10 +2,10 @@
 
 import pytest
 
-from kafkalint.readers.commands import embedded
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.commands.invocations import Script
-from kafkalint.readers.commands.overrides import read_overrides
+from kafkalint.interpreters.commands import embedded
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.overrides import read_overrides
 from kafkalint.syntax.text import Text
 
 OPTIONS = "--create --topic a --replication-factor"

@@ -7,7 +7,7 @@ from textwrap import dedent
 import pytest
 from invocation import Audit
 
-from kafkalint.readers.assembly.join import assemble
+from kafkalint.assembly.join import assemble
 
 
 def zk_broker(name, number, connect, options=""):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.scripts.source import ScriptSource
 from kafkalint.readers.machines.servers import Setup, read_setup
-from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.syntax.text import Text
 
 FILE = "/opt/kafka/config/server.properties"

@@ -18,9 +18,9 @@ import javaproperties
 import pytest
 
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.scripts.source import ScriptSource
 from kafkalint.knowledge.images.distribution import sample_files
 from kafkalint.readers.machines.servers import read_setup
-from kafkalint.readers.scripts.source import ScriptSource
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
 

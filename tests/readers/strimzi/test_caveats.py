@@ -8,8 +8,8 @@ import pytest
 from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN
 from ready_strimzi import audit_example_with, child_resource, resource
 
+from kafkalint.interpreters.key_tables import key_table
 from kafkalint.knowledge.strimzi_operator import ITEMS, Schema, resource_schema
-from kafkalint.readers.key_tables import key_table
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 

@@ -9,9 +9,9 @@ from typing import Any
 from directories import write
 
 from kafkalint.core.values import Value
+from kafkalint.interpreters.stacks.resource import Resource, Stack, plain
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers import terraform
-from kafkalint.readers.cloud.resource import Resource, Stack, plain
 from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.terraform.module import RootModule
 from kafkalint.readers.terraform.stacks import _raised_recursion_limit, read_stacks

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from terraform_directories import Evaluate, Read
 
-from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Reference, plain
 from kafkalint.readers.cloud.platforms import clusters
-from kafkalint.readers.cloud.resource import Reference, plain
 
 DECLARED = """
 variable "size" {}

@@ -16,7 +16,7 @@ import pytest
 import terraform_installed
 
 from kafkalint.core.errors import InputError
-from kafkalint.readers.cloud.resource import plain
+from kafkalint.interpreters.stacks.resource import plain
 from kafkalint.readers.terraform.evaluation import evaluator
 from kafkalint.readers.terraform.evaluation.evaluator import evaluate, evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import Scope

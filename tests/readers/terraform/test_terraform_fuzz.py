@@ -14,7 +14,7 @@ from resource_usage import measure_cpu_time
 from terraform_directories import RootModules, read_root_modules
 
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import Reference
+from kafkalint.interpreters.stacks.resource import Reference
 from kafkalint.readers.terraform.evaluation import evaluator
 
 pytestmark = pytest.mark.conformance

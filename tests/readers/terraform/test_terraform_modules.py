@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from terraform_directories import Read
 
-from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.resource import Reference
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Reference
 
 MODULE = """\
 variable "brokers" {

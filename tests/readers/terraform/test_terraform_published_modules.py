@@ -7,7 +7,7 @@ from invocation import audit_files
 from terraform_directories import Read
 
 from kafkalint.core.values import Provenance
-from kafkalint.readers.cloud.resource import Reference
+from kafkalint.interpreters.stacks.resource import Reference
 from kafkalint.readers.terraform.remote_modules import registry_address
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -8,7 +8,7 @@ import pytest
 import terraform_installed
 from directories import Tree
 
-from kafkalint.readers.cloud.resource import plain
+from kafkalint.interpreters.stacks.resource import plain
 from kafkalint.readers.terraform.module import Module, RootModule
 from kafkalint.readers.terraform.module_files import ModuleLoader
 from kafkalint.readers.terraform.supplied_variables import SuppliedVariables

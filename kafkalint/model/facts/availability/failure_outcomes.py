@@ -14,17 +14,8 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, all_origins, derive, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.availability import failure_formulas as failure
+from kafkalint.model.facts import failure_formulas as failure
 from kafkalint.model.facts.availability.controller_discovery import single_voter_doubt
-from kafkalint.model.facts.availability.racks import (
-    REQUIRED_ZONES,
-    are_spread,
-    host_count,
-    possible_zones,
-    room_by_zone,
-    zone,
-    zone_of_host,
-)
 from kafkalint.model.facts.health.partition_state import broker_id, rack_names, worst_rack
 from kafkalint.model.facts.health.running_cluster import voters
 from kafkalint.model.facts.nodes import (
@@ -37,6 +28,15 @@ from kafkalint.model.facts.nodes import (
     zookeepers,
 )
 from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.racks import (
+    REQUIRED_ZONES,
+    are_spread,
+    host_count,
+    possible_zones,
+    room_by_zone,
+    zone,
+    zone_of_host,
+)
 from kafkalint.model.facts.topics import (
     brokers_at_least,
     effective_min_isr,

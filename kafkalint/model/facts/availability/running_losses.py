@@ -16,12 +16,10 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Partition, Running, Topic, platform_of
-from kafkalint.model.facts import fact, once, once_per_key
-from kafkalint.model.facts.availability import failure_formulas
+from kafkalint.model.facts import fact, failure_formulas, once, once_per_key
 from kafkalint.model.facts.availability.controller_discovery import discovery_doubt
 from kafkalint.model.facts.availability.ensemble import ensemble_left
-from kafkalint.model.facts.availability.failure_formulas import FINE, OFFLINE, REFUSES
-from kafkalint.model.facts.availability.racks import rack, spreads_itself
+from kafkalint.model.facts.failure_formulas import FINE, OFFLINE, REFUSES
 from kafkalint.model.facts.health.partition_state import broker_id, brokers_down
 from kafkalint.model.facts.health.running_cluster import (
     broker_load,
@@ -30,6 +28,7 @@ from kafkalint.model.facts.health.running_cluster import (
     is_lagging,
 )
 from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.racks import rack, spreads_itself
 from kafkalint.model.facts.topics import min_isr, unclean_election
 
 MAX_LISTED_TOPICS = 10

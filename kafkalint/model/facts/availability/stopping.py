@@ -12,12 +12,12 @@ from kafkalint.model import Cluster, Endpoint, Node, Running
 from kafkalint.model.facts.availability import running_losses
 from kafkalint.model.facts.availability.controller_discovery import omits_voters, voter_ids
 from kafkalint.model.facts.availability.ensemble import ensemble_left
-from kafkalint.model.facts.availability.failure_formulas import OFFLINE, REFUSES
-from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.availability.running_losses import PartitionId
+from kafkalint.model.facts.failure_formulas import OFFLINE, REFUSES
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import inter_broker_listener
 from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_nodes
+from kafkalint.model.facts.racks import zone
 from kafkalint.model.facts.settings import effective
 
 ZONE = "zone:"

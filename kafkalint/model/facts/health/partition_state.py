@@ -13,9 +13,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Entity, Node, Partition, Topic
 from kafkalint.model.facts import fact, once, once_per_key, subject
-from kafkalint.model.facts.availability.failure_formulas import FINE, ZoneSpread, state
-from kafkalint.model.facts.availability.racks import rack
+from kafkalint.model.facts.failure_formulas import FINE, ZoneSpread, state
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.racks import rack
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.topics import min_isr
 

@@ -13,7 +13,7 @@ from kafkalint.core.values import Value, absent, derive, known, unknown
 from kafkalint.model import Cluster, ConsumerGroup, Directory, Member, Node, Partition, Running
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ANONYMOUS
-from kafkalint.model.facts.availability.failure_formulas import quorum_continues
+from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.health.partition_state import (
     broker_id,
     brokers_down,

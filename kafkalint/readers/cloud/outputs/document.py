@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.values import HIDDEN, Origin, Value
+from kafkalint.interpreters.stacks.resource import snake
 from kafkalint.readers.cloud.outputs.vocabulary import Form, collection_of, is_printable, term_of
-from kafkalint.readers.cloud.resource import snake
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence

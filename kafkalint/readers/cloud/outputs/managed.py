@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from kafkalint.core import render_commands
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.values import Origin, Value
+from kafkalint.interpreters.stacks.resource import Resource, Stack, snake, walk_values
 from kafkalint.knowledge.platforms import platform
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
@@ -22,7 +23,6 @@ from kafkalint.readers.cloud.outputs.precedence import Evidence
 from kafkalint.readers.cloud.outputs.properties import Settings
 from kafkalint.readers.cloud.outputs.resources import Exported
 from kafkalint.readers.cloud.outputs.vocabulary import Meaning
-from kafkalint.readers.cloud.resource import Resource, Stack, snake, walk_values
 
 
 @dataclass(frozen=True)

@@ -13,9 +13,8 @@ from dataclasses import dataclass
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate
 from kafkalint.model import Cluster, Listener, Node, platform_of
-from kafkalint.model.facts import authorization
+from kafkalint.model.facts import authorization, racks
 from kafkalint.model.facts.authentication import requires_authentication
-from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.managed import accepts_iam

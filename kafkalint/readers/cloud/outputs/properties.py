@@ -10,16 +10,16 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.stacks.resource import walk_values
+from kafkalint.interpreters.stacks.typed_arguments import read_settings
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import platform
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
 from kafkalint.model.facts import authorization
 from kafkalint.model.facts.listeners.resolution import PROTOCOL_MAP, PROTOCOLS, endpoints
 from kafkalint.model.facts.storage.data_directories import TEMPORARY
-from kafkalint.readers.cloud.resource import walk_values
-from kafkalint.readers.cloud.typed_arguments import read_settings
 from kafkalint.readers.properties import brokers
-from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.syntax.placeholders import placeholder, split_list
 
 Settings = Mapping[str, Value[str]]

@@ -15,6 +15,14 @@ from typing import TypeGuard
 from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.interpreters.stacks.resource import (
+    Endpoints,
+    Resource,
+    map_values,
+    snake,
+    walk_values,
+    wrap,
+)
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.outputs.document import (
     Document,
@@ -25,14 +33,6 @@ from kafkalint.readers.cloud.outputs.document import (
 )
 from kafkalint.readers.cloud.outputs.identification import Identified, Kind
 from kafkalint.readers.cloud.outputs.properties import concealed_configuration, is_sensitive
-from kafkalint.readers.cloud.resource import (
-    Endpoints,
-    Resource,
-    map_values,
-    snake,
-    walk_values,
-    wrap,
-)
 
 OMITTED = phrase("unknown.not-in-outputs")
 

@@ -9,9 +9,8 @@ from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.addresses import QUORUM_KEYS
-from kafkalint.model.facts import authorization
+from kafkalint.model.facts import authorization, racks
 from kafkalint.model.facts.authentication import requires_authentication
-from kafkalint.model.facts.availability import racks
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import proven_broker_count

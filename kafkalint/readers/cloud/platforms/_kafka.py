@@ -10,14 +10,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, any_of, known
-from kafkalint.knowledge.platforms import PlatformName
-from kafkalint.knowledge.resource_updates import update_behaviours
-from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model import Acl, Cluster, Gaps, Listener, Node, RelatedService, Topic
-from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, without_keys
-from kafkalint.readers.assembly.owners import PROVIDER_PREFIX
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import (
+from kafkalint.interpreters.connector_topics import connector_topics
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import (
     boolean,
     integer,
     items,
@@ -28,7 +23,12 @@ from kafkalint.readers.cloud.typed_arguments import (
     region,
     text,
 )
-from kafkalint.readers.connector_topics import connector_topics
+from kafkalint.knowledge.platforms import PlatformName
+from kafkalint.knowledge.resource_updates import update_behaviours
+from kafkalint.knowledge.secrets.key_names import is_sensitive
+from kafkalint.model import Acl, Cluster, Gaps, Listener, Node, RelatedService, Topic
+from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, without_keys
+from kafkalint.model.owners import PROVIDER_PREFIX
 from kafkalint.syntax.placeholders import literal
 
 ELSEWHERE = phrase("unknown.cluster-described-elsewhere")

@@ -6,13 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kafkalint.core.values import Value
-from kafkalint.knowledge.platforms import cluster_types
-from kafkalint.model import Acl, Cluster, Topic
-from kafkalint.model.cluster import Provisioned
-from kafkalint.model.fingerprint import Fingerprint, digest
-from kafkalint.model.target import Selector
-from kafkalint.readers.cloud import fingerprints
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.resource import (
     Reference,
     Resource,
     Stack,
@@ -21,7 +15,13 @@ from kafkalint.readers.cloud.resource import (
     is_data_source,
     referenced_name,
 )
-from kafkalint.readers.cloud.typed_arguments import msk_cluster_name, refers_to, text
+from kafkalint.interpreters.stacks.typed_arguments import msk_cluster_name, refers_to, text
+from kafkalint.knowledge.platforms import cluster_types
+from kafkalint.model import Acl, Cluster, Topic
+from kafkalint.model.cluster import Provisioned
+from kafkalint.model.fingerprint import Fingerprint, digest
+from kafkalint.model.target import Selector
+from kafkalint.readers.cloud import fingerprints
 
 _REPLACING_ARGUMENTS = {
     "aiven_kafka_acl": ("project", "service_name"),

@@ -8,13 +8,19 @@ from typing import Any
 
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.values import Value, absent, known
+from kafkalint.interpreters.stacks.resource import Resource, Stack, snake
+from kafkalint.interpreters.stacks.typed_arguments import (
+    boolean,
+    paths,
+    read_settings,
+    refers_to,
+    text,
+)
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps
 from kafkalint.model.managed import Managed
 from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Resource, Stack, snake
-from kafkalint.readers.cloud.typed_arguments import boolean, paths, read_settings, refers_to, text
 
 TYPES = frozenset({"aiven_kafka", "aiven_kafka_topic", "aiven_kafka_acl"})
 _SERVICE: PlatformName = "aiven"

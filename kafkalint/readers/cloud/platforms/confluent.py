@@ -7,13 +7,13 @@ from typing import Any
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import belongs_to, integer, name, paths, text
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.managed import Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import belongs_to, integer, name, paths, text
 
 _NAMED_BY = {
     "confluent_kafka_topic": "kafka_cluster",

@@ -8,13 +8,13 @@ from typing import Any
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import decimal, items, read_settings, text
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Acl, Cluster, Gaps, RelatedService, Topic
 from kafkalint.model.managed import Managed
-from kafkalint.readers.assembly.owners import with_part
+from kafkalint.model.owners import with_part
 from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import decimal, items, read_settings, text
 
 _RESOURCES = ("kafka_topic", "kafka_acl", "kafka_user_scram_credential", "kafka_quota")
 _CONNECTORS = {

@@ -12,11 +12,11 @@ from collections.abc import Iterator, Sequence
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Source, Topic
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import namespace_selector, share_namespace
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, objects
 from kafkalint.readers.kubernetes.node_parts import (

@@ -11,10 +11,10 @@ from typing import NamedTuple
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.model import Cluster, Gaps, Node, Pod, RelatedService, Source
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
-from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, objects
 from kafkalint.readers.kubernetes.node_parts import (

@@ -13,12 +13,15 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.containers import deployments, roles
+from kafkalint.interpreters.containers.deployments import Deployment, Program
+from kafkalint.interpreters.containers.members import MAX_SERVERS, ContainerMember
+from kafkalint.interpreters.server_files import brokers, file_grouping
+from kafkalint.interpreters.server_files.brokers import BrokerFile
+from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.model import Cluster
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, NodeWorkload
-from kafkalint.readers.containers import deployments, roles
-from kafkalint.readers.containers.deployments import Deployment, Program
-from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.workloads import (
@@ -29,10 +32,6 @@ from kafkalint.readers.kubernetes.workloads import (
 )
 from kafkalint.readers.kubernetes.workloads import pods as workloads
 from kafkalint.readers.kubernetes.workloads.pods import Resources, Workload
-from kafkalint.readers.properties import file_grouping
-from kafkalint.readers.properties.brokers import server_files
-from kafkalint.readers.properties.brokers.host_files import HostFiles
-from kafkalint.readers.properties.brokers.server_files import BrokerFile
 from kafkalint.syntax.manifest_files import is_named_manifest
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
@@ -93,13 +92,13 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
         for key, entry in entries.items():
             if key.endswith(SERVER_FILE):
                 file = SourceFile(config_map.root.path, entry.text)
-                members += server_files.broker_files(file, workspace, resources.notices)
+                members += brokers.broker_files(file, workspace, resources.notices)
     for member in members:
         member.file.incomplete_reason = phrase("pod.adds-settings")
         member.file.is_open = True
     host = HostFiles(workspace)
     for group in file_grouping.grouped(members):
-        yield server_files.cluster(group, (), host)
+        yield brokers.cluster(group, (), host)
 
 
 def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:

@@ -11,6 +11,14 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.interpreters.commands import STORAGE_TOOL, embedded
+from kafkalint.interpreters.commands.effects import script_effects
+from kafkalint.interpreters.containers import command_lines, exports, members, roles
+from kafkalint.interpreters.containers.files import ContainerFiles
+from kafkalint.interpreters.containers.image_references import parse_image
+from kafkalint.interpreters.containers.jobs import ContainerCommand
+from kafkalint.interpreters.containers.members import ContainerMember
+from kafkalint.interpreters.containers.roles import DescribedContainer
 from kafkalint.knowledge.images.family import Family
 from kafkalint.model import Container, Image, Node
 from kafkalint.model import Pod as NodePod
@@ -18,14 +26,6 @@ from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.container import Definition, PortProbe
 from kafkalint.model.kinds import SOFTWARE, DefinitionKind
 from kafkalint.model.kubernetes.objects import Field, root
-from kafkalint.readers.commands import STORAGE_TOOL, embedded
-from kafkalint.readers.commands.effects import script_effects
-from kafkalint.readers.containers import command_lines, exports, members, roles
-from kafkalint.readers.containers.files import ContainerFiles
-from kafkalint.readers.containers.image_references import parse_image
-from kafkalint.readers.containers.jobs import ContainerCommand
-from kafkalint.readers.containers.members import ContainerMember
-from kafkalint.readers.containers.roles import DescribedContainer
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import machine_labels
 from kafkalint.readers.kubernetes.workloads import pod_environment, pod_network, pod_volumes

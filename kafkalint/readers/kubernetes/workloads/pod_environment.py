@@ -17,8 +17,8 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import missing_file, unrendered
 from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.interpreters.containers.roles import UNRENDERED_VARIABLES
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.readers.containers.roles import UNRENDERED_VARIABLES
 from kafkalint.readers.kubernetes.workloads.pods import GENERATED_NAME_REASON, Pod, Resources
 from kafkalint.syntax import shell
 from kafkalint.syntax.placeholders import placeholder

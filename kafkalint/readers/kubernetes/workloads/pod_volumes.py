@@ -18,18 +18,18 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import missing_file
 from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.interpreters.containers.command_lines import is_property_file
+from kafkalint.interpreters.containers.written_files import command_source
+from kafkalint.interpreters.scripts.evaluation import Evaluator
+from kafkalint.interpreters.scripts.files import File, FileStep, FileTable
+from kafkalint.interpreters.scripts.settings import unknown_line
+from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY, Variables, Word
 from kafkalint.model import Mount
 from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.readers.containers.command_lines import is_property_file
-from kafkalint.readers.containers.written_files import command_source
 from kafkalint.readers.kubernetes.node_parts import claim_capacity
 from kafkalint.readers.kubernetes.workloads import pod_environment
 from kafkalint.readers.kubernetes.workloads.pods import DataEntry, Pod, Resources, command_words
-from kafkalint.readers.scripts.evaluation import Evaluator
-from kafkalint.readers.scripts.files import File, FileStep, FileTable
-from kafkalint.readers.scripts.settings import unknown_line
-from kafkalint.readers.scripts.words import UNKNOWN_DIRECTORY, Variables, Word
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.properties import Property

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from kafkalint.model import addresses
-from kafkalint.model.facts.availability.failure_formulas import quorum_continues
+from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
 from kafkalint.model.facts.quorum import VOTER
 from kafkalint.readers.live.snapshot import (

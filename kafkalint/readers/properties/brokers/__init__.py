@@ -15,15 +15,15 @@ from typing import NamedTuple
 from kafkalint.core.notices import NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.knowledge.definitions.settings import exists_in_any_version
-from kafkalint.readers.interface import Traits, reader
-from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import (
+from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.server_files.file_grouping import (
     has_other_format_name,
     may_be_properties,
     mentions,
     unescaped,
 )
+from kafkalint.knowledge.definitions.settings import exists_in_any_version
+from kafkalint.readers.interface import Traits, reader
 from kafkalint.syntax.text import Text
 
 IDENTITY = frozenset(
@@ -241,7 +241,7 @@ def _binary_notice(path: str, content: bytes) -> tuple[NoticeKind | None, Reason
     return "unreadable", phrase("input.binary-properties")
 
 
-read = reader("kafkalint.readers.properties.brokers.server_files")
+read = reader("kafkalint.interpreters.server_files.brokers")
 
 
 TRAITS = Traits(context=("zoo.cfg",), binary_notice=_binary_notice, is_mountable=True)

@@ -8,12 +8,12 @@ from itertools import chain
 from posixpath import dirname
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.commands import SERVER_FILES
-from kafkalint.readers.file_search import mentions, repository_root
+from kafkalint.interpreters.commands import SERVER_FILES
+from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.nearby_files import nearby_files
 from kafkalint.readers.properties.brokers import IDENTITY
-from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.workspace.file_search import mentions, repository_root
+from kafkalint.workspace.nearby_files import nearby_files
 
 _SET_BY_MSK = IDENTITY | {"listeners", "log.dir", "log.dirs", "node.id", "zookeeper.connect"}
 _UPLOADER = regex(r"\.(?:sh|bash|ps1|mk|ya?ml|tf|tofu|py|[jt]s|go|java)\Z|(?:^|/)[^./]+\Z")

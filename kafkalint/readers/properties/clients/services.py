@@ -8,12 +8,12 @@ from posixpath import basename, join, normpath
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import absent
+from kafkalint.interpreters.containers.related_services import is_auditable_alone
+from kafkalint.interpreters.server_files.settings import read_settings
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.clients import add_connector_protocols, add_worker_defaults
-from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties.clients import role_of
-from kafkalint.readers.properties.settings import read_settings
 
 # Confluent Platform installs these directories beside etc/kafka/.
 _NEAR = (".", "../schema-registry", "../kafka-rest", "../ksqldb", "../ksql")

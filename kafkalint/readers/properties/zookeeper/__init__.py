@@ -6,12 +6,12 @@ import re
 from collections.abc import Collection
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import reader
-from kafkalint.readers.properties.file_grouping import (
+from kafkalint.interpreters.server_files.file_grouping import (
     has_other_format_name,
     may_be_properties,
     mentions,
 )
+from kafkalint.readers.interface import reader
 
 NAME = "zoo.cfg"
 CORE = frozenset("dataDir clientPort secureClientPort dynamicConfigFile".split())
@@ -53,4 +53,4 @@ def is_zookeeper(path: str, keys: Collection[str]) -> bool:
 
 
 claims = may_be_zookeeper
-read = reader("kafkalint.readers.properties.zookeeper.ensembles")
+read = reader("kafkalint.interpreters.server_files.zookeeper")

@@ -16,8 +16,12 @@ from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.assembled_text import UndecidedLines, is_key_or_blank, map_locations
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.assembled_text import (
+    UndecidedLines,
+    is_key_or_blank,
+    map_locations,
+)
+from kafkalint.interpreters.stacks.resource import (
     Reference,
     merge_alternatives,
     plain,

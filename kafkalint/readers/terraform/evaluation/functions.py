@@ -23,7 +23,7 @@ from kafkalint.core.phrases import Reason, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.assembled_text import (
+from kafkalint.interpreters.stacks.assembled_text import (
     Base64,
     Encoded,
     LocatedText,
@@ -31,15 +31,14 @@ from kafkalint.readers.cloud.assembled_text import (
     concatenate,
     substitutions_of,
 )
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.resource import (
     MAX_ORIGINS,
     Reference,
     map_values,
     plain,
     referenced_name,
 )
-from kafkalint.readers.cloud.typed_arguments import document
-from kafkalint.readers.file_search import alternatives, has_wildcard
+from kafkalint.interpreters.stacks.typed_arguments import document
 from kafkalint.readers.terraform.evaluation import values as tf
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.readers.terraform.evaluation.values import (
@@ -54,6 +53,7 @@ from kafkalint.syntax import json as json_nodes
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node
+from kafkalint.workspace.file_search import alternatives, has_wildcard
 
 _MAX_RANGE_ITEMS = 1024
 """The maximum length of a `range` result."""

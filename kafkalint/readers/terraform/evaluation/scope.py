@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.resource import Reference
+from kafkalint.interpreters.stacks.resource import Reference
 from kafkalint.readers.terraform.evaluation.values import EvaluationError
 from kafkalint.syntax.text import Text
 

@@ -15,7 +15,12 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
-from kafkalint.readers.cloud.resource import MAX_ORIGINS, Reference, is_data_source, walk_values
+from kafkalint.interpreters.stacks.resource import (
+    MAX_ORIGINS,
+    Reference,
+    is_data_source,
+    walk_values,
+)
 
 # The decimal digits that a float preserves; Terraform's numbers are more precise.
 _MAX_DIGITS = 15

@@ -21,11 +21,11 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
+from kafkalint.interpreters.stacks.assembled_text import located_text
+from kafkalint.interpreters.stacks.resource import Provisioning, Reference
 from kafkalint.knowledge.platforms import all_platforms
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.readers.cloud.assembled_text import located_text
 from kafkalint.readers.cloud.json_documents import as_list, get_path, load
-from kafkalint.readers.cloud.resource import Provisioning, Reference
 from kafkalint.readers.machines import ANSIBLE, MACHINE_TYPES, provisioner_name
 from kafkalint.syntax import json as json_nodes
 from kafkalint.syntax import scalar

@@ -12,12 +12,12 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Span, Value, known, unknown
+from kafkalint.interpreters.stacks.assembled_text import LocatedText
+from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import platforms
-from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.json_documents import get_path, object_sources
-from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.terraform import module_files
 from kafkalint.readers.terraform.module_files import ModuleLoader

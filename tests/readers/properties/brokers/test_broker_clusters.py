@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.readers.properties.brokers import server_files
-
 
 def combined(number, voters, extra=""):
     return (

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.interpreters.stacks.resource import Resource, Stack
 
 CLUSTER = "aws_msk_cluster.orders"
 

@@ -10,7 +10,7 @@ import pytest
 from stacks import plain_data
 from terraform_documents import CLUSTER, ParsedDocument, change, plan, resource
 
-from kafkalint.readers.cloud.typed_arguments import visible_items
+from kafkalint.interpreters.stacks.typed_arguments import visible_items
 from kafkalint.readers.terraform import plans
 
 Read = Callable[..., ParsedDocument]

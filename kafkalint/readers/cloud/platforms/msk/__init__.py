@@ -7,6 +7,8 @@ from dataclasses import replace
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, unless_left_empty
+from kafkalint.interpreters.stacks.typed_arguments import boolean, integer, paths, switch, text
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, Monitoring, Node, Source
@@ -21,8 +23,6 @@ from kafkalint.readers.cloud.platforms.msk import (
     storage,
 )
 from kafkalint.readers.cloud.platforms.msk.broker_settings import Access, Configuration
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, unless_left_empty
-from kafkalint.readers.cloud.typed_arguments import boolean, integer, paths, switch, text
 
 _CLUSTERS = ("aws_msk_cluster", "aws_msk_serverless_cluster")
 TYPES = frozenset(

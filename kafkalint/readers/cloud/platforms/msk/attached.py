@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, any_of
+from kafkalint.interpreters.stacks.resource import Resource, Stack, referenced_name
+from kafkalint.interpreters.stacks.typed_arguments import belongs_to, read_settings, switch, text
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.managed import Connector, Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.platforms.msk import iam, scram
-from kafkalint.readers.cloud.resource import Resource, Stack, referenced_name
-from kafkalint.readers.cloud.typed_arguments import belongs_to, read_settings, switch, text
 
 _TOPIC = "aws_msk_topic"
 _CONNECTOR = "aws_mskconnect_connector"

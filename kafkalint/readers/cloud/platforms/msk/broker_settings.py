@@ -14,14 +14,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.sentences import default_label, defaults_to
 from kafkalint.core.values import Provenance, Value, absent, any_of, known, unknown
-from kafkalint.knowledge import platforms
-from kafkalint.knowledge.platforms import Platform
-from kafkalint.model import Listener, Node
-from kafkalint.model.inputs import Caveat
-from kafkalint.readers.cloud.assembled_text import format_scalar
-from kafkalint.readers.cloud.platforms import _kafka
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, default_variables
-from kafkalint.readers.cloud.typed_arguments import (
+from kafkalint.interpreters.stacks.assembled_text import format_scalar
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, default_variables
+from kafkalint.interpreters.stacks.typed_arguments import (
     Settings,
     boolean,
     integer,
@@ -30,6 +25,11 @@ from kafkalint.readers.cloud.typed_arguments import (
     switch,
     text,
 )
+from kafkalint.knowledge import platforms
+from kafkalint.knowledge.platforms import Platform
+from kafkalint.model import Listener, Node
+from kafkalint.model.inputs import Caveat
+from kafkalint.readers.cloud.platforms import _kafka
 
 # Public ports are 100 above the private ones ("Port information" in the MSK Developer Guide).
 _PUBLIC_SHIFT = 100

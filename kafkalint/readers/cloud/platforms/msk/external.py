@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, unknown
+from kafkalint.interpreters.stacks.resource import Resource, Stack
 from kafkalint.model import Cluster, Gaps
 from kafkalint.model.managed import Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 from kafkalint.readers.cloud.platforms.msk import attached, broker_settings
 from kafkalint.readers.cloud.platforms.msk.attached import Parts
-from kafkalint.readers.cloud.resource import Resource, Stack
 
 
 def placeholder_cluster(stack: Stack, clusters: Sequence[Cluster]) -> Iterator[Cluster]:

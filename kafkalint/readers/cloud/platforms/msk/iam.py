@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import items, read_json, text
 from kafkalint.model.managed import Grant
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import items, read_json, text
 
 CLUSTER_POLICY = "aws_msk_cluster_policy"
 IDENTITY_POLICY_TYPES = (

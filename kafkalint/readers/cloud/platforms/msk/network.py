@@ -9,17 +9,23 @@ from kafkalint.core.missing_inputs import InputKind
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.knowledge import platforms
-from kafkalint.model.inputs import Caveat
-from kafkalint.model.managed import Ingress
-from kafkalint.readers.cloud.resource import (
+from kafkalint.interpreters.stacks.resource import (
     Reference,
     Resource,
     Stack,
     referenced_name,
     walk_values,
 )
-from kafkalint.readers.cloud.typed_arguments import integer, items, refers_to, text, visible_items
+from kafkalint.interpreters.stacks.typed_arguments import (
+    integer,
+    items,
+    refers_to,
+    text,
+    visible_items,
+)
+from kafkalint.knowledge import platforms
+from kafkalint.model.inputs import Caveat
+from kafkalint.model.managed import Ingress
 
 _RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
 _RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")

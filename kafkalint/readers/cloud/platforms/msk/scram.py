@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, absent, known
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import name, read_json, text, visible_items
 from kafkalint.model import RelatedService
 from kafkalint.model.managed import Credential
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import name, read_json, text, visible_items
 
 _LIST_ASSOCIATION = "aws_msk_scram_secret_association"
 ASSOCIATION_TYPES = (_LIST_ASSOCIATION, "aws_msk_single_scram_secret_association")

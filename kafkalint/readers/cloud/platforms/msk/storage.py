@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, known, unknown
-from kafkalint.readers.cloud.resource import Resource, Stack
-from kafkalint.readers.cloud.typed_arguments import integer, refers_to, switch, text
+from kafkalint.interpreters.stacks.resource import Resource, Stack
+from kafkalint.interpreters.stacks.typed_arguments import integer, refers_to, switch, text
 
 _GIB = 1 << 30
 _GROUP = "broker_node_group_info"

@@ -1,0 +1,115 @@
+"""Recognition of scripts that set up a broker, as opposed to those that operate a known one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from posixpath import basename
+
+from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
+from kafkalint.interpreters.commands import SERVER, SERVER_FILES, embedded, setting_keys
+from kafkalint.interpreters.commands.effects import effect_of
+from kafkalint.interpreters.commands.invocations import Invocation
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.syntax.comments import without_comments
+from kafkalint.syntax.text import Text
+
+_RELEVANT = regex(r"(?i)kafka|confluent|\.properties|\b(?:tar|unzip) ")
+_SERVICE = regex(r"(?:confluent-)?kafka(?:-server|-broker)?(?:\.service)?|confluent-server")
+_SERVICE_MANAGERS = frozenset({"systemctl", "service"})
+_START_VERBS = frozenset({"start", "restart", "enable"})
+_TEXT_WRITERS = frozenset({"cat", "echo", "printf", "tee"})
+_UNPACKERS = frozenset({"tar", "unzip"})
+_FILE_TRANSFERS = frozenset("cp mv ln install rsync scp curl wget gsutil envsubst".split())
+
+
+def configures_and_starts_broker(text: Text) -> bool:
+    """Return whether the commands in a file change a broker's property file and start Kafka."""
+    calls = _invocations(text)
+    return _starts_broker(calls) and bool(_edits(calls))
+
+
+def has_own_broker(text: Text) -> bool:
+    """Return whether the commands in a file start Kafka with settings from no other file.
+
+    They write the whole property file, or edit the sample of a release that they unpack.
+    """
+    calls = _invocations(text)
+    edits = _edits(calls)
+    if not edits or not _starts_broker(calls):
+        return False
+    if any(map(_takes_property_file, calls)):
+        return False
+    unpacks_release = any(not _UNPACKERS.isdisjoint(_words(call)) for call in calls)
+    return unpacks_release or any(map(_replaces_text, edits))
+
+
+def unread_edit(path: str, script: str) -> UnreadInput:
+    """Return a machine's script as an input that may set any key, and changes those it names."""
+    reason = phrase("container.script-edits", path=path)
+    edited = setting_keys(without_comments(script))
+    return UnreadInput(reason, phrase("advice.check-result"), edited=edited)
+
+
+def _invocations(text: Text) -> list[Invocation]:
+    """Return the calls in a file, or none if it does not mention a property file."""
+    if ".properties" not in text.plain:
+        return []
+    calls: list[Invocation] = []
+    for script in embedded.scripts(text, _is_relevant):
+        calls += script.invocations
+    return calls
+
+
+def _is_relevant(script: str) -> bool:
+    return _RELEVANT.search(script) is not None
+
+
+def _words(call: Invocation) -> tuple[str, ...]:
+    """Return the program with its arguments, because it may be a wrapper such as `sudo`."""
+    return (call.program, *call.arguments)
+
+
+def _starts_broker(calls: Sequence[Invocation]) -> bool:
+    for call in calls:
+        words = _words(call)
+        starts_service = _SERVICE_MANAGERS.intersection(words) and _START_VERBS.intersection(words)
+        if call.program == SERVER or (starts_service and any(map(_SERVICE.fullmatch, words))):
+            return True
+    return False
+
+
+def _edits(calls: Sequence[Invocation]) -> list[Invocation]:
+    """Return the calls that change the text of a broker's file, except by copying another."""
+    names = set(SERVER_FILES)
+    for call in calls:
+        if call.program == SERVER:
+            names.update(basename(word) for word in call.arguments if word.endswith(".properties"))
+
+    edits = []
+    for call in calls:
+        effect = effect_of(call, Origin(""))
+        if effect is None or effect.copied_file:
+            continue
+        if not names.isdisjoint(map(basename, effect.edited_files)):
+            edits.append(call)
+    return edits
+
+
+def _takes_property_file(call: Invocation) -> bool:
+    """Return whether a call may install a broker's file that the repository holds."""
+    words = _words(call)
+    if _FILE_TRANSFERS.isdisjoint(words):
+        return False
+    target = (*words, *call.outputs)[-1]
+    if any(basename(target).startswith(f"{name}.") for name in SERVER_FILES):
+        return False  # a backup
+    return any(basename(word) in SERVER_FILES for word in (*words, *call.outputs))
+
+
+def _replaces_text(edit: Invocation) -> bool:
+    if edit.program == "tee":
+        return {"-a", "--append"}.isdisjoint(edit.arguments)
+    reads_file = "cat" in _words(edit) and _words(edit)[-1] != "cat"
+    return not _TEXT_WRITERS.isdisjoint(_words(edit)) and not edit.appends and not reads_file
