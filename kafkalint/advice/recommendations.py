@@ -15,8 +15,8 @@ from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact
 from kafkalint.model.facts import failure_formulas as failure
 from kafkalint.model.facts.availability.failure_outcomes import votes_by_host
-from kafkalint.model.facts.health.partition_state import broker_id, is_impaired, worst_rack
-from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.health.partition_state import is_impaired, worst_rack
+from kafkalint.model.facts.nodes import broker_id, brokers, controllers
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.racks import zone_sizes
 from kafkalint.model.facts.topics import min_isr

@@ -22,11 +22,14 @@ from kafkalint.interpreters.commands import (
     may_be_pipeline,
     shared_depth,
 )
+from kafkalint.interpreters.property_files.broker_keys import may_be_broker
+from kafkalint.interpreters.property_files.zookeeper_keys import may_be_zookeeper
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.addresses import MEMBERSHIP_KEYS
 from kafkalint.model.facts.listeners.client_connections import mentions_broker
 from kafkalint.model.inputs import Caveat, UnreadInput, repair_advice
-from kafkalint.readers import alerts, ansible, helm, terraform
+from kafkalint.readers import alerts, ansible, terraform
+from kafkalint.readers.kubernetes import helm_files
 from kafkalint.readers.properties import brokers, zookeeper
 from kafkalint.syntax.manifest_files import has_source_path, is_kustomization
 from kafkalint.workspace.environment_files import environment_of, environment_word
@@ -149,7 +152,7 @@ def _may_depend_on(file: InvalidFile, cluster: Cluster, directory: str) -> bool:
     charts = [paths.absolute(dirname(path)) for path in cluster.files if _is_chart_file(path)]
     if _is_chart_file(file.path):
         return not set(map(basename, charts)).isdisjoint(_NAME.findall(file.content))
-    if helm.is_helmfile(file.path):
+    if helm_files.is_helmfile(file.path):
         targets = charts
     else:
         is_stack = file.path.endswith((".hcl", ".tf", ".tofu"))
@@ -223,10 +226,10 @@ def _may_be_sibling(file: InvalidFile, cluster: Cluster) -> bool:
     if cluster.source.reader not in _PROPERTY_READERS:
         return False
     content = file.content.encode(errors="replace")
-    if zookeeper.may_be_zookeeper(file.path, content) and "zookeeper.connect" not in file.content:
+    if may_be_zookeeper(file.path, content) and "zookeeper.connect" not in file.content:
         is_ensemble = cluster.source.reader == zookeeper.NAME
         return is_ensemble or any("zookeeper.connect" in node.settings for node in cluster.nodes)
-    if not brokers.may_be_broker(file.path, content):
+    if not may_be_broker(file.path, content):
         return False
     addresses = _quorum_addresses(cluster)
     return not addresses or not addresses.isdisjoint(_ADDRESS.findall(file.content))

@@ -38,11 +38,12 @@ from kafkalint.model import Cluster, Topic
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.model.facts.durability import reaches
 from kafkalint.model.inputs import UnreadInput
-from kafkalint.readers.interface import SourceFile, Workspace
+from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.unsupported_formats import sets_up_machine
 from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _EDITOR_OR_REDIRECTION = regex(rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']")

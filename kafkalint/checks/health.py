@@ -29,7 +29,6 @@ from kafkalint.model.facts.health import running_cluster
 from kafkalint.model.facts.health.partition_state import (
     PartitionProblem,
     affected_partitions,
-    broker_id,
     brokers_down,
     topics_affected,
 )
@@ -45,7 +44,7 @@ from kafkalint.model.facts.health.running_cluster import (
     replica_count,
     total_lag,
 )
-from kafkalint.model.facts.nodes import brokers, controllers, is_controller
+from kafkalint.model.facts.nodes import broker_id, brokers, controllers, is_controller
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.racks import rack
 from kafkalint.model.facts.storage.amounts import format_bytes

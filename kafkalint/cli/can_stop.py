@@ -23,7 +23,7 @@ from kafkalint.core.exit_status import ExitStatus
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import stopping
 from kafkalint.model.facts.availability.stopping import ZONE, Stop
-from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.nodes import broker_id
 from kafkalint.reporters.localization import plural
 from kafkalint.reporters.redaction import redact_error
 from kafkalint.reporters.text.paint import Paint

@@ -32,9 +32,10 @@ from kafkalint.knowledge.broker_markers import (
 )
 from kafkalint.model import Cluster
 from kafkalint.model.cluster import StackState
-from kafkalint.readers.interface import Reading, SourceFile, Traits, Workspace, read_or_none
+from kafkalint.readers.interface import Reading, SourceFile, Traits
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.environment_files import is_for_ci
 from kafkalint.workspace.exclusion import is_program
 from kafkalint.workspace.nearby_files import mention_of, referring_files

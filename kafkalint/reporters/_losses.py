@@ -13,8 +13,8 @@ from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes, unseen_topics
 from kafkalint.model.facts.availability.running_losses import Loss, losses
-from kafkalint.model.facts.health.partition_state import broker_id, stale_metadata_reason
-from kafkalint.model.facts.nodes import brokers, serving_brokers
+from kafkalint.model.facts.health.partition_state import stale_metadata_reason
+from kafkalint.model.facts.nodes import broker_id, brokers, serving_brokers
 from kafkalint.reporters.localization import listed, localize, say
 
 _LABEL = {

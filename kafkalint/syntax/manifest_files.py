@@ -5,6 +5,9 @@ from __future__ import annotations
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
 
+PATCH_DEPTH = 3
+"""The directory levels searched for the kustomization of a single file."""
+
 ARGO_API = "argoproj.io/"
 FLUX_API = "kustomize.toolkit.fluxcd.io/"
 

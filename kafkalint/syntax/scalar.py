@@ -91,3 +91,9 @@ def whole_number(text: str) -> int | None:
     `int` alone raises for thousands of digits, and `str.isdigit` accepts "²".
     """
     return int(text) if _WHOLE.fullmatch(text) else None
+
+
+def unsigned_number(text: str) -> int | None:
+    """Parse a non-negative integer of at most 11 digits; return None for other text."""
+    text = text.strip()
+    return int(text) if text.isascii() and text.isdigit() and len(text) < 12 else None

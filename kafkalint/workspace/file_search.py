@@ -10,8 +10,8 @@ from fnmatch import fnmatchcase
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import Budget
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.workspace import searchable
 
 _UNSUPPORTED = ("{", "}", "\\", "[!", "[^")

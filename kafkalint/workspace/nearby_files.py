@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator
 
 from kafkalint.core import paths
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _MAX_PARENTS = 3
 

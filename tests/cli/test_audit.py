@@ -16,7 +16,8 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Cluster, Node
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.workspace.access import Workspace
 
 BROKER = """\
 broker.id=1

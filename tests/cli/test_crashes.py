@@ -23,10 +23,11 @@ from kafkalint.model import Cluster, identity
 from kafkalint.model.facts import SUBJECTS, topics
 from kafkalint.model.facts.availability import failure_outcomes
 from kafkalint.readers import compose, terraform
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic, to_json
 from kafkalint.reporters import html
 from kafkalint.reporters.redaction import Redaction
+from kafkalint.workspace.access import Workspace
 
 BROKER = """\
 services:

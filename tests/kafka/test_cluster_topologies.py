@@ -19,7 +19,7 @@ from kafkalint.cli import run
 from kafkalint.engine.requirements import Status
 from kafkalint.model.facts.availability import stopping
 from kafkalint.model.facts.availability.running_losses import losses
-from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.nodes import broker_id
 from kafkalint.network.cluster_reading import take
 from kafkalint.readers.live import model
 

@@ -12,9 +12,8 @@ from kafkalint.model import Certificate, Cluster, Endpoint, Listener, OpenPort
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import OLD_PROTOCOLS, WEAK_CIPHER
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.kubernetes.strimzi import StrimziKafka
 
 _SECONDS_PER_DAY = 86_400

@@ -26,14 +26,13 @@ from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Partition, Running
 from kafkalint.model.facts.availability.controller_discovery import omits_voters
 from kafkalint.model.facts.availability.stopping import restart_order
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import (
     broker_load,
     count_partitions,
     has_dynamic_quorum,
     unneeded_id,
 )
-from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_version
+from kafkalint.model.facts.nodes import broker_id, brokers, is_zookeeper_mode, kafka_version
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.racks import rack, zone
 from kafkalint.model.facts.storage.amounts import format_bytes

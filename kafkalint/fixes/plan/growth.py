@@ -20,10 +20,9 @@ from kafkalint.model.facts.availability.controller_discovery import (
     voter_ids,
 )
 from kafkalint.model.facts.availability.stopping import restart_order
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum, has_outage, voters
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import brokers, is_combined, kafka_nodes
+from kafkalint.model.facts.nodes import broker_id, brokers, is_combined, kafka_nodes
 from kafkalint.model.facts.racks import rack
 from kafkalint.model.facts.settings import setting_text
 

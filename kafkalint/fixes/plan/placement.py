@@ -13,9 +13,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from kafkalint.model import Cluster, Node, Partition
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import broker_load, broker_status
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.racks import zone
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.retention import LEGAL_NAME

@@ -18,9 +18,8 @@ from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Partition, Topic
 from kafkalint.model.facts.availability.running_losses import enforced_min_isr
 from kafkalint.model.facts.failure_formulas import ZoneSpread, writes_continue
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.racks import zone
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.retention import LEGAL_NAME

@@ -1,4 +1,4 @@
-"""The reader of Kafka's command lines, and of the commands that edit a broker's configuration.
+"""Kafka's command lines, and the commands that edit a broker's configuration.
 
 `invocations` parses a script. `overrides` and `topics` evaluate what a deployment runs. For every
 command, `effects` extracts the values that bear on the requirements, and `caveats` compares them

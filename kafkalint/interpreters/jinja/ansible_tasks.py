@@ -23,9 +23,9 @@ from kafkalint.interpreters.jinja.variables import (
     variable_files,
 )
 from kafkalint.interpreters.jinja.whitespace import Whitespace
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
+from kafkalint.workspace.access import Workspace
 
 RoleDirectory = Literal["defaults", "files", "tasks", "templates", "vars"]
 

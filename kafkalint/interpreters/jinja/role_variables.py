@@ -22,6 +22,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import unrendered
+from kafkalint.interpreters.jinja.ansible_projects import Play, Projects
 from kafkalint.interpreters.jinja.ansible_tasks import Tasks
 from kafkalint.interpreters.jinja.expressions import UNDEFINED, UnresolvedError
 from kafkalint.interpreters.jinja.variables import (
@@ -32,14 +33,13 @@ from kafkalint.interpreters.jinja.variables import (
 )
 from kafkalint.interpreters.jinja.whitespace import UNKNOWN_OPTIONS
 from kafkalint.model import Unit
-from kafkalint.readers.ansible.inventory import Play, Projects
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.placeholders import variables_in
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace import environment_files
+from kafkalint.workspace.access import Workspace
 
 _YAML = (".yml", ".yaml")
 _DELIMITERS = frozenset(

@@ -36,10 +36,10 @@ from kafkalint.interpreters.property_files.file import explicit
 from kafkalint.interpreters.scripts import files
 from kafkalint.interpreters.systemd import Line
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import failures, placeholders, properties
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Lines, Text
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _ADDS_LINES = frozenset("include extends import from template call".split())
 _BREAK = regex(r"\r\n|\r|\n")

@@ -24,8 +24,8 @@ from kafkalint.interpreters.jinja.expressions import (
 )
 from kafkalint.interpreters.jinja.whitespace import ANSIBLE_DEFAULTS, Whitespace
 from kafkalint.knowledge.secrets.detection import placeholder_for
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.workspace.access import Workspace
 
 _MAX_DEPTH = 16
 _RUNTIME_NAMES = frozenset(

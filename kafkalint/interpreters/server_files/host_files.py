@@ -59,10 +59,10 @@ from kafkalint.model import RelatedService, Topic
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.inputs import UnreadInput
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace.access import Workspace, read_or_none
 
 ROLE: ServiceRole = "host"
 

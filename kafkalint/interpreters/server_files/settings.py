@@ -16,10 +16,10 @@ from kafkalint.interpreters.property_files.file import (
     has_placeholder_in_key,
 )
 from kafkalint.interpreters.server_files.templates import read_template
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import properties
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 
 MAX_LENGTH = 50_000
 """Maximum characters without comments; ten times the longest file observed."""

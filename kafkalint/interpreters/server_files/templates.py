@@ -10,9 +10,9 @@ from kafkalint.interpreters.jinja.role_variables import RoleVariables
 from kafkalint.interpreters.jinja.templates import render
 from kafkalint.interpreters.jinja.variables import Variables
 from kafkalint.interpreters.property_files.file import PropertyFile, has_placeholder_in_key
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 
 _NAMED_TEMPLATE = regex(r"\.(?:j2|jinja2?|te?mpl(?:ate)?|tpl|gotmpl)\Z|(?:^|/)templates/")
 # Conventional variable names in Ansible roles; a property file does not state its Kafka version.

@@ -10,9 +10,9 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.property_files.file import PropertyFile
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.placeholders import variables_in
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.nearby_files import mention_of, referring_files
 
 _TERRAFORM_FILE = regex(r"\.(?:tf|tofu)\Z")

@@ -13,8 +13,8 @@ from kafkalint.core.unknown_reasons import lacking
 from kafkalint.core.values import Value, unknown
 from kafkalint.interpreters.stacks.resource import plain, snake
 from kafkalint.model.inputs import invalid_file_reason
-from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import environment_files
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.workspace import error_origin
 
 _CONFLICT_REASON = phrase("stack.conflicting-files")

@@ -32,11 +32,12 @@ from kafkalint.readers.alerts import (
     operator_resources,
 )
 from kafkalint.readers.alerts.metric_alerts import by_metric
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax import datadog_query, placeholders, promql, tree_node, yaml
 from kafkalint.syntax.scalar import boolean, number
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace.access import Workspace
 
 _MATCHER = regex(r'^\s*"?([\w.-]+)"?\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^"{},]*?))\s*$')
 _PLACEHOLDER_ADDRESS = "<example@email.com>"

@@ -18,11 +18,11 @@ from kafkalint.model.cluster import MAX_VALUE_LENGTH, Collector
 from kafkalint.model.exporter_options import EXPORTER, SERVER, ExporterOptions, parse_options
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.alerts import exporter_charts
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 
 GENERIC_EXPORTERS = ("", "jmx", "node_exporter")
 """Exporters that may watch any program."""

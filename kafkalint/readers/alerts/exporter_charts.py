@@ -20,10 +20,10 @@ from kafkalint.model.exporter_options import (
     ExporterOptions,
     parse_options,
 )
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.scalar import boolean
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 
 _SWITCHES = {"tls": TLS, "sasl": SASL}
 _OTHER_SOURCES = regex(r"\b(?:valuesFrom|valueFiles)\b")

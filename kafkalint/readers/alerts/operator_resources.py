@@ -8,11 +8,11 @@ from kafkalint.core import paths
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.model.cluster import MonitoringResource
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
-from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
-from kafkalint.readers.kustomize import PATCH_DEPTH
+from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import yaml
-from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.manifest_files import PATCH_DEPTH, is_kustomization
 from kafkalint.syntax.tree_node import Mapping, Scalar
+from kafkalint.workspace.access import Workspace, read_or_none
 
 SELECTED_KINDS = ("PodMonitor", "ServiceMonitor", "PrometheusRule")
 _SERVER_KINDS = ("Prometheus", "PrometheusAgent", "ThanosRuler")

@@ -13,6 +13,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins
 from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.jinja.ansible_projects import Play, Projects
 from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     SOURCE_DIRECTORIES,
@@ -30,10 +31,9 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup, Task
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.installation import Installation, source_paths
-from kafkalint.readers.ansible.inventory import Play, Projects
 from kafkalint.readers.ansible.task_definitions import server_tasks
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.tree_node import Node
+from kafkalint.workspace.access import Workspace
 
 _SOURCE_DIRECTORY = regex(r"(?:^|/)(?:files|templates)/")
 _STARTS_ON_HOST = regex(r"(?!.*\b(?:docker|podman)\s).*kafka-server-start")

@@ -9,6 +9,7 @@ from posixpath import dirname, join
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.jinja.ansible_projects import Play, Project
 from kafkalint.interpreters.jinja.ansible_tasks import Step, elements, words
 from kafkalint.interpreters.jinja.expressions import UNDEFINED, Lazy, UnresolvedError, combine
 from kafkalint.interpreters.jinja.variables import (
@@ -20,7 +21,7 @@ from kafkalint.interpreters.jinja.variables import (
     variable_files,
 )
 from kafkalint.interpreters.property_files.file import PropertyFile
-from kafkalint.readers.ansible.inventory import Inventory, Play, Project
+from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.readers.ansible.written_files import WrittenFiles
 from kafkalint.syntax.tree_node import Node, Scalar
 

@@ -41,10 +41,10 @@ from kafkalint.readers.ansible.containers import (
     module_containers,
 )
 from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
-from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar
+from kafkalint.workspace.access import read_or_none
 
 _SERVICE_CONTENT = regex(
     r"kafka-server-start|kafka\.Kafka\b|KAFKA_|JMX_PORT|--override|ExecStart=.*(?:kafka|topic|\.sh)"

@@ -1,33 +1,22 @@
-"""Ansible inventories, and the playbooks, roles and variable files that belong to them."""
+"""The groups, hosts and variables of an Ansible inventory."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from functools import cache, cached_property
-from posixpath import basename, dirname, join, normpath
+from functools import cached_property
 
-from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
-from kafkalint.interpreters.jinja.ansible_tasks import LINE_EDITS, Step, Tasks, elements, words
-from kafkalint.interpreters.jinja.variables import definitions, variable_files
-from kafkalint.interpreters.server_files.file_grouping import is_named_properties
-from kafkalint.readers.ansible import (
-    ini_variables,
-    is_inventory,
-    is_server_template,
-    may_be_inventory,
-)
-from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.interpreters.jinja.variables import definitions
+from kafkalint.readers.ansible import ini_variables
 from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import blank_to_fill_in
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
-from kafkalint.workspace.exclusion import skips_directory
 
 _MAX_ENTRIES = 20_000
 _MAX_DEPTH = 20
@@ -35,21 +24,6 @@ _SECTION = regex(r"\s*\[([^\s:\]]+)(?::(vars|children))?\]\s*(?:[#;].*)?")
 _WORD = regex(r"(?:<[\w .-]{1,64}>|\S)+")
 _RANGE = regex(r"\[(?:(\d{1,9}):(\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\d{0,8}))?\]")
 _PATTERN = regex(r"([!&]?)([^\s,:\[\]]+)(?:\[(\d{1,9})(:\d{0,9})?\])?")
-
-_MAX_LEVELS = 8
-_MAX_DIRECTORIES = 5_000
-_SKIPPED = ("molecule", "group_vars", "host_vars", "ansible_collections")
-_PLAY = regex(rb"(?m)^[ -]{2,6}(?:hosts|(?:ansible\.builtin\.)?import_playbook):")
-_LIST = regex(rb"(?:\s|---)*+-\s")
-_SAMPLE = regex(
-    r"(?i)(?<![a-z])(?:example|sample)(?![a-z])(?=[^/]*\Z)"
-    r"|inventor(?:y|ies)[/._-](?:example|sample)(?=/)"
-)
-"""Marks an inventory to be copied: hosts.example or inventory/sample/, but not examples/hosts."""
-_DYNAMIC_NAME = regex(r"(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
-_DYNAMIC_CONTENT = regex(rb"(?m)^plugin: |\A#!(?s:.*?)--list\b")
-"""The configuration of an inventory plugin, or a script with the option that Ansible passes."""
-_MERGE = regex(rb"(?m)^hash_behaviour\s*=\s*merge")
 
 
 @dataclass(frozen=True)
@@ -184,259 +158,3 @@ class Inventory:
         for index in range(first, last + 1, int(match[5] or 1)):
             part = str(index).zfill(len(match[1])) if match[1] else chr(index)
             yield from self._expand(pattern[: match.start()] + part + pattern[match.end() :])
-
-
-@dataclass(frozen=True)
-class Play:
-    """A play with its steps, and the templates of servers that they may render."""
-
-    node: Node
-    steps: tuple[Step, ...]
-    templates: frozenset[str]
-    tasks: Tasks
-
-    @property
-    def pattern(self) -> str:
-        """The unrendered pattern of its hosts."""
-        return ",".join(words(self.node.get("hosts")))
-
-    @cached_property
-    def edits_lines(self) -> bool:
-        """Whether a `lineinfile` or `replace` task or handler may edit a property file."""
-        steps = (*self.steps, *self.handlers)
-        return any(step.action in LINE_EDITS and _may_write_properties(step) for step in steps)
-
-    @cached_property
-    def may_write_servers(self) -> bool:
-        """Whether it may render or edit the file of a server."""
-        copies = (step for step in self.steps if step.action == "copy")
-        inline = (step for step in copies if "content" in step.arguments)
-        return bool(self.templates) or any(map(_may_write_properties, inline)) or self.edits_lines
-
-    @cached_property
-    def whole(self) -> Play:
-        """The same play with a further step for every task. Raises InputError."""
-        tasks = self.tasks.with_whole_tasks()
-        return Play(self.node, tuple(tasks.of_play(self.node)), self.templates, tasks)
-
-    @cached_property
-    def handlers(self) -> tuple[Step, ...]:
-        """The steps of its handlers; none if they cannot be parsed."""
-        try:
-            return tuple(self.tasks.handlers(self.node, self.steps))
-        except InputError:
-            return ()
-
-
-@dataclass(frozen=True)
-class Project:
-    """The playbooks that concern Kafka, and the templates of servers, below a directory."""
-
-    tasks: Tasks
-    playbooks: tuple[tuple[Play, ...], ...] = ()
-    templates: frozenset[str] = frozenset()
-    merges_dictionaries: bool = False
-    mentions_confluent: bool = False
-    directory: str = ""  # of the outermost playbook
-
-
-class Projects:
-    """Cached search for Ansible files."""
-
-    def __init__(self, workspace: Workspace) -> None:
-        self._workspace = workspace
-        self._below = cache(self._walk)
-        self._subdirectories = cache(self._list_subdirectories)
-        self._dynamic_inventories = cache(self._find_dynamic_inventories)
-        self._project = cache(self._load)
-        self._is_inventory = cache(
-            lambda path: may_be_inventory(path) and is_inventory(path, self._content(path))
-        )
-
-    def around(self, path: str) -> Project:
-        """Return the nearest project around a file. Raises InputError."""
-        projects = filter(None, map(self._project, self._ancestors(path)))
-        return next(projects, None) or Project(Tasks(self._workspace))
-
-    def inventories_near(self, path: str) -> list[str]:
-        """Return the inventories below the nearest parent directory that has any."""
-        for directory in self._ancestors(path):
-            if paths := [*filter(self._is_inventory, self._below(directory))]:
-                return paths
-        return []
-
-    def copy_of_sample(self, project: Project, inventory: str) -> str:
-        """Return an inventory's path without its mark as a sample; "" if a real one exists."""
-        if not _SAMPLE.search(inventory):
-            return ""
-        inventories = filter(self._is_inventory, self._below(project.directory or "."))
-        return _SAMPLE.sub("_", inventory) if all(map(_SAMPLE.search, inventories)) else ""
-
-    def extra_variable_files(self, inventory: str) -> list[str]:
-        """Return the YAML files in an inventory's own directory, conventionally passed with -e."""
-        directory = dirname(inventory)
-        others = [path for path in self._workspace.list(directory) if path != inventory]
-        if self._project(directory or ".") or any(map(self._is_inventory, others)):
-            return []
-        return [path for path in others if path.endswith((".yml", ".yaml"))]
-
-    def _ancestors(self, path: str) -> Iterator[str]:
-        root = self._workspace.repository(path)
-        directory = dirname(path) or "."
-        for _ in range(_MAX_LEVELS):
-            yield directory
-            if local_paths.relative(directory, root) == ".":
-                return
-            directory = normpath(join(directory, ".."))
-
-    def dynamic_inventories_near(self, path: str) -> list[str]:
-        """Return the inventory plugins and scripts below the nearest directory that has any."""
-        for directory in self._ancestors(path):
-            if paths := self._dynamic_inventories(directory):
-                return paths
-        return []
-
-    def group_variable_files(self, project: Project, inventory: str) -> Iterator[str]:
-        """Yield the files of `group_vars` in and around a project, except other inventories'."""
-        root = project.directory or "."
-        for directory in dict.fromkeys((*self._directories(root), *self._ancestors(f"{root}/"))):
-            files = self._workspace.list(directory)
-            if inventory not in files and any(map(self._is_inventory, files)):
-                continue
-            group_vars = normpath(join(directory, "group_vars"))
-            for parent in (group_vars, *self._workspace.directories(group_vars)):
-                yield from variable_files(self._workspace, parent)
-
-    def _find_dynamic_inventories(self, root: str) -> list[str]:
-        return [*filter(self._is_dynamic_inventory, self._below(root))]
-
-    def _is_dynamic_inventory(self, path: str) -> bool:
-        if "/roles/" in f"/{path}" or not _DYNAMIC_NAME.search(path.lower()):
-            return False
-        return _DYNAMIC_CONTENT.search(self._content(path)) is not None
-
-    def _directories(self, root: str) -> list[str]:
-        directories = [(root, 0)]
-        for directory, depth in directories:
-            if depth < _MAX_LEVELS and len(directories) < _MAX_DIRECTORIES:
-                directories += [(child, depth + 1) for child in self._subdirectories(directory)]
-        return [directory for directory, _ in directories]
-
-    def _list_subdirectories(self, directory: str) -> list[str]:
-        children = []
-        for child in self._workspace.directories(directory):
-            name = basename(child)
-            if name not in _SKIPPED and not skips_directory(name, ()):
-                children.append(child)
-        return children
-
-    def _walk(self, root: str) -> list[str]:
-        paths: list[str] = []
-        for directory in self._directories(root):
-            paths += self._workspace.list(directory)
-        return paths
-
-    def _content(self, path: str) -> bytes:
-        text = read_or_none(self._workspace, path)
-        return text.code.encode(errors="replace") if text else b""
-
-    def _playbooks(self, paths: Iterable[str]) -> Iterator[tuple[str, bytes]]:
-        for path in paths:
-            if path.endswith((".yml", ".yaml")) and "/roles/" not in f"/{path}":
-                content = self._content(path)
-                if _LIST.match(content) and _PLAY.search(content):
-                    yield path, content
-
-    def _load(self, root: str) -> Project | None:
-        paths = self._below(root)
-        playbooks = dict(self._playbooks(paths))
-        if not playbooks:
-            return None
-        if local_paths.relative(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
-            paths = [*paths, *self._below(normpath(join(root, "../roles")))]
-
-        candidates = frozenset(self._server_templates(paths))
-        tasks = Tasks(self._workspace, _role_directories(paths), paths)
-        kafka_playbooks = _kafka_playbooks(playbooks, tasks, candidates, self._workspace)
-        templates = {path for path in candidates if is_named_properties(path)}
-        for playbook in kafka_playbooks:
-            for play in playbook:
-                templates.update(play.templates)
-        return Project(
-            tasks,
-            kafka_playbooks,
-            frozenset(templates),
-            merges_dictionaries=self._merges_dictionaries(paths),
-            mentions_confluent=any(map(_mentions_confluent, playbooks.values())),
-            directory=dirname(next(iter(playbooks))) or ".",
-        )
-
-    def _server_templates(self, paths: Iterable[str]) -> Iterator[str]:
-        for path in paths:
-            if not path.endswith(".j2") and "/templates/" not in path:
-                continue
-            content = self._content(path)
-            # Templates with `_final_properties` belong to a copy of cp-ansible.
-            if is_server_template(path, content) and b"_final_properties" not in content:
-                yield path
-
-    def _merges_dictionaries(self, paths: Iterable[str]) -> bool:
-        config_paths = (path for path in paths if basename(path) == "ansible.cfg")
-        return any(_MERGE.search(self._content(path)) for path in config_paths)
-
-
-def _role_directories(paths: Iterable[str]) -> list[str]:
-    roles = set()
-    for path in paths:
-        directory = dirname(path)
-        if basename(directory) in ("tasks", "defaults", "vars", "meta"):
-            roles.add(dirname(directory))
-    return sorted(roles)
-
-
-def _kafka_playbooks(
-    playbooks: dict[str, bytes], tasks: Tasks, templates: frozenset[str], workspace: Workspace
-) -> tuple[tuple[Play, ...], ...]:
-    """Return the plays of each playbook that mentions Kafka, a server's role or a RAM disk.
-
-    Raises InputError. An error is only recorded if another playbook installs the servers.
-    """
-    role_names = {basename(path.partition("/templates/")[0]) for path in templates}
-    keywords = {"kafka", "tmpfs", "ramfs", *role_names}
-    parsed = []
-    errors = []
-    for path, content in playbooks.items():
-        if not any(keyword.encode() in content for keyword in keywords):
-            continue
-        try:
-            nodes = elements(tasks.load(path))
-            parsed.append(tuple(_play(node, tasks, templates) for node in nodes))
-        except InputError as error:
-            errors.append(error)
-    for problem in errors:
-        if not any(play.may_write_servers for playbook in parsed for play in playbook):
-            raise problem
-        problem.is_in_template = False  # Ansible parses a playbook before it renders its tags.
-        workspace.leave_out(problem.path, problem)
-    return tuple(parsed)
-
-
-def _mentions_confluent(playbook: bytes) -> bool:
-    return b"confluent." in playbook or b"name: kafka_broker" in playbook
-
-
-def _play(node: Node, tasks: Tasks, candidates: frozenset[str]) -> Play:
-    steps = tuple(tasks.of_play(node))
-    templates = set()
-    for step in steps:
-        if step.action != "template":
-            continue
-        for path in tasks.find(step, "templates", step.argument("src")):
-            if path in candidates and (is_named_properties(path) or _may_write_properties(step)):
-                templates.add(path)
-    return Play(node, steps, frozenset(templates), tasks)
-
-
-def _may_write_properties(step: Step) -> bool:
-    target = step.argument("dest", "path", "destfile", "name")
-    return is_named_properties(target) or target.endswith("}}")

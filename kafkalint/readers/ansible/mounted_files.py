@@ -15,10 +15,10 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.model.facts.storage.data_directories import is_within
 from kafkalint.readers.ansible.containers import HostContainer
 from kafkalint.readers.compose.kafka_services import task_member
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND, split_list
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 
 
 class _InstalledFile:

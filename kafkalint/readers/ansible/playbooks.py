@@ -10,8 +10,8 @@ from posixpath import basename
 from kafkalint.core import paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.comments import without_comments
+from kafkalint.workspace.access import Workspace
 
 _INSTALLING_TASK = regex(r"(?<![\w.])(?:ansible\.\w+\.)?(?:copy|template|synchronize):")
 _DESTINATION = regex(r"\bdest[:=]")

@@ -16,33 +16,36 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
+from kafkalint.interpreters.jinja.ansible_files import is_inventory, is_server_template
+from kafkalint.interpreters.jinja.ansible_projects import Projects
 from kafkalint.interpreters.jinja.ansible_tasks import EDITS, Step
 from kafkalint.interpreters.jinja.variables import definitions
+from kafkalint.interpreters.property_files.broker_keys import classify
 from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.property_files.recognition import is_named_properties
+from kafkalint.interpreters.property_files.zookeeper_keys import is_zookeeper
 from kafkalint.interpreters.server_files.brokers import MAX_NODES, BrokerFile, surroundings_of
-from kafkalint.interpreters.server_files.file_grouping import is_named_properties
 from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.interpreters.server_files.zookeeper import Server
 from kafkalint.interpreters.systemd import zookeeper_directives
 from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
 from kafkalint.model.addresses import Address
 from kafkalint.model.target import DeploymentTarget
-from kafkalint.readers.ansible import confluent, is_confluent_file, is_inventory, is_server_template
+from kafkalint.readers.ansible import confluent, is_confluent_file
 from kafkalint.readers.ansible.host_services import (
     attach_inventory_services,
     mount_effects,
     run_playbooks,
 )
 from kafkalint.readers.ansible.hosts import Host, Layer, Site
-from kafkalint.readers.ansible.inventory import Inventory, Projects
+from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.readers.ansible.started_files import files_only_for_formatting, may_start_zookeeper
 from kafkalint.readers.ansible.task_definitions import inventory_tasks
-from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
-from kafkalint.readers.properties.brokers import classify
-from kafkalint.readers.properties.zookeeper import is_zookeeper
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import literal, placeholder, variables_in
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _KAFKA = regex(r"(?i)kafka|broker|zookeeper")
 _KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")

@@ -16,9 +16,9 @@ from kafkalint.interpreters.jinja.ansible_tasks import EDITS, TRUE_WORDS, Step, 
 from kafkalint.interpreters.jinja.templates import render_script
 from kafkalint.interpreters.jinja.variables import Variables
 from kafkalint.model.commands import CommandEffect
-from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace.access import read_or_none
 
 _MAY_BE_RELEVANT = regex(
     r"(?i)kafka|--topic|--add|\.sh\b|\.properties|\bsed |\btee |\bmount |>>|\A\{\{[^{}]*\}\}\Z"

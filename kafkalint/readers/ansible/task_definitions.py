@@ -13,6 +13,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.interpreters.commands import TOPIC_MODULES
+from kafkalint.interpreters.jinja.ansible_projects import Play
 from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     EDITS,
@@ -29,7 +30,6 @@ from kafkalint.interpreters.systemd import ENVIRONMENT_FILE, installed_path, uni
 from kafkalint.model.container import flatten
 from kafkalint.model.host_setup import Task
 from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.inventory import Play
 from kafkalint.syntax.tree_node import Node, Scalar
 
 # From Ansible's "Playbook Keywords". Any other key of a task is its module.

@@ -14,15 +14,16 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.interpreters.commands import TOPIC_MODULES, TOPIC_TASK, embedded, is_illustration
 from kafkalint.interpreters.commands.topics import MIN_ISR
+from kafkalint.interpreters.jinja.ansible_projects import Play, Projects
 from kafkalint.interpreters.jinja.ansible_tasks import Step, Tasks
 from kafkalint.interpreters.jinja.role_variables import RoleVariables
 from kafkalint.interpreters.jinja.variables import Variables, definitions
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.readers.ansible.hosts import Host, Site
-from kafkalint.readers.ansible.inventory import Inventory, Play, Projects
-from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _REPLICA_ARGUMENTS = ("replica_factor", "replication_factor")
 """The collection's name, and Kafka's, which a project's own module of that name may use."""

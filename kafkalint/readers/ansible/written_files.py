@@ -30,6 +30,7 @@ from kafkalint.interpreters.jinja.expressions import passes_value
 from kafkalint.interpreters.jinja.templates import render_file
 from kafkalint.interpreters.jinja.variables import Locals, Variables
 from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.interpreters.property_files.recognition import is_named_properties
 from kafkalint.interpreters.scripts import files
 from kafkalint.interpreters.scripts.file_commands import RELEASE_ARCHIVE
 from kafkalint.interpreters.scripts.files import (
@@ -43,16 +44,15 @@ from kafkalint.interpreters.scripts.files import (
 from kafkalint.interpreters.scripts.settings import read_properties, unknown_line
 from kafkalint.interpreters.scripts.source import ScriptSource
 from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY
-from kafkalint.interpreters.server_files.file_grouping import is_named_properties
 from kafkalint.interpreters.server_files.settings import read_settings
 from kafkalint.interpreters.systemd import installed_path
 from kafkalint.knowledge.images.distribution import sample_files
 from kafkalint.readers.ansible.installation import source_paths
 from kafkalint.readers.ansible.lineinfile import LineInFile, Replace, terminated
-from kafkalint.readers.interface import read_or_none
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
+from kafkalint.workspace.access import read_or_none
 
 _SETTING = regex(r"(?m)^\s{0,9}([\w.-]+)[\s=:]")
 _RENAMES = regex(r"\b(?:ln|mv)\s")

@@ -38,9 +38,9 @@ from kafkalint.interpreters.stacks.resource import (
 )
 from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.readers.cloudformation.template import Template, read, scalar_text
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.scalar import whole_number
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
+from kafkalint.workspace.access import Workspace
 
 _MAX_STACKS = 50
 _MAX_STEPS = 200_000

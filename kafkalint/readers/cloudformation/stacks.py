@@ -29,8 +29,9 @@ from kafkalint.readers.cloudformation.evaluation import (
     evaluate,
 )
 from kafkalint.readers.cloudformation.template import Template, parameter_values, read
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax.tree_node import Mapping, Scalar
+from kafkalint.workspace.access import Workspace
 
 _CLUSTERS = ("aws_msk_cluster", "aws_msk_serverless_cluster")
 _MAX_LISTED = 5

@@ -23,10 +23,10 @@ from kafkalint.interpreters.stacks import supplied_values
 from kafkalint.interpreters.stacks.supplied_values import Values, reconcile_with_default
 from kafkalint.readers.cloud.json_documents import get_path
 from kafkalint.readers.cloudformation import is_json, is_template
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import json, yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import PRODUCTION_NAMES, for_production
 
 _EXTENSIONS = "AWS::LanguageExtensions"

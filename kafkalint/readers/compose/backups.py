@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Workspace
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.nearby_files import mention_of, referring_files
 
 _BACKUP = regex(

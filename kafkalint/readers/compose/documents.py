@@ -13,10 +13,10 @@ from kafkalint.readers import unsupported_formats
 from kafkalint.readers.compose import WORKFLOWS, is_named_compose
 from kafkalint.readers.compose.container_tasks import task_service
 from kafkalint.readers.compose.trees import merge
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")

@@ -5,28 +5,27 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 
 from kafkalint.core.hosts import is_address
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.interpreters.containers.image_references import parse_image, repository_of
+from kafkalint.interpreters.containers.ports import (
+    host_address,
+    paired_ports,
+    port_range,
+    short_ports,
+)
 from kafkalint.model import Container, Image, Mount, Port
 from kafkalint.readers.compose import volumes
 from kafkalint.readers.compose.project import Project, entry_origin
-from kafkalint.readers.compose.trees import (
-    boolean,
-    dependencies,
-    number,
-    pairs,
-    scalars,
-    stringified,
-)
+from kafkalint.readers.compose.trees import boolean, dependencies, pairs, scalars, stringified
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.docker_units import parse_duration, parse_size
-from kafkalint.syntax.placeholders import is_placeholder, literal, may_stand_for, placeholder, typed
-from kafkalint.syntax.scalar import whole_number
+from kafkalint.syntax.placeholders import literal, may_stand_for, placeholder, typed
+from kafkalint.syntax.scalar import unsigned_number, whole_number
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
 
 _SCALAR_FIELDS = (
@@ -35,12 +34,6 @@ _SCALAR_FIELDS = (
 ).split()
 """The fields of a container that hold one value, absent unless the service sets them."""
 
-_SHORT_PORT = regex(
-    r"(?:(?:(?P<ip>\[[^\]]*\]|[^:]*|(?:[0-9a-fA-F]*:){2,}[0-9a-fA-F.]*):)?(?P<published>[^:]*):)?"
-    r"(?P<target>[^:/]+)(?:/(?P<protocol>[a-zA-Z]+))?\Z"
-)
-MAX_PORT_RANGE = 1024
-"""The longest port range that is expanded; a longer one is reduced to its two ends."""
 
 _DEFAULT_NETWORKS = frozenset({"default"})
 _BRIDGE = "bridge"
@@ -177,11 +170,13 @@ def _open_files(reader: Reader) -> Value[int]:
 def _deploy(reader: Reader) -> dict[str, Any]:
     """Return the container fields from `deploy`, which overrides the legacy options."""
     mode = reader.text("deploy", "mode")
-    replicas = reader.typed(number, _NUMBER, "deploy", "replicas")
+    replicas = reader.typed(unsigned_number, _NUMBER, "deploy", "replicas")
     if mode.or_else("") == "global":
         replicas = unknown(phrase("placement.global-service"), *mode.origins)
     memory = reader.typed(parse_size, _SIZE, "deploy", "resources", "limits", "memory")
-    max_per_node = reader.typed(number, _NUMBER, "deploy", "placement", "max_replicas_per_node")
+    max_per_node = reader.typed(
+        unsigned_number, _NUMBER, "deploy", "placement", "max_replicas_per_node"
+    )
     options: dict[str, Any] = {
         "deploy_mode": mode,
         "restart_policy": reader.text("deploy", "restart_policy", "condition"),
@@ -267,7 +262,7 @@ _OPTIONS: dict[str, Callable[[Reader], dict[str, Any]]] = {
     "labels": lambda reader: {"labels": reader.texts("labels")},
     "mem_limit": lambda reader: {"memory_limit": reader.typed(parse_size, _SIZE, "mem_limit")},
     "ulimits": lambda reader: {"open_files": _open_files(reader)},
-    "scale": lambda reader: {"replicas": reader.typed(number, _NUMBER, "scale")},
+    "scale": lambda reader: {"replicas": reader.typed(unsigned_number, _NUMBER, "scale")},
     "deploy": _deploy,
 }
 """Parsers of container fields by service key; later entries override earlier ones."""
@@ -294,13 +289,6 @@ def image(reader: Reader) -> Image | None:
 def repository(reader: Reader) -> str:
     """Return the repository of the service's image, or "" if it is absent or unresolved."""
     return repository_of(reader.project.plain(reader.node.get("image")))
-
-
-class _PortRange(NamedTuple):
-    """The ports of "9092" or "9092-9094"; None where they are not known."""
-
-    ports: list[int] | None
-    reason: Reason = NO_REASON
 
 
 def _published_ports(project: Project, service: str, node: Node | None) -> tuple[Port, ...]:
@@ -330,95 +318,22 @@ def _port_mapping(project: Project, item: Node, logical: str) -> Iterator[Port]:
         yield from _long_ports(project, item, logical)
 
 
-def short_ports(value: Value[str]) -> Iterator[Port]:
-    """Yield the ports of Compose's short syntax, which is that of `docker run -p`."""
-    if is_placeholder(value.or_else("")):  # It may include the host's address and port.
-        value = literal(value)
-    if not value.is_known:
-        any_port = _PortRange(None, value.reason)
-        any_address = unknown(value.reason, *value.origins)
-        yield from _ports(any_port, any_port, any_address, value.origins, "tcp")
-        return
-    match = _SHORT_PORT.match(value.data.strip())
-    if match is None:
-        return
-    host_ip = _host_ip((match["ip"] or "").strip("[]"), value.origins)
-    protocol = (match["protocol"] or "tcp").lower()
-    targets = _port_range(match["target"])
-    published = _port_range(match["published"] or "")
-    yield from _ports(targets, published, host_ip, value.origins, protocol)
-
-
 def _long_ports(project: Project, item: Mapping, logical: str) -> Iterator[Port]:
     parts = {entry.key.text: project.plain(entry.value) for entry in item}
     origins = (Origin(item.path, item.span, logical),)
     target = item.entries.get("target")
     if target is not None:
         origins = (Origin(item.path, target.origin.span, logical),)
-    ports = _ports(
-        _port_range(parts.get("target", "")),
-        _port_range(parts.get("published", "")),
-        _host_ip(parts.get("host_ip", "").strip("[]"), origins),
+    ports = paired_ports(
+        port_range(parts.get("target", "")),
+        port_range(parts.get("published", "")),
+        host_address(parts.get("host_ip", "").strip("[]"), origins),
         origins,
         parts.get("protocol", "tcp") or "tcp",
         mode=parts.get("mode", ""),
         long_syntax=True,
     )
     yield from ports
-
-
-def _ports(
-    targets: _PortRange,
-    published: _PortRange,
-    host_ip: Value[str],
-    origins: tuple[Origin, ...],
-    protocol: str,
-    mode: str = "",
-    long_syntax: bool = False,
-) -> Iterator[Port]:
-    container_ports: list[Value[int]] = _port_values(targets, origins)
-    host_ports: list[Value[int]] = _port_values(published, origins)
-    if len(host_ports) == 1:
-        host_ports = host_ports * len(container_ports)
-    elif len(host_ports) != len(container_ports):
-        chosen_by_docker = unknown(phrase("port.chosen-by-docker"), *origins)
-        host_ports = [chosen_by_docker] * len(container_ports)
-    for target, host_port in zip(container_ports, host_ports, strict=True):
-        yield Port(target, host_port, host_ip, origins[0], protocol, mode, long_syntax)
-
-
-def _port_values(numbers: _PortRange, origins: tuple[Origin, ...]) -> list[Value[int]]:
-    if numbers.ports is None:
-        return [unknown(numbers.reason, *origins)]
-    if not numbers.ports:
-        return [absent(*origins)]
-    return [Value(port, origins) for port in numbers.ports]
-
-
-def _port_range(text: str) -> _PortRange:
-    text = text.strip()
-    if text.isdecimal() and len(text) < 6 and int(text) < 65536:
-        return _PortRange([int(text)])
-    if not text:
-        return _PortRange([])
-    unresolved = placeholder(text)
-    if unresolved is not None:
-        return _PortRange(None, phrase("unknown.no-value", name=unresolved))
-    first, dash, last = text.partition("-")
-    low = number(first)
-    high = number(last if dash else first)
-    if low is None or high is None or high < low or high > 65535:
-        return _PortRange(None, phrase("port.invalid", text=text))
-    if high - low > MAX_PORT_RANGE:
-        return _PortRange([low, high])
-    return _PortRange(list(range(low, high + 1)))
-
-
-def _host_ip(text: str, origins: tuple[Origin, ...]) -> Value[str]:
-    unresolved = placeholder(text)
-    if unresolved is not None:
-        return unknown(phrase("unknown.no-value", name=unresolved), *origins)
-    return Value(text, origins)
 
 
 def has_undefined_dependency(reader: Reader) -> bool:

@@ -217,9 +217,3 @@ def boolean(text: str) -> bool | None:
     if text in _TRUE:
         return True
     return False if text in _FALSE else None
-
-
-def number(text: str) -> int | None:
-    """Parse a non-negative integer of at most 11 digits; return None for other text."""
-    text = text.strip()
-    return int(text) if text.isascii() and text.isdigit() and len(text) < 12 else None

@@ -16,20 +16,15 @@ from fnmatch import fnmatchcase
 from itertools import chain
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.helm import (
-    deployed_charts,
-    enclosing_chart,
-    known_dependencies,
-    local_charts,
-    releases,
-)
+from kafkalint.readers.helm import deployed_charts, known_dependencies, local_charts, releases
 from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.readers.helm.deployed_charts import UNRESOLVED, Filter
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.releases import ChartReference, Release
-from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
+from kafkalint.workspace.access import read_or_none
 from kafkalint.workspace.environment_files import environment_of
 from kafkalint.workspace.workspace import Files
 

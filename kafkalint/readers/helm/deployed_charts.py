@@ -25,7 +25,6 @@ from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.published_charts import with_local_source, with_repository_url
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.destinations import destination_of
 from kafkalint.syntax import tree_node, yaml
@@ -37,6 +36,7 @@ from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, nested
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.environment_files import environment_word
 from kafkalint.workspace.file_search import resolve
 

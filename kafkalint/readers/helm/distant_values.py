@@ -12,14 +12,15 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands import is_illustration
-from kafkalint.readers.helm import enclosing_chart, releases
+from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.known_dependencies import KnownCharts
-from kafkalint.readers.interface import read_or_none
+from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import read_or_none
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files, as_utf8

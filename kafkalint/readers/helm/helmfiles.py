@@ -25,7 +25,6 @@ from kafkalint.readers.helm.helmfile_variables import Variables, for_environment
 from kafkalint.readers.helm.local_charts import is_missing_value
 from kafkalint.readers.helm.published_charts import with_local_source
 from kafkalint.readers.helm.releases import ChartReference, Layer, Release
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import WrittenText, from_node
 from kafkalint.syntax.go_templates.evaluation import Evaluator
@@ -35,6 +34,7 @@ from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.file_search import resolve
 
 _DEFAULT = "default"

@@ -30,12 +30,13 @@ from kafkalint.readers.helm import (
 )
 from kafkalint.readers.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
-from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.nearby_files import referring_files
 
 _BASE = "values.yaml"

@@ -25,13 +25,13 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.helm import CHART_KEYS, VALUES_FILE_KEYS, local_clusters, releases
 from kafkalint.readers.helm.releases import Layer, Release
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax import failures, hcl, yaml
 from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Object, Template
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")

@@ -27,10 +27,11 @@ from kafkalint.readers.helm import (
     private_charts,
 )
 from kafkalint.readers.helm.chart_values import ChartValues, role_definition
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, supplied
 from kafkalint.syntax.tree_node import Scalar, nested
+from kafkalint.workspace.access import Workspace
 
 _ROLES_SINCE = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""

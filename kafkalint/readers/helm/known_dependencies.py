@@ -22,12 +22,12 @@ from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, is_enabl
 from kafkalint.readers.helm.embedded_brokers import kafka_switches
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import Layer, Release
-from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import from_node
 from kafkalint.syntax.source_map import Marks
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, plain
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 
 _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)

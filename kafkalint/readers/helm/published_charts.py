@@ -8,10 +8,10 @@ from collections.abc import Callable
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.readers.helm.chart_values import find_bundle, recognise
 from kafkalint.readers.helm.releases import ChartReference
-from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax import yaml
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 
 
 def with_local_source(chart: ChartReference, top: str, workspace: Workspace) -> ChartReference:

@@ -19,13 +19,13 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.helm import enclosing_chart
 from kafkalint.readers.helm.chart_values import merged, with_indexed_items
-from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.file_search import repository_root, resolve
 from kafkalint.workspace.workspace import Files

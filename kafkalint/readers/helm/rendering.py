@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from kafkalint.readers import helm
 from kafkalint.readers.interface import Rendering, Selection, SourceFile
+from kafkalint.readers.kubernetes import helm_files
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.workspace import Files, report_path
 
@@ -45,7 +46,7 @@ def _enclosing_charts(discovered: Discovery, selection: Selection, files: Files)
     charts = set()
     one_in_each_directory = {posixpath.dirname(path): path for path in paths}
     for path in one_in_each_directory.values():
-        chart = helm.enclosing_chart(path.removeprefix("./"), files)
+        chart = helm_files.enclosing_chart(path.removeprefix("./"), files)
         if chart is not None:
             charts.add(chart)
     return charts

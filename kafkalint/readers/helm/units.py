@@ -53,12 +53,13 @@ from kafkalint.readers.helm.known_dependencies import KnownCharts, UnknownChart
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.overrides import Overrides
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
-from kafkalint.readers.interface import Rendering, Selection, SourceFile, read_or_none
-from kafkalint.readers.kubernetes import MANIFEST_READERS, workloads
+from kafkalint.readers.interface import Rendering, Selection, SourceFile
+from kafkalint.readers.kubernetes import MANIFEST_READERS, helm_files, workloads
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.go_templates.data import unknown_function
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, plain
+from kafkalint.workspace.access import read_or_none
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.environment_files import environment_of, environment_word, is_for_ci
 from kafkalint.workspace.exclusion import is_kafka_archive
@@ -367,7 +368,7 @@ class Units:
         for file in discovered.files:
             if not file.named or helm.NAME not in file.sources:
                 continue
-            if helm.enclosing_chart(file.path, self._files) is None:
+            if helm_files.enclosing_chart(file.path, self._files) is None:
                 text = read_or_none(self._files, file.path)
                 if text and embedded_brokers.may_have_switch(text):
                     yield text
@@ -458,7 +459,7 @@ class Units:
                 continue
             if all(is_illustration(path, description) for description in descriptions):
                 continue
-            if (chart := helm.enclosing_chart(path, self._files)) is not None:
+            if (chart := helm_files.enclosing_chart(path, self._files)) is not None:
                 yield chart
 
     def _above_selection(self) -> list[str]:
@@ -482,7 +483,7 @@ class Units:
         above = (
             path for directory in self._above_selection() for path in self._files.list(directory)
         )
-        yield from self._of_helmfiles(sorted(filter(helm.is_helmfile, {*paths, *above})))
+        yield from self._of_helmfiles(sorted(filter(helm_files.is_helmfile, {*paths, *above})))
         for path in paths:
             with crashes.contained(self._notices, "reading what it installs", path):
                 text = read_or_none(self._files, path) or Text(path, "")

@@ -7,11 +7,12 @@ from collections.abc import Iterable, Iterator
 from itertools import islice
 
 from kafkalint.core.regex import regex
-from kafkalint.readers.helm import enclosing_chart, releases
+from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.chart_values import merged
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import Layer, Release
+from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.tree_node import Mapping, Scalar, plain
 from kafkalint.workspace import file_search

@@ -18,9 +18,6 @@ from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.discovery import Discovery
 
-PATCH_DEPTH = 3
-"""The directory levels searched for the kustomization of a single file."""
-
 
 @dataclass(frozen=True)
 class Overlays(Rendering):

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase, verbatim
 from kafkalint.core.unknown_reasons import because
-from kafkalint.readers.interface import read_or_none
 from kafkalint.readers.kustomize import patches, resources, transformers, variables
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader, is_remote
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
@@ -16,6 +15,7 @@ from kafkalint.readers.kustomize.transformers import FieldSpec, field_specs
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.workspace.access import read_or_none
 
 _MAX_DEPTH = 40
 _STEPS_PER_KUSTOMIZATION = 100

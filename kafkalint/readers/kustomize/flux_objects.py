@@ -13,7 +13,6 @@ from functools import cache
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.values import Origin
-from kafkalint.readers.interface import read_or_none
 from kafkalint.readers.kustomize import building, kustomizations, resources
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader
 from kafkalint.readers.kustomize.resources import Build, Resource
@@ -23,6 +22,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import FLUX_API
 from kafkalint.syntax.tree_node import Mapping, Node, plain
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import read_or_none
 
 _Tree = list[Kustomization]
 _NO_HASH = "disableNameSuffixHash"

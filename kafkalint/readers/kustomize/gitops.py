@@ -15,13 +15,14 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, Destination, GitOps
 from kafkalint.model.kubernetes.resources import KubernetesResource
-from kafkalint.readers.interface import Selection, Workspace, read_or_none
+from kafkalint.readers.interface import Selection
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kustomize.omissions import Omissions
 from kafkalint.readers.kustomize.sources import Source, argo_sources, has_parameter, sources_of
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, has_source_path, is_kustomization
 from kafkalint.syntax.placeholders import placeholder
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.discovery import ClaimedFile
 
 

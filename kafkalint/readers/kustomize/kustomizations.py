@@ -12,7 +12,6 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
-from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kustomize import transformers
 from kafkalint.readers.kustomize.resources import (
     items,
@@ -26,6 +25,7 @@ from kafkalint.readers.kustomize.sources import Source
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.tree_node import Mapping, Node
+from kafkalint.workspace.access import Workspace
 
 _REMOTE = regex(r"://|^git(?:@|::)|^(?:github\.com|gitlab\.com|bitbucket\.org)[/:]|\?ref=")
 _PARENT_PATH = regex(r"\.\./[\w./-]++")

@@ -14,10 +14,11 @@ from functools import cache
 
 from kafkalint.core import paths
 from kafkalint.model import Unit
-from kafkalint.readers.interface import Selection, Workspace, read_or_none
+from kafkalint.readers.interface import Selection
 from kafkalint.readers.kustomize.sources import Source
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, is_kustomization
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.discovery import ClaimedFile
 
 _LISTS = ("resources", "bases", "components", "patches", "patchesStrategicMerge")

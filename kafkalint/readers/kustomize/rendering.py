@@ -10,11 +10,12 @@ from kafkalint.core import crashes
 from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.readers.interface import Selection, Traits, Workspace, read_or_none
-from kafkalint.readers.kustomize import PATCH_DEPTH, Overlays, mentions_kafka
+from kafkalint.readers.interface import Selection, Traits
+from kafkalint.readers.kustomize import Overlays, mentions_kafka
 from kafkalint.readers.kustomize.gitops import Applications, may_change_manifests
 from kafkalint.readers.kustomize.inventories import Inventories
-from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.manifest_files import PATCH_DEPTH, is_kustomization
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.conventions import FileConventions
 from kafkalint.workspace.discovery import Discovery
 

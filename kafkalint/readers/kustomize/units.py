@@ -18,10 +18,9 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.model import Unit
 from kafkalint.readers import alerts, helm, strimzi
-from kafkalint.readers.interface import Selection, SourceFile, Workspace, read_or_none
+from kafkalint.readers.interface import Selection, SourceFile
 from kafkalint.readers.kubernetes import cfk, koperator, workloads
 from kafkalint.readers.kustomize import (
-    PATCH_DEPTH,
     Overlays,
     building,
     kustomizations,
@@ -36,8 +35,9 @@ from kafkalint.readers.kustomize.resources import Build, Resource, items, text_o
 from kafkalint.readers.kustomize.sources import Source, sources_of
 from kafkalint.readers.strimzi.operator_releases import install_revision
 from kafkalint.syntax import tree_node, yaml
-from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.manifest_files import PATCH_DEPTH, is_kustomization
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.discovery import ClaimedFile, Discovery
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded

@@ -13,6 +13,7 @@ from kafkalint.interpreters.containers import command_lines, members, roles
 from kafkalint.interpreters.containers.command_lines import Start
 from kafkalint.interpreters.containers.files import ContainerFiles
 from kafkalint.interpreters.containers.image_references import parse_image
+from kafkalint.interpreters.containers.ports import short_ports
 from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, may_contain
 from kafkalint.interpreters.scripts.programs import Arguments, Call, parse_arguments
 from kafkalint.interpreters.scripts.settings import unknown_line, word_value
@@ -21,7 +22,6 @@ from kafkalint.knowledge.images import Family
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Container, Image, Mount, Node, Topic
 from kafkalint.model.kinds import MountKind
-from kafkalint.readers.compose.services import short_ports
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.properties import Property

@@ -7,9 +7,10 @@ from collections.abc import Sequence
 from kafkalint.core.phrases import phrase
 from kafkalint.model import Cluster, Gaps, Source
 from kafkalint.readers import unsupported_formats
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.machines import is_broker_script
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 
 NAME = "script"
 

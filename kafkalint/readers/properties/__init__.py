@@ -1,1 +1,1 @@
-"""Java property files and templates of them, as settings."""
+"""Readers for the property files that no deployment uses."""

@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
+from kafkalint.readers.cloud import mentions_kafka
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.machines import KAFKA_IN_BASE64
-from kafkalint.readers.terraform import mentions_kafka
 
 NAME = "pulumi"
 _PROJECT = regex(r"(?:^|/)Pulumi(?:\.[\w-]+)?\.ya?ml$")

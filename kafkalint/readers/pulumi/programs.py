@@ -35,10 +35,10 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.cluster import StackState
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
-from kafkalint.readers.interface import Workspace
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type
 from kafkalint.syntax import scalar
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
+from kafkalint.workspace.access import Workspace
 
 _MAX_DEPTH = 80
 _MAX_STEPS = 100_000

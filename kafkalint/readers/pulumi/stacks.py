@@ -13,13 +13,13 @@ from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.interpreters.stacks.resource import Stack
-from kafkalint.readers.cloud import platforms
-from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
+from kafkalint.readers.cloud import mentions_kafka, platforms
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.pulumi import exports, is_project, programs
-from kafkalint.readers.terraform import mentions_kafka
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.pulumi_previews import production_preview
 
 _SOURCE_ENDINGS = (".ts", ".js", ".mjs", ".py", ".go", ".cs", ".fs", ".java")

@@ -22,11 +22,12 @@ from kafkalint.model.kubernetes.strimzi import (
     share_environment,
     shared_depth,
 )
-from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar
+from kafkalint.workspace.access import Workspace, read_or_none
 
 KINDS = (
     *("Application", "ApplicationSet", "Deployment", "HelmChart", "HelmRelease"),

@@ -10,10 +10,10 @@ from kafkalint.model.container import flatten
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.helm import deployed_charts, installers
 from kafkalint.readers.helm.releases import ChartReference, load_layer
-from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.strimzi.operator_releases import CHART
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.file_search import resolve
 

@@ -46,8 +46,8 @@ from kafkalint.model.kubernetes.strimzi import (
     target_of,
 )
 from kafkalint.model.target import Target
-from kafkalint.readers.helm import helmfile_environment
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.kubernetes.helm_files import helmfile_environment
 from kafkalint.readers.kubernetes.node_parts import STORAGE_KINDS
 from kafkalint.readers.kubernetes.objects import read_operator_resources
 from kafkalint.readers.strimzi import clients as strimzi_clients
@@ -65,6 +65,7 @@ from kafkalint.readers.strimzi.node_pools import (
     zookeeper_node,
 )
 from kafkalint.syntax.placeholders import literal, placeholder_reason
+from kafkalint.workspace.access import Workspace
 
 _MORE_ACLS = phrase("operator.more-acls")
 

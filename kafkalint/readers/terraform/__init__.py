@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.knowledge.platforms import keywords
+from kafkalint.readers.cloud import mentions_kafka
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.machines import is_broker_script
 from kafkalint.readers.terraform.layout import CONFIGURATION_ENDINGS, TerraformConventions
-from kafkalint.syntax.escapes import has_keyword
 
 NAME = "terraform"
 TRAITS = Traits(conventions=TerraformConventions())
 UNIT = "terragrunt.hcl"
 """The file name of a Terragrunt unit."""
 
-_SERVICE_NAMES = (*map(str.encode, keywords()), b"eventhub")
-_WORD_START = rb"(?<![A-Za-z])|(?<![A-Z])(?=[A-Z])|(?=[A-Z][a-z])"
-_SERVICE_NAME = regex(rb"(?:%b)(?i:%b)" % (_WORD_START, b"|".join(_SERVICE_NAMES)))
 _USER_DATA_ARGUMENTS = (b"user_data", b"custom_data", b"startup_script", b"startup-script")
 # It tolerates wrong quotes and brackets, so that a caller with such an error is still reported.
 _LOCAL_CALL = regex(rb"source[\"']?\s*[=:][\s\[\"']*+(\.\.?(?:/[^\"'\r\n]*)?)[\"'\r\n]")
@@ -73,16 +69,6 @@ def claims(path: str, content: bytes) -> bool:
 def has_user_data(content: bytes) -> bool:
     """Return whether a file may pass a script to a machine."""
     return any(argument in content for argument in _USER_DATA_ARGUMENTS)
-
-
-def mentions_kafka(content: bytes) -> bool:
-    """Return whether the content mentions Kafka or a managed Kafka service.
-
-    The name of a service must begin a word in snake or camel case: `KmsKey` does not mention MSK.
-    """
-    if has_keyword(content, [b"kafka"]):
-        return True
-    return has_keyword(content, _SERVICE_NAMES) and _SERVICE_NAME.search(content) is not None
 
 
 def local_calls(content: bytes) -> list[str]:

@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.interpreters.stacks.typed_arguments import text
-from kafkalint.readers.interface import SourceFile, Workspace
+from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.terraform.stacks import read_stacks
 from kafkalint.syntax.hcl import reader, tree
+from kafkalint.workspace.access import Workspace
 
 
 def chart_versions(chart: str, file: SourceFile, workspace: Workspace) -> Iterator[Value[str]]:

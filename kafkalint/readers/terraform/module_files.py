@@ -10,7 +10,6 @@ from kafkalint.core import render_commands
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, joined, phrase
-from kafkalint.readers.interface import Workspace
 from kafkalint.readers.terraform import is_configuration, is_override, is_variables
 from kafkalint.readers.terraform.pipeline_variables import PipelineVariables
 from kafkalint.syntax import hcl, json, scalar
@@ -26,6 +25,7 @@ from kafkalint.syntax.hcl.tree import (
 )
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+from kafkalint.workspace.access import Workspace
 
 Named = dict[str, Block]
 Typed = dict[tuple[str, str], Block]

@@ -13,8 +13,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands import embedded, is_illustration, may_be_pipeline
 from kafkalint.interpreters.commands.pipelines import Pipeline
-from kafkalint.readers.interface import Workspace
 from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _APPLY = regex(

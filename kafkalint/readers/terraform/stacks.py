@@ -33,15 +33,14 @@ from kafkalint.model.cluster import Collector
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.model.owners import with_part
 from kafkalint.readers.alerts import collectors
-from kafkalint.readers.cloud import alerts, platforms
-from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
+from kafkalint.readers.cloud import alerts, mentions_kafka, platforms
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.terraform import (
     dependencies,
     has_user_data,
     is_unit,
     jobs,
     local_calls,
-    mentions_kafka,
     module_files,
     module_resources,
     provisioners,
@@ -56,6 +55,7 @@ from kafkalint.readers.terraform.supplied_variables import SuppliedVariables, va
 from kafkalint.readers.terraform.workspace_names import workspace_names
 from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.environment_files import (
     DEVELOPMENT,
     PRODUCTION,

@@ -28,13 +28,13 @@ from kafkalint.interpreters.stacks.resource import walk_values
 from kafkalint.interpreters.stacks.supplied_values import Values, declared_environment
 from kafkalint.interpreters.stacks.typed_arguments import visible_items
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.cloud import mentions_kafka
+from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.terraform import (
     UNIT,
     is_configuration,
     is_hidden,
     is_unit,
-    mentions_kafka,
     module_files,
     remote_modules,
 )
@@ -45,6 +45,7 @@ from kafkalint.readers.terraform.module_files import Configuration
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace, read_or_none
 
 _UNREAD = phrase("terraform.unit-not-evaluated")
 _REMOTE = phrase("terraform.unit-module-remote")

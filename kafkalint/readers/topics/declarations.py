@@ -15,9 +15,10 @@ from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Gaps, RelatedService, Topic, Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.owners import PROVIDER_PREFIX
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax import placeholders, tree_node, yaml
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _EXPONENTIAL = regex(r"\d+(?:\.\d+)?[eE]\+?\d{1,2}")

@@ -12,9 +12,8 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import settings
 from kafkalint.model.facts.availability.failure_outcomes import unseen_topics
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import broker_count, brokers, controllers, kafka_version
+from kafkalint.model.facts.nodes import broker_count, broker_id, brokers, controllers, kafka_version
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.racks import host_count, rack, zone_count
 from kafkalint.model.facts.topics import min_isr, replication_factor, topics, unclean_election

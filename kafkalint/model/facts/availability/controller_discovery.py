@@ -15,10 +15,9 @@ from kafkalint.core.values import Value, absent
 from kafkalint.model import Cluster, Member, Node, addresses
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, VOTERS_KEY, Address
 from kafkalint.model.facts import once
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import has_dynamic_quorum, voters
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
-from kafkalint.model.facts.nodes import brokers, controllers, is_combined
+from kafkalint.model.facts.nodes import broker_id, brokers, controllers, is_combined
 from kafkalint.model.facts.quorum import UNSET_ID
 from kafkalint.model.facts.settings import effective, setting_text
 

@@ -12,9 +12,8 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Node, OpenPort, Running, addresses
 from kafkalint.model.facts import once
 from kafkalint.model.facts.failure_formulas import majority
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode
+from kafkalint.model.facts.nodes import broker_id, brokers, is_zookeeper_mode
 from kafkalint.model.facts.settings import setting_text
 
 _CLIENT_PORT = "2181"

@@ -16,10 +16,11 @@ from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts import failure_formulas as failure
 from kafkalint.model.facts.availability.controller_discovery import single_voter_doubt
-from kafkalint.model.facts.health.partition_state import broker_id, rack_names, worst_rack
+from kafkalint.model.facts.health.partition_state import rack_names, worst_rack
 from kafkalint.model.facts.health.running_cluster import voters
 from kafkalint.model.facts.nodes import (
     broker_count,
+    broker_id,
     brokers,
     controllers,
     copies,

@@ -20,14 +20,14 @@ from kafkalint.model.facts import fact, failure_formulas, once, once_per_key
 from kafkalint.model.facts.availability.controller_discovery import discovery_doubt
 from kafkalint.model.facts.availability.ensemble import ensemble_left
 from kafkalint.model.facts.failure_formulas import FINE, OFFLINE, REFUSES
-from kafkalint.model.facts.health.partition_state import broker_id, brokers_down
+from kafkalint.model.facts.health.partition_state import brokers_down
 from kafkalint.model.facts.health.running_cluster import (
     broker_load,
     has_active_controller,
     is_following,
     is_lagging,
 )
-from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.nodes import broker_id, brokers, controllers
 from kafkalint.model.facts.racks import rack, spreads_itself
 from kafkalint.model.facts.topics import min_isr, unclean_election
 

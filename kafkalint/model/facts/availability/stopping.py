@@ -14,9 +14,8 @@ from kafkalint.model.facts.availability.controller_discovery import omits_voters
 from kafkalint.model.facts.availability.ensemble import ensemble_left
 from kafkalint.model.facts.availability.running_losses import PartitionId
 from kafkalint.model.facts.failure_formulas import OFFLINE, REFUSES
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.listeners.resolution import inter_broker_listener
-from kafkalint.model.facts.nodes import brokers, is_zookeeper_mode, kafka_nodes
+from kafkalint.model.facts.nodes import broker_id, brokers, is_zookeeper_mode, kafka_nodes
 from kafkalint.model.facts.racks import zone
 from kafkalint.model.facts.settings import effective
 

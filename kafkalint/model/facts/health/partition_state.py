@@ -11,12 +11,11 @@ from dataclasses import field
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Value, all_origins, known, unknown
-from kafkalint.model import Cluster, Entity, Node, Partition, Topic
+from kafkalint.model import Cluster, Entity, Partition, Topic
 from kafkalint.model.facts import fact, once, once_per_key, subject
 from kafkalint.model.facts.failure_formulas import FINE, ZoneSpread, state
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.racks import rack
-from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.topics import min_isr
 
 
@@ -91,14 +90,6 @@ def stale_metadata_reason(cluster: Cluster) -> Reason:
     """Return why more partitions may have a problem than the metadata shows, or NO_REASON."""
     is_stale = cluster.running is not None and cluster.running.is_metadata_stale
     return phrase("unknown.stale-metadata") if is_stale else NO_REASON
-
-
-def broker_id(node: Node) -> int:
-    """Return the ID of a running broker, or else node.id or broker.id; -1 if unknown."""
-    if node.registered_id is not None:
-        return node.registered_id
-    value = effective(node, "node.id")
-    return int(value.data) if value.is_known else -1
 
 
 @fact

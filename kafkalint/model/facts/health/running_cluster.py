@@ -15,12 +15,11 @@ from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ANONYMOUS
 from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.health.partition_state import (
-    broker_id,
     brokers_down,
     is_refusing,
     stale_metadata_reason,
 )
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.storage.retention import cleanup_policy, retention_bytes, retention_ms
 from kafkalint.model.facts.topics import min_isr, topics_by_name
 from kafkalint.model.kinds import BrokerStatus

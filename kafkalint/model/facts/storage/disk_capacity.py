@@ -10,8 +10,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, collect, derive, known, unknown
 from kafkalint.model import Cluster, Directory, Node, Topic
 from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes import broker_count
+from kafkalint.model.facts.nodes import broker_count, broker_id
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 from kafkalint.model.facts.storage.retention import (
     cleanup_policy,

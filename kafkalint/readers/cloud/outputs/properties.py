@@ -10,6 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
+from kafkalint.interpreters.property_files import broker_keys
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.stacks.resource import walk_values
 from kafkalint.interpreters.stacks.typed_arguments import read_settings
@@ -19,7 +20,6 @@ from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
 from kafkalint.model.facts import authorization
 from kafkalint.model.facts.listeners.resolution import PROTOCOL_MAP, PROTOCOLS, endpoints
 from kafkalint.model.facts.storage.data_directories import TEMPORARY
-from kafkalint.readers.properties import brokers
 from kafkalint.syntax.placeholders import placeholder, split_list
 
 Settings = Mapping[str, Value[str]]
@@ -30,7 +30,7 @@ LISTENER_KEYS = ("listeners", "advertised.listeners")
 _LISTENER_NAME_KEYS = ("inter.broker.listener.name", "controller.listener.names")
 _DIRECTORY_KEYS = ("log.dirs", "log.dir", "metadata.log.dir")
 _COUNT_SUFFIXES = ("replication.factor", "min.isr", "insync.replicas")
-_UNDEFINED_KEYS = frozenset({*brokers.SHARED, *platform("msk").keys})
+_UNDEFINED_KEYS = frozenset({*broker_keys.SHARED, *platform("msk").keys})
 """Keys that brokers accept, although some are not in Kafka's ConfigDef."""
 _OF_LISTENER = regex(r"listener\.name\.(?P<listener>[^.]+)\.(?P<key>.+)")
 _NUMBER = regex(r"-?\d{1,19}")
@@ -53,7 +53,7 @@ def broker_settings(output: Value[object]) -> Settings:
     origin = output.origins[0]
     parsed = read_settings(output, verbatim(origin.logical)).settings
     file = PropertyFile("server.properties", origin, settings=parsed)
-    if "bootstrap.servers" in parsed or not brokers.classify(file).is_broker:
+    if "bootstrap.servers" in parsed or not broker_keys.classify(file).is_broker:
         return {}
     if is_sensitive(output):
         parsed = _Aliases().applied_to(parsed)

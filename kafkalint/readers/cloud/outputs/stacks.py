@@ -26,7 +26,8 @@ from kafkalint.readers.cloud.outputs.descriptions import (
 )
 from kafkalint.readers.cloud.outputs.document import parse
 from kafkalint.readers.cloud.outputs.names import Ignored
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.workspace.access import Workspace
 
 _MAX_LISTED_NAMES = 20
 

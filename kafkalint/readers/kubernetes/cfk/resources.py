@@ -17,7 +17,7 @@ from kafkalint.model import Cluster, Gaps, Node, RelatedService, Source, Topic
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import namespace_selector, share_namespace
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import node_parts, objects
 from kafkalint.readers.kubernetes.node_parts import (
     DirectorySpec,
@@ -26,6 +26,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     supplied,
 )
 from kafkalint.syntax.placeholders import literal, placeholder, placeholder_reason
+from kafkalint.workspace.access import Workspace
 
 _GROUP = "platform.confluent.io"
 _CONTROLLER = ("dependencies", "kRaftController", "clusterRef", "name")

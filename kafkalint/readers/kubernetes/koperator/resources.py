@@ -15,7 +15,7 @@ from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.model import Cluster, Gaps, Node, Pod, RelatedService, Source
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import node_parts, objects
 from kafkalint.readers.kubernetes.node_parts import (
     DirectorySpec,
@@ -24,6 +24,7 @@ from kafkalint.readers.kubernetes.node_parts import (
     supplied,
 )
 from kafkalint.syntax.placeholders import literal
+from kafkalint.workspace.access import Workspace
 
 _GROUP = "kafka.banzaicloud.io"
 _SET_BY_OPERATOR = phrase("platform.sets", source="koperator")

@@ -22,7 +22,7 @@ from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.model import Cluster
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, NodeWorkload
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.workloads import (
     SERVER_FILE,
@@ -35,6 +35,7 @@ from kafkalint.readers.kubernetes.workloads.pods import Resources, Workload
 from kafkalint.syntax.manifest_files import is_named_manifest
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.workspace.access import Workspace
 
 _MAX_VARIABLES = 10_000
 """Maximum variables across all nodes, since every pod may import a whole ConfigMap."""
@@ -91,8 +92,8 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
         entries = resources.data(config_map.kind, config_map.name, config_map.namespace) or {}
         for key, entry in entries.items():
             if key.endswith(SERVER_FILE):
-                file = SourceFile(config_map.root.path, entry.text)
-                members += brokers.broker_files(file, workspace, resources.notices)
+                path = config_map.root.path
+                members += brokers.broker_files(path, entry.text, workspace, resources.notices)
     for member in members:
         member.file.incomplete_reason = phrase("pod.adds-settings")
         member.file.is_open = True

@@ -18,10 +18,9 @@ from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Cluster, Listener, Managed, Node, Running
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
-from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import has_active_controller
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
-from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.racks import REQUIRED_ZONES, rack
 from kafkalint.readers.live.model.nodes import connected_listener, partial_listener
 from kafkalint.readers.live.model.settings import logical_origin

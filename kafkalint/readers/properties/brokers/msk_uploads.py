@@ -9,9 +9,9 @@ from posixpath import dirname
 
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import SERVER_FILES
+from kafkalint.interpreters.property_files.broker_keys import IDENTITY
 from kafkalint.interpreters.property_files.file import PropertyFile
-from kafkalint.readers.interface import Workspace, read_or_none
-from kafkalint.readers.properties.brokers import IDENTITY
+from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.file_search import mentions, repository_root
 from kafkalint.workspace.nearby_files import nearby_files
 

@@ -12,8 +12,9 @@ from kafkalint.interpreters.containers.related_services import is_auditable_alon
 from kafkalint.interpreters.server_files.settings import read_settings
 from kafkalint.model import Cluster, Gaps, RelatedService
 from kafkalint.model.clients import add_connector_protocols, add_worker_defaults
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.properties.clients import role_of
+from kafkalint.workspace.access import Workspace
 
 # Confluent Platform installs these directories beside etc/kafka/.
 _NEAR = (".", "../schema-registry", "../kafka-rest", "../ksqldb", "../ksql")

@@ -18,7 +18,7 @@ from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.model.kinds import Guard
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.json_documents import get_path, object_sources
-from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.terraform import module_files
 from kafkalint.readers.terraform.module_files import ModuleLoader
 from kafkalint.readers.terraform.plans import documents
@@ -36,6 +36,7 @@ from kafkalint.readers.terraform.plans.documents import (
 )
 from kafkalint.syntax.hcl.tree import Attribute, Block, Literal
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.access import Workspace
 
 _ENCRYPTION_KEY = "encryption_at_rest_kms_key_arn"
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.interpreters.server_files import brokers as server_files
+from kafkalint.readers.properties.brokers import clusters as loose_files
+
 
 def combined(number, voters, extra=""):
     return (
@@ -408,7 +411,7 @@ class TestLocalZooKeeper:
 
 
 def test_node_count_is_limited(read, monkeypatch):
-    monkeypatch.setattr(server_files, "MAX_NODES", 3)
+    monkeypatch.setattr(loose_files, "MAX_NODES", 3)
     files = {
         f"server-{n}.properties": f"broker.id={n}\nlog.dirs=/d\nzookeeper.connect=zk:2181\n"
         for n in range(5)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.interpreters.property_files import broker_keys
 from kafkalint.knowledge.definitions import settings
 from kafkalint.readers.properties import brokers
 
@@ -224,13 +225,13 @@ def test_unreadable_broker_file_is_always_reported(read):
 def test_broker_detection_uses_valid_kafka_keys():
     unknown = {
         k
-        for k in brokers.BROKER_ONLY_KEYS | brokers.SHARED
+        for k in broker_keys.BROKER_ONLY_KEYS | broker_keys.SHARED
         if not settings.exists_in_any_version(k)
     }
     assert unknown == set()
 
 
-@pytest.mark.parametrize("key", sorted(brokers.BROKER_ONLY_KEYS | brokers.SHARED))
+@pytest.mark.parametrize("key", sorted(broker_keys.BROKER_ONLY_KEYS | broker_keys.SHARED))
 def test_prefilter_has_no_false_negatives(key):
     assert brokers.claims("server.properties", f"x=1\n{key} = 1\n".encode())
 

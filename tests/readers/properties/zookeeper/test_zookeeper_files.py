@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.interpreters.property_files.zookeeper_keys import ZOOKEEPER_ONLY_KEYS
 from kafkalint.readers.properties import zookeeper
-from kafkalint.readers.properties.zookeeper import ZOOKEEPER_ONLY_KEYS
 
 STANDALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
 TIMED = STANDALONE + "initLimit=10\nsyncLimit=5\n"
