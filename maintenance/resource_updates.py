@@ -29,7 +29,7 @@ import yaml
 from kafkalint.core.package_data import json_table
 from kafkalint.interpreters.stacks.resource import wrap
 from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
-from kafkalint.model.cluster import is_within
+from kafkalint.model.provisioning import is_within
 from kafkalint.readers.cloud import aws_shapes
 
 SAMPLES = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))

@@ -22,13 +22,13 @@ from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Mirror, Node, RelatedService
 from kafkalint.model import identity as cluster_identity
-from kafkalint.model.cluster import HOST_BROKER_REASON
 from kafkalint.model.facts.orchestrators import spans_machines
 from kafkalint.model.identity import (
     EnsembleMembership,
     external_ensemble_reason,
     listener_addresses,
 )
+from kafkalint.model.nodes import HOST_BROKER_REASON
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.workspace.environment_files import environment_word
 

@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax.text import Text, split_lines
 from kafkalint.syntax.tree_node import Mapping, Node, Sequence

@@ -10,7 +10,7 @@ from kafkalint.audit import policy
 from kafkalint.audit.options import Options
 from kafkalint.core import paths
 from kafkalint.core.errors import InputError
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.workspace import disk, git
 
 

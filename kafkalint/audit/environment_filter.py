@@ -16,7 +16,8 @@ from kafkalint.core.notices import INCOMPLETE_KINDS, Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.engine.comparison import effects
 from kafkalint.engine.environments import may_be_for_production
-from kafkalint.engine.findings import AUTO, FOR_PRODUCTION, Environment, Report
+from kafkalint.engine.findings import AUTO, FOR_PRODUCTION, Environment
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster, Transition
 from kafkalint.workspace.environment_files import environment_of, environment_word
 

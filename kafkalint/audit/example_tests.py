@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.audit import examples
 from kafkalint.core.errors import KafkalintError
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Example, Rule
 from kafkalint.engine.rules.selection import Selection

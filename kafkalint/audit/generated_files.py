@@ -7,7 +7,8 @@ from dataclasses import replace
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import is_piped
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.workspace.tracked_files import TrackedFiles
 

@@ -9,7 +9,7 @@ from kafkalint.audit.options import Options
 from kafkalint.audit.reading import Parts
 from kafkalint.audit.units import AuditUnit
 from kafkalint.core import log
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.workspace.exclusion import is_packed_chart
 from kafkalint.workspace.walk import EXCLUDED, IGNORED

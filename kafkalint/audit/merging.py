@@ -10,7 +10,8 @@ from kafkalint.audit.options import Options
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, verbatim
 from kafkalint.core.unknown_reasons import because
-from kafkalint.engine.findings import Environment, Report
+from kafkalint.engine.findings import Environment
+from kafkalint.engine.report import Report
 
 
 def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:

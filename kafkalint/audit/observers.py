@@ -14,7 +14,7 @@ from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import is_within
 from kafkalint.audit.reading import ClustersByUnit, Parts
 from kafkalint.model import Alert, Cluster
-from kafkalint.model.cluster import Observer
+from kafkalint.model.monitoring import Observer
 from kafkalint.readers.alerts.assignment import monitoring
 from kafkalint.readers.alerts.assignment.collectors import attach_collectors
 from kafkalint.readers.interface import Reading

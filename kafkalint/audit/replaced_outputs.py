@@ -11,7 +11,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine import evaluation, readiness
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.model import Cluster

@@ -12,7 +12,7 @@ from kafkalint.core import log
 from kafkalint.core.environments import ENVIRONMENTS
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.takeovers import takeovers_by_cluster
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.workspace import git
 

@@ -7,7 +7,9 @@ from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import replace
 
 from kafkalint.core import crashes
-from kafkalint.engine.findings import Finding, Report, Solution
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
+from kafkalint.engine.solutions import Solution
 from kafkalint.fixes.outlines import Outliner
 from kafkalint.fixes.short_fixes import Speller
 from kafkalint.fixes.solver import Solver, Sources

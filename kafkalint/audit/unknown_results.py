@@ -21,8 +21,8 @@ from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.evaluation.subjects import describe_subject
-from kafkalint.engine.findings import Report, UndecidedRule
 from kafkalint.engine.register import suppression_row
+from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.requirements import GUIDE, Status
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.suppression import (

@@ -23,7 +23,8 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import AUTO, Report
+from kafkalint.engine.findings import AUTO
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.reporters.localization import plural
 from kafkalint.workspace import disk, writing

@@ -37,7 +37,7 @@ from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.limits import limited_memory
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase, verbatim
-from kafkalint.engine.findings import Report, UnreadCluster
+from kafkalint.engine.report import Report, UnreadCluster
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.network.aws.account import AuditedClusters
 from kafkalint.network.aws.calls import policy

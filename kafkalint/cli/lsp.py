@@ -27,7 +27,8 @@ from kafkalint.core.errors import FileErrors, KafkalintError, UsageError
 from kafkalint.core.values import Origin
 from kafkalint.engine.edits import Edit
 from kafkalint.engine.environments import DEVELOPMENT_COMPOSE
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.changes import changes

@@ -18,9 +18,10 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.phrases import phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import PassConditions, Verdict, verdict_of
 from kafkalint.engine.readiness.hints import yaml_path
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of

@@ -13,7 +13,8 @@ from typing import Final, Literal
 
 from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.problems import Effect
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster

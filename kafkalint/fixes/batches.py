@@ -7,8 +7,9 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple, Protocol
 
-from kafkalint.engine.findings import Finding, Solution
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.solutions import Solution
 from kafkalint.fixes.changes import Change
 from kafkalint.fixes.editing.source_text import CandidateEdit, flatten_edits
 from kafkalint.fixes.loads import Load

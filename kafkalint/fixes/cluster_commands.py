@@ -8,7 +8,8 @@ from typing import NamedTuple
 from kafkalint.core import shell_words
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
-from kafkalint.engine.findings import Command, Finding, Solution
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.solutions import Command, Solution
 from kafkalint.fixes.changes import REPLICAS, Change, changes, manual_step
 from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalint.core.phrases import Reason, joined, verbatim
-from kafkalint.engine.findings import Command, Finding, Report, Solution
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.settings_syntax import settings_syntax
+from kafkalint.engine.solutions import Command, Solution
 from kafkalint.fixes import cluster_commands
 from kafkalint.fixes.changes import Change, changes, manual_step
 from kafkalint.fixes.review import guesses

@@ -36,38 +36,39 @@ with the types that mypy infers.
 """
 
 from kafkalint.model.cluster import (
-    Acl,
-    Alert,
     Cluster,
     Configured,
-    ConsumerGroup,
     DeclaredResource,
-    Directory,
-    Endpoint,
     Gaps,
     Layout,
-    Listener,
-    Member,
     Mirror,
-    Monitoring,
-    Node,
-    OpenPort,
-    OverriddenSetting,
-    Part,
-    Quorum,
     RelatedService,
-    Running,
-    ScrapeTarget,
     Source,
-    Topic,
-    Voter,
-    ZonePlacement,
     platform_of,
 )
 from kafkalint.model.container import Container, Image, Mount, Pod, Port, Variable
-from kafkalint.model.entity import Entity, FieldGroup
+from kafkalint.model.entity import Entity, FieldGroup, Part
 from kafkalint.model.inputs import Unit
 from kafkalint.model.managed import Managed
-from kafkalint.model.running import Certificate, Feature, Partition
+from kafkalint.model.monitoring import Alert, Monitoring, ScrapeTarget
+from kafkalint.model.nodes import (
+    Directory,
+    Listener,
+    Node,
+    OverriddenSetting,
+    Quorum,
+    Voter,
+    ZonePlacement,
+)
+from kafkalint.model.running import (
+    Certificate,
+    Endpoint,
+    Feature,
+    Member,
+    OpenPort,
+    Partition,
+    Running,
+)
 from kafkalint.model.settings import NamedCertificate, Secret, Setting
+from kafkalint.model.topics import Acl, ConsumerGroup, Topic
 from kafkalint.model.transition import Transition

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 
 from kafkalint.core.regex import regex
 from kafkalint.model.authorizer import CLUSTER_RESOURCE
-from kafkalint.model.cluster import Acl
+from kafkalint.model.topics import Acl
 
 FILTER_PATTERN_TYPES = ("match", "any")
 """The types that only select existing ACLs. Kafka's ResourcePattern rejects them."""

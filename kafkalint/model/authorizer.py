@@ -11,7 +11,7 @@ from ipaddress import ip_network
 from operator import or_
 from typing import NamedTuple
 
-from kafkalint.model.cluster import Acl
+from kafkalint.model.topics import Acl
 
 EVERY_CLIENT = "User:*"
 CLUSTER_RESOURCE = "kafka-cluster"

@@ -1,14 +1,17 @@
-"""Base classes for the subjects of rules."""
+"""Base classes for the subjects of rules, and for the parts of a cluster."""
 
 from __future__ import annotations
 
 from dataclasses import field
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from kafkalint.core.record import Record
 from kafkalint.core.sentences import quoted_name
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
+
+if TYPE_CHECKING:
+    from kafkalint.model.cluster import Cluster
 
 
 class EntityIdentity(NamedTuple):
@@ -74,3 +77,14 @@ class FieldGroup(Record):
 
     Custom rules therefore do not depend on the grouping. The entity's field needs a default.
     """
+
+
+class Part(Entity):
+    """An entity that belongs to a cluster and refers back to it."""
+
+    cluster: Cluster = field(init=False)
+
+    def attach(self, cluster: Cluster) -> Self:
+        """Set the reference to its cluster, which is created after its parts, and return self."""
+        object.__setattr__(self, "cluster", cluster)
+        return self

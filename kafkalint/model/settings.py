@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import field
 
 from kafkalint.core.values import Value, absent
-from kafkalint.model.cluster import Node
 from kafkalint.model.entity import Entity, EntityIdentity
+from kafkalint.model.nodes import Node
 
 
 class Setting(Entity):

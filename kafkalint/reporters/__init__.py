@@ -31,8 +31,9 @@ from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
 from kafkalint.core.phrases import Reason
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import PassConditions
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 
 FORMATS = ("concise", "github", "gitlab", "html", "json", "junit", "markdown", "sarif", "text")

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.engine import outcome
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import Note
+from kafkalint.engine.report import Report
 from kafkalint.reporters.localization import listed, say
 
 

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from kafkalint.core.enumerations import enumeration
 from kafkalint.core.phrases import phrase
 from kafkalint.core.problems import Effect
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.reporters._locations import location
 from kafkalint.reporters.localization import environment_name, listed, localize, say

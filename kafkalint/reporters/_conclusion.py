@@ -8,8 +8,9 @@ from dataclasses import dataclass, replace
 
 from kafkalint.core.exit_status import ExitStatus
 from kafkalint.engine import outcome
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import Heading, Verdict, serious_findings_of, verdict_of
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster

@@ -10,10 +10,11 @@ from kafkalint.checks.settings.keys import written_name
 from kafkalint.core.phrases import NO_REASON
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Finding, Solution, combined_solution
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.ordering import has_external_listener
 from kafkalint.engine.requirements import in_order
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.engine.solutions import Solution, combined_solution
 from kafkalint.model import Cluster, Directory, Listener, Node, Setting, Topic
 from kafkalint.model.entity import owning_node
 from kafkalint.model.facts.drift import Difference

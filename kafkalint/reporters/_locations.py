@@ -10,7 +10,8 @@ from kafkalint.core.quoting import is_plain_value
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span, is_piped
 from kafkalint.core.visible import visible, visible_name
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.knowledge.secrets.detection import resembles_sensitive
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.workspace import disk

@@ -12,8 +12,9 @@ from dataclasses import dataclass, replace
 from kafkalint.core.exit_status import ExitStatus
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import exit_status, serious_findings_of
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster

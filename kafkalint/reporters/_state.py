@@ -8,7 +8,7 @@ from operator import itemgetter
 
 from kafkalint.core.comparison import SnapshotDifference
 from kafkalint.core.visible import visible, visible_name
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.health.running_cluster import (

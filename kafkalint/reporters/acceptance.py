@@ -8,7 +8,8 @@ from typing import NamedTuple
 from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.engine.comparison.suppression_entries import path_pattern
-from kafkalint.engine.findings import CommitState, Finding, Gap, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import CommitState, Gap, Report
 from kafkalint.reporters.localization import listed, say
 
 _EMPTY_COMMIT = "git commit --allow-empty -m 'Accept the change'"

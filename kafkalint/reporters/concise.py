@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TextIO
 
 from kafkalint.core.visible import visible, visible_name
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._locations import address
 

@@ -11,7 +11,8 @@ from collections.abc import Iterator, Sequence
 from typing import TextIO
 
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._conclusion import required_readiness

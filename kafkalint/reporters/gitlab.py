@@ -10,7 +10,8 @@ from typing import TextIO
 
 from kafkalint.core.ci_jobs import is_gitlab_default_branch
 from kafkalint.core.visible import visible_texts
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters import PLAIN, Style, _changes, acceptance
 from kafkalint.reporters._locations import Repository, origins

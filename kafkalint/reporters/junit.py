@@ -10,7 +10,8 @@ from xml.etree import ElementTree
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _changes, acceptance, readiness

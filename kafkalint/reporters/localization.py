@@ -16,7 +16,8 @@ import yaml
 
 from kafkalint.core.package_data import read_data
 from kafkalint.core.phrases import Reason, render
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 
 LANGUAGES = ("en", "ko")
 

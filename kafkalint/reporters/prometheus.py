@@ -9,7 +9,7 @@ from typing import TextIO
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster

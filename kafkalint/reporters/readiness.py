@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 from kafkalint.core.phrases import Reason, verbatim
 from kafkalint.core.visible import visible
 from kafkalint.engine import outcome, requirements
-from kafkalint.engine.findings import Environment, Finding, Report
+from kafkalint.engine.findings import Environment, Finding
 from kafkalint.engine.outcome import Verdict, serious_findings_of, verdict_of
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Assessment, Requirement, Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster, platform_of

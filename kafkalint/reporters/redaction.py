@@ -22,7 +22,8 @@ from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import ComparisonDetails, Environment, Finding, Report, UndecidedRule
+from kafkalint.engine.findings import ComparisonDetails, Environment, Finding
+from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.requirements import Assessment, Checklist
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets import lines as secret_lines

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 
 from kafkalint.engine.cluster_names import display_names
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.register import Row, suppression_row
+from kafkalint.engine.report import Report
 from kafkalint.reporters.localization import say
 
 _COLUMNS = ("kind", "rule", "cluster", "subject", "reason", "owner", "until", "location")

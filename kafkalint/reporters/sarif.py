@@ -27,7 +27,8 @@ from kafkalint.core.visible import visible_texts
 from kafkalint.engine import requirements
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.edits import Edit, cut_at_comments
-from kafkalint.engine.findings import Finding, Report, UndecidedRule
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import SECURITY_GROUPS, Rule
 from kafkalint.reporters import PLAIN, Style

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from invocation import Audit, Cli, audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules import catalogue, runbook
 

@@ -12,7 +12,7 @@ from directories import Tree, commit, git
 from invocation import Audit, Cli, CommandResult
 
 from kafkalint.audit import Options, audit_with_sources
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

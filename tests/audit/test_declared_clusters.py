@@ -20,7 +20,7 @@ from kafkalint.audit import (
     pipeline,
     with_edits,
 )
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

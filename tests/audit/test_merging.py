@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 from kafkalint.audit import Options, merge_reports, merging
 from kafkalint.core.values import MASK
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 
 def test_no_field_of_a_report_is_forgotten() -> None:

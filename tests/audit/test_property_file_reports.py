@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from invocation import audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.reporters import _losses
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -18,8 +18,8 @@ from kafkalint.audit.examples import audit_example
 from kafkalint.core.phrases import Reason
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.transitions import cluster_changes
-from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import PassConditions, exit_status
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Example, Rule
 

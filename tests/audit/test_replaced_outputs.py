@@ -7,7 +7,7 @@ import json
 import pytest
 from invocation import Audit, Cli
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 SOURCES = """\
 provider "aws" {

@@ -14,7 +14,7 @@ from reports_with_edits import audit_with_edits
 
 from kafkalint import reporters
 from kafkalint.audit import Options, pipeline
-from kafkalint.engine.findings import combined_solution
+from kafkalint.engine.solutions import combined_solution
 
 SERVICE = """\
   kafka{0}:

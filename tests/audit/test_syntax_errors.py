@@ -11,7 +11,7 @@ from directories import Tree
 from invocation import Cli, audit_files
 from ready_clusters import ALL_UNKNOWN, ONE_REPLICA, example, unmet_requirements
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.workspace import disk
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from kafkalint.checks.authorization import breadth, is_named_by_acl, principals, reads_groups
+from kafkalint.checks.authorization.acl_principals import principals, reads_groups
+from kafkalint.checks.authorization.acls import breadth, is_named_by_acl
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.engine.rules import vocabulary

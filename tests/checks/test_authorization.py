@@ -6,13 +6,13 @@ import pytest
 from model_builders import cluster, kafka, zookeeper
 
 from kafkalint.checks import CheckResult
-from kafkalint.checks.authentication import ignores_client_auth
-from kafkalint.checks.authorization import (
+from kafkalint.checks.authentication.sasl import ignores_client_auth
+from kafkalint.checks.authorization.authorizers import (
     accepts_anonymous_clients,
     authorizer_placement,
-    broker_access,
-    super_user_list,
 )
+from kafkalint.checks.authorization.node_access import broker_access
+from kafkalint.checks.authorization.super_users import super_user_list
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node

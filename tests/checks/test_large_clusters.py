@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from model_builders import cluster, kafka
 
-from kafkalint.checks import authorization, quorum
+from kafkalint.checks.authorization import authorizers
+from kafkalint.checks.quorum import ids
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model.facts.listeners import resolution
 
@@ -13,31 +14,31 @@ load()
 
 def test_ids_are_compared_with_equal_ones_alone(monkeypatch):
     compared = []
-    may_run_together = quorum.may_run_together
+    may_run_together = ids.may_run_together
 
     def recorded(one, other):
         compared.append(one)
         return may_run_together(one, other)
 
-    monkeypatch.setattr(quorum, "may_run_together", recorded)
+    monkeypatch.setattr(ids, "may_run_together", recorded)
     nodes = [kafka(node__id=str(number // 2), process__roles="broker") for number in range(200)]
     cluster(*nodes)
-    assert all(quorum.unique_node_id(node).codes == ["id-shared"] for node in nodes)
+    assert all(ids.unique_node_id(node).codes == ["id-shared"] for node in nodes)
     assert len(compared) == len(nodes)
 
 
 def test_authorizers_are_looked_for_once(monkeypatch):
     calls = []
-    authorizer = authorization.authorizer
+    authorizer = authorizers.authorizer
 
     def recorded(node):
         calls.append(node)
         return authorizer(node)
 
-    monkeypatch.setattr(authorization, "authorizer", recorded)
+    monkeypatch.setattr(authorizers, "authorizer", recorded)
     nodes = [kafka(node__id=str(number), process__roles="broker") for number in range(200)]
     cluster(*nodes)
-    assert not any(authorization.authorizer_placement(node).problems for node in nodes)
+    assert not any(authorizers.authorizer_placement(node).problems for node in nodes)
     assert len(calls) <= 3 * len(nodes)
 
 

@@ -10,7 +10,7 @@ from directories import Tree
 from invocation import audit_files
 from tools import require
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

@@ -6,7 +6,8 @@ import pytest
 from model_builders import cluster, kafka, problem_summary
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config
-from kafkalint.checks.quorum import quorum_config, unique_node_id, unused_id
+from kafkalint.checks.quorum.ids import unique_node_id, unused_id
+from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.model import Node
 
 VOTERS = "1@c1:9093"

@@ -6,7 +6,8 @@ import pytest
 from invocation import Audit
 from model_builders import HERE, cluster, kafka
 
-from kafkalint.checks.authentication import sasl_config, token_verification
+from kafkalint.checks.authentication.oauth import token_verification
+from kafkalint.checks.authentication.sasl import sasl_config
 from kafkalint.core.values import Value, absent, known
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Container, Image, Listener, Node

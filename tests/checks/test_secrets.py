@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from model_builders import HERE, cluster, kafka, zookeeper
 
-from kafkalint.checks.authentication import is_well_known, is_written, readable_secrets
+from kafkalint.checks.authentication.secrets import is_well_known, is_written, readable_secrets
 from kafkalint.checks.settings.keys import broker_key, is_topic_key, written_settings
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Provenance, Span, Value, known

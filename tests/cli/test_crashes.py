@@ -18,7 +18,8 @@ from kafkalint.audit import evaluation, linking
 from kafkalint.engine import environments, readiness
 from kafkalint.engine.comparison import effects
 from kafkalint.engine.evaluation import grouping, ordering
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster, identity
 from kafkalint.model.facts import SUBJECTS, topics
 from kafkalint.model.facts.availability import failure_outcomes

@@ -10,7 +10,7 @@ from invocation import audit_files
 from kafkalint.audit import Options, load_rules
 from kafkalint.engine.comparison import Comparison, effects
 from kafkalint.engine.comparison.transitions import cluster_changes
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

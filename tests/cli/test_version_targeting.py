@@ -11,7 +11,7 @@ from invocation import Cli, audit_files
 from kafkalint.audit import Options, read_clusters
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Provenance, Value, unknown
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import vocabulary
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings

@@ -10,7 +10,7 @@ import rule_examples as examples
 
 from kafkalint.audit import Audit, Options, audit_with_sources
 from kafkalint.core.values import known
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.catalogue import built_in
 from kafkalint.engine.rules.rule import Example, Rule
 from kafkalint.fixes.rounds import Consent

@@ -14,7 +14,8 @@ import pytest
 
 from kafkalint import audit, reporters
 from kafkalint.core import shell_words
-from kafkalint.engine.findings import Command, Report, Solution, combined_solution
+from kafkalint.engine.report import Report
+from kafkalint.engine.solutions import Command, Solution, combined_solution
 from kafkalint.fixes.cluster_commands import MAX_SUBJECTS
 from kafkalint.readers.live import model, snapshot
 

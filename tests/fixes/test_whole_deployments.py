@@ -12,7 +12,7 @@ from invocation import Cli
 from reports_with_edits import audit_with_edits
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent

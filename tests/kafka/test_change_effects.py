@@ -28,7 +28,7 @@ from kafkalint import audit
 from kafkalint.audit import examples
 from kafkalint.cli import live
 from kafkalint.core.problems import Effect
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.rule import Example, Rule
 
 Texts = Mapping[str, str]

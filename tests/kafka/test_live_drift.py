@@ -15,7 +15,7 @@ from harness.cluster import Cluster
 from harness.installation import Kafka
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, notices
 
 BROKER = ConfigResource.Type.BROKER

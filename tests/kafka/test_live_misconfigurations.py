@@ -47,7 +47,7 @@ from kafka.admin import KafkaAdminClient
 from kafka.protocol.admin import IncrementalAlterConfigsRequest
 from msgspec.structs import replace
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model.facts.nodes import kafka_version
 

@@ -19,7 +19,7 @@ from kafkalint import audit
 from kafkalint.cli import running_cluster
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.phrases import verbatim
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.network.aws.account import ClusterChoice, audit_account
 from kafkalint.network.aws.calls import CALLS, AwsProblem, policy
 from kafkalint.network.client.connection_settings import Sasl, Settings

@@ -21,7 +21,7 @@ from moto import mock_aws
 from moto.kafka.models import kafka_backends
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.network.aws import account
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.network.client.sasl import bearer_token

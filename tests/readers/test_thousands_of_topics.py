@@ -9,7 +9,7 @@ from invocation import Audit
 from yaml import safe_dump
 
 from kafkalint.core import limits
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.syntax import hcl, yaml
 from kafkalint.syntax.text import Text
 

@@ -6,7 +6,7 @@ import pytest
 import yaml
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs=/srv/kafka\nnum.io.threads=many\n"
 VARIABLES = {

@@ -8,7 +8,8 @@ from typing import Any
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Provenance, Span, Value
-from kafkalint.engine.findings import Finding, Passed, Report, UndecidedRule
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Passed, Report, UndecidedRule
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Node

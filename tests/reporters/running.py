@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live.snapshot import (
     Broker,

@@ -13,7 +13,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from kafkalint.core.notices import Notice
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.reporters.markdown import escaping
 from tests.reporters.reports import render, report, rule

@@ -12,7 +12,7 @@ from jsonschema import Draft202012Validator
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
-from kafkalint.engine.findings import Report, UndecidedRule
+from kafkalint.engine.report import Report, UndecidedRule
 from tests.reporters import running
 from tests.reporters.reports import cluster, node, origin_at, render, report, rule
 

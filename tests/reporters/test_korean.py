@@ -16,7 +16,7 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.core.sentences import defaults_to, joined_reasons
 from kafkalint.core.unknown_reasons import because
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.reporters import localization
 from kafkalint.reporters.redaction import Redaction

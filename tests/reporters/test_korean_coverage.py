@@ -12,7 +12,7 @@ from invocation import Audit
 from kafkalint.audit import Options, audit_paths
 from kafkalint.audit.examples import audit_example
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters import localization, readiness

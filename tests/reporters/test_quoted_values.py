@@ -12,7 +12,7 @@ from kafkalint import reporters
 from kafkalint.audit import Inputs
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.credential_redaction import redact_error
 from kafkalint.reporters.redaction import Redaction

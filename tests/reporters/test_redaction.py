@@ -19,7 +19,7 @@ from resource_usage import measure_cpu_time
 from kafkalint import reporters
 from kafkalint.audit import Inputs, Options
 from kafkalint.core.errors import UsageError
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, without_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive

@@ -16,7 +16,7 @@ from multitool import Multitool
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin
-from kafkalint.engine.findings import Report, UndecidedRule
+from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.rules import catalogue
 from kafkalint.reporters.sarif import MOST_RESULTS
 from tests.reporters.reports import COMPOSE, PATH, origin_at, render, report

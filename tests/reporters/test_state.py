@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from kafkalint.audit import Options, audit_clusters
 from kafkalint.core.package_data import read_data
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model
 from kafkalint.readers.live.snapshot import Group, LogDir, Offset, Partition, Reassignment, Refusal
 from kafkalint.reporters import _state

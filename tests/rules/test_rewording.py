@@ -13,7 +13,7 @@ from test_rule_wording import TEXT_KEYS
 
 from kafkalint.audit import examples
 from kafkalint.engine.expression import Template
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.reporters import readiness
 
 _GAP = re.compile(

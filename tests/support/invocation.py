@@ -18,7 +18,7 @@ from directories import write
 
 from kafkalint.audit import Options, audit_paths, find_configuration
 from kafkalint.cli import run
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 
 @dataclass(frozen=True)

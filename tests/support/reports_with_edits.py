@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from kafkalint.audit import Options, audit_with_sources, with_edits
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 
 def audit_with_edits(paths: Sequence[str], options: Options) -> Report:

@@ -12,7 +12,8 @@ from kafkalint.audit import examples
 from kafkalint.audit.examples import BEFORE, SNAPSHOT, results, without_markers
 from kafkalint.core.errors import raise_all
 from kafkalint.engine.expression import checker
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import rule_validation, vocabulary
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.engine.rules.rule import Example, Rule

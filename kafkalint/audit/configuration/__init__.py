@@ -23,7 +23,8 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import FOR_PRODUCTION, ConfigurationFile, Environment
+from kafkalint.engine.findings import FOR_PRODUCTION, Environment
+from kafkalint.engine.report import ConfigurationFile
 from kafkalint.engine.requirements import Checklist, Status
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule

@@ -9,8 +9,8 @@ from collections.abc import Hashable, Sequence
 
 from kafkalint.core.values import Origin
 from kafkalint.model import Cluster, Transition
-from kafkalint.model.cluster import StackState
 from kafkalint.model.fingerprint import Branch
+from kafkalint.model.provisioning import StackState
 
 
 def edited_branches(transition: Transition) -> dict[str, tuple[Origin, ...]]:

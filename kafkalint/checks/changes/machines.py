@@ -10,7 +10,8 @@ from kafkalint.checks.changes.renames import missing_moves
 from kafkalint.core.comparison import differs
 from kafkalint.core.values import Origin
 from kafkalint.model import Transition
-from kafkalint.model.cluster import Infrastructure, Machine, without_keys
+from kafkalint.model.nodes import Machine
+from kafkalint.model.provisioning import Infrastructure, without_keys
 
 _PLACEMENT = ("availability_zone", "subnet_id", "zone")
 

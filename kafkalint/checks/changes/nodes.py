@@ -13,7 +13,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.arguments import stopped_machines
 from kafkalint.checks.changes.keys import field_default
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
-from kafkalint.checks.quorum import quorum_config
+from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.checks.zookeeper import connection_failures
 from kafkalint.core.comparison import differs
 from kafkalint.core.package_data import json_table

@@ -11,9 +11,9 @@ from kafkalint.checks.changes.keys import Difference, changed_keys
 from kafkalint.checks.monitoring.collection import scraped_member
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Transition
-from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.container import flatten
 from kafkalint.model.facts.monitoring import is_enabled, notifies
+from kafkalint.model.monitoring import MonitoringResource, Observer
 
 
 def changed_observers(transition: Transition) -> Iterator[Difference]:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge.resource_updates import UpdateBehaviour
 from kafkalint.model import Acl, Cluster, Topic, Transition
-from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, StackState
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import is_kraft, kafka_version
+from kafkalint.model.provisioning import REFERENCE, UNRESOLVED, Provisioned, StackState
 
 
 class Update(NamedTuple):

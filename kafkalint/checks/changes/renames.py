@@ -14,8 +14,8 @@ from kafkalint.checks.changes.arguments import (
 from kafkalint.checks.changes.provisioning import updates
 from kafkalint.checks.changes.replacing_inputs import LOOKUP_TYPES
 from kafkalint.model import Transition
-from kafkalint.model.cluster import Infrastructure, Provisioned, StackState, is_within
 from kafkalint.model.facts import once
+from kafkalint.model.provisioning import Infrastructure, Provisioned, StackState, is_within
 
 
 @once

@@ -17,7 +17,7 @@ from kafkalint.checks.changes.arguments import (
     storage_addresses,
 )
 from kafkalint.model import Transition
-from kafkalint.model.cluster import Provisioned, is_within
+from kafkalint.model.provisioning import Provisioned, is_within
 
 LOOKUP_TYPES = frozenset({"data", "dependency", "pulumi:pulumi:StackReference"})
 """Terraform's data sources, and the remote state of Terragrunt and Pulumi."""

@@ -19,8 +19,8 @@ from kafkalint.checks.changes.targets import acl_pairs, topic_pairs
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic, Transition
-from kafkalint.model.cluster import UNRESOLVED, Provisioned, is_within, without_keys
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.provisioning import UNRESOLVED, Provisioned, is_within, without_keys
 
 _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
 _REVISION = "configuration_info.revision"

@@ -15,10 +15,10 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_origins, known
 from kafkalint.knowledge.safe_operations import is_in_group, operations_of
 from kafkalint.model import Cluster, Transition
-from kafkalint.model.cluster import StackState, is_ignored, without_keys
 from kafkalint.model.facts.nodes import shown_broker_count
 from kafkalint.model.facts.orchestrators import namespaces_of
 from kafkalint.model.fingerprint import Block
+from kafkalint.model.provisioning import StackState, is_ignored, without_keys
 from kafkalint.syntax.scalar import whole_number
 
 _META_ARGUMENTS = ("count", "for_each", "enabled", "module", "prevent_destroy", "protect", "retain")

@@ -16,12 +16,12 @@ from kafkalint.checks.changes.provisioning import is_released, new_stack
 from kafkalint.core.values import Origin
 from kafkalint.model import Acl, Cluster, Topic, Transition
 from kafkalint.model.authorizer import AclEntry
-from kafkalint.model.cluster import Provisioned, StackState
 from kafkalint.model.facts import once
 from kafkalint.model.facts.topics import topics
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi import StrimziResource, target_of
+from kafkalint.model.provisioning import Provisioned, StackState
 from kafkalint.model.target import NAMESPACE, Selector, Target
 
 _Part = Topic | Acl | KubernetesResource

@@ -18,7 +18,6 @@ from kafkalint.knowledge.definitions.settings import definition
 from kafkalint.knowledge.strimzi_operator import api_removed_in
 from kafkalint.knowledge.version_boundaries import Artifact, Boundary, VersionRange, artifacts
 from kafkalint.model import Cluster, Node, Setting, Transition, platform_of
-from kafkalint.model.cluster import REFERENCE
 from kafkalint.model.data_coverage import later_releases
 from kafkalint.model.facts import once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
@@ -32,6 +31,7 @@ from kafkalint.model.kubernetes.strimzi import (
     OperatedResource,
     annotated_mode,
 )
+from kafkalint.model.provisioning import REFERENCE
 
 
 @dataclass(frozen=True)

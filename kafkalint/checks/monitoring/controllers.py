@@ -14,7 +14,6 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Node, ScrapeTarget
-from kafkalint.model.cluster import Observer
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.monitoring import (
     agent_port,
@@ -32,6 +31,7 @@ from kafkalint.model.facts.nodes import (
     is_kraft,
 )
 from kafkalint.model.kubernetes.selectors import selects
+from kafkalint.model.monitoring import Observer
 
 
 def gets_controller_metric(alert: Alert) -> Value[bool]:

@@ -25,7 +25,6 @@ from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.signals import DATADOG_BROKER_CHECK, DATADOG_CONSUMER_CHECK
 from kafkalint.model import Alert, Cluster, platform_of
-from kafkalint.model.cluster import MetricFilter, ScrapeTarget
 from kafkalint.model.exporter_options import EXPORTER
 from kafkalint.model.facts.monitoring import (
     bare_jmx_port,
@@ -38,6 +37,7 @@ from kafkalint.model.facts.monitoring import (
     signals,
 )
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.monitoring import MetricFilter, ScrapeTarget
 
 _WITHOUT_LAG = ("", "jmx", "node_exporter", DATADOG_BROKER_CHECK)
 _METRICS_API = regex(r"(?i)telemetry\.confluent\.cloud|ccloud[-_]?exporter")

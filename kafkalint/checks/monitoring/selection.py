@@ -8,9 +8,9 @@ from __future__ import annotations
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Cluster
-from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.selectors import selects
+from kafkalint.model.monitoring import MonitoringResource, Observer
 from kafkalint.syntax.placeholders import FROM_RELEASE, RELEASE_NAME
 
 _PREFIXES = {

@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from kafkalint.cli.invocation import Invocation
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules import runbook
 from kafkalint.engine.rules.rule import Rule

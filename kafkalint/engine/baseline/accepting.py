@@ -12,7 +12,8 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.engine.baseline.coverage import Coverage, Scope
 from kafkalint.engine.baseline.entries import Content, exposures_of, per_cluster
 from kafkalint.engine.baseline.matching import Key, Matcher
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 
 _NO_FILES = Scope()

@@ -11,7 +11,8 @@ import msgspec
 from kafkalint.core import paths as local_paths
 from kafkalint.core.record import Record
 from kafkalint.engine.expression.expression import reset_budget
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.workspace import disk

@@ -11,7 +11,8 @@ from typing import NamedTuple
 from kafkalint.engine.baseline.derived_names import Spellings
 from kafkalint.engine.baseline.entries import Content, Known, Owner, per_cluster, places_of
 from kafkalint.engine.baseline.owners import Owners
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 
 

@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 
 from kafkalint.core import paths as local_paths
 from kafkalint.engine.baseline.entries import Content, Known, Owner, as_place, owner_of, owners_of
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk
 

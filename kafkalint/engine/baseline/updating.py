@@ -21,7 +21,8 @@ from kafkalint.engine.baseline.entries import (
     places_of,
 )
 from kafkalint.engine.baseline.matching import Key, Matcher
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 
 _ID_LENGTH = 8
 

@@ -43,7 +43,8 @@ from typing import NamedTuple
 
 from kafkalint.engine.comparison.pairing import Pairing, pair
 from kafkalint.engine.comparison.states import Deployment, deployment_of, is_deployed
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Checklist
 from kafkalint.model import Cluster
 from kafkalint.model.transition import is_same_model

@@ -20,8 +20,9 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison.suppression_entries import Entries
 from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
-from kafkalint.engine.findings import Finding, Gap, Report
+from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import PassConditions
+from kafkalint.engine.report import Gap, Report
 from kafkalint.engine.suppression import invalid_reason
 from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON

@@ -17,7 +17,7 @@ from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison, input_paths, is_switched_off, leaves_gitops
-from kafkalint.engine.findings import Gap, Report
+from kafkalint.engine.report import Gap, Report
 from kafkalint.engine.requirements import Assessment, Checklist, Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.nodes import is_sample

@@ -11,7 +11,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible
 from kafkalint.engine.evaluation.locations import IsInRepository, locations_of
 from kafkalint.model import Cluster, Transition
-from kafkalint.model.cluster import without_keys
+from kafkalint.model.provisioning import without_keys
 
 
 def notices(transitions: Iterable[Transition], is_in_repository: IsInRepository) -> list[Notice]:

@@ -15,7 +15,8 @@ from kafkalint.engine.comparison.credentials import adds_password
 from kafkalint.engine.comparison.repetitions import may_be_public, repeating_subjects
 from kafkalint.engine.comparison.scaling import Scaling
 from kafkalint.engine.comparison.states import INVALID_NAME
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.knowledge.versions import release_numbers
 from kafkalint.model import Cluster, Entity, RelatedService, Topic

@@ -10,12 +10,13 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import REMOTE_CHART, Notice
 from kafkalint.engine.comparison.states import is_deployed
-from kafkalint.engine.findings import Environment, Report
+from kafkalint.engine.findings import Environment
+from kafkalint.engine.report import Report
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import Acl, Cluster, Topic
-from kafkalint.model.cluster import without_keys
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.kubernetes.resources import HelmRelease
+from kafkalint.model.provisioning import without_keys
 from kafkalint.workspace import disk
 
 _CHART_FILE = "Chart.yaml"

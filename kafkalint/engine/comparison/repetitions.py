@@ -9,7 +9,8 @@ from kafkalint.core.hosts import is_address, is_local, is_private
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.evaluation.subjects import describe_subject
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster, Listener, Topic, platform_of
 from kafkalint.model.facts.listeners.container_ports import exposure, has_own_network
 from kafkalint.model.facts.listeners.resolution import all_listeners

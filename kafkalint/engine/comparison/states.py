@@ -13,7 +13,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core.regex import regex
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Acl, Cluster, DeclaredResource, Entity, Node, Topic
 from kafkalint.model.facts.nodes import brokers, is_scaled_to_zero

@@ -16,7 +16,8 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.cluster_names import display_names
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.matching import FindingMatcher
-from kafkalint.engine.findings import Finding, Report, merge
+from kafkalint.engine.findings import Finding, merge
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import vocabulary
 from kafkalint.engine.suppression import Comment, ConfiguredSuppression, Match, first_reason
 from kafkalint.model import Cluster

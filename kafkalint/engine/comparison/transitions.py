@@ -14,7 +14,7 @@ from kafkalint.engine.comparison.takeovers import takeovers_by_cluster
 from kafkalint.engine.comparison.unchecked import ChangedPaths
 from kafkalint.engine.findings import Environment
 from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
-from kafkalint.model.cluster import Part
+from kafkalint.model.entity import Part
 from kafkalint.model.facts.storage.volumes import holds_data, shares_storage
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource

@@ -91,10 +91,11 @@ def field_types(kind: type) -> dict[str, Type]:
 
 def _home(kind: type, name: str) -> dict[str, Any]:
     """Return the globals of the module that annotates an attribute."""
-    for base in kind.__mro__:
-        if name in inspect.get_annotations(base) or name in vars(base):
-            return vars(sys.modules[base.__module__])
-    return vars(sys.modules[kind.__module__])  # a member of a `FieldGroup`
+    owners = (*kind.__mro__, *field_access.groups(kind).values())
+    owner = next(
+        owner for owner in owners if name in inspect.get_annotations(owner) or name in vars(owner)
+    )
+    return vars(sys.modules[owner.__module__])
 
 
 def subject_type(kind: str) -> Type | None:

@@ -19,7 +19,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
 
-from kafkalint.checks.authorization import lacks_working_authorizer
+from kafkalint.checks.authorization.authorizers import lacks_working_authorizer
 from kafkalint.checks.monitoring.alerts import has_partition_metrics, is_monitored, working_alerts
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId

@@ -16,7 +16,7 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import HIDDEN, MASK
 from kafkalint.core.visible import visible
 from kafkalint.engine.edits import Edit, cut_at_comments
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.fixes.editing.anchored_matcher import AnchoredMatcher
 from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.fixes.editing.variable_files import mask_unchanged_values

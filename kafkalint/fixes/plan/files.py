@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from kafkalint.checks.quorum import addable_voters
+from kafkalint.checks.quorum.size import addable_voters
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
 from kafkalint.core.errors import UsageError

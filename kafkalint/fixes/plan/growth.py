@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from kafkalint.checks.quorum import addable_voters
+from kafkalint.checks.quorum.size import addable_voters
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Listener, Node, Running

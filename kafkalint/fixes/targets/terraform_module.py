@@ -15,7 +15,7 @@ from kafkalint.fixes.editing.source_text import SourceText
 from kafkalint.knowledge.module_inputs import module_inputs
 from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster
-from kafkalint.model.cluster import Provisioned, without_keys
+from kafkalint.model.provisioning import Provisioned, without_keys
 from kafkalint.syntax.hcl import tree
 
 _REFERENCE = regex(r"(var|local)\.([\w-]+)")

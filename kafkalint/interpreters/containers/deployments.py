@@ -29,7 +29,7 @@ from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
 from kafkalint.model.addresses import QUORUM_KEYS, find_addresses, servers
 from kafkalint.model.clients import client_settings
-from kafkalint.model.cluster import HOST_BROKER_REASON, SCALED_TO_ZERO
+from kafkalint.model.nodes import HOST_BROKER_REASON, SCALED_TO_ZERO
 
 NO_BROKERS_REASON = phrase("unknown.no-broker")
 _CONSOLES: tuple[ServiceRole, ...] = ("ui", "connect")

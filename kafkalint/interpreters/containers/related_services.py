@@ -19,8 +19,8 @@ from kafkalint.model.clients import (
     unprefixed_client_settings,
     unsecured_connectors,
 )
-from kafkalint.model.cluster import MAX_VALUE_LENGTH
 from kafkalint.model.exporter_options import ExporterOptions, parse_options
+from kafkalint.model.nodes import MAX_VALUE_LENGTH
 
 _PREFIXES = {
     "connect": ("CONNECT_",),

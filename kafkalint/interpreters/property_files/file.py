@@ -13,10 +13,10 @@ from kafkalint.interpreters.systemd import ServiceFiles, installed_path
 from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model.cluster import KeysUnder, Node
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import Task
 from kafkalint.model.inputs import Unit, UnreadInput
+from kafkalint.model.nodes import KeysUnder, Node
 from kafkalint.syntax.properties import Property, trimmed
 
 SED_MARK = "#init#"

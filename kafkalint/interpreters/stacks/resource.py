@@ -20,8 +20,8 @@ from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking, not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
-from kafkalint.model.cluster import ModuleRelease, StackState, without_keys
 from kafkalint.model.kinds import Guard
+from kafkalint.model.provisioning import ModuleRelease, StackState, without_keys
 
 MAX_ORIGINS = 12
 _BREAK = regex(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")

@@ -20,7 +20,6 @@ from kafkalint.knowledge.config_commands import KEY, THROTTLE_KEYS, alter_argume
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Acl, Cluster, Entity, Node, Topic, platform_of
 from kafkalint.model.authorizer import EVERY_CLIENT, AclEntry
-from kafkalint.model.cluster import OverriddenSetting
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
 from kafkalint.model.facts.broker_differences import config_mismatches
@@ -36,6 +35,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.facts.topics import is_set_for_all_brokers
+from kafkalint.model.nodes import OverriddenSetting
 from kafkalint.syntax.placeholders import placeholder
 
 CHANGED = "changed-while-running"

@@ -14,7 +14,6 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.signals import is_about_kafka
 from kafkalint.model import Alert, Cluster, Node, RelatedService, ScrapeTarget, platform_of
-from kafkalint.model.cluster import Collector
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import all_listeners
@@ -27,6 +26,7 @@ from kafkalint.model.facts.nodes import (
     is_operated,
 )
 from kafkalint.model.facts.settings import is_set, unset_location
+from kafkalint.model.monitoring import Collector
 
 METRICS = "metrics"
 """Stands for the exporters in a list of signals."""

@@ -19,8 +19,8 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Alert
-from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.kinds import AlertSystem
+from kafkalint.model.monitoring import MonitoringResource, Observer
 from kafkalint.readers.alerts import (
     SCRIPT_ENDINGS,
     UNIT_ENDINGS,

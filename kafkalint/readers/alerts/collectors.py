@@ -14,9 +14,10 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, known
 from kafkalint.knowledge import signals
 from kafkalint.model.addresses import Address
-from kafkalint.model.cluster import MAX_VALUE_LENGTH, Collector
 from kafkalint.model.exporter_options import EXPORTER, SERVER, ExporterOptions, parse_options
 from kafkalint.model.inputs import Caveat
+from kafkalint.model.monitoring import Collector
+from kafkalint.model.nodes import MAX_VALUE_LENGTH
 from kafkalint.readers.alerts import exporter_charts
 from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.text import Lines, Text

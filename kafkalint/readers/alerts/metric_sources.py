@@ -10,7 +10,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import ScrapeTarget
-from kafkalint.model.cluster import MetricFilter
+from kafkalint.model.monitoring import MetricFilter
 from kafkalint.model.prometheus import PrometheusConfiguration
 from kafkalint.syntax.placeholders import literal, placeholder
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar

@@ -6,8 +6,8 @@ import posixpath
 
 from kafkalint.core import paths
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.model.cluster import MonitoringResource
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
+from kafkalint.model.monitoring import MonitoringResource
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import PATCH_DEPTH, is_kustomization

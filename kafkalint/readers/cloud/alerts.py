@@ -16,7 +16,7 @@ from kafkalint.interpreters.stacks.typed_arguments import read_json, text
 from kafkalint.knowledge import signals
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Alert
-from kafkalint.model.cluster import Collector
+from kafkalint.model.monitoring import Collector
 from kafkalint.readers.alerts.assignment.alert_selection import cluster_selector
 from kafkalint.readers.alerts.collectors import GENERIC_EXPORTERS
 from kafkalint.readers.alerts.metric_alerts import by_metric, partial_text

@@ -18,8 +18,8 @@ from kafkalint.interpreters.stacks.resource import (
     walk_values,
     wrap,
 )
-from kafkalint.model.cluster import is_ignored
 from kafkalint.model.fingerprint import Block
+from kafkalint.model.provisioning import is_ignored
 from kafkalint.readers.cloud import fingerprints
 
 _SECRET_MAP = regex(r"(?i)(?<!non)sensitive|secret|password")

@@ -17,8 +17,8 @@ from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.interpreters.stacks.assembled_text import Encoded
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.interpreters.stacks.supplied_values import Values, declared_environment, opposite
-from kafkalint.model.cluster import StackState
 from kafkalint.model.kinds import Guard
+from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import alerts, aws_shapes, cloudwatch_alarms, platforms
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.cloudformation.evaluation import (

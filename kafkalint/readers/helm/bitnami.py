@@ -19,11 +19,11 @@ from kafkalint.knowledge import images, versions
 from kafkalint.knowledge.images.jvm import heap_conflicts
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable
 from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY
-from kafkalint.model.cluster import SCALED_TO_ZERO
 from kafkalint.model.container import PortProbe
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.kubernetes.resources import SHARED_CLIENT_AUTH, client_auth_fields
+from kafkalint.model.nodes import SCALED_TO_ZERO
 from kafkalint.readers.helm import bitnami_failures, bitnami_pods
 from kafkalint.readers.helm.chart_values import ChartValues, role_definition
 from kafkalint.readers.kubernetes import node_parts

@@ -12,7 +12,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, any_of, known, unknown
 from kafkalint.model import Alert, Cluster, ScrapeTarget
-from kafkalint.model.cluster import Collector, MonitoringResource
+from kafkalint.model.monitoring import Collector, MonitoringResource
 from kafkalint.readers.alerts import alerting_rules, collectors
 from kafkalint.readers.alerts.assignment.collectors import with_collectors
 from kafkalint.readers.alerts.assignment.monitoring import with_alerts

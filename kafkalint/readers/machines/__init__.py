@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.broker_markers import may_run_broker
-from kafkalint.readers.unsupported_formats import SCRIPT_PATH
+from kafkalint.readers.unsupported_formats.patterns import SCRIPT_PATH
 
 LAUNCH_TYPES = frozenset({"aws_launch_configuration", "aws_launch_template"})
 """The resource types that stand for any number of machines."""

@@ -17,8 +17,9 @@ from kafkalint.interpreters.server_files.brokers import MAX_NODES
 from kafkalint.interpreters.stacks.resource import Stack
 from kafkalint.model import Cluster, Gaps, Node, Source
 from kafkalint.model.addresses import VOTERS_KEY, voters
-from kafkalint.model.cluster import Machine, without_keys
 from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.nodes import Machine
+from kafkalint.model.provisioning import without_keys
 from kafkalint.readers import unsupported_formats
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.machines import instances, quorums, unscripted, user_data, zones

@@ -13,7 +13,7 @@ from kafkalint.interpreters.scripts.files import Obstacle
 from kafkalint.interpreters.stacks.resource import Resource, Stack
 from kafkalint.interpreters.stacks.typed_arguments import text
 from kafkalint.knowledge.broker_markers import may_run_broker
-from kafkalint.model.cluster import without_keys
+from kafkalint.model.provisioning import without_keys
 from kafkalint.readers.machines import ANSIBLE, LAUNCH_TYPES, MACHINE_TYPES, user_data, zones
 from kafkalint.readers.machines.servers import Setup, read_setup
 from kafkalint.readers.machines.user_data import UserData

@@ -8,7 +8,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.stacks.resource import Resource, Stack, snake
-from kafkalint.model.cluster import without_keys
+from kafkalint.model.provisioning import without_keys
 from kafkalint.readers.machines import LAUNCH_TYPES, MACHINE_TYPES, user_data, zones
 
 _WORD = regex(r"[a-z]+")

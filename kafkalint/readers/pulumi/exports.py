@@ -15,7 +15,7 @@ from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.interpreters.stacks.assembled_text import located_text
 from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, identities, snake
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model.cluster import StackState
+from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.json_documents import as_list, get_path, load, object_sources
 from kafkalint.readers.pulumi import omits_unchanged_resources

@@ -32,8 +32,8 @@ from kafkalint.interpreters.stacks.resource import (
 )
 from kafkalint.interpreters.stacks.supplied_values import declared_environment
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.model.cluster import StackState
 from kafkalint.model.kinds import Guard
+from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
 from kafkalint.readers.pulumi.terraform_shapes import GUARDS, resource_arguments, terraform_type
 from kafkalint.syntax import scalar

@@ -20,7 +20,6 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
-from kafkalint.model.cluster import UNKNOWN_DIRECTORY
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import authorization
 from kafkalint.model.kinds import Separation, Software
@@ -33,6 +32,7 @@ from kafkalint.model.kubernetes.strimzi import (
     inherited_labels,
     volumes,
 )
+from kafkalint.model.nodes import UNKNOWN_DIRECTORY
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import (
     DirectorySpec,

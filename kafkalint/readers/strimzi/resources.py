@@ -23,7 +23,7 @@ from kafkalint.model import (
     Topic,
     Unit,
 )
-from kafkalint.model.cluster import TOPIC_ATTRIBUTES, Surroundings
+from kafkalint.model.cluster import Surroundings
 from kafkalint.model.kubernetes import objects as fields
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
@@ -46,6 +46,7 @@ from kafkalint.model.kubernetes.strimzi import (
     target_of,
 )
 from kafkalint.model.target import Target
+from kafkalint.model.topics import TOPIC_ATTRIBUTES
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes.helm_files import helmfile_environment
 from kafkalint.readers.kubernetes.node_parts import STORAGE_KINDS

@@ -18,8 +18,8 @@ from kafkalint.core.values import Origin, Span, Value
 from kafkalint.interpreters.stacks.assembled_text import map_locations
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
-from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.model.kinds import Guard
+from kafkalint.model.provisioning import StackState, without_keys
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import (

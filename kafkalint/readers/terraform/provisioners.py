@@ -21,8 +21,8 @@ from kafkalint.interpreters.stacks.resource import (
 )
 from kafkalint.interpreters.stacks.typed_arguments import items, read_settings
 from kafkalint.model import Cluster
-from kafkalint.model.cluster import without_keys
 from kafkalint.model.commands import CommandEffect
+from kafkalint.model.provisioning import without_keys
 from kafkalint.readers.machines import ANSIBLE, MACHINE_TYPES, provisioner_name
 from kafkalint.readers.terraform import bodies
 from kafkalint.readers.terraform.evaluation.scope import Scope

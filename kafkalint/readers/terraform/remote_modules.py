@@ -21,7 +21,7 @@ from kafkalint.interpreters.stacks.typed_arguments import read_settings
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model import Cluster, Gaps, Node
-from kafkalint.model.cluster import ModuleRelease
+from kafkalint.model.provisioning import ModuleRelease
 from kafkalint.readers.terraform.module_files import Configuration
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text

@@ -29,8 +29,8 @@ from kafkalint.interpreters.stacks.typed_arguments import items, text
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Alert, Cluster, Unit
-from kafkalint.model.cluster import Collector
 from kafkalint.model.commands import CommandEffect, DeployedEffect
+from kafkalint.model.monitoring import Collector
 from kafkalint.model.owners import with_part
 from kafkalint.readers.alerts import collectors
 from kafkalint.readers.cloud import alerts, mentions_kafka, platforms

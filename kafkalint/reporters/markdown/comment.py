@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from kafkalint.core.exit_status import ExitStatus
-from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import exit_status
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Cluster

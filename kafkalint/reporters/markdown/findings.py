@@ -6,7 +6,8 @@ import os
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.reporters import _outline
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._locations import Repository, address, origins

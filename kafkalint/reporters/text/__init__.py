@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TextIO
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters.text.layout import Layout
 

@@ -12,7 +12,8 @@ from kafkalint.core.crashes import contained, until_crash
 from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible, visible_name
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import _entries
 from kafkalint.reporters._copies import copy_lines

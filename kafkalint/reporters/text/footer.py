@@ -8,7 +8,7 @@ from rich.text import Text
 
 from kafkalint.core.notices import INCOMPLETE_KINDS, Notice, NoticeKind
 from kafkalint.core.visible import visible, visible_name
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.reporters import NextCommand, Style, _conclusion, _copies, _outline
 from kafkalint.reporters._conclusion import Conclusion, Total
 from kafkalint.reporters._copies import SectionWithCopies

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, starmap, takewhile
 
 from kafkalint.core.crashes import contained, until_crash
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters import (

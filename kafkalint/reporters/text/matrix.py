@@ -9,8 +9,8 @@ from rich.cells import chop_cells, set_cell_size
 
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible_name
-from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import Verdict, verdict_of
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model import Cluster
 from kafkalint.reporters import readiness

@@ -9,7 +9,7 @@ from rich.text import Text
 
 from kafkalint.advice.recommendations import remedies
 from kafkalint.core.visible import visible
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.running_losses import Loss, losses
 from kafkalint.reporters import _losses, _outline, _state

@@ -18,7 +18,7 @@ from hypothesis import strategies as st
 from invocation import Audit, Cli, audit_files, run_cli
 
 from kafkalint.engine import baseline
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 FILE = "accepted.json"
 

@@ -9,7 +9,7 @@ from kafkalint.audit import Options, audit_paths
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.coverage import lost_coverage
 from kafkalint.engine.comparison.matching import FindingMatcher
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 
 pytestmark = pytest.mark.usefixtures("tree")

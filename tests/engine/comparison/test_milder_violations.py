@@ -7,7 +7,7 @@ from invocation import audit_files
 
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.matching import FindingMatcher
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 BROKER = """\
 process.roles=broker

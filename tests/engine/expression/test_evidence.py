@@ -11,7 +11,7 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Provenance, Value
 from kafkalint.engine.expression import Expression
 from kafkalint.model import Cluster, Node, Topic
-from kafkalint.model.cluster import Voter
+from kafkalint.model.nodes import Voter
 
 VALUES: dict[str, Any] = {
     "t": explicit(True, 1),

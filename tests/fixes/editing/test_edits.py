@@ -15,7 +15,7 @@ from invocation import Cli
 from reports_with_edits import audit_with_edits
 
 from kafkalint import audit
-from kafkalint.engine.findings import Solution
+from kafkalint.engine.solutions import Solution
 from kafkalint.fixes import proof, rounds, solver
 
 from ..deployments import EVERYTHING

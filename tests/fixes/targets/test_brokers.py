@@ -13,7 +13,7 @@ import yaml
 from directories import Tree
 from invocation import Audit, Cli, run_cli
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 

@@ -20,7 +20,7 @@ from invocation import audit_files
 from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.fixes.editing.hcl_edits import keep_alignment

@@ -11,7 +11,7 @@ from directories import all_files
 from invocation import Audit, Cli
 from unready_strimzi import BASE, MONITORING, NODES, UNREADY_DEPLOYMENTS, fix, kafka, resource
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 

@@ -10,8 +10,8 @@ import pytest
 from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
-from kafkalint.engine.findings import Report
 from kafkalint.engine.outcome import Verdict, verdict_of
+from kafkalint.engine.report import Report
 from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster

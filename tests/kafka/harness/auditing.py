@@ -10,7 +10,7 @@ from typing import NamedTuple
 from harness.cluster import properties_text
 from harness.installation import Kafka
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster
 from kafkalint.network import cluster_reading as live

@@ -9,7 +9,7 @@ from kraft_snapshots import BOOTSTRAP_SERVERS, VOTERS, kraft, node_settings
 from msgspec.structs import replace
 
 from kafkalint.audit import Options, audit_clusters
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability import stopping
 from kafkalint.readers.live import model

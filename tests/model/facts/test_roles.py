@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from model_builders import cluster, kafka, problem_summary
 
-from kafkalint.checks.quorum import quorum_config
+from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.rules.vocabulary import load
 from kafkalint.model import Node

@@ -12,7 +12,7 @@ from directories import Tree, all_files, write
 from invocation import audit_files
 
 from kafkalint.audit import Audit, Options, audit_with_sources
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.fixes import rounds
 from kafkalint.fixes.rounds import Consent
 

@@ -11,7 +11,7 @@ from directories import write
 
 from kafkalint import audit
 from kafkalint.core.errors import UsageError
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, snapshot
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import readiness
 

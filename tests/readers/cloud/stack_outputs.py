@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from invocation import audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 
 SERVERLESS = "boot-h4n7c2pd.c2.kafka-serverless.us-east-2.amazonaws.com:9098"

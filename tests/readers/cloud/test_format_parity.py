@@ -21,7 +21,7 @@ import pytest
 from other_forms import export, preview, template_in_json
 
 from kafkalint.audit import Options, audit_paths
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 DEPLOYMENTS = Path(__file__).parent / "deployments"
 FORMS = {

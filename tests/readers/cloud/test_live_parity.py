@@ -14,7 +14,7 @@ from aws_account import Answer, FakeAccount, security_groups, unreachable_broker
 from test_format_parity import EXPECTED, findings, undecided
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.network.aws.account import ClusterChoice, audit_account
 
 REGION = "eu-west-1"

@@ -22,7 +22,7 @@ from stack_outputs import (
 )
 
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 
 pytestmark = pytest.mark.usefixtures("tree")

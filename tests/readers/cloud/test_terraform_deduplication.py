@@ -9,7 +9,7 @@ import pytest
 from directories import Tree
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 DEPLOYMENT = Path(__file__).parent / "deployments" / "public"
 

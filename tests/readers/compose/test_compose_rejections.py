@@ -7,7 +7,7 @@ import pytest
 from directories import Tree
 from invocation import Audit, Cli
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 BASE = "compose.yml"
 OVERRIDE = "compose.override.yml"

@@ -13,7 +13,7 @@ from directories import Tree, all_files, write
 from invocation import Audit, audit_files
 from tools import require
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.helm import local_charts
 from kafkalint.syntax import yaml as positioned
 from kafkalint.syntax.text import Text

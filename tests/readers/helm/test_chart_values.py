@@ -8,7 +8,7 @@ from invocation import Audit
 from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Options
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import all_ports, is_broker_port
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -8,7 +8,7 @@ import pytest
 from invocation import audit_files
 from resource_usage import measure_cpu_time
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = [pytest.mark.conformance, pytest.mark.usefixtures("tree")]
 

@@ -6,7 +6,7 @@ import pytest
 from directories import Tree
 from invocation import Audit, Cli
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model.facts.nodes import brokers, process_count
 
 CHART = {

@@ -15,7 +15,7 @@ from reports_with_edits import audit_with_edits
 from tools import require
 
 from kafkalint.audit import Options
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 CHART = Path(__file__).parent / "orders"
 RENDERED = CHART.with_suffix(".yaml")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from invocation import audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

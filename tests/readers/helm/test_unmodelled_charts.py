@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 
 BITNAMI = "https://charts.bitnami.com/bitnami"

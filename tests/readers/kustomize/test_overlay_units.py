@@ -12,7 +12,7 @@ from overlay_files import KAFKA, PODS, STRIMZI, json_patch
 from reports_with_edits import audit_with_edits
 
 from kafkalint.audit import Options
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 BASE = "resources: [../base]\n"
 PROD = "prod/kustomization.yaml"

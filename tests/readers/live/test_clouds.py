@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model.facts.availability.running_losses import losses
 from kafkalint.readers.live import model, notices, snapshot
 

@@ -16,8 +16,10 @@ from directories import write
 from kafkalint import audit, reporters
 from kafkalint.core.errors import UsageError
 from kafkalint.core.values import known
-from kafkalint.engine.findings import Finding, Report, combined_solution
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
+from kafkalint.engine.solutions import combined_solution
 from kafkalint.readers.live import model, snapshot
 from kafkalint.reporters import text as text_report
 

@@ -10,7 +10,7 @@ from invocation import Cli
 
 from kafkalint.audit import Options
 from kafkalint.cli.live import audit_snapshot
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Assessment
 from kafkalint.readers.live.model import NOT_KAFKA, is_other_server
 from kafkalint.readers.live.permissions import with_incomplete_lists

@@ -7,7 +7,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster

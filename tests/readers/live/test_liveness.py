@@ -10,7 +10,7 @@ from kraft_snapshots import VOTERS, configs, kraft, node_settings
 from msgspec.structs import replace
 
 from kafkalint import audit
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.model.facts.availability import stopping
 from kafkalint.model.facts.health.running_cluster import current_state

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from kafkalint import audit
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.model.facts.availability import stopping
 from kafkalint.readers.live import model
 from kafkalint.readers.live.notices import snapshot_notices

@@ -13,7 +13,7 @@ from ready_clusters import EXAMPLES
 
 from kafkalint import audit
 from kafkalint.cli.running_cluster import ConnectionOptions
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, notices
 from kafkalint.readers.live import snapshot as live
 

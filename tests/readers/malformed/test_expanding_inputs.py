@@ -15,7 +15,7 @@ from resource_usage import measure_cpu_time
 from kafkalint.audit import Options, audit_paths, configuration
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace import discovery
 

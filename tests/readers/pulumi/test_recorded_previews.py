@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from invocation import audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
 

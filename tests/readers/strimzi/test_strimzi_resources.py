@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -6,7 +6,7 @@ import pytest
 from directories import git
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 MODULE = """\
 resource "aws_msk_cluster" "this" {

@@ -15,7 +15,8 @@ from invocation import Audit, audit_files
 from ready_clusters import example, unmet_requirements
 from terraform_directories import Read
 
-from kafkalint.engine.findings import AUTO, Report
+from kafkalint.engine.findings import AUTO
+from kafkalint.engine.report import Report
 from kafkalint.readers import terraform
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -10,7 +10,7 @@ import pytest
 from directories import commit, write
 from invocation import Cli, audit_files
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Assessment, Status
 
 pytestmark = pytest.mark.usefixtures("tree")

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from invocation import Audit
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from tests.reporters import running
 from tests.reporters.reports import cluster, node, render, report
 

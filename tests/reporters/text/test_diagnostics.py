@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 
 from kafkalint.core.values import Origin, Span, Value
-from kafkalint.engine.findings import Finding, Report
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
 from tests.reporters.reports import COMPOSE, PATH, cluster, node, origin_at, render, report, rule
 

@@ -6,7 +6,7 @@ import pytest
 
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster, Managed, Node
 from tests.reporters.reports import render
 

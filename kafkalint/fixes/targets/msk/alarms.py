@@ -18,9 +18,9 @@ from kafkalint.fixes.targets.terraform_module import (
 from kafkalint.knowledge.msk_alarms import ALARMS, alarm_resource
 from kafkalint.knowledge.targets import fragment, instruction
 from kafkalint.model import Alert, Cluster, platform_of
-from kafkalint.model.cluster import without_keys
 from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.facts.monitoring import notifies, watches
+from kafkalint.model.provisioning import without_keys
 
 _TYPE = "aws_cloudwatch_metric_alarm"
 _UNKNOWN_KEY = "[*]"

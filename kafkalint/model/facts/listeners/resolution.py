@@ -24,11 +24,11 @@ from kafkalint.core.values import Provenance, Value, absent, all_origins, known,
 from kafkalint.core.visible import visible
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
-from kafkalint.model.cluster import Listener
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.nodes import is_broker, is_controller, is_kraft, roles
 from kafkalint.model.facts.releases import exact_release
 from kafkalint.model.facts.settings import effective, is_set, unread_reason
+from kafkalint.model.nodes import Listener
 from kafkalint.syntax.placeholders import literal, no_value, partition, placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 

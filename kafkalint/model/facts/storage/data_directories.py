@@ -10,11 +10,11 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node, platform_of
-from kafkalint.model.cluster import UNKNOWN_DIRECTORY
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import all_containers, brokers, copies, is_scaled_to_zero
 from kafkalint.model.facts.settings import effective, setting_text
 from kafkalint.model.kinds import DirectoryPurpose, MountKind, StorageKind
+from kafkalint.model.nodes import UNKNOWN_DIRECTORY
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")

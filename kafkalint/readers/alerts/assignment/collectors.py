@@ -9,7 +9,6 @@ from functools import partial
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, RelatedService
-from kafkalint.model.cluster import Collector
 from kafkalint.model.facts.exporter_connections import (
     STRIMZI_SERVICE,
     options_mismatch,
@@ -17,6 +16,7 @@ from kafkalint.model.facts.exporter_connections import (
 )
 from kafkalint.model.facts.monitoring import exporter_of
 from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.monitoring import Collector
 from kafkalint.readers.alerts.assignment.proximity import (
     Proximity,
     may_share_environment,

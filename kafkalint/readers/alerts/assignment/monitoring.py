@@ -11,8 +11,8 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, Gaps, ScrapeTarget
-from kafkalint.model.cluster import MonitoringResource, Observer
 from kafkalint.model.facts.monitoring import exporter_of, namespace_of, publisher_of
+from kafkalint.model.monitoring import MonitoringResource, Observer
 from kafkalint.model.prometheus import PrometheusContainer
 from kafkalint.readers.alerts.assignment.alert_selection import selects
 from kafkalint.readers.alerts.assignment.proximity import (

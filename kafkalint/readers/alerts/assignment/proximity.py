@@ -10,7 +10,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.values import Value
 from kafkalint.model import Alert, Cluster, Unit
-from kafkalint.model.cluster import Observer
+from kafkalint.model.monitoring import Observer
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.workspace.environment_files import environment_of, environment_word
 

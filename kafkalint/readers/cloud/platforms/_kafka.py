@@ -27,8 +27,8 @@ from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.knowledge.resource_updates import update_behaviours
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model import Acl, Cluster, Gaps, Listener, Node, RelatedService, Topic
-from kafkalint.model.cluster import REFERENCE, UNRESOLVED, Provisioned, without_keys
 from kafkalint.model.owners import PROVIDER_PREFIX
+from kafkalint.model.provisioning import REFERENCE, UNRESOLVED, Provisioned, without_keys
 from kafkalint.syntax.placeholders import literal
 
 ELSEWHERE = phrase("unknown.cluster-described-elsewhere")

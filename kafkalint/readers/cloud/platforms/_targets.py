@@ -18,8 +18,8 @@ from kafkalint.interpreters.stacks.resource import (
 from kafkalint.interpreters.stacks.typed_arguments import msk_cluster_name, refers_to, text
 from kafkalint.knowledge.platforms import cluster_types
 from kafkalint.model import Acl, Cluster, Topic
-from kafkalint.model.cluster import Provisioned
 from kafkalint.model.fingerprint import Fingerprint, digest
+from kafkalint.model.provisioning import Provisioned
 from kafkalint.model.target import Selector
 from kafkalint.readers.cloud import fingerprints
 

@@ -13,8 +13,8 @@ from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_origins, known, unknown
-from kafkalint.model.cluster import SCALED_TO_ZERO
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
+from kafkalint.model.nodes import SCALED_TO_ZERO
 from kafkalint.syntax.scalar import is_text
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar

@@ -14,8 +14,8 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Origin, Span, Value, known, unknown
 from kafkalint.interpreters.stacks.assembled_text import LocatedText
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
-from kafkalint.model.cluster import StackState, without_keys
 from kafkalint.model.kinds import Guard
+from kafkalint.model.provisioning import StackState, without_keys
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.json_documents import get_path, object_sources
 from kafkalint.readers.interface import Reading, SourceFile

@@ -9,7 +9,7 @@ import pytest
 from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 SHARED = {
     "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": "2",

@@ -8,7 +8,7 @@ import pytest
 from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import all_ports, exposure
 from kafkalint.model.facts.listeners.resolution import listeners

@@ -13,7 +13,7 @@ from invocation import Audit
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, VARIABLES, stateful_set
 from tools import require
 
-from kafkalint.engine.findings import Report
+from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.conformance
 
