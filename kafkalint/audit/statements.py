@@ -33,8 +33,8 @@ def register_rows(configuration: Configuration) -> list[Row]:
         if not _is_production(where, value):
             locations.append(where)
     rows = []
-    for where in sorted(locations, key=configuration.line):
-        line = configuration.line(where)
+    for where in sorted(locations, key=configuration.source.line):
+        line = configuration.source.line(where)
         rows.append(Row("setting", None, None, _name(where), configuration.path, line))
     return rows
 
@@ -48,7 +48,7 @@ def changes(base: Configuration, head: Configuration) -> Iterator[Notice]:
         versions = (before.get(where, value), value)
         is_only_production = all(_is_production(where, version) for version in versions)
         if value != before.get(where) and not is_only_production:
-            yield _notice(head, where, head.line(where))
+            yield _notice(head, where, head.source.line(where))
     for where in before:
         if where not in after and where[-1] in _GUARDS:
             yield _notice(head, where, line=0)

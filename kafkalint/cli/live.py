@@ -17,6 +17,7 @@ from msgspec import structs
 from kafkalint.audit import Options, audit_clusters, audit_running, load_rules, merge_reports
 from kafkalint.audit.baselines import with_baseline
 from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.configuration.options import option_defaults
 from kafkalint.audit.pipeline import gc_disabled
 from kafkalint.cli import audit_setup, delivery, options, running_cluster
 from kafkalint.cli.arguments import (
@@ -396,7 +397,7 @@ class _Member(NamedTuple):
 
 
 def _member(name: str, args: LiveArguments, audit_options: Options) -> _Member:
-    configured = audit_options.configuration.options(name)
+    configured = option_defaults(audit_options.configuration, name)
     args = replace(
         args,
         cluster=name,

@@ -1,7 +1,7 @@
 """The typed dictionaries for .kafkalint.yaml have the same keys as its JSON schema."""
 
 from kafkalint.audit import configuration_types as types
-from kafkalint.audit.configuration import OPTIONS
+from kafkalint.audit.configuration.options import OPTIONS
 from kafkalint.syntax import checked_yaml
 
 SCHEMA = checked_yaml.schema("config")

@@ -12,7 +12,8 @@ from directories import Tree
 from invocation import Audit, Cli
 from resource_usage import measure_cpu_time
 
-from kafkalint.audit import Options, audit_paths, configuration
+from kafkalint.audit import Options, audit_paths
+from kafkalint.audit.configuration import search
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import verbatim
 from kafkalint.engine.report import Report
@@ -101,7 +102,7 @@ def test_many_entries_of_the_configuration_take_little_time(tree: Tree) -> None:
     tree({"server.properties": BROKER, ".kafkalint.yaml": entries})
 
     with measure_cpu_time() as spent:
-        assert len(configuration.find(["."]).suppressions) == 2001
+        assert len(search.find(["."]).suppressions) == 2001
 
     assert spent.seconds < 4
 
