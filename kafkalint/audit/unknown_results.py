@@ -25,12 +25,8 @@ from kafkalint.engine.register import suppression_row
 from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.requirements import GUIDE, Status
 from kafkalint.engine.rules.rule import Rule
-from kafkalint.engine.suppression import (
-    AuditedCluster,
-    ConfiguredSuppression,
-    Match,
-    invalid_reason,
-)
+from kafkalint.engine.suppression import AuditedCluster, ConfiguredSuppression, Match
+from kafkalint.engine.suppression.expiry import invalid_reason
 from kafkalint.model import Cluster
 
 

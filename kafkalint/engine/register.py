@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Literal, NamedTuple
 
-from kafkalint.engine.suppression import Comment, Match, split_date
+from kafkalint.engine.suppression import Match
+from kafkalint.engine.suppression.comments import Comment
+from kafkalint.engine.suppression.expiry import split_date
 
 
 class Row(NamedTuple):

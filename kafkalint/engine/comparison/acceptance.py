@@ -23,7 +23,7 @@ from kafkalint.engine.comparison.trailer_labels import Target, offered_labels
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.outcome import PassConditions
 from kafkalint.engine.report import Gap, Report
-from kafkalint.engine.suppression import invalid_reason
+from kafkalint.engine.suppression.expiry import invalid_reason
 from kafkalint.model import Cluster
 from kafkalint.syntax.placeholders import REASON
 

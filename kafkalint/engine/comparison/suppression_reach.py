@@ -19,7 +19,8 @@ from kafkalint.engine.comparison.matching import FindingMatcher
 from kafkalint.engine.findings import Finding, merge
 from kafkalint.engine.report import Report
 from kafkalint.engine.rules import vocabulary
-from kafkalint.engine.suppression import Comment, ConfiguredSuppression, Match, first_reason
+from kafkalint.engine.suppression import ConfiguredSuppression, Match, first_reason
+from kafkalint.engine.suppression.comments import Comment
 from kafkalint.model import Cluster
 from kafkalint.model.entity import EntityIdentity
 

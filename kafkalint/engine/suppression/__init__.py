@@ -11,10 +11,7 @@ value, at its use, and on the call of a Terraform module.
 
 from __future__ import annotations
 
-import sys
-from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
-from datetime import date
 from fnmatch import fnmatchcase
 from typing import NamedTuple
 
@@ -22,22 +19,12 @@ from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.errors import did_you_mean
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.engine.rules.selection import Selectors
-from kafkalint.syntax.placeholders import is_filled_in
+from kafkalint.engine.suppression.comments import Comment, parse_comments
+from kafkalint.engine.suppression.expiry import invalid_reason, last_day
 from kafkalint.syntax.text import split_lines
 from kafkalint.workspace.exclusion import PathPatterns
-
-_UNTIL = regex(r"\buntil (\d{4}-\d\d-\d\d)\b")
-
-_COMMENT = regex(
-    r"(?:#|//|;|--|/\*|<!--)\s*kafkalint:\s*ignore(?P<scope>-file|-block|)\[(?P<names>[^\]\n]*)\]"
-    r"[ \t]*(?P<reason>[^\n]*)"
-)
-_ONLY_COMMENT = regex(r"\s*(?:#|//|;|--|/\*|<!--)")
-_RESOURCE = regex(r"(?:^|\*/)\s*(?:resource|module|data)\b(?=[\s/]*[\"\w{/])")
-"""Starts a Terraform block, regardless of its indentation."""
 
 
 class AuditedCluster(NamedTuple):
@@ -288,119 +275,3 @@ def _misplacement(comment: Comment, path: str, text: str) -> Reason:
     if is_properties and not split_lines(text)[comment.number - 1].lstrip().startswith("#"):
         return phrase("suppression.within-value")
     return NO_REASON
-
-
-def invalid_reason(reason: str) -> Reason:
-    """Return why a suppression's reason is invalid (missing or expired), or NO_REASON."""
-    until = _earliest_date(reason)
-    if not is_filled_in(_UNTIL.sub("", reason)):
-        return phrase("suppression.without-reason")
-    if not until:
-        return NO_REASON
-    try:
-        is_over = date.fromisoformat(until) < date.today()
-    except ValueError:
-        return phrase("suppression.invalid-date", date=until)
-    return phrase("suppression.expired", date=until) if is_over else NO_REASON
-
-
-def split_date(reason: str) -> tuple[str, str]:
-    """Return a valid reason without its last "until DATE", and its last day or ""."""
-    dates = list(_UNTIL.finditer(reason))
-    if not dates:
-        return reason, ""
-    text = reason[: dates[-1].start()].rstrip(" ,;") + reason[dates[-1].end() :]
-    return text.strip(" ,;:"), _earliest_date(reason)
-
-
-def _earliest_date(reason: str) -> str:
-    """Return the date of "until DATE", or "". An entry's `until` follows any date in its text."""
-    return min((match[1] for match in _UNTIL.finditer(reason)), default="")
-
-
-def last_day(reason: str) -> str:
-    """Return the last day on which a suppression's reason counts, as "2027-01-31"."""
-    if invalid_reason(reason):
-        return date.min.isoformat()
-    _, until = split_date(reason)
-    return until or date.max.isoformat()
-
-
-class Comment(NamedTuple):
-    """A suppression in line `number`, for the lines from `first` to `last`.
-
-    `repetition` counts the comments above it with the same names and reason. With those, it
-    identifies a comment in another revision of its file.
-    """
-
-    number: int
-    first: int
-    last: int
-    scope: str  # "", "-block", "-file"
-    names: frozenset[str]
-    reason: str
-    repetition: int = 0
-
-    def covers(self, other: Comment) -> bool:
-        """Return whether another comment has no further name, wider scope or later date."""
-        has_all_names = "*" in self.names or other.names <= self.names
-        is_as_wide = self.scope in (other.scope, "-file") or not other.scope
-        return has_all_names and is_as_wide and last_day(other.reason) <= last_day(self.reason)
-
-
-def parse_comments(text: str) -> list[Comment]:
-    """Parse the suppression comments of a file, the narrowest and nearest first."""
-    if "kafkalint:" not in text:
-        return []
-    comments = []
-    counts: Counter[tuple[frozenset[str], str]] = Counter()
-    for comment in sorted(_comments(split_lines(text)), key=lambda comment: comment.number):
-        wording = (comment.names, comment.reason)
-        comments.append(comment._replace(repetition=counts[wording]))
-        counts[wording] += 1
-    return sorted(comments, key=lambda comment: (comment.last - comment.first, -comment.number))
-
-
-def _comments(lines: Sequence[str]) -> Iterator[Comment]:
-    """Yield the comments with the range of lines that each applies to."""
-    pending: list[Comment] = []  # They apply to the next line that is not a comment.
-    open_blocks: list[tuple[int, Comment]] = []  # by increasing indentation
-    previous_number = 0
-    for number, line in enumerate(lines, 1):
-        if not line.strip():
-            continue
-        indent = _indent(line)
-        while open_blocks and (open_blocks[-1][0] >= indent or _RESOURCE.search(line)):
-            _, comment = open_blocks.pop()
-            yield comment._replace(last=previous_number)
-        previous_number = number
-
-        for comment in _comments_in_line(number, line):
-            if comment.scope == "-file":
-                yield comment._replace(last=sys.maxsize)
-            else:
-                pending.append(comment)
-        if _ONLY_COMMENT.match(line):
-            continue
-        for comment in pending:
-            comment = comment._replace(first=number, last=number)
-            if comment.scope:
-                open_blocks.append((indent, comment))
-            else:
-                yield comment
-        pending = []
-    for _, comment in open_blocks:
-        yield comment._replace(last=previous_number)
-
-
-def _comments_in_line(number: int, line: str) -> Iterator[Comment]:
-    if "kafkalint:" not in line:
-        return
-    for match in _COMMENT.finditer(line):
-        reason = match["reason"].strip().removesuffix("*/").removesuffix("-->").strip()
-        names = frozenset(name.strip() for name in match["names"].split(","))
-        yield Comment(number, first=0, last=0, scope=match["scope"], names=names, reason=reason)
-
-
-def _indent(line: str) -> int:
-    return len(line) - len(line.lstrip())
