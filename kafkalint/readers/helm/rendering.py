@@ -30,7 +30,8 @@ def render(
     has_releases = charts or is_claimed or selection.values or (is_excerpt and not discovered.files)
     if not has_releases and not discovered.packed_charts:
         return Rendering()
-    from kafkalint.readers.helm.units import Output, Units
+    from kafkalint.readers.helm.units import Units
+    from kafkalint.readers.helm.units.output import Output
 
     if not has_releases:
         return Output(packed=discovered.packed_charts)
