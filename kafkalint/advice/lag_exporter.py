@@ -16,6 +16,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import targets
 from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.addresses import voter_host
 from kafkalint.model.exporter_options import MECHANISMS
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.authentication import mechanisms
@@ -158,7 +159,7 @@ def host_of(node: Node) -> str:
     for voter in text_of(node, "controller.quorum.voters").or_else("").split(","):
         number, _, address = voter.strip().partition("@")
         if number == text_of(node, "node.id").or_else(None):
-            hosts.append(address.rpartition(":")[0])
+            hosts.append(voter_host(address))
     return next(filter(_is_remote, hosts), "")
 
 

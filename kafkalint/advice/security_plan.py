@@ -30,6 +30,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Container, Listener, Node, platform_of
+from kafkalint.model.addresses import split_address, voter_host
 from kafkalint.model.facts import authorization, once
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners
@@ -236,7 +237,7 @@ class NodePlan:
     def _controller_hosts(self, listener: Listener) -> list[str]:
         ids = self._entries("node.id") or self._entries("broker.id")
         voters = (entry.partition("@") for entry in self._entries(_QUORUM_KEYS[0]))
-        hosts = [address.rpartition(":")[0].strip("[]") for id, _, address in voters if id in ids]
+        hosts = [voter_host(address).strip("[]") for id, _, address in voters if id in ids]
         advertised = _host(listener)
         return hosts if hosts and advertised == "<host>" else [*hosts, advertised]
 
@@ -362,10 +363,7 @@ class NodePlan:
             settings[_CONTROLLER_NAMES] = ",".join(dict.fromkeys((successor, *names)))
             ports = {str(move.old_port): move.port for move in self.quorum_moves}
             for key in filter(self.node.settings.__contains__, _QUORUM_KEYS):
-                entries = (entry.rpartition(":") for entry in self._entries(key))
-                moved = (
-                    f"{host or '<host>'}:{ports.get(port, '<port>')}" for host, _, port in entries
-                )
+                moved = (_with_new_port(entry, ports) for entry in self._entries(key))
                 settings[key] = ",".join(moved) or "<controllers-with-new-ports>"
         return settings
 
@@ -652,6 +650,13 @@ def _host(listener: Listener) -> str:
 def _alternative_name(host: str) -> str:
     is_ip_address = re.fullmatch(r"[0-9.]+|.*:.*", host)
     return f"IP:{host}" if is_ip_address else f"DNS:{host}"
+
+
+def _with_new_port(voter: str, new_ports: Mapping[str, int]) -> str:
+    id_and_host, port = split_address(voter)
+    if not id_and_host or not port:
+        return "<host>:<port>"
+    return f"{id_and_host}:{new_ports.get(port, '<port>')}"
 
 
 def _without_listeners(entries: Iterable[str], names: Collection[str]) -> str:

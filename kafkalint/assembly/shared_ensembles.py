@@ -13,7 +13,7 @@ from kafkalint.assembly import ensembles
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_local
 from kafkalint.model import Cluster
-from kafkalint.model.addresses import Address
+from kafkalint.model.addresses import Address, zookeeper_server
 from kafkalint.model.facts.quorum import SERVER
 from kafkalint.model.identity import container_names, ensemble_hosts, zookeeper_addresses
 from kafkalint.syntax.placeholders import placeholder
@@ -43,9 +43,9 @@ def _links(part: Cluster) -> Iterator[Hashable]:
     """Yield the servers on other machines. Local addresses and container names recur anywhere."""
     containers = container_names(part)
     for key, line in _server_lines(part):
-        host, *ports = line.partition(";")[0].split(":")
+        host, quorum_port, _, _ = zookeeper_server(line)
         if not (is_local(host) or host in containers or placeholder(line)):
-            yield key, host, *ports[:1]
+            yield key, host, quorum_port
 
 
 def _addressed(cluster: Cluster, owners: Sequence[Cluster]) -> list[Cluster]:

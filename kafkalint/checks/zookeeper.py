@@ -27,7 +27,7 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node, platform_of
-from kafkalint.model.addresses import Address, servers
+from kafkalint.model.addresses import Address, servers, split_address, voter_host, zookeeper_server
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability.ensemble import silent_servers
 from kafkalint.model.facts.listeners.client_connections import service_defect
@@ -149,9 +149,8 @@ def _duplicate_addresses(lines: Mapping[str, Value[str]]) -> Problems:
 
 def _quorum_address(server: str) -> str:
     """Return "zk1:2888" for the line "zk1:2888:3888;2181"."""
-    peer_address, _, _ = server.partition(";")
-    host_and_port = peer_address.split(":")[:2]
-    return ":".join(part.strip().lower() for part in host_and_port)
+    host, port, _, _ = zookeeper_server(server.lower())
+    return f"{host.strip()}:{port.strip()}" if port else host.strip()
 
 
 def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
@@ -163,7 +162,7 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
         yield Problem("id-not-listed", origins, id=number)
         return
     line = lines[number]
-    host = line.data.partition(":")[0]
+    host = zookeeper_server(line.data).host
     names = node.container.names if node.container else (host,)
     is_alone = len(zookeepers(node.cluster)) == 1
     if placeholder(host) or (node.container and node.container.may_be_named(host)):
@@ -177,7 +176,8 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
 def _misnumbered(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
     members = _ids_by_host(node.cluster)
     for number, value in lines.items():
-        name, actual = members.get(value.data.partition(":")[0].lower(), (node.name, number))
+        host = zookeeper_server(value.data).host.lower()
+        name, actual = members.get(host, (node.name, number))
         if actual != number and (name != node.name or actual in lines):
             yield Problem("id-mismatch", value.origins, name, listed=number, actual=actual)
 
@@ -213,7 +213,7 @@ def _has_foreign_address(server: str, node: Node) -> bool:
     if container is None or node.pod is not None or _is_true(binds_all_addresses):
         return False
     if address is None:
-        host = server.partition(":")[0].strip().lower()
+        host = zookeeper_server(server).host.strip().lower()
         resolvable_names = container.resolves if _PLAIN_NAME.fullmatch(host) else None
         is_unresolvable = resolvable_names is not None and host not in (
             *resolvable_names,
@@ -293,7 +293,7 @@ def _omits_servers(entry: str, cluster: Cluster) -> bool:
     if len(ensemble) < 3:
         return False
     address, _, _ = entry.partition("/")
-    host = address.rpartition(":")[0].lower()
+    host = voter_host(address).lower()
     # A Kubernetes Service can lead to several servers.
     return sum(host in server.container.names for server in ensemble if server.container) < 2
 
@@ -556,13 +556,13 @@ def corrected_connect(node: Node) -> Value[str]:
     hosts = [part.strip().partition("/")[0] for part in parts if part.strip()]
     chroots = {part.partition("/")[2] for part in parts} - {""}
     names = [server.name for server in zookeepers(node.cluster)]
-    name, colon, port = hosts[0].partition(":")
+    name, _ = split_address(hosts[0])
     is_one_of_several = len(hosts) == 1 and len(names) > 1
     is_unclear = len(chroots) > 1 or len(_chroots(node.cluster)) > 1
     if is_unclear or (is_one_of_several and name not in names):
         return absent(node.anchor)
     if is_one_of_several:
-        hosts = [f"{server}{colon}{port}" for server in names]
+        hosts = [server + hosts[0].removeprefix(name) for server in names]
     elif any(_address_failure(address, node) for address in servers(",".join(hosts))[0]):
         hosts = _client_addresses(node.cluster) or hosts
     return known("/".join([",".join(hosts), *chroots]), node.anchor)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Set
 from re import Match
 from typing import Final, NamedTuple
@@ -10,10 +9,12 @@ from typing import Final, NamedTuple
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.syntax.placeholders import placeholder, split_list
+from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
 _SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
+_BRACED = regex(r"\{[^{}]*\}")
+_IPV6_HOST = regex(r"\s*\[[^\[\]]*\]")
 
 VOTERS_KEY: Final = "controller.quorum.voters"
 BOOTSTRAP_SERVERS_KEY: Final = "controller.quorum.bootstrap.servers"
@@ -36,6 +37,57 @@ class Address(NamedTuple):
     def is_literal(self) -> bool:
         """Whether the host has no unresolved variable."""
         return placeholder(self.host) is None
+
+
+class ZooKeeperServer(NamedTuple):
+    """The parts of a `server.N` line, as they are written; "" for one that is missing."""
+
+    host: str
+    quorum_port: str
+    election_port: str
+    client_port: str
+
+    @property
+    def bare_host(self) -> str:
+        """The host without spaces, and without the brackets of an IPv6 address."""
+        return self.host.strip().strip("[]")
+
+
+def split_address(address: str) -> tuple[str, str]:
+    """Return the host and the port of "HOST[:PORT]" as they are written; the port may be "".
+
+    An IPv6 address keeps its brackets. Without them, its last group is the port, as in Kafka's
+    Utils.getPort. A colon in a placeholder, such as `${PORT:-9092}`, separates nothing.
+    """
+    colon = _outside_braces(address).rfind(":")
+    port = address[colon + 1 :]
+    is_in_brackets = "]" in port and "[" not in port
+    if colon < 0 or is_in_brackets:
+        return address, ""
+    return address[:colon], port
+
+
+def host_of(address: str) -> str:
+    """Return the host of "HOST[:PORT]", without the brackets of an IPv6 address."""
+    host, _ = split_address(address)
+    return host.strip("[]")
+
+
+def port_of(address: str) -> str:
+    """Return the port of "[HOST:]PORT", which is the form of an address to listen on."""
+    _, _, port = address.rpartition(":")
+    return port
+
+
+def zookeeper_server(line: str) -> ZooKeeperServer:
+    """Parse "HOST:PORT:PORT[:ROLE][;[HOST:]PORT]", as ZooKeeper's QuorumPeer.QuorumServer does."""
+    peer, _, client = line.partition(";")
+    ipv6 = _IPV6_HOST.match(peer)
+    bracketed = ipv6[0] if ipv6 else ""
+    name, _, ports = partition(peer.removeprefix(bracketed), ":")
+    quorum_port, _, rest = partition(ports, ":")
+    election_port, _, _ = partition(rest, ":")
+    return ZooKeeperServer(bracketed + name, quorum_port, election_port, port_of(client).strip())
 
 
 def match_origins(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
@@ -72,17 +124,17 @@ def servers(text: str) -> tuple[list[Address], str]:
 def voter_host(entry: str) -> str:
     """Return the host of "id@host:port" or "host:port" as it is written; "" without a port."""
     _, _, address = entry.rpartition("@")
-    host, _, _ = address.rpartition(":")
-    return host
+    host, port = split_address(address)
+    return host if port else ""
 
 
 def _outside_braces(text: str) -> str:
-    return re.sub(r"\{[^{}]*\}", lambda match: "_" * len(match[0]), text)
+    return _BRACED.sub(lambda match: "_" * len(match[0]), text) if "{" in text else text
 
 
 def _address(text: str, identity: str = "") -> Address:
-    host, colon, port = text.strip().rpartition(":")
-    if not colon or "}" in port:
+    host, port = split_address(text.strip())
+    if "}" in port:
         host = text.strip()
         port = ""
     return Address(_host(host), port, identity)

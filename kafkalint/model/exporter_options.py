@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.model.addresses import Address, find_addresses
+from kafkalint.model.addresses import Address, find_addresses, port_of
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
 
@@ -72,7 +72,7 @@ class ExporterOptions(Record):
         """The port on which it serves metrics, or None if that is unknown."""
         addresses = self.values.get("--web.listen-address")
         if addresses:
-            return whole_number(addresses[-1].rpartition(":")[2])
+            return whole_number(port_of(addresses[-1]))
         return DEFAULT_PORT if self.is_complete else None
 
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
-from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
+from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters, zookeeper_server
 from kafkalint.model.facts.quorum import SERVER
 from kafkalint.syntax.placeholders import blank_to_fill_in, placeholder
 
@@ -130,9 +130,7 @@ def container_names(cluster: Cluster) -> frozenset[str]:
 
 def _host(entry: str) -> str:
     """Return the host of an address such as "zk1:2888:3888", or "" for localhost."""
-    bracketed = entry.startswith("[")
-    name = entry[1:].partition("]")[0] if bracketed else entry.partition(":")[0]
-    return _unless_local(name)
+    return _unless_local(zookeeper_server(entry).bare_host)
 
 
 def _unless_local(host: str) -> str:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.record import Record
 from kafkalint.core.values import Value, absent
-from kafkalint.model.addresses import Address
+from kafkalint.model.addresses import Address, port_of, split_address
 from kafkalint.model.entity import FieldGroup, Part
 from kafkalint.model.exporter_options import ExporterOptions
 from kafkalint.model.inputs import (
@@ -158,13 +158,13 @@ class ScrapeTarget(Observer):
     @property
     def host(self) -> str:
         """The host of the address, "" if that is not known."""
-        host, _, _ = self.address.or_else("").rpartition(":")
-        return host
+        host, port = split_address(self.address.or_else(""))
+        return host if port else ""
 
     @property
     def port(self) -> int:
         """The port of the address, 0 if that is not known."""
-        _, _, port = self.address.or_else("").rpartition(":")
+        port = port_of(self.address.or_else(""))
         return int(port) if port.isdigit() else 0
 
 

@@ -19,6 +19,7 @@ from kafka.protocol.admin import DescribeClusterRequest
 from kafka.protocol.metadata import MetadataRequest
 from msgspec.structs import replace
 
+from kafkalint.model.addresses import split_address
 from kafkalint.network import offered_tls, zookeeper_session
 from kafkalint.network.client.address_policy import MAX_PORTS, probeable, resolved_ips
 from kafkalint.network.client.connection_settings import Settings
@@ -235,7 +236,7 @@ def _zookeeper_targets(brokers: Iterable[Broker]) -> tuple[Address, ...]:
 
 
 def _zookeeper_address(text: str) -> Address:
-    host, _, port = text.rpartition(":")
+    host, port = split_address(text)
     if host and port.isdecimal():
         return Address(host.strip("[]"), int(port))
     return Address(text.strip("[]"), ZOOKEEPER_PORT)

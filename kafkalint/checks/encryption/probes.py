@@ -9,6 +9,7 @@ from kafkalint.checks.encryption.strimzi_certificates import declared_endpoints
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, all_origins, known
 from kafkalint.model import Certificate, Cluster, Endpoint, Listener, OpenPort
+from kafkalint.model.addresses import host_of
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import OLD_PROTOCOLS, WEAK_CIPHER
@@ -34,7 +35,7 @@ def endpoints(cluster: Cluster) -> Iterable[Endpoint]:
 @fact
 def is_on_loopback(open_port: OpenPort) -> bool:
     """Return whether the port was reached over loopback, locally or through a tunnel."""
-    return is_loopback(open_port.name.rpartition(":")[0].strip("[]"))
+    return is_loopback(host_of(open_port.name))
 
 
 @fact

@@ -12,6 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Cluster, Container, Node, RelatedService, Variable
+from kafkalint.model.addresses import split_address, zookeeper_server
 from kafkalint.model.clients import has_unknown_options
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.container_ports import (
@@ -113,7 +114,7 @@ def admin_interface(port: PublishedPort) -> Value[str]:
     # Some images run Kafka and ZooKeeper in one container.
     connect = node.settings.get("zookeeper.connect", absent()).or_else("")
     servers, _, _ = connect.partition("/")
-    host, _, client_port = servers.rpartition(":")
+    host, client_port = split_address(servers)
     if is_loopback(host) and number.is_known and client_port == str(number.data):
         return known("zookeeper-client", port.port.origin)
     return known("", port.anchor)
@@ -128,8 +129,8 @@ def _zookeeper_ports_in_use(cluster: Cluster) -> set[str]:
             continue
         servers, _, _ = connect.data.partition("/")
         for address in servers.split(","):
-            _, colon, port = address.partition(":")
-            ports.add(port.strip() if colon else "2181")
+            _, port = split_address(address)
+            ports.add(port.strip() or "2181")
     return ports
 
 
@@ -145,9 +146,9 @@ def _zookeeper_interface(node: Node, number: Value[int]) -> Value[str]:
     for key, value in node.settings.items():
         if not key.startswith("server.") or not value.is_known:
             continue
-        peer_address, _, client_address = value.data.partition(";")
-        if client_address.rpartition(":")[2].strip() == port:
+        server = zookeeper_server(value.data)
+        if port == server.client_port:
             return known("zookeeper-client", *number.origins)
-        if port in peer_address.split(":")[1:3]:
+        if port in (server.quorum_port, server.election_port):
             return known("zookeeper-peer", *number.origins)
     return known("", *number.origins)

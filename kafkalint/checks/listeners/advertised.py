@@ -18,7 +18,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, any_of, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Container, Listener, Node, Port
-from kafkalint.model.addresses import Address
+from kafkalint.model.addresses import Address, split_address
 from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.client_connections import (
     connects_to,
@@ -343,7 +343,7 @@ def _repaired_entry(node: Node, entry: str, codes_by_name: dict[str, str]) -> st
         entry = entry.replace(f"://{endpoint.host}:", f"://{host_name(node)}:")
     host_port = _only_host_port(by_name[endpoint.name])
     if host_port and (code == "address-shared" or is_loopback(endpoint.host)):
-        name_and_host, _, _ = entry.rpartition(":")
+        name_and_host, _ = split_address(entry)
         entry = f"{name_and_host}:{host_port}"
     return entry
 

@@ -17,7 +17,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge.images.configuration import CONTAINER_ADDRESS_INPUT
 from kafkalint.model import Cluster, Container, Listener, Node, platform_of
-from kafkalint.model.addresses import QUORUM_KEYS, voters
+from kafkalint.model.addresses import QUORUM_KEYS, voters, zookeeper_server
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.client_connections import redirects_containers
 from kafkalint.model.facts.listeners.container_ports import (
@@ -217,7 +217,7 @@ def _ensemble_hosts(server: Node) -> list[str]:
     for key, value in server.settings.items():
         if key.startswith("server."):
             address = value.or_else("") or _UNKNOWN_HOST
-            hosts.append(address.partition(":")[0])
+            hosts.append(zookeeper_server(address).host)
     return hosts
 
 

@@ -18,7 +18,14 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value, absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Container, Node, Voter
-from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, Address
+from kafkalint.model.addresses import (
+    BOOTSTRAP_SERVERS_KEY,
+    QUORUM_KEYS,
+    VOTERS_KEY,
+    Address,
+    host_of,
+    split_address,
+)
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability.controller_discovery import (
@@ -350,10 +357,9 @@ def _differing_address(node: Node, voter_id: str) -> Iterator[Problem]:
     usual = _most_common_voters(node.cluster).get(voter_id)
     if not address or not usual or _may_be_same_address(address, usual):
         return
-    host, _, _ = address.rpartition(":")
-    usual_host, _, _ = usual.rpartition(":")
+    hosts = {host_of(address), host_of(usual)}
     for other in node.cluster.nodes:
-        if {host, usual_host}.issubset(container_names(other)):
+        if hosts.issubset(container_names(other)):
             return
     yield Problem("address-differs", item=voter_id, usual=usual)
 
@@ -419,8 +425,8 @@ def _voter_lists(cluster: Cluster) -> dict[str, dict[str, str]]:
 
 def _may_be_same_address(address: str, other: str) -> bool:
     """Return whether two "host:port" texts may be different names for one address."""
-    host, _, port = address.rpartition(":")
-    other_host, _, other_port = other.rpartition(":")
+    host, port = split_address(address)
+    other_host, other_port = split_address(other)
     if port != other_port:
         return False
     if host == other_host:

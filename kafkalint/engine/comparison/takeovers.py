@@ -15,6 +15,7 @@ from kafkalint.core.values import Origin, absent
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.comparison.pairing import stack_ids, stack_of
 from kafkalint.model import Acl, Cluster, Topic
+from kafkalint.model.addresses import voter_host
 from kafkalint.model.container import Definition
 from kafkalint.model.facts import once
 from kafkalint.model.facts.storage.volumes import definition_of
@@ -155,7 +156,7 @@ def _addresses(target: Target) -> Iterator[DeploymentTarget]:
 
 def _is_specific(server: str) -> bool:
     """Return whether an address denotes the same broker on every machine and in every network."""
-    host, _, _ = server.rpartition(":")
+    host = voter_host(server)
     is_distinctive = "." in host or environment_of(environment_word(host)) == "production"
     return is_distinctive and not is_local(host) and not host.endswith(_KUBERNETES_DOMAINS)
 

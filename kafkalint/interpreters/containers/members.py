@@ -25,6 +25,7 @@ from kafkalint.model.addresses import (
     servers,
     voter_host,
     voters,
+    zookeeper_server,
 )
 from kafkalint.model.identity import external_ensemble_reason, listener_addresses
 from kafkalint.model.kinds import SOFTWARE, Software
@@ -73,7 +74,7 @@ class ContainerMember(NamedTuple):
                 ports.update(_PORT.findall(text) if "://" in text else (text.strip(),))
         for key, value in settings.items():  # of ZooKeeper: server.1=zk:2888:3888;2181
             if key.startswith("server.") and value.is_known and ";" in value.data:
-                ports.add(value.data.rpartition(";")[2].rpartition(":")[2].strip())
+                ports.add(zookeeper_server(value.data).client_port)
         return ports
 
 
@@ -291,7 +292,8 @@ def _ensembles(
         if len(server_lines) > 1:
             yield ("ensemble", *sorted(server_lines))
         for _, text in server_lines:
-            for other in names.find(Address(text.partition(":")[0].lower(), ""), member):
+            host = zookeeper_server(text).bare_host.lower()
+            for other in names.find(Address(host, ""), member):
                 if other.runs("zookeeper"):
                     yield other.name
 

@@ -39,7 +39,13 @@ from kafkalint.interpreters.server_files.zookeeper import Server, read_server
 from kafkalint.interpreters.systemd import effective_directives, zookeeper_directives
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Gaps, Node, RelatedService
-from kafkalint.model.addresses import MEMBERSHIP_KEYS, QUORUM_KEYS
+from kafkalint.model.addresses import (
+    MEMBERSHIP_KEYS,
+    QUORUM_KEYS,
+    host_of,
+    split_address,
+    voter_host,
+)
 from kafkalint.model.cluster import Surroundings
 from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import no_value, placeholder, split_list
@@ -206,7 +212,7 @@ def _local_port(member: BrokerFile) -> str:
     *addresses, _chroot = member.zookeeper or ("",)
     if len(addresses) != 1:
         return ""
-    host, _, port = addresses[0].rpartition(":")
+    host, port = split_address(addresses[0])
     return port if is_loopback(host) else ""
 
 
@@ -289,7 +295,7 @@ class BrokerFile(Member):
         if len(self.peers) > 1:
             yield ("voters", self.peers)
             for voter in self.peers:  # one list may have a typing error
-                if not is_loopback(voter.partition("@")[2].rpartition(":")[0]):
+                if not is_loopback(voter_host(voter)):
                     yield ("voter", voter, "directory", self.directory)
                     yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
@@ -520,7 +526,7 @@ def _mask_host_number(address: str) -> str:
 
 def _is_distinctive(addresses: Sequence[str]) -> bool:
     hosts = [address for address in addresses if ":" in address]
-    return len(hosts) > 1 and not all(is_loopback(address.rpartition(":")[0]) for address in hosts)
+    return len(hosts) > 1 and not all(is_loopback(host_of(address)) for address in hosts)
 
 
 def _entries(text: str) -> tuple[str, ...]:

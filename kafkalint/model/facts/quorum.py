@@ -13,7 +13,14 @@ from kafkalint.core.unknown_reasons import not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener, Node, Quorum, Running, Voter
-from kafkalint.model.addresses import BOOTSTRAP_SERVERS_KEY, QUORUM_KEYS, VOTERS_KEY, servers
+from kafkalint.model.addresses import (
+    BOOTSTRAP_SERVERS_KEY,
+    QUORUM_KEYS,
+    VOTERS_KEY,
+    servers,
+    split_address,
+    zookeeper_server,
+)
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.container_ports import host_name
@@ -175,8 +182,8 @@ def _static_quorum(cluster: Cluster, node: Node, setting: Value[tuple[str, ...]]
 def _is_one_voter(entry: str) -> bool:
     """Return whether an entry is ID@HOST:PORT, so that no placeholder in it stands for a list."""
     voter_id, _, address = partition(entry.strip(), "@")
-    host, _, port = address.rpartition(":")
-    if not host or "," in host:
+    host, port = split_address(address)
+    if not host or not port or "," in host:
         return False
     return _may_be_number(voter_id) and _may_be_number(port)
 
@@ -272,9 +279,8 @@ def may_list_servers(node: Node) -> bool:
 
 
 def _parse_server(server_id: int, line: Value[str]) -> Voter:
-    host, _, ports = line.or_else("").partition(":")
-    quorum_port, _, _ = ports.partition(":")
-    return Voter(server_id, host.strip(), quorum_port, line.origins[0])
+    server = zookeeper_server(line.or_else(""))
+    return Voter(server_id, server.bare_host, server.quorum_port, line.origins[0])
 
 
 def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:

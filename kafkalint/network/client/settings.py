@@ -12,6 +12,7 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.jaas import LoginModule
+from kafkalint.model.addresses import host_of, split_address
 from kafkalint.network.client.connection_settings import (
     PROTOCOLS,
     SENT_CREDENTIALS,
@@ -81,9 +82,8 @@ def _settings(
 
 def _mapping(text: str) -> tuple[str, str]:
     advertised, _, target = text.lower().partition("=")
-    if not all(
-        side.rpartition(":")[2].isdecimal() and ":" in side for side in (advertised, target)
-    ):
+    addresses = map(split_address, (advertised, target))
+    if not all(port.isdecimal() for _, port in addresses):
         raise UsageError(
             f"--connect-to: '{text}' is not a pair of addresses",
             remedy="Write it as ADVERTISED_HOST:PORT=HOST:PORT.",
@@ -364,7 +364,7 @@ def _strimzi(properties: Properties, options: dict[str, str]) -> Tokens:
 
 def _amazon(properties: Properties, options: dict[str, str], addresses: Sequence[str]) -> Tokens:
     """MSK IAM, with the options of Amazon's own login module."""
-    hosts = [_AMAZON.search(address.rpartition(":")[0]) for address in addresses]
+    hosts = [_AMAZON.search(host_of(address)) for address in addresses]
     of_host = next((match[1] for match in hosts if match), "")
     environment = os.environ.get("AWS_REGION") or os.environ.get("AWS_DEFAULT_REGION", "")
     region = of_host or options.get("awsStsRegion", "") or environment

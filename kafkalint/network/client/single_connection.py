@@ -25,6 +25,7 @@ from kafka.protocol.parser import KafkaProtocol
 from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
 from kafkalint.core import log
+from kafkalint.model.addresses import host_of, port_of
 from kafkalint.network.client.connection_settings import (
     SENT_CREDENTIALS,
     Settings,
@@ -77,8 +78,7 @@ class Address(NamedTuple):
     @staticmethod
     def of(text: str) -> Address:
         """Parse "kafka-1:9092" or "[::1]:9092"."""
-        host, _, port = text.rpartition(":")
-        return Address(host.strip("[]"), int(port))
+        return Address(host_of(text), int(port_of(text)))
 
     @staticmethod
     def of_bootstrap(text: str, settings: Settings) -> Address:

@@ -29,7 +29,7 @@ from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.interpreters.server_files.zookeeper import Server
 from kafkalint.interpreters.systemd import zookeeper_directives
 from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
-from kafkalint.model.addresses import Address
+from kafkalint.model.addresses import Address, host_of, zookeeper_server
 from kafkalint.model.target import DeploymentTarget
 from kafkalint.readers.ansible import confluent, is_confluent_file
 from kafkalint.readers.ansible.host_services import (
@@ -329,7 +329,7 @@ def _by_quorum(
 
     def quorums(server: _HostedServer) -> Iterator[Hashable]:
         for address in _quorum_addresses(server):
-            host = address.partition(":")[0]
+            host = host_of(address)
             chroot = address.partition("/")[2]
             yield from ((peer, chroot) for peer in peers.get(host) or [address])
 
@@ -344,7 +344,7 @@ def _addressed_servers(
     """Return the ZooKeeper servers of which the Kafka servers address the host or a peer."""
     hosts: set[str] = set()
     for server in kafka:
-        hosts.update(address.partition(":")[0] for address in _quorum_addresses(server))
+        hosts.update(map(host_of, _quorum_addresses(server)))
     return [server for server in ensemble if hosts & {server.host, *_peer_hosts(server.file)}]
 
 
@@ -436,12 +436,13 @@ def _is_among(address: Address, hosts: Iterable[str]) -> bool:
 
 def _peer_hosts(file: PropertyFile) -> set[str]:
     """Return the hosts of the `server.N` lines, without those that stand for the own machine."""
-    return {line.partition(":")[0] for line in Server(file).peers.values() if _is_remote(line)}
+    lines = filter(_is_remote, Server(file).peers.values())
+    return {zookeeper_server(line).bare_host for line in lines}
 
 
 def _is_remote(server_line: str) -> bool:
-    host = server_line.partition(":")[0]
-    return host != "0.0.0.0" and not is_loopback(host)
+    host = zookeeper_server(server_line).bare_host
+    return host not in ("0.0.0.0", "::") and not is_loopback(host)
 
 
 def _group_name(inventory: Inventory, servers: Sequence[_HostedServer]) -> str:

@@ -10,10 +10,10 @@ from kafkalint.core.hosts import is_local
 from kafkalint.core.values import absent
 from kafkalint.interpreters.stacks.resource import referenced_name
 from kafkalint.model import Node
-from kafkalint.model.addresses import QUORUM_KEYS, servers, voters
+from kafkalint.model.addresses import QUORUM_KEYS, servers, voters, zookeeper_server
 from kafkalint.model.facts.quorum import SERVER
 from kafkalint.readers.machines.instances import Instance
-from kafkalint.syntax.placeholders import partition, placeholder
+from kafkalint.syntax.placeholders import placeholder
 
 _ADDRESS_ATTRIBUTES = ("private_ip", "private_dns", "public_ip", "public_dns")
 
@@ -67,7 +67,7 @@ def _own_hosts(instance: Instance) -> Iterator[str]:
         yield f"{instance.resource.address}.{attribute}".lower()
     for node in instance.setup.nodes:
         for key in filter(SERVER.match, node.settings):
-            host, _, _ = partition(_text(node, key), ":")
+            host = zookeeper_server(_text(node, key)).host
             if name := _shared_name(host, instance):
                 yield name
 

@@ -29,6 +29,7 @@ from kafkalint.interpreters.stacks.typed_arguments import items, text
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.knowledge.platforms import all_platforms, keywords
 from kafkalint.model import Alert, Cluster, Unit
+from kafkalint.model.addresses import host_of
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.model.monitoring import Collector
 from kafkalint.model.owners import with_part
@@ -578,7 +579,7 @@ def _addresses(cluster: Cluster, stack: Stack) -> list[str]:
     targets = {_address_set(resource.value(*path)) for resource in stack.of_type(*types)}
     if cluster.nodes or len(targets) != 1:
         return []
-    return [name for name in targets.pop() if name and not is_loopback(name.rsplit(":", 1)[0])]
+    return [name for name in targets.pop() if name and not is_loopback(host_of(name))]
 
 
 def _address_set(value: Value[object]) -> frozenset[str]:

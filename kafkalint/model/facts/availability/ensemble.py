@@ -10,6 +10,7 @@ from kafkalint.core.hosts import is_loopback, is_same_host
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Node, OpenPort, Running, addresses
+from kafkalint.model.addresses import split_address
 from kafkalint.model.facts import once
 from kafkalint.model.facts.failure_formulas import majority
 from kafkalint.model.facts.listeners.resolution import listeners
@@ -92,7 +93,7 @@ def _answering_servers(cluster: Cluster) -> set[_Server]:
 
 @once
 def _probed_server(probe: OpenPort) -> _Server:
-    host, _, port = probe.name.lower().rpartition(":")
+    host, port = split_address(probe.name.lower())
     for node in brokers(probe.cluster):
         if broker_id(node) == probe.broker and node.host.is_known:
             return _Server(node.host.data, port)

@@ -23,6 +23,7 @@ from kafkalint.model import (
     Variable,
     platform_of,
 )
+from kafkalint.model.addresses import port_of
 from kafkalint.model.entity import EntityIdentity
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
@@ -385,7 +386,7 @@ def _listed_client_ports(node: Node) -> Iterator[Value[str]]:
     """Yield the last port of each `server.N` line, unless clientPort decides."""
     for key, line in node.settings.items():
         if key.startswith("server.") and "clientPort" not in node.settings:
-            yield line.map(lambda text: text.rpartition(":")[2])
+            yield line.map(port_of)
 
 
 @fact

@@ -24,6 +24,7 @@ from kafkalint.core.values import Provenance, Value, absent, all_origins, known,
 from kafkalint.core.visible import visible
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
+from kafkalint.model.addresses import port_of
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.nodes import is_broker, is_controller, is_kraft, roles
 from kafkalint.model.facts.releases import exact_release
@@ -274,7 +275,7 @@ def voter_ports(node: Node) -> Value[set[str]]:
     if voters is None or not voters.is_known:
         return absent(node.anchor)
     entries = [entry.strip().partition("@") for entry in split_list(voters.data)]
-    ports = {address.rpartition(":")[2] for voter_id, _, address in entries if voter_id == node_id}
+    ports = {port_of(address) for voter_id, _, address in entries if voter_id == node_id}
     return known(ports, *voters.origins)
 
 

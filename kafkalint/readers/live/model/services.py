@@ -17,6 +17,7 @@ from kafkalint.core.values import Provenance, Value, absent, collect, known, unk
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Cluster, Listener, Managed, Node, Running
+from kafkalint.model.addresses import host_of
 from kafkalint.model.facts.authorization import ALLOW_EVERYONE_KEY
 from kafkalint.model.facts.health.running_cluster import has_active_controller
 from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
@@ -53,7 +54,7 @@ def service_of(snapshot: Snapshot) -> Platform | None:
     """
     seen = snapshot.brokers or ()
     broker_hosts = [broker.host for broker in seen]
-    bootstrap_hosts = [address.rpartition(":")[0] for address in snapshot.bootstrap]
+    bootstrap_hosts = list(map(host_of, snapshot.bootstrap))
     listener_hosts: set[str] = set()
     for broker in seen:
         points = (*_bound_listeners(broker), *advertised_listeners(broker))
