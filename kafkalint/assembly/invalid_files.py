@@ -11,6 +11,7 @@ from posixpath import basename, dirname, join
 
 from kafkalint.core import paths
 from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.paths import directory_of
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import (
     ADMIN_REQUIREMENTS,
@@ -32,7 +33,11 @@ from kafkalint.readers import alerts, ansible, terraform
 from kafkalint.readers.kubernetes import helm_files
 from kafkalint.readers.properties import brokers, zookeeper
 from kafkalint.syntax.manifest_files import has_source_path, is_kustomization
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of,
+    environment_of_file,
+    environment_word,
+)
 from kafkalint.workspace.workspace import InvalidFile
 
 _KIND = regex(r"(?m)^kind:\W{0,9}(\w+)")
@@ -105,7 +110,7 @@ def is_beside_or_above(file: InvalidFile, clusters: Sequence[Cluster]) -> bool:
     """
     if alerts.has_rules(file.content.encode(errors="replace")):
         return False
-    directory = dirname(file.path) or "."
+    directory = directory_of(file.path)
     return any(paths.is_within(path, directory) for cluster in clusters for path in cluster.files)
 
 
@@ -172,7 +177,7 @@ def _is_chart_file(path: str) -> bool:
 def _is_for_environment(file: InvalidFile, cluster: Cluster) -> bool:
     if is_illustration(file.path, cluster.anchor.path):
         return False
-    environment = environment_of(environment_word(file.path))
+    environment = environment_of_file(file.path)
     cluster_path = cluster.unit.path if cluster.unit else cluster.path
     return environment in ("", environment_of(environment_word(cluster_path)) or "production")
 

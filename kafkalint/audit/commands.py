@@ -44,7 +44,9 @@ from kafkalint.syntax import failures
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.access import Workspace
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 
 _EDITOR_OR_REDIRECTION = regex(rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']")
 _KAFKA_COMMAND = regex(
@@ -304,7 +306,7 @@ def _closeness(path: str, cluster: Cluster) -> tuple[int, bool, bool]:
     """Rank a cluster by shared directories, then by environment, then by containing the file."""
     file = _nearest_file(path, cluster)
     depth = shared_depth(path, file)
-    environment = environment_of(environment_word(path))
-    cluster_environment = environment_of(environment_word(cluster.path))
+    environment = environment_of_file(path)
+    cluster_environment = environment_of_file(cluster.path)
     has_same_environment = bool(environment) and environment == cluster_environment
     return depth, has_same_environment, depth == file.count("/")

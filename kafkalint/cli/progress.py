@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import os
 import signal
 import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 
+from kafkalint.cli.terminal import terminal_width
 from kafkalint.core import log
 from kafkalint.core.visible import visible
 from kafkalint.reporters.text.paint import columns, fitted
@@ -34,9 +34,7 @@ def progress(subject: str = "") -> Iterator[Callable[[str], None]]:
     due = time.monotonic() + QUIET_SECONDS
     current = ""
     shown = 0
-    width = WIDTH
-    with suppress(OSError):  # a line that wraps cannot be overwritten
-        width = min(WIDTH, (os.get_terminal_size(stream.fileno()).columns or WIDTH) - 1)
+    width = min(WIDTH, terminal_width(stream) - 1)  # a line that wraps cannot be overwritten
 
     def show(step: str) -> None:
         nonlocal current, shown

@@ -31,15 +31,15 @@ codecs.register_error(_ASCII_SYMBOLS, _replace_symbols)
 
 def stdout_style(color: ColorChoice, show: Collection[str] = (), full: bool = False) -> Style:
     """Return the style for standard output."""
-    return Style(_colored(color), _columns(sys.stdout), frozenset(show), full)
+    return Style(_colored(color), terminal_width(sys.stdout), frozenset(show), full)
 
 
 def stderr_style() -> Style:
     """Return the style for standard error, which may be a terminal while the output is piped."""
-    return Style(width=_columns(sys.stderr))
+    return Style(width=terminal_width(sys.stderr))
 
 
-def _columns(stream: TextIO) -> int:
+def terminal_width(stream: TextIO) -> int:
     """Return COLUMNS, the terminal width, or 100 for a pipe."""
     width = os.environ.get("COLUMNS", "")
     if width.isdigit() and int(width):

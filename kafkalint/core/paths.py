@@ -11,6 +11,7 @@ that use the working directory do not. Paths in containers and on other machines
 from __future__ import annotations
 
 import os
+import posixpath
 from collections.abc import Iterable
 from functools import cache
 from pathlib import PurePath
@@ -121,3 +122,8 @@ def common_directory(directories: Iterable[str]) -> str:
         return with_slashes(os.path.commonpath(list(directories)))
     except ValueError:
         return ""
+
+
+def directory_of(path: str) -> str:
+    """Return the directory of a file, or "." for the working directory."""
+    return posixpath.dirname(path) or "."

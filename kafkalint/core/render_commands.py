@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from kafkalint.core import shell_words
 from kafkalint.core.notices import Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 
@@ -63,7 +64,7 @@ def word(text: str, placeholder: str) -> str:
 
 def for_path(command: str, path: str) -> str:
     """Return a command with `{file}` and `{directory}` replaced by those of `path`."""
-    directory = posixpath.dirname(path) or "."
+    directory = directory_of(path)
     return command.format(file=word(path, "FILE"), directory=word(directory, "DIR"))
 
 

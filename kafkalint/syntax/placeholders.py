@@ -389,3 +389,8 @@ class _Lines:
 
     def _line_start(self, index: int) -> int:
         return self.starts[bisect_right(self.starts, index) - 1]
+
+
+def placeholder_for(name: str) -> str:
+    """Return the placeholder `${name}` for a withheld or unknown value."""
+    return f"${{{name}}}"

@@ -311,3 +311,15 @@ def plain(node: Node | None, text: Callable[[Scalar], str] = lambda scalar: scal
     if isinstance(node, Sequence):
         return [plain(item, text) for item in node]
     return text(node) if isinstance(node, Scalar) else None
+
+
+def one_or_more(node: Node | None) -> list[Node]:
+    """Return the items of a list, or any other node as the only item."""
+    if isinstance(node, Sequence):
+        return node.items
+    return [] if node is None else [node]
+
+
+def text_of(node: Node | None) -> str:
+    """Return the text of a scalar, or "" for any other node."""
+    return node.text if isinstance(node, Scalar) else ""

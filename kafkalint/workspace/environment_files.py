@@ -144,3 +144,8 @@ def _words(paths: Iterable[str], directory: str) -> dict[str, str]:
     """Map each path to the environment word in its part below `directory`."""
     start = posixpath.join(directory, "")
     return {path: environment_word(path.removeprefix(start)).lower() for path in paths}
+
+
+def environment_of_file(path: str) -> str:
+    """Return the environment that a path names, or ""."""
+    return environment_of(environment_word(path))

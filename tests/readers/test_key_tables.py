@@ -6,6 +6,8 @@ change whether a requirement is met.
 
 from __future__ import annotations
 
+from fnmatch import fnmatchcase
+
 import pytest
 from checklists import statuses_of
 from directories import Tree, commit
@@ -13,8 +15,10 @@ from invocation import Cli
 
 from kafkalint.core.package_data import data_dir
 from kafkalint.interpreters.key_tables import key_table
+from kafkalint.readers.compose import services
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import plain
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -82,6 +86,13 @@ def test_open_and_unlisted_keys_with_a_value_are_caveats(
 ) -> None:
     caveats = key_table(table).caveats(yaml.mapping(Text("object.yaml", source)))
     assert [caveat.name for caveat in caveats] == names
+
+
+def test_compose_options_that_the_reader_parses_are_not_called_irrelevant() -> None:
+    path = data_dir("schemas") / "data" / "keys" / "compose-service.yaml"
+    irrelevant = plain(yaml.mapping(Text(path.name, path.read_text("utf-8"))))["irrelevant"]
+    for option in services._OPTIONS:
+        assert not any(fnmatchcase(option, pattern) for pattern in irrelevant), option
 
 
 def test_only_open_keys_have_harmless_values() -> None:

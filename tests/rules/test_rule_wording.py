@@ -11,6 +11,7 @@ import rule_examples as examples
 
 from kafkalint.engine.expression import Template
 from kafkalint.engine.rules import catalogue, rule_file
+from kafkalint.engine.rules.fix_template import _shows_assignment
 from kafkalint.engine.rules.rule import Rule
 
 RULES = catalogue.built_in()
@@ -98,12 +99,24 @@ def test_nouns_have_no_optional_plural(rule: Rule) -> None:
         assert not re.search(r"[a-z]\(e?s\)", text), path
 
 
+def short_templates(fix) -> list[str]:
+    """Return the texts that `short` may choose from, with their placeholders."""
+    lines = fix._short_lines
+    templates = [line.text for line in lines]
+    has_default = any(not line.when and not _shows_assignment(line.text) for line in lines)
+    if not has_default:
+        templates += (summary.text for summary in (*fix._special_summaries, fix._head))
+    if fix._new is not None:
+        templates.append(fix._new)
+    return [template.text for template in templates if template.text]
+
+
 def short_fixes(rule: Rule, language: str = "en") -> set[str]:
     """Return the texts that the default report can show as the fix of a rule."""
     found = set()
     for code in rule.codes:
         for fix in rule.problem(code, language).fixes.values():
-            found.update(" ".join(text.split()) for text in fix.raw_short_fixes)
+            found.update(" ".join(text.split()) for text in short_templates(fix))
     return found
 
 

@@ -11,6 +11,7 @@ from kafkalint.core.values import (
 )
 from kafkalint.knowledge import principal_mapping, versions
 from kafkalint.model import Listener
+from kafkalint.model.facts.encryption import effective_key
 from kafkalint.model.facts.settings import text_of
 
 COMMON_NAME_OR_KERBEROS_PRIMARY = regex(r"(?i)(?<=\bCN=)[^,]+|^[^/@=]++(?=[^@=]*@)")
@@ -33,7 +34,7 @@ def rewritten_subjects(listener: Listener, users: tuple[str, ...]) -> Value[dict
         return known({})
     if not may_override(listener, principal_mapping.RULES_KEY):
         return known({})
-    rules = text_of(listener.node, _key_for(listener, principal_mapping.RULES_KEY))
+    rules = text_of(listener.node, effective_key(listener, principal_mapping.RULES_KEY))
     if not rules.is_known:
         return rules.propagate()
     not_evaluated = unknown(phrase("security.mapping-rules"), *rules.origins)
@@ -60,12 +61,7 @@ def may_map_subjects(listener: Listener) -> bool:
 
 def may_override(listener: Listener, key: str) -> bool:
     """Return whether a key of `_PRINCIPAL_DEFAULTS` may have another value on a listener."""
-    value = listener.node.settings.get(_key_for(listener, key))
+    value = listener.node.settings.get(effective_key(listener, key))
     if value is not None and value.or_else("").strip() != _PRINCIPAL_DEFAULTS[key]:
         return True
     return bool(listener.node.incomplete_reason)
-
-
-def _key_for(listener: Listener, key: str) -> str:
-    prefixed_key = listener.prefix + key
-    return prefixed_key if prefixed_key in listener.node.settings else key

@@ -27,7 +27,7 @@ from kafkalint.knowledge.definitions import tls_values
 from kafkalint.model import Cluster, Endpoint, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authentication import requires_authentication
-from kafkalint.model.facts.encryption import client_auth, has_truststore, uses_tls
+from kafkalint.model.facts.encryption import client_auth, effective_key, has_truststore, uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import connects_to_brokers, runs
 from kafkalint.model.facts.settings import effective_for, is_set
@@ -84,7 +84,7 @@ def _rejected_values(listener: Listener) -> Iterator[Problem]:
         key.endswith(("security.providers", "ssl.provider")) for key in node.settings
     )
     for name in tls_values.KEYS:
-        key = _effective_key(listener, name)
+        key = effective_key(listener, name)
         if not is_set(node, key) or not _is_used(listener, name):
             continue
         value = node.settings[key]
@@ -111,12 +111,6 @@ def is_dialled_by_nodes(listener: Listener) -> bool:
     return listener.is_inter_broker.is_true and connects_to_brokers(listener.node)
 
 
-def _effective_key(listener: Listener, key: str) -> str:
-    """Return the listener's own form of a key if that is set, or else the key itself."""
-    prefixed_key = listener.prefix + key
-    return prefixed_key if prefixed_key in listener.node.settings else key
-
-
 def _keystore_location(listener: Listener) -> Problems:
     path = effective_for(listener, "ssl.keystore.location")
     if path.is_unknown:
@@ -137,7 +131,7 @@ def _key_usage(listener: Listener) -> Problems:
     if is_internal and client_auth(listener).or_else("") == "required":
         required.add("clientAuth")
     for key in ("ssl.keystore.certificate.chain", "ssl.keystore.location"):
-        if certificate := node.certificates.get(_effective_key(listener, key)):
+        if certificate := node.certificates.get(effective_key(listener, key)):
             for purpose in sorted(required & certificate.data.excluded_purposes):
                 yield Problem("key-usage-missing", certificate.origins, purpose)
 
@@ -182,7 +176,7 @@ def _store_format(listener: Listener, prefix: str) -> Problem | None:
     if configured != _PEM or not _is_used(listener, prefix):
         return None
     # Kafka rejects even an empty password, so it does not matter what a reference stands for.
-    password = listener.node.settings.get(_effective_key(listener, f"{prefix}.password"), absent())
+    password = listener.node.settings.get(effective_key(listener, f"{prefix}.password"), absent())
     is_set_by_image = _is_set_by_image(password, listener.node)
     if password.known_part is not None or is_set_by_image:
         origins = store.password.origins

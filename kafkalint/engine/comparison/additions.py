@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from kafkalint.core.comparison import differs
 from kafkalint.core.phrases import NO_REASON
-from kafkalint.core.values import Value
 from kafkalint.engine.comparison import Comparison
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.fix_template import Addition
@@ -70,10 +70,6 @@ def _may_have_clients(listener: Listener, base: Cluster) -> bool:
 def _may_be_same(head: Listener, base: Listener) -> bool:
     """Return whether two listeners may have the same security, and the same name or port."""
     for security in (uses_tls, requires_authentication):
-        if _differ(security(head), security(base)):
+        if differs(security(head), security(base)):
             return False
-    return head.name == base.name or not _differ(head.port, base.port)
-
-
-def _differ(first: Value[object], second: Value[object]) -> bool:
-    return first.is_known and second.is_known and first.data != second.data
+    return head.name == base.name or not differs(head.port, base.port)

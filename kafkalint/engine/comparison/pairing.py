@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from kafkalint.core import paths as local_paths
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import REMOTE_CHART, Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.engine.comparison.states import is_deployed
 from kafkalint.engine.findings import Environment
 from kafkalint.engine.report import Report
@@ -202,7 +203,7 @@ def _calls_as_module(new: _ClusterTraits, old: _ClusterTraits) -> bool:
     if _same_unit(old, new) and _same_environment(old, new):
         return False
     root = old.cluster.entry_point
-    if root == new.cluster.entry_point or root not in map(_directory, new.files):
+    if root == new.cluster.entry_point or root not in map(directory_of, new.files):
         return False
     var_files = old.cluster.unit.var_files if old.cluster.unit else ()
     return all(map(disk.exists, var_files)) and _has_resources_in_module(new, old)
@@ -244,8 +245,8 @@ def _traits_of(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> 
     (path,) = _base_paths([unit.path if unit else cluster.path], renames)
     units = {path}
     for new_path, old_path in renames.items():
-        if old_path and _directory(new_path) == path:
-            units.add(_directory(old_path))
+        if old_path and directory_of(new_path) == path:
+            units.add(directory_of(old_path))
     address = cluster.local_name
     name = cluster.name if cluster.provisioned else address
     if any(node.name == name for node in cluster.nodes):
@@ -268,10 +269,6 @@ def _traits_of(cluster: Cluster, report: Report, renames: Mapping[str, str]) -> 
 def _base_paths(paths: Iterable[str], renames: Mapping[str, str]) -> list[str]:
     relative = map(local_paths.relative, paths)
     return [renames.get(path) or path for path in relative]
-
-
-def _directory(path: str) -> str:
-    return posixpath.dirname(path) or "."
 
 
 def _advertised_hosts(cluster: Cluster) -> set[str]:
@@ -510,7 +507,9 @@ def _same_environment(old: _ClusterTraits, new: _ClusterTraits) -> bool:
 
 
 def _same_directory(old: _ClusterTraits, new: _ClusterTraits) -> bool:
-    return not set(map(_directory, old.entry_files)).isdisjoint(map(_directory, new.entry_files))
+    return not set(map(directory_of, old.entry_files)).isdisjoint(
+        map(directory_of, new.entry_files)
+    )
 
 
 def _share_host(old: _ClusterTraits, new: _ClusterTraits) -> bool:

@@ -18,7 +18,7 @@ from kafkalint.engine.comparison.pairing import unread_release
 from kafkalint.engine.findings import FOR_PRODUCTION
 from kafkalint.workspace.environment_files import (
     development_directory,
-    environment_of,
+    environment_of_file,
     environment_word,
 )
 
@@ -84,7 +84,7 @@ def _may_be_production(comparison: Comparison, notice: Notice) -> bool:
     path = notice.deployment  # Several environments can share a script.
     if not environment_word(path):
         path = notice.path
-    if environment := environment_of(environment_word(path)):
+    if environment := environment_of_file(path):
         return environment in FOR_PRODUCTION
     return not development_directory(path)
 

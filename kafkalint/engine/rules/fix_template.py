@@ -254,18 +254,6 @@ class FixTemplate:
         return self._head.text.text
 
     @property
-    def raw_short_fixes(self) -> list[str]:
-        """The texts that `short` may choose from, with their placeholders."""
-        lines = self._short_lines
-        templates = [line.text for line in lines]
-        has_default = any(not line.when and not _shows_assignment(line.text) for line in lines)
-        if not has_default:
-            templates += (summary.text for summary in (*self._special_summaries, self._head))
-        if self._new is not None:
-            templates.append(self._new)
-        return [template.text for template in templates if template.text]
-
-    @property
     def shows_configuration(self) -> bool:
         """Whether its text states the change in the syntax of the platform."""
         head = self._head

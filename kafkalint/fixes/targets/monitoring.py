@@ -19,6 +19,7 @@ from kafkalint.checks.monitoring.controllers import unscraped_controllers, worki
 from kafkalint.checks.monitoring.emission import runs_exporter
 from kafkalint.core import paths as local_paths
 from kafkalint.core import shell_words
+from kafkalint.core.paths import directory_of
 from kafkalint.core.shell_words import quote
 from kafkalint.fixes.editing.draft import Draft, EditError, Phase, TargetStep
 from kafkalint.fixes.editing.edits import alerting_rule
@@ -32,6 +33,7 @@ from kafkalint.model.facts.monitoring import (
     exporters,
     watched_signals,
 )
+from kafkalint.model.facts.nodes import kafka_nodes
 from kafkalint.model.facts.settings import text_of
 from kafkalint.workspace import disk
 
@@ -224,7 +226,7 @@ def add_jobs(config: YamlDocument, addresses: Mapping[str, Sequence[str]]) -> No
 
 def load_rules(config: YamlDocument, config_path: str, rule_path: str) -> None:
     """Add a rule file unless a pattern matches it. The paths are those that Prometheus sees."""
-    directory = dirname(config_path) or "."
+    directory = directory_of(config_path)
     patterns = (normpath(join(directory, str(entry))) for entry in config.get(("rule_files",), []))
     if not any(fnmatchcase(rule_path, pattern) for pattern in patterns):
         config.append(("rule_files",), local_paths.relative(rule_path, directory))
@@ -288,7 +290,7 @@ def applies_to_vms(cluster: Cluster) -> bool:
 
 
 def _write(cluster: Cluster, draft: Draft) -> None:
-    nodes = _kafka_nodes(cluster)
+    nodes = kafka_nodes(cluster)
     jobs_or_nodes = cluster.monitoring.scrape_targets[:1] or nodes
     directory = commonpath([dirname(part.anchor.path) for part in jobs_or_nodes])
     # Prometheus may load all files beside the alerts, so only another rule file goes there.
@@ -314,10 +316,6 @@ def _write(cluster: Cluster, draft: Draft) -> None:
         add_jobs(config, jobs)
         ask_for_prometheus(config, rule_files, draft)
         ask_for_receiver(config, draft)
-
-
-def _kafka_nodes(cluster: Cluster) -> list[Node]:
-    return [node for node in cluster.nodes if node.software == "kafka"]
 
 
 def _agents(cluster: Cluster, nodes: Sequence[Node], draft: Draft, directory: str) -> list[str]:
@@ -356,7 +354,7 @@ def _add_agents(nodes: Sequence[Node], draft: Draft, directory: str) -> list[str
         per_host[host_of(node)] += 1
     for port, members in by_port.items():
         arguments = fragment("agent-arguments", arguments=SERVER_ARGUMENTS, port=port, file=file)
-        is_everywhere = len(members) == len(_kafka_nodes(members[0].cluster))
+        is_everywhere = len(members) == len(kafka_nodes(members[0].cluster))
         names = ", ".join(node.name for node in members)
         hosts = instruction("every-node") if is_everywhere else names
         draft.ask(

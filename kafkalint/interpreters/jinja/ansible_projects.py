@@ -9,6 +9,7 @@ from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
+from kafkalint.core.paths import directory_of
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.jinja.ansible_files import (
     is_inventory,
@@ -134,7 +135,7 @@ class Projects:
 
     def _ancestors(self, path: str) -> Iterator[str]:
         root = self._workspace.repository(path)
-        directory = dirname(path) or "."
+        directory = directory_of(path)
         for _ in range(_MAX_LEVELS):
             yield directory
             if local_paths.relative(directory, root) == ".":

@@ -392,3 +392,8 @@ def referenced_name(value: Value[object]) -> str:
         ):
             return str(reason.value("name"))
     return ""
+
+
+def of_type(resources: list[Resource], *types: str) -> list[Resource]:
+    """Return the resources that have one of the types."""
+    return [resource for resource in resources if resource.type in types]

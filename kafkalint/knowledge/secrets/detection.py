@@ -18,7 +18,7 @@ from kafkalint.knowledge.secrets.key_names import (
     is_jaas_user_option,
     is_sensitive,
 )
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import placeholder, placeholder_for
 
 _WORDS = {
     "password": 2, "passwords": 2, "passphrase": 2, "credentials": 2, "secret": 1, "secrets": 1,
@@ -147,11 +147,6 @@ def without_secret(name: str, text: str) -> str:
         or is_secret(name, whole)
     )
     return placeholder_for(name) if is_hidden else text
-
-
-def placeholder_for(name: str) -> str:
-    """Return the placeholder `${name}` that replaces a withheld value."""
-    return f"${{{name}}}"
 
 
 def describes_deployment(text: str) -> bool:

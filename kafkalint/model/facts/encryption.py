@@ -12,7 +12,12 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import invalid_value
-from kafkalint.core.values import Value, all_origins, known, unknown
+from kafkalint.core.values import (
+    Value,
+    all_origins,
+    known,
+    unknown,
+)
 from kafkalint.model import Listener, Node
 from kafkalint.model.addresses import QUORUM_KEYS, voter_host
 from kafkalint.model.facts import fact
@@ -172,3 +177,9 @@ def _has_only_local_controllers(node: Node) -> bool:
         for entry in effective(node, key).or_else(()):
             hosts.append(voter_host(entry))
     return bool(hosts) and all(map(is_loopback, hosts))
+
+
+def effective_key(listener: Listener, key: str) -> str:
+    """Return the listener's own form of a key if that is set, or else the key itself."""
+    prefixed_key = listener.prefix + key
+    return prefixed_key if prefixed_key in listener.node.settings else key

@@ -36,7 +36,7 @@ from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax import datadog_query, placeholders, promql, tree_node, yaml
 from kafkalint.syntax.scalar import boolean, number
 from kafkalint.syntax.text import Lines, Text
-from kafkalint.syntax.tree_node import Node, Scalar
+from kafkalint.syntax.tree_node import Node, Scalar, text_of
 from kafkalint.workspace.access import Workspace
 
 _MATCHER = regex(r'^\s*"?([\w.-]+)"?\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^"{},]*?))\s*$')
@@ -454,22 +454,18 @@ def _matchers(route: Node) -> Iterator[_Matcher]:
     """Yield the matchers of a route, in all three notations of Alertmanager and Grafana."""
     for key, operator in (("match", "="), ("match_re", "=~")):
         for entry in route.mapping(key) or ():
-            yield _Matcher(entry.key.text, operator, _text(entry.value))
+            yield _Matcher(entry.key.text, operator, text_of(entry.value))
     for node in route.sequence("matchers") or ():
-        if match := _MATCHER.match(_text(node)):
+        if match := _MATCHER.match(text_of(node)):
             label, operator, quoted, unquoted = match.groups()
             yield _Matcher(label, operator, quoted or unquoted or "")
         else:
             yield _UNPARSED
     for node in route.sequence("object_matchers") or ():
         if isinstance(node, tree_node.Sequence) and len(node) == len(_Matcher._fields):
-            yield _Matcher(*map(_text, node))
+            yield _Matcher(*map(text_of, node))
         else:
             yield _UNPARSED
-
-
-def _text(node: Node) -> str:
-    return node.text if isinstance(node, Scalar) else ""
 
 
 def _matches(matcher: _Matcher, labels: Mapping[str, str]) -> bool | None:

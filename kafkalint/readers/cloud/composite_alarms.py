@@ -10,7 +10,7 @@ from kafkalint.core.values import Value
 from kafkalint.interpreters.stacks.assembled_text import substitutions_of
 from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
 from kafkalint.readers.alerts.metric_alerts import partial_text
-from kafkalint.syntax.placeholders import may_stand_for, placeholder
+from kafkalint.syntax.placeholders import may_stand_for, placeholder, placeholder_for
 
 _TYPE = "aws_cloudwatch_composite_alarm"
 _TOKEN = regex(r'"((?:\$\{[^{}]*+\}|[^"])*+)"|((?:\$\{[^{}]*+\}|[^(),"])++)|([()])')
@@ -51,7 +51,7 @@ class CompositeAlarms:
         self._by_reference: dict[str, str] = {}
         self._by_name: dict[tuple[str, str], set[str]] = {}
         for alarm in stack.of_type(metric_alarm_type, _TYPE):
-            self._by_reference[_placeholder_for(alarm.address)] = alarm.address
+            self._by_reference[placeholder_for(alarm.address)] = alarm.address
             key = _name_key(partial_text(alarm.value("alarm_name")), alarm)
             self._by_name.setdefault(key, set()).add(alarm.address)
         self._rules = [self._parse(composite) for composite in stack.of_type(_TYPE)]
@@ -109,12 +109,8 @@ class CompositeAlarms:
     def _reference(self, value: Value[object]) -> str:
         if not isinstance(value.known_part, Reference):
             return ""
-        reference = _placeholder_for(value.known_part.address)
+        reference = placeholder_for(value.known_part.address)
         return reference if reference in self._by_reference else ""
-
-
-def _placeholder_for(address: str) -> str:
-    return f"${{{address}}}"
 
 
 def _operands(rule: str) -> Iterator[str]:

@@ -25,7 +25,15 @@ from kafkalint.readers.cloud.json_documents import get_path
 from kafkalint.readers.cloudformation import is_json, is_template
 from kafkalint.syntax import json, yaml
 from kafkalint.syntax.text import Lines, Text
-from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
+from kafkalint.syntax.tree_node import (
+    Mapping,
+    MappingEntry,
+    Node,
+    Scalar,
+    Sequence,
+    one_or_more,
+    plain,
+)
 from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.environment_files import PRODUCTION_NAMES, for_production
 
@@ -62,7 +70,7 @@ class Template:
 
         Transforms can add parameters and resources; SAM, for example, adds roles.
         """
-        names = [_transform_name(item) for item in _as_items(self.root.get("Transform"))]
+        names = [_transform_name(item) for item in one_or_more(self.root.get("Transform"))]
         if "Fn::Transform" in self.sections["Resources"] or "Fn::Transform" in self.root:
             names.append("Fn::Transform")
         return tuple(name for name in names if name != _EXTENSIONS)
@@ -104,12 +112,6 @@ class Template:
         if is_list and value.is_known:
             return _split_list(value)
         return value
-
-
-def _as_items(node: Node | None) -> list[Node]:
-    if isinstance(node, Sequence):
-        return node.items
-    return [] if node is None else [node]
 
 
 def _transform_name(transform: Node) -> str:

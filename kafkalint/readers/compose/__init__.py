@@ -6,6 +6,7 @@ import codecs
 import posixpath
 import re
 
+from kafkalint.core.paths import directory_of
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.syntax.escapes import has_keyword
@@ -41,7 +42,7 @@ class _ComposeConventions(FileConventions):
         return _DEFAULT_NAME.search(path) is not None
 
     def takes_values_from_directory(self, path: str) -> bool:
-        directory = disk.real_path(posixpath.dirname(path) or ".")
+        directory = disk.real_path(directory_of(path))
         return disk.exists(posixpath.join(directory, ".env"))
 
 

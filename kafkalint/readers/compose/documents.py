@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers import unsupported_formats
@@ -106,7 +107,7 @@ class Documents:
 
     def has(self, path: str) -> bool:
         """Return whether a file exists at `path` inside the audited directory."""
-        return path in self.workspace.list(posixpath.dirname(path) or ".")
+        return path in self.workspace.list(directory_of(path))
 
     def is_template(self, path: str) -> bool:
         """Return whether a tool must render a file, or an Ansible role copies it to its hosts."""

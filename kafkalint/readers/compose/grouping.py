@@ -21,7 +21,7 @@ from kafkalint.readers.compose.trees import dependencies, scalars
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import dotenv
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar, text_of
 
 _DEFAULT = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
 _OVERRIDE = (
@@ -129,12 +129,8 @@ def _undeclared(layers: Layers) -> set[tuple[str, str]]:
         for section in ("services", *RESOURCE_SECTIONS):
             declared.update((section, entry.key.text) for entry in root.mapping(section) or ())
         for service in _services(root):
-            used.update((item.section, item.name) for item in references(service.value, _raw_text))
+            used.update((item.section, item.name) for item in references(service.value, text_of))
     return used - declared
-
-
-def _raw_text(node: Node | None) -> str:
-    return node.text if isinstance(node, Scalar) else ""
 
 
 def _with_named_files_merged(found: list[Stack], documents: Documents) -> list[Stack]:

@@ -25,11 +25,11 @@ from kafkalint.readers.compose.interpolation import (
     interpolate,
     is_one_reference,
 )
-from kafkalint.readers.compose.trees import merge, one_or_more, scalars, unless_reset
+from kafkalint.readers.compose.trees import merge, scalars, unless_reset
 from kafkalint.syntax import dotenv, failures, tree_node
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar, Sequence, one_or_more
 from kafkalint.workspace import environment_files
 
 _REFERENCE = regex(r"(?<!\$)\$[{\w]")

@@ -15,10 +15,10 @@ from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.broker_markers import BROKER_VARIABLE
 from kafkalint.readers.compose.interpolation import Variables, VariableValue
 from kafkalint.readers.compose.project import Project, entry_origin, read_env_file
-from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, one_or_more, pairs, stringified
+from kafkalint.readers.compose.trees import PERHAPS_RESET, boolean, pairs, stringified
 from kafkalint.syntax.placeholders import placeholder, variables_in
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, one_or_more
 
 # Deliberately broad: a missing env file is disregarded only if nothing links it to Kafka.
 _SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")

@@ -152,13 +152,6 @@ def _empty(node: Node | None) -> Mapping:
     return Mapping(node.path, node.span) if node else Mapping("", NOWHERE)
 
 
-def one_or_more(node: Node | None) -> list[Node]:
-    """Return the items of a list, or any other node as the only item."""
-    if isinstance(node, Sequence):
-        return node.items
-    return [] if node is None else [node]
-
-
 def scalars(node: Node | None) -> Iterable[Scalar]:
     """Return the scalar items of a list, or a non-null scalar as the only item."""
     if isinstance(node, Scalar):

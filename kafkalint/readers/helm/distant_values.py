@@ -21,7 +21,10 @@ from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import read_or_none
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+    environment_word,
+)
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files, as_utf8
 
@@ -88,7 +91,9 @@ class DistantValues:
         chart = _Chart(directory, frozenset(names - {""}), frozenset(self._known.keys(directory)))
         chart_file = posixpath.join(directory, "Chart.yaml")
         keys_by_path = self._keys_by_path(file_search.repository_root(chart_file, self._files))
-        for path in sorted(keys_by_path, key=lambda path: _environment(path) != "production"):
+        for path in sorted(
+            keys_by_path, key=lambda path: environment_of_file(path) != "production"
+        ):
             keys = keys_by_path[path]
             may_be_whole = keys <= chart.keys and not keys <= _COMMON_KEYS
             if not may_be_whole and keys.isdisjoint(chart.names):
@@ -168,19 +173,15 @@ class DistantValues:
         return keys
 
 
-def _environment(path: str) -> str:
-    return environment_of(environment_word(path))
-
-
 def _is_for(environment: str, path: str, all_paths: Collection[str]) -> bool:
     """Return whether a file may be for a release; its `environment` is "" if nothing names it."""
-    own = _environment(path)
+    own = environment_of_file(path)
     if own in ("", environment or "production"):
         return True
     if own != "test" or environment:
         return False
     # Staging stands in for a production file that is kept elsewhere.
-    production = (other for other in all_paths if _environment(other) == "production")
+    production = (other for other in all_paths if environment_of_file(other) == "production")
     return _family(path) not in map(_family, production)
 
 

@@ -32,7 +32,11 @@ from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of,
+    environment_of_file,
+    environment_word,
+)
 
 _VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
 _PROGRAM_VARIABLE = regex(r'"?\$[({]?HELM(?:_?(?:BIN|CMD|BINARY|3))?\b[)}]?"?(?= )')
@@ -130,7 +134,7 @@ class Installer:
         if not self.inline or self.pipeline is None:
             return 0
         chart = release.chart.directory or ""
-        named_environment = environment_of(environment_word(release.unit.path))
+        named_environment = environment_of_file(release.unit.path)
         environment = named_environment or "production"
         if not self.installs(release, workspace):
             if self.files or not self._names(chart, workspace):

@@ -28,7 +28,9 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace import file_search
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 from kafkalint.workspace.workspace import Files
 
 _MAX_TRIALS = 20
@@ -117,7 +119,7 @@ class Overrides:
         directory = release.chart.directory or ""
         if (directory or ".") in self._files.declared.paths:
             return
-        environment = environment_of(environment_word(release.unit.path))
+        environment = environment_of_file(release.unit.path)
         for readings in self._distant.candidates(directory, environment):
             path = readings[0].origin.path
             is_passed = any(item.passes(path, directory) for item in self._selected_installers)

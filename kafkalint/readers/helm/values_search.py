@@ -16,7 +16,9 @@ from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.tree_node import Mapping, Scalar, plain
 from kafkalint.workspace import file_search
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files
 
@@ -56,7 +58,9 @@ def candidates(
         if values is None or not releases.are_values(values) or _has_other_image(values):
             continue
         if count := sum(_is_set(values, keys) for keys in unset):
-            ranked.append((_ENVIRONMENT_ORDER.index(_environment(text.path)), -count, text.path))
+            ranked.append(
+                (_ENVIRONMENT_ORDER.index(environment_of_file(text.path)), -count, text.path)
+            )
     return [releases.load_layer(path, files) for _, _, path in sorted(ranked)]
 
 
@@ -91,14 +95,10 @@ def _has_other_image(values: Mapping) -> bool:
     return bool(image) and "kafka" not in image
 
 
-def _environment(path: str) -> str:
-    return environment_of(environment_word(path))
-
-
 def _may_supply(path: str, release: Release, files: Files) -> bool:
     if not releases.is_named_like_values(path) or "/templates/" in f"/{path}":
         return False
-    environment = _environment(release.unit.path) if release.unit.values else ""
-    if environment and _environment(path) not in ("", environment):
+    environment = environment_of_file(release.unit.path) if release.unit.values else ""
+    if environment and environment_of_file(path) not in ("", environment):
         return False
     return enclosing_chart(path, files) in (None, release.chart.directory)

@@ -12,7 +12,7 @@ from kafkalint.readers.kustomize import patches, resources, transformers, variab
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader, is_remote
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
 from kafkalint.readers.kustomize.transformers import FieldSpec, field_specs
-from kafkalint.syntax import yaml
+from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 from kafkalint.workspace.access import read_or_none
@@ -77,7 +77,7 @@ class _Layer:
         return read_or_none(self.loader.workspace, self.kustomization.resolve(name))
 
     def _include(self, item: Node, build: Build) -> bool:
-        name = resources.text_of(item)
+        name = tree_node.text_of(item)
         is_local = name and not is_remote(name)
         inner = self.loader.kustomization(self.kustomization.resolve(name)) if is_local else None
         if inner:
@@ -86,7 +86,7 @@ class _Layer:
 
     def _resources(self, item: Node) -> Build:
         result = Build(self.build.budget)
-        name = resources.text_of(item)
+        name = tree_node.text_of(item)
         if is_remote(name) and "\n" not in name:
             result.unread.append(item)
         elif name and not self._include(item, result):
@@ -104,7 +104,7 @@ class _Layer:
 
     def _documents(self, item: Node) -> list[Node]:
         """Return the documents that an item holds inline or names by their path."""
-        name = resources.text_of(item) or item.word("path")
+        name = tree_node.text_of(item) or item.word("path")
         inline = item if "\n" in name else item.get("patch") or item.get("jsonOp")
         if isinstance(inline, Scalar):
             self.build.budget.write(len(inline.text))

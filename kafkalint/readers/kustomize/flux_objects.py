@@ -12,6 +12,7 @@ from functools import cache
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.paths import directory_of
 from kafkalint.core.values import Origin
 from kafkalint.readers.kustomize import building, kustomizations, resources
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader
@@ -168,7 +169,7 @@ class FluxObjects:
         return {layer.root.origin for member in tree for layer in self._loader.closure(member)}
 
     def _directory_of(self, path: str) -> Kustomization:
-        directory = posixpath.dirname(path) or "."
+        directory = directory_of(path)
         if kustomization := self._loader.kustomization(directory):
             return kustomization
         at = self._loader.documents(path)[0]

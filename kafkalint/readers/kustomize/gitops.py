@@ -11,6 +11,7 @@ from functools import cache
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
+from kafkalint.core.paths import directory_of
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, Destination, GitOps
@@ -180,7 +181,7 @@ class Applications:
 
     def flux_documents(self, path: str) -> list[tree_node.Node]:
         """Return the documents of a file, if Flux applies its directory without a kustomization."""
-        directory = posixpath.dirname(path) or "."
+        directory = directory_of(path)
         if not path.endswith((".yaml", ".yml")) or not self.flux_applies(directory):
             return []
         is_template = "templates" in directory.split("/")

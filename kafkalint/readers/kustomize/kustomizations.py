@@ -13,18 +13,11 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.readers.kustomize import transformers
-from kafkalint.readers.kustomize.resources import (
-    items,
-    mapping,
-    sequence,
-    string,
-    text_of,
-    with_field,
-)
+from kafkalint.readers.kustomize.resources import items, mapping, sequence, string, with_field
 from kafkalint.readers.kustomize.sources import Source
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
-from kafkalint.syntax.tree_node import Mapping, Node
+from kafkalint.syntax.tree_node import Mapping, Node, text_of
 from kafkalint.workspace.access import Workspace
 
 _REMOTE = regex(r"://|^git(?:@|::)|^(?:github\.com|gitlab\.com|bitbucket\.org)[/:]|\?ref=")

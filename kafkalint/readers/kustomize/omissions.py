@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 
 from kafkalint.core import paths
+from kafkalint.core.paths import directory_of
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Selection
 from kafkalint.readers.kustomize.sources import Source
@@ -38,7 +39,7 @@ class Omissions:
     ) -> None:
         """`sources_near` yields at least the sources that refer to a directory or its parents."""
         self._kustomizations = {
-            _parent(file.path): file for file in files if is_kustomization(file.path)
+            directory_of(file.path): file for file in files if is_kustomization(file.path)
         }
         self._selection = selection
         self._workspace = workspace
@@ -107,7 +108,7 @@ class Omissions:
 
     def _find_direct_sources(self, entry: str) -> list[Source]:
         is_directory = entry in self._kustomizations or bool(self._workspace.list(entry))
-        directory = entry if is_directory else _parent(entry)
+        directory = entry if is_directory else directory_of(entry)
         if not is_directory and directory in self._kustomizations:
             return []  # A source applies only what that kustomization lists.
         others = (source for source in self._sources_near(directory) if source.spec.path != entry)
@@ -134,7 +135,7 @@ class Omissions:
         """Return whether the files show that an entry without users is not deployed."""
         if self._is_component(entry):
             # A check of the components alone does not see their users.
-            return self._selection.includes(_parent(_parent(entry)))
+            return self._selection.includes(directory_of(directory_of(entry)))
         above = next((path for path in paths.parents(entry) if path in self._kustomizations), None)
         if above is None:
             return False
@@ -145,7 +146,7 @@ class Omissions:
         # An application often lies beside the kustomization that it applies.
         if not self._is_gitops_object(entry) or entry in self._users(above):
             return False
-        return is_above_applied or above == _parent(entry) or self._mentions(above, entry)
+        return is_above_applied or above == directory_of(entry) or self._mentions(above, entry)
 
     def _mentions(self, directory: str, entry: str) -> bool:
         """Return whether a kustomization has the path of an entry, such as in a comment."""
@@ -181,7 +182,3 @@ class Omissions:
         if is_kustomization(path) or any(api in text.plain for api in _GITOPS_APIS):
             return list(yaml.roots(text))
         return []
-
-
-def _parent(path: str) -> str:
-    return posixpath.dirname(path) or "."

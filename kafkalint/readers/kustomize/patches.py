@@ -12,7 +12,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers.kustomize import resources
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
-from kafkalint.syntax import scalar
+from kafkalint.syntax import scalar, tree_node
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
 
 _DIRECTIVE = "$patch"
@@ -267,7 +267,7 @@ def apply_replacement(build: Build, replacement: Node) -> None:
     for target in resources.items(replacement, "targets"):
         change = partial(_new_value, value, target, build.budget)
         writer = _FieldWriter(change, target.word("options", "create") == "true", build.budget)
-        paths = [*map(resources.text_of, resources.items(target, "fieldPaths"))] or [_NAME]
+        paths = [*map(tree_node.text_of, resources.items(target, "fieldPaths"))] or [_NAME]
         for index in build.find(partial(_is_selected, target)):
             for path in paths:
                 new = writer.write(build.resources[index].root, _steps(path))
@@ -303,7 +303,7 @@ def _selects(step: str, index: int, item: Node) -> bool:
     key, equals, wanted = step.partition("=")
     if not equals:
         return False
-    actual = item.word(key) if key else resources.text_of(item)
+    actual = item.word(key) if key else tree_node.text_of(item)
     return actual == wanted
 
 
@@ -318,7 +318,7 @@ def _source(build: Build, replacement: Node) -> Node:
         build.miss(phrase("kustomize.unmatched-source"), source)
         return resources.string("${replacement}", source)
     if delimiter := source.word("options", "delimiter"):
-        parts = resources.text_of(value).split(delimiter)
+        parts = tree_node.text_of(value).split(delimiter)
         index = _part_index(source)
         if not 0 <= index < len(parts):
             raise BuildError(phrase("kustomize.index-out-of-range"), source)
@@ -347,7 +347,7 @@ def _new_value(value: Node, target: Node, budget: Budget, old: Node | None) -> N
         return value
     text = value.text
     if delimiter := target.word("options", "delimiter"):
-        parts = resources.text_of(old).split(delimiter)
+        parts = tree_node.text_of(old).split(delimiter)
         index = _part_index(target)
         parts[max(index, 0) : max(index + 1, 0)] = [text]
         text = delimiter.join(parts)

@@ -39,11 +39,6 @@ def items(node: Node | None, *keys: str) -> list[Node]:
     return [item for key in keys if node is not None for item in node.sequence(key) or ()]
 
 
-def text_of(node: Node | None) -> str:
-    """Return the text of a scalar, or "" for any other node."""
-    return node.text if isinstance(node, Scalar) else ""
-
-
 def is_missing(node: Node | None) -> bool:
     """Return whether a field is unset or null."""
     return node is None or (isinstance(node, Scalar) and node.is_null)

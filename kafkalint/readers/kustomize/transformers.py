@@ -18,6 +18,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.readers.kustomize import patches, resources
 from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
+from kafkalint.syntax import tree_node
 from kafkalint.syntax.text import Text, split_lines
 from kafkalint.syntax.tree_node import Content, Mapping, MappingEntry, Node, Scalar, Sequence
 
@@ -171,7 +172,7 @@ def change_fields(build: Build, specs: Iterable[FieldSpec], change: resources.Ch
 def add_entries(pairs: Mapping) -> resources.Change:
     """Return the change that adds labels or annotations to a mapping."""
     new = [
-        MappingEntry(pair.key, resources.string(resources.text_of(pair.value), pair.value))
+        MappingEntry(pair.key, resources.string(tree_node.text_of(pair.value), pair.value))
         for pair in pairs
     ]
 
@@ -213,7 +214,7 @@ def rename(build: Build, prefix: str, suffix: str, specs: Iterable[FieldSpec]) -
         return
 
     def change(old: Node | None) -> Node | None:
-        name = f"{prefix}{resources.text_of(old)}{suffix}"
+        name = f"{prefix}{tree_node.text_of(old)}{suffix}"
         build.budget.write(len(name))
         return old and resources.string(name, old)
 
@@ -287,7 +288,7 @@ def set_images(build: Build, items: list[Node], custom_fields: Iterable[FieldSpe
 
 
 def _new_image(image: Node | None, item: Node) -> Node | None:
-    parts = _IMAGE.fullmatch(resources.text_of(image))
+    parts = _IMAGE.fullmatch(tree_node.text_of(image))
     source = item.get("newTag") or item.get("digest") or item.get("newName")
     if not parts or not source or item.word("name") not in (parts[0], parts[1]):
         return image
@@ -327,7 +328,7 @@ def _follow(user: Resource, renamed: dict[str, list[Resource]], node: Node | Non
         return None
     if isinstance(node, Sequence):
         return resources.sequence(node, (_follow(user, renamed, item) or item for item in node))
-    name = resources.text_of(node) or node.word("name")
+    name = tree_node.text_of(node) or node.word("name")
     target = _referenced_resource(user, node, renamed.get(name, []))
     if target is None:
         return node
@@ -393,7 +394,7 @@ def expand_variables(build: Build) -> None:
 
 def generator_inputs(item: Node) -> list[str]:
     """Return the relative paths of the files that a generator reads."""
-    files = (resources.text_of(file).rpartition("=")[2] for file in resources.items(item, "files"))
+    files = (tree_node.text_of(file).rpartition("=")[2] for file in resources.items(item, "files"))
     return [*_env_files(item), *files]
 
 
@@ -475,7 +476,7 @@ def _header(kind: GeneratedKind, item: Node) -> Mapping:
 
 def _env_files(item: Node) -> list[str]:
     return [
-        *filter(None, map(resources.text_of, (*resources.items(item, "envs"), item.get("env"))))
+        *filter(None, map(tree_node.text_of, (*resources.items(item, "envs"), item.get("env"))))
     ]
 
 
@@ -487,16 +488,16 @@ def _data(item: Node, texts: dict[str, Text]) -> Iterator[MappingEntry]:
                 span = Span(number, 1, number, len(line) + 1)
                 yield resources.entry(key, Scalar(texts[name].path, span, value, '"'))
     for literal in resources.items(item, "literals"):
-        key, _, value = resources.text_of(literal).partition("=")
+        key, _, value = tree_node.text_of(literal).partition("=")
         is_quoted = len(value) > 1 and value[0] == value[-1] and value[0] in "\"'"
         yield resources.entry(key, resources.string(value[1:-1] if is_quoted else value, literal))
     for file in resources.items(item, "files"):
-        key, _, name = resources.text_of(file).rpartition("=")
+        key, _, name = tree_node.text_of(file).rpartition("=")
         content = Scalar(texts[name].path, Span(1, 1, 1, 1), texts[name].content, "|")
         content.content = Content(line=1, indent=0)
         yield MappingEntry(resources.string(key or posixpath.basename(name), file), content)
 
 
 def _encoded(entry: MappingEntry) -> MappingEntry:
-    text = b64encode(resources.text_of(entry.value).encode(errors="replace")).decode()
+    text = b64encode(tree_node.text_of(entry.value).encode(errors="replace")).decode()
     return MappingEntry(entry.key, resources.string(text, entry.key))

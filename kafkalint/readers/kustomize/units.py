@@ -13,6 +13,7 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
@@ -31,12 +32,13 @@ from kafkalint.readers.kustomize import (
 from kafkalint.readers.kustomize.flux_objects import FluxObjects
 from kafkalint.readers.kustomize.gitops import may_change_manifests, may_have_source
 from kafkalint.readers.kustomize.kustomizations import Kustomization, Loader, is_remote
-from kafkalint.readers.kustomize.resources import Build, Resource, items, text_of
+from kafkalint.readers.kustomize.resources import Build, Resource, items
 from kafkalint.readers.kustomize.sources import Source, sources_of
 from kafkalint.readers.strimzi.operator_releases import install_revision
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import PATCH_DEPTH, is_kustomization
 from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import text_of
 from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.discovery import ClaimedFile, Discovery
 from kafkalint.workspace.environment_files import environment_of, environment_word
@@ -230,7 +232,7 @@ def _omitted(
     directories = {layer.directory for layer in layers if layer.includes and not layer.error}
     for file in discovered.files:
         is_unused = file.path not in used and file.path not in discovered.named_files
-        if is_unused and (posixpath.dirname(file.path) or ".") in directories:
+        if is_unused and (directory_of(file.path)) in directories:
             yield file
 
 
@@ -441,9 +443,7 @@ def _find_entry_points(
 
 def _local_kustomizations(discovered: Discovery, loader: Loader) -> list[Kustomization]:
     directories = {
-        posixpath.dirname(file.path) or "."
-        for file in discovered.files
-        if is_kustomization(file.path)
+        directory_of(file.path) for file in discovered.files if is_kustomization(file.path)
     }
     directories.update(_owning_directories(discovered, loader))
     return [*filter(None, map(loader.kustomization, sorted(directories)))]

@@ -10,13 +10,14 @@ from itertools import chain, filterfalse
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.core.values import Value, known, unknown
 from kafkalint.interpreters.commands import SERVER_FILES, broker_setup, topics
 from kafkalint.interpreters.scripts.files import Obstacle
 from kafkalint.interpreters.server_files.brokers import MAX_NODES
 from kafkalint.interpreters.stacks.resource import Stack
 from kafkalint.model import Cluster, Gaps, Node, Source
 from kafkalint.model.addresses import VOTERS_KEY, voters
+from kafkalint.model.facts.settings import setting_text
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.model.nodes import Machine
 from kafkalint.model.provisioning import without_keys
@@ -168,8 +169,8 @@ def _missing_nodes_reason(nodes: Sequence[Node]) -> Reason:
     """Return why there may be more nodes, unless the machines hold the whole quorum."""
     if any(node.software == "zookeeper" for node in nodes):
         return NO_REASON
-    controllers = [node for node in nodes if "controller" in _text(node, "process.roles")]
-    if controllers and len(voters(_text(controllers[0], VOTERS_KEY))) == len(controllers):
+    controllers = [node for node in nodes if "controller" in setting_text(node, "process.roles")]
+    if controllers and len(voters(setting_text(controllers[0], VOTERS_KEY))) == len(controllers):
         return NO_REASON
     return phrase("quorum.more-nodes")
 
@@ -188,7 +189,7 @@ def _machine(instance: Instance, node: Node, stack: Stack, *, is_located: bool) 
     is_rack_zone = False
     if instance.zone and is_located:
         zone = known(instance.zone.name, *instance.zone.origins)
-        is_rack_zone = _text(node, "broker.rack") in instance.zone.placeholders
+        is_rack_zone = setting_text(node, "broker.rack") in instance.zone.placeholders
     disks = disks_of(resource, stack)
     return Machine(
         resource.address,
@@ -206,8 +207,4 @@ def _machine(instance: Instance, node: Node, stack: Stack, *, is_located: bool) 
 
 
 def _may_be_broker(node: Node) -> bool:
-    return node.software == "kafka" and _text(node, "process.roles") != "controller"
-
-
-def _text(node: Node, key: str) -> str:
-    return node.settings.get(key, absent()).or_else("")
+    return node.software == "kafka" and setting_text(node, "process.roles") != "controller"

@@ -7,11 +7,10 @@ from typing import NamedTuple
 
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_local
-from kafkalint.core.values import absent
 from kafkalint.interpreters.stacks.resource import referenced_name
-from kafkalint.model import Node
 from kafkalint.model.addresses import QUORUM_KEYS, servers, voters, zookeeper_server
 from kafkalint.model.facts.quorum import SERVER
+from kafkalint.model.facts.settings import setting_text
 from kafkalint.readers.machines.instances import Instance
 from kafkalint.syntax.placeholders import placeholder
 
@@ -52,9 +51,9 @@ def names_quorum(group: Sequence[Instance]) -> bool:
 
 def _named_hosts(instance: Instance) -> Iterator[_QuorumHost]:
     for node in instance.setup.nodes:
-        addresses, chroot = servers(_text(node, "zookeeper.connect"))
+        addresses, chroot = servers(setting_text(node, "zookeeper.connect"))
         for key in QUORUM_KEYS:
-            addresses += voters(_text(node, key))
+            addresses += voters(setting_text(node, key))
         for address in addresses:
             if host := _shared_name(address.host, instance):
                 yield _QuorumHost(host, chroot)
@@ -67,7 +66,7 @@ def _own_hosts(instance: Instance) -> Iterator[str]:
         yield f"{instance.resource.address}.{attribute}".lower()
     for node in instance.setup.nodes:
         for key in filter(SERVER.match, node.settings):
-            host = zookeeper_server(_text(node, key)).host
+            host = zookeeper_server(setting_text(node, key)).host
             if name := _shared_name(host, instance):
                 yield name
 
@@ -85,7 +84,3 @@ def _with_names(text: str, instance: Instance) -> str:
     for token, value in instance.user_data.placeholders.items():
         text = text.replace(token, referenced_name(value) or token)
     return text
-
-
-def _text(node: Node, key: str) -> str:
-    return node.settings.get(key, absent()).or_else("")

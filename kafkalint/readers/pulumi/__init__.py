@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import posixpath
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud import mentions_kafka
@@ -45,7 +45,7 @@ def _without_second_notices(
     deployments = {notice.deployment for notice in all_notices}
     for notice in all_notices:
         is_remark = notice.kind == "skipped" and is_project(notice.path) and not notice.deployment
-        if not is_remark or (posixpath.dirname(notice.path) or ".") not in deployments:
+        if not is_remark or (directory_of(notice.path)) not in deployments:
             yield notice
 
 

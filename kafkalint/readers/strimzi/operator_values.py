@@ -14,7 +14,9 @@ from kafkalint.readers.strimzi.operator_releases import CHART
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 from kafkalint.workspace.access import Workspace, read_or_none
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 from kafkalint.workspace.file_search import resolve
 
 _RELEASE_KINDS = ("HelmRelease", "Application", "ApplicationSet")
@@ -29,7 +31,7 @@ def operator_values(
     values: dict[str, Value[str]] = {}
     for document in documents:
         path = document.unit.path if document.unit else document.root.path
-        if environment_of(environment_word(path)) not in ("", "production"):
+        if environment_of_file(path) not in ("", "production"):
             continue
         for layer in _layers(document, workspace):
             values |= flatten(layer)

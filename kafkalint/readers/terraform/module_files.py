@@ -22,6 +22,7 @@ from kafkalint.syntax.hcl.tree import (
     List,
     Literal,
     Object,
+    block_type,
 )
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
@@ -208,8 +209,8 @@ def _overridden(block: Block, by: Block) -> Block:
 
     Only `lifecycle` is merged by argument (Terraform documentation, "Override Files").
     """
-    replaced = {_block_type(inner) for inner in by.body.blocks}
-    blocks = [inner for inner in block.body.blocks if _block_type(inner) not in replaced]
+    replaced = {block_type(inner) for inner in by.body.blocks}
+    blocks = [inner for inner in block.body.blocks if block_type(inner) not in replaced]
     lifecycle = next(iter(block.body.of_type("lifecycle")), None)
     for inner in by.body.blocks:
         if inner.type == "lifecycle" and lifecycle is not None:
@@ -219,11 +220,6 @@ def _overridden(block: Block, by: Block) -> Block:
     attributes = {**block.body.attributes, **by.body.attributes}
     body = Body(attributes.values(), blocks)
     return Block(block.lines, block.start, block.end, block.type, block.labels, body)
-
-
-def _block_type(block: Block) -> str:
-    """Return the type of a block, or of the blocks that a `dynamic` one generates."""
-    return block.labels[0] if block.type == "dynamic" and block.labels else block.type
 
 
 def has_flag(body: Body, name: str, expected: bool) -> bool:

@@ -15,7 +15,9 @@ from kafkalint.interpreters.commands import embedded, is_illustration, may_be_pi
 from kafkalint.interpreters.commands.pipelines import Pipeline
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 
 _APPLY = regex(
     r"(?:(?i:terraform|tofu|terragrunt)\b|\$[({]?(?:TF|TERRAFORM)\w{0,9}\b)[^\n;&|]{0,200}?"
@@ -61,7 +63,7 @@ class Assignment(NamedTuple):
         """Return whether its command may apply a root module with these variable files."""
         if is_illustration(self.origin.path, posixpath.join(directory, "main.tf")):
             return False
-        environment = _environment(" ".join((directory, *var_files))) or "production"
+        environment = environment_of_file(" ".join((directory, *var_files))) or "production"
         if self.environment not in ("", environment):
             return False
         if var_files and self.var_files:
@@ -124,7 +126,7 @@ def _of_command(
     patterns = tuple(map(posixpath.basename, var_files))
     workspaces = [name for line in earlier for name in _WORKSPACE.findall(line)][:1]
     options = _ENVIRONMENT_OPTION.findall(expanded)
-    named = _environment(" ".join((*var_files, *options, *workspaces)))
+    named = environment_of_file(" ".join((*var_files, *options, *workspaces)))
     # A saved plan is applied later, whatever its step is called.
     counts_trials = " -out" not in command
     environment = named or pipeline.environment(number, counts_trials=counts_trials)
@@ -163,7 +165,7 @@ def _settings(
 def _for(
     setting: Assignment, directories: tuple[str, ...], environment: str, var_files: tuple[str, ...]
 ) -> Assignment:
-    environment = environment or _environment(setting.origin.path)
+    environment = environment or environment_of_file(setting.origin.path)
     return setting._replace(directories=directories, environment=environment, var_files=var_files)
 
 
@@ -195,7 +197,3 @@ def _matches(directory: str, pattern: str) -> bool:
         return fnmatchcase(f"/{directory}", f"*/{pattern.lstrip('./')}")
     has_same_depth = pattern == _ANYWHERE or directory.count("/") == pattern.count("/")
     return has_same_depth and fnmatchcase(directory, pattern)
-
-
-def _environment(path: str) -> str:
-    return environment_of(environment_word(path))

@@ -6,17 +6,13 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.notices import Notice
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import Argument
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
 from kafkalint.readers.unsupported_formats.catalogue import FORMATS, USER_DATA
-from kafkalint.readers.unsupported_formats.format import (
-    PROPERTY_FILES,
-    SETS_UP_BROKER,
-    Format,
-    directory_of,
-)
+from kafkalint.readers.unsupported_formats.format import PROPERTY_FILES, SETS_UP_BROKER, Format
 
 _NODE_TEMPLATE = regex(r"\.(?:properties|ya?ml)\.\w+\Z")
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,6 +10,7 @@ from functools import cached_property
 from kafkalint.core import paths as local_paths
 from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice, NoticeKind
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.readers.unsupported_formats.patterns import COMMENT, TERRAFORM_FILE, compiled_marker
 from kafkalint.readers.unsupported_formats.references import (
@@ -94,7 +94,7 @@ class Format:
         if self.project:
             return [_project_directory(path, self.project, workspace)]
         if self.sets_up_machines and (sources := stack_sources(path, workspace)):
-            return sorted({posixpath.dirname(source) or "." for source in sources})
+            return sorted({directory_of(source) for source in sources})
         if TERRAFORM_FILE.search(path):
             return [directory_of(path)]
         return [path]
@@ -137,12 +137,7 @@ def _project_directory(path: str, project_file: str, workspace: Workspace) -> st
     for parent in local_paths.parents(path):
         if local_paths.normalize(local_paths.join(parent, project_file)) in workspace.list(parent):
             return parent
-    return posixpath.dirname(path) or "."
+    return directory_of(path)
 
 
 PROPERTY_FILES = ("server.properties", "")
-
-
-def directory_of(path: str) -> str:
-    """Return the directory of a file, or "." for the working directory."""
-    return posixpath.dirname(path) or "."

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator
 
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import is_test_or_documentation
@@ -64,7 +65,7 @@ def stack_sources(path: str, workspace: Workspace) -> list[str]:
 
 def _has_namesake(definition: str, script: str, workspace: Workspace) -> bool:
     """Return whether the directory of a machine's definition holds another script of that name."""
-    directory = posixpath.dirname(definition) or "."
+    directory = directory_of(definition)
     files = list(workspace.list(directory))
     for subdirectory in workspace.directories(directory):
         files += workspace.list(subdirectory)

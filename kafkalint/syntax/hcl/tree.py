@@ -239,3 +239,8 @@ class Body:
 
     def __repr__(self) -> str:
         return f"Body({', '.join(self.attributes)}; {', '.join(b.type for b in self.blocks)})"
+
+
+def block_type(block: Block) -> str:
+    """Return the type of a block, or of the blocks that a `dynamic` one generates."""
+    return block.labels[0] if block.type == "dynamic" and block.labels else block.type

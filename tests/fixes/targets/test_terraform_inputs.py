@@ -10,9 +10,8 @@ import pytest
 from kafkalint.audit import Options
 from kafkalint.cli.proposed_edits import fix_paths
 from kafkalint.engine import requirements
-from kafkalint.engine.outcome import Verdict, verdict_of
+from kafkalint.engine.outcome import Verdict, production_clusters, verdict_of
 from kafkalint.engine.report import Report
-from kafkalint.fixes.new_cluster import target_clusters
 from kafkalint.fixes.rounds import Consent, Outcome
 from tests.fixes.targets.msk_attempts import ENCRYPTION, SUBNETS, cluster
 from tests.support.directories import write
@@ -111,7 +110,7 @@ def test_smaller_development_caller_keeps_working_without_edits() -> None:
     fixed = fix(files)
     assert not fixed.obstacles
     assert not any(path.startswith("dev/") for path in fixed.contents)
-    assert verdict_of(fixed.left, *target_clusters(fixed.left)) is Verdict.READY
+    assert verdict_of(fixed.left, *production_clusters(fixed.left)) is Verdict.READY
 
 
 def test_input_is_edited_although_shared_authentication_would_break_development() -> None:

@@ -22,7 +22,11 @@ from kafkalint.readers.alerts.assignment.proximity import (
 )
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.promql import MAX_LENGTH
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of,
+    environment_of_file,
+    environment_word,
+)
 
 _ONLY_ALERTS_REASON = phrase("monitoring.only-alerts")
 _METRIC = regex(r"\b[^\W_]++[_:.][a-zA-Z]\w*+(?!\s*+[(=!])")
@@ -314,9 +318,7 @@ def _placeholder_cluster(alerts: Sequence[Alert]) -> Cluster:
     location = "/".join(common_prefix([path.split("/") for path in paths])) or "."
     words = [environment_word(path) for path in paths]
     if all(words) and not environment_word(location):  # keep the environment in the path
-        location = max(
-            paths, key=lambda path: environment_of(environment_word(path)) == "production"
-        )
+        location = max(paths, key=lambda path: environment_of_file(path) == "production")
     return Cluster(
         f"the cluster that {location} watches",
         alerts[0].anchor,

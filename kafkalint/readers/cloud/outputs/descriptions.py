@@ -34,7 +34,9 @@ from kafkalint.readers.cloud.outputs.subjects import (
     names_another_cluster,
 )
 from kafkalint.readers.cloud.outputs.vocabulary import Meaning
-from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.environment_files import (
+    environment_of_file,
+)
 
 UNUSED_CONFIGURATION = phrase("outputs.unused-configuration")
 
@@ -82,11 +84,6 @@ class OutputsFile:
     ignored: tuple[Ignored, ...]
     configurations: tuple[Value[object], ...]
     is_about_kafka: bool
-
-
-def environment_of_file(path: str) -> str:
-    """Return the environment that a path names, or ""."""
-    return environment_of(environment_word(path))
 
 
 def describe(path: str, document: Document, tool: str) -> OutputsFile:

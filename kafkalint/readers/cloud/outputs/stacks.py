@@ -19,15 +19,12 @@ from kafkalint.readers.cloud.outputs import (
     statements,
     vocabulary,
 )
-from kafkalint.readers.cloud.outputs.descriptions import (
-    Description,
-    OutputsFile,
-    environment_of_file,
-)
+from kafkalint.readers.cloud.outputs.descriptions import Description, OutputsFile
 from kafkalint.readers.cloud.outputs.document import parse
 from kafkalint.readers.cloud.outputs.names import Ignored
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.workspace.access import Workspace
+from kafkalint.workspace.environment_files import environment_of_file
 
 _MAX_LISTED_NAMES = 20
 

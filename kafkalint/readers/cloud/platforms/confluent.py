@@ -7,7 +7,7 @@ from typing import Any
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, known, unknown
-from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack
+from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, of_type
 from kafkalint.interpreters.stacks.typed_arguments import belongs_to, integer, name, paths, text
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import PlatformName
@@ -157,10 +157,6 @@ def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
     return unknown(phrase("platform.network-elsewhere"), *tier.origins)
 
 
-def _of_type(resources: list[Resource], *types: str) -> list[Resource]:
-    return [resource for resource in resources if resource.type in types]
-
-
 def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
     """Return the topics and ACLs among the parts of a cluster."""
     topics = (
@@ -171,11 +167,9 @@ def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
             known(3, topic.anchor),
             topic.value("config"),
         )
-        for topic in _of_type(parts, "confluent_kafka_topic")
+        for topic in of_type(parts, "confluent_kafka_topic")
     )
-    acls = (
-        _kafka.acl(acl, *map(acl.value, _ACL)) for acl in _of_type(parts, "confluent_kafka_acl")
-    )
+    acls = (_kafka.acl(acl, *map(acl.value, _ACL)) for acl in of_type(parts, "confluent_kafka_acl"))
     return {"declared_topics": tuple(topics), "acls": tuple(acls)}
 
 
@@ -205,9 +199,9 @@ def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
             kind="api-key",
             owner=name(api_key.value("owner", "id")),
         )
-        for api_key in _of_type(parts, "confluent_api_key")
+        for api_key in of_type(parts, "confluent_api_key")
     ]
-    for part in _of_type(parts, "confluent_kafka_topic", "confluent_kafka_acl"):
+    for part in of_type(parts, "confluent_kafka_topic", "confluent_kafka_acl"):
         for block in part.blocks("credentials"):
             if block.is_known:
                 secret, label = (block.data.get(key, absent()) for key in ("secret", "key"))
@@ -248,7 +242,7 @@ def _grants(parts: list[Resource]) -> tuple[Grant, ...]:
             resources=_listed(binding.value("crn_pattern")),
             has_condition=known(False, binding.anchor),
         )
-        for binding in _of_type(parts, "confluent_role_binding")
+        for binding in of_type(parts, "confluent_role_binding")
     )
 
 

@@ -19,6 +19,7 @@ from typing import Any, Literal, NamedTuple
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import BudgetExceeded
+from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import Reason, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
@@ -586,7 +587,7 @@ _ANY = {
 }
 _TEXTS = {
     "basename": lambda path: posixpath.basename(path.rstrip("/")) or ("/" if path else "."),
-    "dirname": lambda path: posixpath.normpath(posixpath.dirname(path) or "."),
+    "dirname": lambda path: posixpath.normpath(directory_of(path)),
     "lower": lambda text: "".join(_single_letter(letter.lower(), letter) for letter in text),
     "regex": _regex,
     "regexall": _regexall,

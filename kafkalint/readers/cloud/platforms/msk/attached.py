@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.values import Value, any_of
-from kafkalint.interpreters.stacks.resource import Resource, Stack, referenced_name
+from kafkalint.interpreters.stacks.resource import Resource, Stack, of_type, referenced_name
 from kafkalint.interpreters.stacks.typed_arguments import belongs_to, read_settings, switch, text
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.managed import Connector, Credential, Grant, Managed
@@ -86,7 +85,7 @@ def _parts(stack: Stack, attached: list[Resource], is_only_cluster: bool) -> Par
         identity_policies += stack.of_type(*iam.IDENTITY_POLICY_TYPES)
 
     grants: list[Grant] = []
-    for policy in _of_type(attached, iam.CLUSTER_POLICY):
+    for policy in of_type(attached, iam.CLUSTER_POLICY):
         grants += iam.grants(stack, policy)
     granting_policies = []
     for policy in identity_policies:
@@ -95,15 +94,15 @@ def _parts(stack: Stack, attached: list[Resource], is_only_cluster: bool) -> Par
             granting_policies.append(policy)
 
     connector_topics: list[Topic] = []
-    for connector in _of_type(attached, _CONNECTOR):
+    for connector in of_type(attached, _CONNECTOR):
         worker = _worker_settings(stack, connector)
         connector_topics += _kafka.created_topics(connector, "connector_configuration", worker)
 
-    associations = _of_type(attached, *scram.ASSOCIATION_TYPES)
+    associations = of_type(attached, *scram.ASSOCIATION_TYPES)
     associated = scram.associated_secrets(stack, associations)
     users = list(scram.users(stack, associated.secrets, is_only_cluster))
     return Parts(
-        topics=tuple(map(_topic, _of_type(attached, _TOPIC))),
+        topics=tuple(map(_topic, of_type(attached, _TOPIC))),
         connector_topics=tuple(connector_topics),
         credentials=tuple(scram.credentials(stack, associated.secrets, associations)),
         unknown_credentials_reason=associated.incomplete_reason or stack.incomplete_reason,
@@ -112,10 +111,6 @@ def _parts(stack: Stack, attached: list[Resource], is_only_cluster: bool) -> Par
         users=tuple(user.service for user in users),
         resources=(*attached, *connectors, *granting_policies, *(user.resource for user in users)),
     )
-
-
-def _of_type(resources: Iterable[Resource], *types: str) -> list[Resource]:
-    return [resource for resource in resources if resource.type in types]
 
 
 def _topic(resource: Resource) -> Topic:
