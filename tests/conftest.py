@@ -8,7 +8,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from directories import CHECKOUT, Tree, write
+from checked_changes import ChangeResult, CheckChange
+from directories import CHECKOUT, Tree, commit, git, write
 from invocation import Audit, Cli, audit_files, run_cli
 from multitool import Multitool, install
 from real_kafka_summary import (  # noqa: F401
@@ -88,6 +89,42 @@ def audit(tree: Tree) -> Audit:
 def cli(tree: Tree) -> Cli:
     """Return `run_cli`, which runs a kafkalint command in the temporary directory."""
     return run_cli
+
+
+@pytest.fixture
+def check_change(tree: Tree) -> CheckChange:
+    """Return a function that commits the files `base`, then commits and checks the edits `head`.
+
+    An empty text in `head` deletes the file. `accept` adds a `Kafkalint-Accept` commit trailer.
+    """
+
+    def commit_and_check(
+        base: Mapping[str, str], head: Mapping[str, str], accept: str = ""
+    ) -> ChangeResult:
+        tree(base)
+        revision = commit()
+        tree(head)
+        for path in (path for path, text in head.items() if not text):
+            git("rm", "-f", path)
+        commit()
+        if accept:
+            git(
+                "commit", "--allow-empty", "-m", f"Kafkalint-Accept: {accept}: agreed with the team"
+            )
+        result = run_cli(
+            "check", "--since", revision, "--format=json", "--format=markdown=comment.md"
+        )
+        report = result.json
+        assert not [notice for notice in report["notices"] if notice["kind"] == "bug"]
+        return ChangeResult(
+            result.status,
+            {finding["rule"] for finding in report["findings"] if finding["new"]},
+            [(change["effect"], change["subject"]) for change in report["changes"]],
+            Path("comment.md").read_text(),
+            report["changes"],
+        )
+
+    return commit_and_check
 
 
 @pytest.fixture(scope="session")
