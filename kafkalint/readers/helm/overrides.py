@@ -15,7 +15,7 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.model.fingerprint import digest
 from kafkalint.model.inputs import Caveat, Override
 from kafkalint.readers import helm
-from kafkalint.readers.helm import chart_values, installers, releases
+from kafkalint.readers.helm import chart_values, installer_search, releases
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.distant_values import Candidate, DistantValues
 from kafkalint.readers.helm.installers import Installer
@@ -112,7 +112,7 @@ class Overrides:
         texts = file_search.files_with(paths, _may_install, self._files, helm.may_be_installer)
         for text in texts:
             if not selection.excluded.ignores(text.path) and not self._files.is_ignored(text.path):
-                found += installers.find(text)
+                found += installer_search.find(text)
         return found
 
     def _of_files(self, release: Release, used_files: Set[str]) -> Iterator[list[Candidate]]:

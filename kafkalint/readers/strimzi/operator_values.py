@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from kafkalint.core.values import Value
 from kafkalint.model.container import flatten
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.helm import deployed_charts, installers
+from kafkalint.readers.helm import deployed_charts, installer_search
 from kafkalint.readers.helm.releases import ChartReference, load_layer
 from kafkalint.readers.strimzi.operator_releases import CHART
 from kafkalint.syntax.text import Text
@@ -59,7 +59,7 @@ def _is_operator(chart: ChartReference) -> bool:
 
 def _terraform_layers(path: str, workspace: Workspace) -> Iterator[Node | None]:
     text = read_or_none(workspace, path)
-    for installer in installers.find(text) if text else ():
+    for installer in installer_search.find(text) if text else ():
         if CHART in installer.words:
             for layer in installer.layers((), posixpath.dirname(path), workspace):
                 yield layer.values

@@ -12,7 +12,13 @@ from kafkalint.core.values import Value, absent
 from kafkalint.interpreters.stacks.resource import Resource, Stack, walk_values
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.helm import chart_values, installations, installers, known_charts, releases
+from kafkalint.readers.helm import (
+    chart_values,
+    installations,
+    installer_search,
+    known_charts,
+    releases,
+)
 from kafkalint.readers.helm.releases import ChartReference, Layer
 from kafkalint.readers.terraform import documents
 from kafkalint.syntax.tree_node import Mapping
@@ -81,7 +87,7 @@ def _argument_caveats(release: Resource) -> Iterator[Caveat]:
         if value.is_absent:
             continue
         keys = [_parameter_name(block) for block in release.blocks(name)]
-        yield from installers.terraform_argument_caveats(
+        yield from installer_search.terraform_argument_caveats(
             name, documents.node(value, release.anchor), keys
         )
 

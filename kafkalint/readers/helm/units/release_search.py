@@ -15,7 +15,7 @@ from kafkalint.readers.helm import (
     deployed_charts,
     helmfiles,
     installations,
-    installers,
+    installer_search,
     offers,
 )
 from kafkalint.readers.helm.deployed_charts import UNRESOLVED
@@ -114,7 +114,7 @@ class ReleaseSearch:
         if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
             self._add_installers(text)
         elif declared and "/templates/" in f"/{text.path}":
-            self._output.installers.extend(installers.of_application_template(text))
+            self._output.installers.extend(installer_search.of_application_template(text))
         for release in declared:
             if release.chart.directory is None:
                 if list(installations.of_release(release, [])):
@@ -174,7 +174,7 @@ class ReleaseSearch:
     def _add_installers(self, text: Text) -> None:
         if len(text.content) <= self._searchable_characters:
             self._searchable_characters -= len(text.content)
-            self._output.installers.extend(installers.find(text))
+            self._output.installers.extend(installer_search.find(text))
         elif "kafka" in text.plain:
             self._notices.append(Notice("skipped", text.path, 0, _TOO_LONG))
             failures.report(text, LimitExceeded(_TOO_LONG, path=text.path))
