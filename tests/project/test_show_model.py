@@ -17,21 +17,34 @@ services:
       KAFKA_DEFAULT_REPLICATION_FACTOR: 1
       KAFKA_MIN_INSYNC_REPLICAS: ${MIN_ISR}
       KAFKA_SSL_KEYSTORE_PASSWORD: tr0ub4dor-in-variable
+      DB_PASS: tr0ub4dor-of-another-program
+    healthcheck: {test: "curl -u admin:tr0ub4dor-in-probe localhost"}
+"""
+TERRAFORM = """\
+variable "hours" {
+  default   = "tr0ub4dor-declared-sensitive"
+  sensitive = true
+}
+resource "aws_msk_configuration" "orders" {
+  server_properties = "log.retention.hours=${var.hours}"
+}
+resource "aws_msk_cluster" "orders" {
+  configuration_info { arn = aws_msk_configuration.orders.arn }
+}
 """
 
 
 def test_values_have_origins_and_makers_but_no_secrets(tree: Tree, checkout: Path) -> None:
-    tree({"compose.yml": COMPOSE})
+    tree({"compose.yml": COMPOSE, "main.tf": TERRAFORM})
     command = [sys.executable, "-X", "utf8", checkout / "maintenance/show_model.py", "--trace", "."]
 
     output = subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
 
-    lines = dict(line.strip().split(": ", 1) for line in output.splitlines() if ": " in line)
-    value, _, makers = lines["default.replication.factor"].partition("  # ")
-    assert value == "<'1' (explicit) @ compose.yml:6>"
-    assert makers.startswith("knowledge/images/")
-    assert "compose.yml:7" in lines["min.insync.replicas"]
-    assert "ssl.keystore.password" in lines
+    settings = [line for line in output.splitlines() if " = " in line]
+    lines = dict(line.strip().split(" = ", 1) for line in settings)
+    assert "factor = <'1' (explicit) @ compose.yml:6>  # knowledge/images/" in output
+    assert any("min.insync.replicas" in line and "compose.yml:7" in line for line in settings)
+    assert {"ssl.keystore.password", "log.retention.hours"} <= lines.keys()
     assert "tr0ub4dor" not in output
 
 
