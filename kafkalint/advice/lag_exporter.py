@@ -16,7 +16,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import targets
 from kafkalint.model import Cluster, Listener, Node
-from kafkalint.model.addresses import voter_host
+from kafkalint.model.addresses import split_address, voter_host
 from kafkalint.model.exporter_options import MECHANISMS
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.authentication import mechanisms
@@ -182,7 +182,8 @@ def migrated_exporter_address(cluster: Cluster) -> str:
     if chosen is None or chosen.move is None:
         return ""
     port = next(move.port for move in moves(cluster) if move.old is chosen.listener)
-    return f"{_address(chosen.listener).rpartition(':')[0]}:{port}"
+    host, _ = split_address(_address(chosen.listener))
+    return f"{host}:{port}"
 
 
 @fact

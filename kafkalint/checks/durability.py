@@ -10,7 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Node, Topic, platform_of
-from kafkalint.model.addresses import host_of
+from kafkalint.model.addresses import first_host
 from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
@@ -235,7 +235,7 @@ def _has_only_local_zookeeper(cluster: Cluster) -> bool:
     if len(nodes) != 1:
         return False
     for address in setting_text(nodes[0], "zookeeper.connect").split(","):
-        if not is_loopback(host_of(address)):
+        if not is_loopback(first_host(address)):
             return False
     return True
 

@@ -57,7 +57,8 @@ from kafkalint.syntax.scalar import whole_number
 
 _CLIENT_PORT_KEYS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})
 _PLAIN_NAME = regex(r"[a-z][a-z0-9_-]*")
-_IPV4_ADDRESS = regex(r"\d+\.\d+\.\d+\.\d+(?=:)")
+_IP_ADDRESS = regex(r"(?:\d+\.\d+\.\d+\.\d+|\[[0-9A-Fa-f:]+\]):")
+_ALL_ADDRESSES = ("0.0.0.0", "::")
 _NEXT_SERVER = regex(r"server\.\d+=|,")
 
 _UNSAFE_SETTINGS = (
@@ -162,12 +163,12 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
         yield Problem("id-not-listed", origins, id=number)
         return
     line = lines[number]
-    host = zookeeper_server(line.data).host
+    host = zookeeper_server(line.data).bare_host
     names = node.container.names if node.container else (host,)
     is_alone = len(zookeepers(node.cluster)) == 1
     if placeholder(host) or (node.container and node.container.may_be_named(host)):
         return
-    if server_id.is_default and is_alone and host not in ("0.0.0.0", *names):
+    if server_id.is_default and is_alone and host not in (*_ALL_ADDRESSES, *names):
         yield Problem("id-missing", origins, id=number, count=len(lines))
     elif _has_foreign_address(line.data, node):
         yield Problem("peer-address-not-local", line.origins, host=host)
@@ -176,7 +177,7 @@ def _own_entry(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
 def _misnumbered(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
     members = _ids_by_host(node.cluster)
     for number, value in lines.items():
-        host = zookeeper_server(value.data).host.lower()
+        host = zookeeper_server(value.data).bare_host.lower()
         name, actual = members.get(host, (node.name, number))
         if actual != number and (name != node.name or actual in lines):
             yield Problem("id-mismatch", value.origins, name, listed=number, actual=actual)
@@ -207,22 +208,21 @@ def _standalone_servers(node: Node) -> Problems:
 
 def _has_foreign_address(server: str, node: Node) -> bool:
     """Return whether the container cannot bind the address in its own `server.N` line."""
-    address = _IPV4_ADDRESS.match(server)
+    host = zookeeper_server(server).bare_host.lower()
     container = node.container
     binds_all_addresses = zookeeper_setting(node, "quorumListenOnAllIPs", "false").or_else("true")
     if container is None or node.pod is not None or _is_true(binds_all_addresses):
         return False
-    if address is None:
-        host = zookeeper_server(server).host.strip().lower()
+    if not _IP_ADDRESS.match(server):
         resolvable_names = container.resolves if _PLAIN_NAME.fullmatch(host) else None
         is_unresolvable = resolvable_names is not None and host not in (
             *resolvable_names,
             *container.other_hosts,
         )
         return is_virtual_host(node, host) or is_unresolvable
-    if is_loopback(address[0]):
+    if is_loopback(host):
         return False
-    return has_own_network(container) and address[0] not in ("0.0.0.0", *container.names)
+    return has_own_network(container) and host not in (*_ALL_ADDRESSES, *container.names)
 
 
 @check

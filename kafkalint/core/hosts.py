@@ -28,6 +28,7 @@ _LOCAL_DOMAINS = (".localhost", ".docker.internal", ".containers.internal")
 _PRIVATE = frozenset("corp home internal intranet lan local localdomain private svc test".split())
 """Domain suffixes that cannot be registered, so that no public authority signs for them."""
 _PRIVATE_ADDRESS = regex(r"(?:10|127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+\Z")
+_IPV6_ADDRESS = regex(r"(?i)\[?[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*\]?")
 _PRIVATE_IPV6 = ("fc", "fd", "fe80:")  # unique local (RFC 4193) and link-local addresses
 SERVERS = regex(
     r"""(?ix)
@@ -82,8 +83,8 @@ def is_private(host: str) -> bool:
 
 
 def is_address(host: str) -> bool:
-    """Return whether a host is an IPv4 address."""
-    return host.replace(".", "").isdecimal()
+    """Return whether a host is an IP address."""
+    return host.replace(".", "").isdecimal() or _IPV6_ADDRESS.fullmatch(host) is not None
 
 
 def intended_name(host: str, names: Iterable[str]) -> str:

@@ -14,7 +14,9 @@ from kafkalint.syntax.placeholders import partition, placeholder, split_list
 _SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
 _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 _BRACED = regex(r"\{[^{}]*\}")
-_IPV6_HOST = regex(r"\s*\[[^\[\]]*\]")
+_IPV6 = r"\[[0-9A-Fa-f]*+:[0-9A-Fa-f]*+:[\w:.%]*+\]"
+_STARTS_WITH_IPV6 = regex(rf"\s*{_IPV6}")
+_ENDS_WITH_IPV6 = regex(rf"{_IPV6}\s*\Z")
 
 VOTERS_KEY: Final = "controller.quorum.voters"
 BOOTSTRAP_SERVERS_KEY: Final = "controller.quorum.bootstrap.servers"
@@ -60,17 +62,23 @@ def split_address(address: str) -> tuple[str, str]:
     Utils.getPort. A colon in a placeholder, such as `${PORT:-9092}`, separates nothing.
     """
     colon = _outside_braces(address).rfind(":")
-    port = address[colon + 1 :]
-    is_in_brackets = "]" in port and "[" not in port
-    if colon < 0 or is_in_brackets:
+    if colon < 0 or _ENDS_WITH_IPV6.search(address):
         return address, ""
-    return address[:colon], port
+    return address[:colon], address[colon + 1 :]
 
 
 def host_of(address: str) -> str:
     """Return the host of "HOST[:PORT]", without the brackets of an IPv6 address."""
     host, _ = split_address(address)
     return host.strip("[]")
+
+
+def first_host(text: str) -> str:
+    """Return the host with which a text starts, as it is written, whatever follows its colon."""
+    if ipv6 := _STARTS_WITH_IPV6.match(text):
+        return ipv6[0]
+    host, _, _ = partition(text, ":")
+    return host
 
 
 def port_of(address: str) -> str:
@@ -82,12 +90,10 @@ def port_of(address: str) -> str:
 def zookeeper_server(line: str) -> ZooKeeperServer:
     """Parse "HOST:PORT:PORT[:ROLE][;[HOST:]PORT]", as ZooKeeper's QuorumPeer.QuorumServer does."""
     peer, _, client = line.partition(";")
-    ipv6 = _IPV6_HOST.match(peer)
-    bracketed = ipv6[0] if ipv6 else ""
-    name, _, ports = partition(peer.removeprefix(bracketed), ":")
-    quorum_port, _, rest = partition(ports, ":")
+    host = first_host(peer)
+    quorum_port, _, rest = partition(peer[len(host) + 1 :], ":")
     election_port, _, _ = partition(rest, ":")
-    return ZooKeeperServer(bracketed + name, quorum_port, election_port, port_of(client).strip())
+    return ZooKeeperServer(host, quorum_port, election_port, port_of(client).strip())
 
 
 def match_origins(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
@@ -124,8 +130,8 @@ def servers(text: str) -> tuple[list[Address], str]:
 def voter_host(entry: str) -> str:
     """Return the host of "id@host:port" or "host:port" as it is written; "" without a port."""
     _, _, address = entry.rpartition("@")
-    host, port = split_address(address)
-    return host if port else ""
+    host, _ = split_address(address)
+    return "" if host == address else host
 
 
 def _outside_braces(text: str) -> str:

@@ -1,6 +1,7 @@
 """Hosts and ports are split the same way for names, IPv4 and IPv6."""
 
 import pytest
+import yaml
 from checklists import statuses_of
 from invocation import Audit
 
@@ -15,6 +16,7 @@ from kafkalint.model.addresses import split_address, voter_host, zookeeper_serve
         (":9092", "", "9092"),
         ("[fd00::1]:9092", "[fd00::1]", "9092"),
         ("[fd00::1]", "[fd00::1]", ""),
+        ("[kafka-1:9092]", "[kafka-1", "9092]"),
         ("fd00::1:9092", "fd00::1", "9092"),
         ("${HOST:-kafka}", "${HOST:-kafka}", ""),
         ("${HOST:-kafka}:${PORT:-9092}", "${HOST:-kafka}", "${PORT:-9092}"),
@@ -69,3 +71,36 @@ def test_repeated_ipv6_address_of_a_server_is_reported(audit: Audit) -> None:
 
     messages = [found.message for found in report.findings if found.rule.id.startswith("zk-")]
     assert any("[fd00::1]:2888" in message for message in messages)
+
+
+def containers(key: str, addresses: list[str], ids: tuple[int, ...]) -> dict[str, str]:
+    hosts = [f"[{address}]" if ":" in address else address for address in addresses]
+    lines = " ".join(f"server.{n}={host}:2888:3888;2181" for n, host in enumerate(hosts, 1))
+    services = {
+        f"zk{n}": {
+            "image": "zookeeper:3.9",
+            "environment": {"ZOO_MY_ID": n, "ZOO_SERVERS": lines},
+            "networks": {"default": {key: address}},
+        }
+        for n, address in zip(ids, addresses, strict=True)
+    }
+    services["kafka"] = {
+        "image": "confluentinc/cp-kafka:7.6.0",
+        "environment": {
+            "KAFKA_ZOOKEEPER_CONNECT": ",".join(f"{host}:2181" for host in hosts),
+            "KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://kafka:9092",
+        },
+    }
+    return {"compose.yml": yaml.safe_dump({"services": services})}
+
+
+@pytest.mark.parametrize("ids", [(1, 2, 3), (2, 1, 3)], ids=["correct", "swapped"])
+def test_containers_with_static_ipv6_addresses_are_found(audit: Audit, ids) -> None:
+    def rules(key: str, prefix: str) -> list[str]:
+        report = audit(containers(key, [f"{prefix}{n}" for n in (1, 2, 3)], ids))
+        return sorted(finding.rule.id for finding in report.findings)
+
+    on_ipv4 = rules("ipv4_address", "10.0.0.")
+
+    assert ("zk-ensemble-config-invalid" in on_ipv4) == (ids != (1, 2, 3))
+    assert rules("ipv6_address", "fd00::") == on_ipv4

@@ -46,7 +46,7 @@ _SECURITY_PREFIXES = (
 _ADDRESSES = ("zookeeper.connect", "advertised.host.name", "host.name")
 """Settings without a type of their own that stop Kafka if there are quotes around them."""
 _QUOTED = regex(r"""\s*(["'])(.+)\1\s*""")
-_NO_COMMA = regex(r"(?<=\w)(?:;|[ \t])(?=[A-Za-z0-9.-]{1,253}:\d)")
+_NO_COMMA = regex(r"(?<=\w)(?:;|[ \t])(?=(?:[A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:]{2,39}\]):\d)")
 
 _OVERRIDES = "max.connections.per.ip.overrides"
 _PARTITION_SUFFIX = regex(r"-\d+\Z")

@@ -23,7 +23,7 @@ from kafkalint.interpreters.jinja.expressions import (
     passes_value,
 )
 from kafkalint.interpreters.jinja.whitespace import ANSIBLE_DEFAULTS, Whitespace
-from kafkalint.knowledge.secrets.detection import placeholder_for
+from kafkalint.syntax.placeholders import placeholder_for
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 from kafkalint.workspace.access import Workspace
 

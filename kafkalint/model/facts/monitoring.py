@@ -222,7 +222,8 @@ def may_be_member(target: ScrapeTarget) -> bool:
     if is_loopback(target.host):
         return target.port != _PROMETHEUS_PORT
     # An IP address or host.docker.internal may be the host that publishes the ports.
-    return target.host[:1].isdigit() or "docker" in target.host or is_about_kafka(target.host)
+    may_be_address = target.host[:1].isdigit() or target.host.startswith("[")
+    return may_be_address or "docker" in target.host or is_about_kafka(target.host)
 
 
 @once

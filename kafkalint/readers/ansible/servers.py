@@ -29,7 +29,7 @@ from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.interpreters.server_files.zookeeper import Server
 from kafkalint.interpreters.systemd import zookeeper_directives
 from kafkalint.model import Cluster, Gaps, Node, Source, Unit, addresses
-from kafkalint.model.addresses import Address, host_of, zookeeper_server
+from kafkalint.model.addresses import Address, first_host, zookeeper_server
 from kafkalint.model.target import DeploymentTarget
 from kafkalint.readers.ansible import confluent, is_confluent_file
 from kafkalint.readers.ansible.host_services import (
@@ -329,7 +329,7 @@ def _by_quorum(
 
     def quorums(server: _HostedServer) -> Iterator[Hashable]:
         for address in _quorum_addresses(server):
-            host = host_of(address)
+            host = first_host(address).strip("[]")
             chroot = address.partition("/")[2]
             yield from ((peer, chroot) for peer in peers.get(host) or [address])
 
@@ -344,7 +344,7 @@ def _addressed_servers(
     """Return the ZooKeeper servers of which the Kafka servers address the host or a peer."""
     hosts: set[str] = set()
     for server in kafka:
-        hosts.update(map(host_of, _quorum_addresses(server)))
+        hosts.update(first_host(address).strip("[]") for address in _quorum_addresses(server))
     return [server for server in ensemble if hosts & {server.host, *_peer_hosts(server.file)}]
 
 

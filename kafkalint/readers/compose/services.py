@@ -400,6 +400,8 @@ def network_names(reader: Reader) -> Iterator[str]:
         if isinstance(entry.value, Mapping):
             yield from map(plain, scalars(entry.value.get("aliases")))
             yield plain(entry.value.get("ipv4_address"))
+            if ipv6 := plain(entry.value.get("ipv6_address")):
+                yield ipv6
 
 
 def _virtual_names(reader: Reader) -> frozenset[str]:

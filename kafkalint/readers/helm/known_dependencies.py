@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
-from kafkalint.model.addresses import host_of
+from kafkalint.model.addresses import first_host
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.readers.helm import chart_values, installations, private_charts, releases
 from kafkalint.readers.helm.chart_values import ChartValues, merged, with_globals
@@ -324,7 +324,7 @@ def _sibling_ensemble(
     servers = kafka.field("externalZookeeper.servers")
     raw_servers = plain(servers.node) or []
     addresses = raw_servers.split(",") if isinstance(raw_servers, str) else raw_servers
-    hosts = [host_of(str(address).rpartition("}}")[2]) for address in addresses]
+    hosts = [first_host(str(address).rpartition("}}")[2]) for address in addresses]
     if not hosts:
         return None
     for sibling in siblings:
