@@ -1,4 +1,4 @@
-"""The code is where docs/architecture.md says, and the tests mirror its directories."""
+"""The code is where docs/dev/architecture.md says, and the tests mirror its directories."""
 
 import ast
 import re
@@ -8,7 +8,7 @@ NOT_FOR_ONE_PACKAGE = {"kafka", "project", "rules", "stored", "readers/malformed
 
 
 def test_named_functions_exist(checkout: Path) -> None:
-    page = (checkout / "docs/architecture.md").read_text(encoding="utf-8")
+    page = (checkout / "docs/dev/architecture.md").read_text(encoding="utf-8")
     references = re.findall(r"`([\w/]+\.py):(\w+)`", page)
     assert references
 
@@ -19,7 +19,7 @@ def test_named_functions_exist(checkout: Path) -> None:
 
 
 def test_table_of_readers_has_their_imports(checkout: Path) -> None:
-    page = (checkout / "docs/architecture.md").read_text(encoding="utf-8")
+    page = (checkout / "docs/dev/architecture.md").read_text(encoding="utf-8")
     section = page.partition("### Readers")[2].partition("###")[0]
     rows = re.findall(r"(?m)^\| `(\w+)` \|[^|]*\|(.*)\|$", section)
     documented = {reader: set(re.findall(r"`(\w+)`", imports)) for reader, imports in rows}

@@ -1,6 +1,6 @@
 """Kafka's setting definitions by version: type, default and valid values.
 
-The data in `schemas/data/kafka/` is generated from Kafka's ConfigDefs (docs/kafka-settings.md).
+The data in `schemas/data/kafka/` is generated from Kafka's ConfigDefs (docs/dev/kafka-settings.md).
 Each scope in `READERS` has one lazily loaded file with one line per key. The line maps each version
 that changed the key to its definition, or to null for a removal. A minor version stands for its
 newest patch, and `patch_additions.json` lists the keys that its earlier patches lack.
