@@ -29,7 +29,6 @@ def with_tables(page: str) -> str:
         "names": _names,
         "collections": _collections,
         "objects": _objects,
-        "owners": _owners,
         "platforms": _platforms,
     }
 
@@ -66,14 +65,6 @@ def _collections() -> Iterator[str]:
 
 def _objects() -> Iterator[str]:
     yield f"{_code(_TABLE['objects'])}, with the same prefixes as names."
-
-
-def _owners() -> Iterator[str]:
-    yield "| owner | may own | words in a name | services in an ARN |"
-    yield "|---|---|---|---|"
-    for owner in _TABLE["owners"].values():
-        columns = (", ".join(owner[key]) for key in ("owns", "words", "arns"))
-        yield f"| {owner['title']} | {' | '.join(columns)} |"
 
 
 def _platforms() -> Iterator[str]:

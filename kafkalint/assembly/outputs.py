@@ -48,7 +48,11 @@ def _is_replaced(cluster: Cluster, audited: Sequence[Cluster]) -> bool:
 
 
 def describes(other: Cluster, cluster: Cluster) -> bool:
-    """Return whether `cluster` is read from outputs, and `other` from its other files."""
+    """Return whether `cluster` is read from outputs, and `other` from its other files.
+
+    A managed cluster matches by name, and a self-managed one by a broker address that is not
+    local. Different environments in the paths, or different known regions, mean two clusters.
+    """
     outputs = cluster.source.outputs
     if outputs is None or other.source.outputs or not other.nodes:
         return False

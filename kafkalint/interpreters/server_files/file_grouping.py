@@ -1,7 +1,9 @@
 """Grouping of property files into clusters.
 
 Files with the same quorum, ensemble or cluster ID belong together. Two files for the same
-node are alternatives, such as test and production, and are separated by path.
+node are alternatives, such as test and production, and are separated by path. In a numbered
+series with one quorum (`broker1/`, `broker2/`), a repeated ID is instead an error to report, if
+the hosts, the addresses or the number of files show that they are different nodes.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""The search for values of a local chart in files that no convention or installer ties to it."""
+"""The search for values of a local chart in files that no convention or installer ties to it.
+
+A YAML file outside the charts counts if it has a section that is named after the chart, or only
+keys that the chart reads, one of which no other chart has. Tests, examples and files for another
+environment do not count.
+"""
 
 from __future__ import annotations
 

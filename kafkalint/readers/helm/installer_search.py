@@ -1,4 +1,8 @@
-"""The search for installers in scripts, CI jobs and the files of other tools."""
+"""The search for installers in scripts, CI jobs and the files of other tools.
+
+These are Helm's own commands, `argocd app`, Fleet, Helmsman, Skaffold, Ansible, Azure Pipelines,
+and Terraform's `helm_release` and `argocd_application`.
+"""
 
 from __future__ import annotations
 

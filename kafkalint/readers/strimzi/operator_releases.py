@@ -1,4 +1,9 @@
-"""The releases of the Strimzi operator that the files allow."""
+"""The releases of the Strimzi operator that the files allow.
+
+The nearest pin narrows the range: an image, a chart version, a URL of the install files or an OLM
+channel. An operator in the directory tree of another Kafka cluster does not count. Without a pin,
+the status of an exported resource does.
+"""
 
 from __future__ import annotations
 

@@ -50,7 +50,8 @@ def _cluster_name(root: RootModule, value: Value[object], depth: int = 0) -> str
 def named_clusters(name: str, part: Cluster, clusters: Sequence[Cluster]) -> list[Cluster]:
     """Return the MSK clusters of a name that suit `part` best.
 
-    A name is unique only within an account and a region, so each environment may repeat it.
+    A name is unique only within an account and a region, so each environment may repeat it. The
+    same environment is preferred, and then the nearest directory.
     """
     candidates = []
     for cluster in clusters:

@@ -400,7 +400,11 @@ class _Deployer(NamedTuple):
         return [directory for directory in candidates if directory not in called]
 
     def _stays_root(self, directory: str, caller: str) -> bool:
-        """Return whether a directory is a deployment although another one calls it as a module."""
+        """Return whether a directory is a deployment although another one calls it as a module.
+
+        It is one if it is for production and its caller for development, if it has a `backend` or
+        `cloud` block, or if it configures a provider and its caller is a test or an example.
+        """
         if _is_production(directory) and environment_word(caller).lower() in DEVELOPMENT:
             return True
         configuration = self.loader.load(directory)

@@ -149,6 +149,7 @@ def _cluster_names(document: Document, clusters: Sequence[Identified]) -> Names:
 
 
 def _is_about_kafka(document: Document, found: Names) -> bool:
+    """Return whether the names show Kafka, without which they form no self-managed cluster."""
     if found.of(Meaning.MIN_ISR, Meaning.PROPERTIES):
         return True
     if found.of(Meaning.BROKERS) and found.of(Meaning.REPLICATION_FACTOR):
@@ -208,7 +209,11 @@ def _is_local(host: str) -> bool:
 
 
 def join(descriptions: Iterable[Description]) -> list[Description]:
-    """Return one description of each cluster. One that matches several others stays separate."""
+    """Return one description of each cluster. One that matches several others stays separate.
+
+    Managed clusters match by their ARNs and hosts, and self-managed ones by a broker address.
+    Files whose paths name different environments are never joined.
+    """
     joined: list[Description] = []
     for description in sorted(descriptions, key=_precision):
         candidates = [other for other in joined if _may_join(description, other)]

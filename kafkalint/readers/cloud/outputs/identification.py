@@ -269,7 +269,11 @@ def _is_attributed(count: Mention, clusters: Sequence[Identified]) -> bool:
 
 
 def _owner(group: Identified, clusters: Sequence[Identified]) -> Identified | None:
-    """Return the cluster to which a group of mentions belongs, or None if it is another one."""
+    """Return the cluster to which a group of mentions belongs, or None if it is another one.
+
+    An MSK host joins an ARN by region and name. The enclosing object only breaks ties, and joins
+    the hosts of MSK Serverless, which have no name.
+    """
     mention = group.first
     if mention.kind is Kind.ARN:
         return None

@@ -1,4 +1,12 @@
-"""Which cluster a name describes, by the objects around it and the other owners beside it."""
+"""Which cluster a name describes, by the objects around it and the other owners beside it.
+
+A name describes the one cluster of the nearest object around it that has any. Among several
+clusters it describes none, unless its object has the `cluster_name` of one.
+
+A name is Kafka's if it or an enclosing object starts with `kafka` or `msk`, or if no other product
+has such a name. Any other is ignored if a name or an ARN beside or above it shows another owner
+that may have it. `owners` in `cloud/output-names.json` lists the words and names of each owner.
+"""
 
 from __future__ import annotations
 
