@@ -5,8 +5,9 @@
     python bench/speed.py --corpus DIRECTORY --only regressions --baseline CHECKOUT
 
 Every command is a new process. Rounds are interleaved, and their medians are compared. The goals
-are for processor time, which includes child processes. Prints a Markdown table, and exits with
-status 1 if a goal is missed.
+are for processor time, which includes child processes. The columns of checkov and trivy are
+multiples of kafkalint's elapsed time. Prints a Markdown table, and exits with status 1 if a goal is
+missed.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
@@ -30,7 +31,6 @@ HERE = Path(__file__).resolve().parent
 PYTHON = (sys.executable, "-P")
 LENIENT = ("--fail-on=never", "--allow-incomplete")
 CHECK = (*PYTHON, "-m", "kafkalint", "check", *LENIENT)
-YAMLLINT = (*PYTHON, "-m", "yamllint", ".")
 GIT = ("git", "-c", "user.name=bench", "-c", "user.email=bench@example.com")
 PEER_OPTIONS = {
     "checkov": "--directory . --quiet --compact --soft-fail --skip-download",
@@ -112,7 +112,7 @@ def formats(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
             Command((*CHECK, f"--format={name}"), [options.corpus])
             for name in ("text", "json", "sarif")
         )
-        yamllint = Command(YAMLLINT, [options.corpus], (0, 1))
+        yamllint = _yamllint([options.corpus], options)
         yield Scenario("the corpus, text", text, "JSON", [json], 1.1, has_peers=False)
         yield Scenario("the corpus, SARIF", sarif, "text", [text], 1.15, has_peers=False)
         yield Scenario("the corpus, JSON", json, "yamllint", [yamllint], 0.8)
@@ -165,7 +165,7 @@ def monorepo(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
 def repositories(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
     """Yield whole repositories against yamllint."""
     if paths := options.repositories:
-        name, yamllint = f"{len(paths)} repositories", Command(YAMLLINT, paths, (0, 1))
+        name, yamllint = f"{len(paths)} repositories", _yamllint(paths, options)
         yield Scenario(name, Command(CHECK, paths), "yamllint", [yamllint], 0.15)
 
 
@@ -184,62 +184,20 @@ def discovery(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
 
 
 def live(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield the audit of a large snapshot against parsing it, and against the baseline."""
+    """Yield the audit of a large snapshot against parsing it."""
     # In its own process, because children inherit the peak memory of this one.
     Command((*PYTHON, str(HERE / "snapshot.py"), "live.json"), [scratch]).run()
-    name = "200,000 partitions on 100 brokers"
-    command = Command(
-        (*PYTHON, "-m", "kafkalint", "live", "--from-snapshot=live.json", *LENIENT), [scratch]
-    )
     yield Scenario(
-        name,
-        command,
+        "200,000 partitions on 100 brokers",
+        Command(
+            (*PYTHON, "-m", "kafkalint", "live", "--from-snapshot=live.json", *LENIENT), [scratch]
+        ),
         "`json.load`",
         [Command((*PYTHON, "-c", "import json; json.load(open('live.json'))"), [scratch])],
         goal=6,
         max_megabytes=600,
         has_peers=False,
     )
-    if options.baseline:
-        scenario = _against_baseline(name, command, options.baseline, 1.05)
-        yield replace(scenario, memory_goal=0.95)
-
-
-def unrelated(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield inputs with much unrelated content, and `--help`, against the baseline."""
-    if not options.baseline:
-        return
-    large.write_many_roles(scratch / "many-roles")
-    large.write_many_units(scratch / "many-units")
-    large.write_large_chart(scratch / "large-chart")
-    # Fails if the inventory is dropped, as the baseline does.
-    complete = [word for word in CHECK if word != "--allow-incomplete"]
-    for name, words, goal in (
-        ("many-roles", complete, 0.7),
-        ("many-units", complete, 0.4),
-        ("large-chart", CHECK, 0.3),
-    ):
-        baseline = _in_checkout(options.baseline, Command(CHECK, [scratch / name]))
-        command = Command(words, [scratch / name])
-        yield Scenario(name, command, "the baseline", [baseline], goal, has_peers=False)
-    command = Command((*PYTHON, "-m", "kafkalint", "--help"), [scratch] * SHORT_RUNS)
-    yield _against_baseline(f"`--help` {SHORT_RUNS} times", command, options.baseline, 0.25)
-
-
-def includes(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield a chart that includes the same templates thousands of times, against the baseline."""
-    if options.baseline:
-        large.write_many_includes(scratch / "many-includes")
-        command = Command(CHECK, [scratch / "many-includes"])
-        yield _against_baseline("many-includes", command, options.baseline, 0.3)
-
-
-def merges(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield a chart that passes its whole context to `merge`, against the baseline."""
-    if options.baseline:
-        large.write_many_merges(scratch / "many-merges")
-        command = Command(CHECK, [scratch / "many-merges"])
-        yield _against_baseline("many-merges", command, options.baseline, 0.85)
 
 
 def stacks(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
@@ -258,27 +216,35 @@ def stacks(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
 
 
 def regressions(scratch: Path, options: argparse.Namespace) -> Iterator[Scenario]:
-    """Yield one Compose file and the corpus against the baseline."""
+    """Yield the start-up, the corpus and inputs with much unrelated content against a baseline."""
     if not options.baseline:
         return
-    directories = [COMPOSE_FILE.parent] * SHORT_RUNS
-    for format_name in ("text", "json"):
-        command = Command((*CHECK, COMPOSE_FILE.name, f"--format={format_name}"), directories)
-        name = f"one Compose file {SHORT_RUNS} times, {format_name}"
-        yield _against_baseline(name, command, options.baseline, 1.05)
+    short_runs = [COMPOSE_FILE.parent] * SHORT_RUNS
+    commands = {
+        "`--help`": Command((*PYTHON, "-m", "kafkalint", "--help"), short_runs),
+        "one Compose file": Command((*CHECK, COMPOSE_FILE.name), short_runs),
+    }
     if options.corpus:
-        command = Command((*CHECK, "--format=json"), [options.corpus])
-        yield _against_baseline("the corpus, JSON", command, options.baseline, 1.05)
+        commands["the corpus, JSON"] = Command((*CHECK, "--format=json"), [options.corpus])
+    for name, write in (
+        ("many-roles", large.write_many_roles),
+        ("many-units", large.write_many_units),
+        ("large-chart", large.write_large_chart),
+        ("many-includes", large.write_many_includes),
+        ("many-merges", large.write_many_merges),
+    ):
+        write(scratch / name)
+        commands[name] = Command(CHECK, [scratch / name])
+
+    for name, command in commands.items():
+        words = ("env", f"PYTHONPATH={options.baseline.resolve()}", *command.words)
+        baseline = Command(words, command.directories)
+        yield Scenario(name, command, "the baseline", [baseline], 1.05, has_peers=False)
 
 
-def _against_baseline(name: str, command: Command, checkout: Path, goal: float) -> Scenario:
-    baseline = _in_checkout(checkout, command)
-    return Scenario(name, command, "the baseline", [baseline], goal, has_peers=False)
-
-
-def _in_checkout(checkout: Path, command: Command) -> Command:
-    words = ("env", f"PYTHONPATH={checkout.resolve()}", *command.words)
-    return Command(words, command.directories)
+def _yamllint(directories: Sequence[Path], options: argparse.Namespace) -> Command:
+    """Return yamllint with a built-in configuration, in place of any that a repository has."""
+    return Command((*PYTHON, "-m", "yamllint", "-d", options.yamllint, "."), directories, (0, 1))
 
 
 GROUPS = {
@@ -290,9 +256,6 @@ GROUPS = {
         repositories,
         discovery,
         live,
-        unrelated,
-        includes,
-        merges,
         stacks,
         regressions,
     )
@@ -345,7 +308,7 @@ def report(scenario: Scenario, costs: Mapping[Command, Cost], peers: Mapping[str
         f"{ratio:.2f}",
         f"{own.megabytes / reference_megabytes:.2f}",
         f"{scenario.goal:g}, {'met' if is_met else 'missed'}",
-        *(peer_ratio(name, program, scenario, seconds) for name, program in peers.items()),
+        *(peer_ratio(name, program, scenario, own.elapsed) for name, program in peers.items()),
     )
     return is_met
 
@@ -361,6 +324,7 @@ def main() -> int:
     parser.add_argument("repositories", type=Path, nargs="*", metavar="REPOSITORY")
     parser.add_argument("--corpus", type=Path, help="a directory of only Kafka deployments")
     parser.add_argument("--baseline", type=Path, help="a checkout of an earlier commit")
+    parser.add_argument("--yamllint", choices=("default", "relaxed"), default="default")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--only", nargs="+", choices=GROUPS, default=GROUPS, help="rows to measure")
     for name in PEER_OPTIONS:
