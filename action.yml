@@ -44,7 +44,7 @@ inputs:
     default: ""
   var-file:
     description: >-
-      File of NAME=value lines with values for variables that the files leave open. If Git does
+      File of NAME=value lines with values of variables, which override those in the files. If Git does
       not track it, a pull request gets only its short words, numbers, versions and addresses.
     default: ""
   allow-incomplete:
@@ -74,7 +74,7 @@ inputs:
       a job of the same pull request runs code of an author who must not influence the check.
     default: "false"
   token:
-    description: Token for the comment. Needs the permission pull-requests - write; empty for none.
+    description: "Token for the comment, which needs `pull-requests: write`; empty for no comment."
     default: ${{ github.token }}
 
 outputs:
