@@ -29,12 +29,22 @@ nav:
       - guides/access.md
       - guides/editors.md
       - Custom rules: writing-a-rule.md
+  - Troubleshooting: troubleshooting.md
   - Reference:
-      - reference/commands.md
-      - reference/configuration.md
+      - reference/report.md
       - reference/requirements.md
       - Rules: rules/index.md
+      - reference/clusters.md
+      - reference/fix.md
+      - reference/accepting.md
+      - Command line: reference/commands.md
+      - reference/configuration.md
       - reference/rule-files.md
+      - reference/python.md
+      - reference/versions.md
+      - reference/tested.md
+      - speed.md
+  - Inputs:
       - reference/inputs.md
       - reference/self-managed.md
       - reference/machines.md
@@ -42,16 +52,21 @@ nav:
       - reference/kubernetes.md
       - reference/rendered.md
       - Terraform and Pulumi outputs: reference/outputs.md
-      - reference/live.md
+  - Changes:
+      - reference/action.md
       - reference/pull-requests.md
       - reference/changes.md
       - reference/upgrades.md
-      - reference/tested.md
+  - Running clusters:
+      - reference/live.md
+      - reference/connections.md
   - Development:
       - Contributing: CONTRIBUTING.md
-      - architecture.md
-      - Kafka's settings: kafka-settings.md
-      - speed.md
+      - dev/architecture.md
+      - dev/recipes.md
+      - dev/built-in-rules.md
+      - dev/releases.md
+      - Kafka's settings: dev/kafka-settings.md
 validation:
   omitted_files: ignore  # the pages of rules are linked from rules/index.md
   absolute_links: warn

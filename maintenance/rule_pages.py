@@ -1,4 +1,4 @@
-"""A hook of mkdocs: pages that are made from rules and requirements."""
+"""A hook of mkdocs: the pages that are made from the rules."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from mkdocs.structure.pages import Page
 
 from kafkalint.cli.pages.rule_page import example_texts
 from kafkalint.core.environments import ENVIRONMENTS
-from kafkalint.engine import requirements
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.reporters.prose import markdown
@@ -22,7 +21,7 @@ BESIDE = (
     "schemas/config.schema.json",
     "CONTRIBUTING.md",
     "SECURITY.md",
-    "action.yml",
+    "CHANGELOG.md",
 )
 """Files of the repository that pages link to."""
 _SYNTAX = {"yml": "yaml", "tf": "hcl"}
@@ -42,28 +41,14 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
-    """Insert the requirements, and point links into and out of docs/ at this site."""
+    """Point links into and out of docs/ at this site."""
     if page.file.src_uri in BESIDE:
         markdown = markdown.replace("](docs/", "](")
+    markdown = markdown.replace("../rules/README.md", "rules/index.md")
     for name in BESIDE:
         markdown = markdown.replace(f"../{name}", name)
     # GitHub renders the Markdown inside this element; Python-Markdown needs the attribute.
-    markdown = markdown.replace("<details>", "<details markdown>")
-    if page.file.src_uri == "reference/requirements.md":
-        return "\n\n".join([markdown, *_requirements()])
-    return markdown
-
-
-def _requirements() -> Iterator[str]:
-    yield "## The nine requirements"
-    for requirement in requirements.load().values():
-        sections = ", ".join(f"§{section}" for section in requirement.guide)
-        rules = ", ".join(f"[{rule}](../rules/{rule}.md)" for rule in requirement.rules)
-        yield f"### {requirement.title}"
-        yield f"`{requirement.id}` · guide {sections}"
-        yield requirement.why
-        yield f"- **Met:** {requirement.met}\n- **Not met:** {requirement.not_met}"
-        yield f"Rules: {rules}"
+    return markdown.replace("<details>", "<details markdown>")
 
 
 def _list(rules: list[Rule]) -> Iterator[str]:

@@ -1,4 +1,15 @@
-"""The commands with which a text report ends."""
+"""The commands with which a text report ends.
+
+They repeat the user's paths and options, so that they can be pasted. The first that applies is:
+
+1. For an incomplete audit in which nothing fails, the command of the first notice.
+2. If one of several clusters is not ready or is unconfirmed, the audit of that cluster alone.
+3. For an unmet requirement, `fix --new` and `explain REQUIREMENT`; for a running cluster `plan`,
+   unless the platform places replicas itself or nodes must be restored first.
+4. `fix`, if it has an edit for a reported finding.
+5. For another finding that fails the run, `fix --new` if that resolves it, or else `explain RULE`.
+6. `fix --select monitoring`, if the files have no alerts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Regular expressions that are compiled on first use; docs/speed.md gives the saving."""
+"""Regular expressions that are compiled on first use, which shortens the start-up."""
 
 from __future__ import annotations
 

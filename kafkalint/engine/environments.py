@@ -1,4 +1,10 @@
-"""Detection of a cluster's environment for `--env auto`."""
+"""Detection of a cluster's environment for `--env auto`.
+
+The strictest environment with evidence wins. Evidence is a word in the path, in a variable such as
+`environment` or in the workspace (`workspace.environment_files` lists the words), a cluster's name
+without `kafka`, `msk` and `cluster` (so `kafka-dev` counts, and `dev-tools` does not), and signs
+that containers run on servers. The paths of alerts and topics are no evidence.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,18 @@
 
 The text report prints the entries of an `Outline` and then its summary. Markdown and HTML start
 with the summary. Its texts are not escaped for any format.
+
+Entries are grouped by cluster (`readiness.worst_first`) and ordered by `ordering.priority`. So that
+the worst fits on a screen, the default report folds them; `--full`, JSON and SARIF do not:
+
+- The same problem of several subjects is one entry that shows the worst (`_entries`), and a finding
+  that clusters share is printed once.
+- Findings with one cause share a fix, and those that need three brokers first are steps of one
+  entry, unless they are more severe (`_causes`).
+- An entry that an earlier cluster has in the same words takes one line, unless it is about serious
+  breakage (`_copies`).
+- A medium finding takes one line while others fail the check, unless something does not work. Low
+  findings are only counted, unless they fail the run.
 """
 
 from __future__ import annotations

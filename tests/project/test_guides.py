@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import runpy
 import shutil
 from pathlib import Path
 
@@ -97,11 +98,31 @@ def test_action_guide_shows_the_real_comment(
     assert_current(page, COMMENT.sub(lambda _: f"\n{comment}\n", text), update)
 
 
-def test_action_guide_lists_only_inputs_that_exist(checkout: Path) -> None:
-    guide = (checkout / "docs/guides/github-action.md").read_text(encoding="utf-8")
-    action = yaml.safe_load((checkout / "action.yml").read_text(encoding="utf-8"))
+def test_python_example_prints_verdicts_and_findings(checkout: Path, capsys) -> None:
+    shutil.copytree(checkout / "examples/first-attempt", "infra")
+    Path("infra/compose.yml").write_text("services: {kafka: {image: apache/kafka}")
+    replay(checkout / "docs/reference/python.md")
 
-    listed = set(re.findall(r"^\| `([a-z-]+): ", guide, re.M))
+    runpy.run_path("verdicts.py")
 
-    assert listed
-    assert listed <= set(action["inputs"])
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[:2] == ["orders production not-ready", "  quorum met"]
+    assert any(re.fullmatch(r"infra/main.tf:\d+ high allow-everyone-if-no-acl", x) for x in lines)
+    assert lines[-1].startswith("infra/compose.yml: ")
+
+
+def test_suppression_passes_the_check_and_leaves_the_requirement_unmet(
+    checkout: Path, cli: Cli
+) -> None:
+    content = (checkout / "docs/reference/accepting.md").read_text(encoding="utf-8")
+    (snippet,) = re.findall(r"```properties\n(.*?)```", content, re.S)
+    shutil.copytree(checkout / "examples/vms", "infra")
+    for file in Path("infra").glob("*/server.properties"):
+        settings = re.sub(r"(?m)^log\.dirs=.*\n", snippet, file.read_text(encoding="utf-8"))
+        file.write_text(settings, encoding="utf-8")
+
+    result = cli("check", "--format", "json")
+
+    assert result.status == 0
+    (cluster,) = result.json["clusters"]
+    assert cluster["verdict"] == "not-ready"

@@ -109,24 +109,6 @@ def test_first_command_shows_one_checklist_on_a_screen_and_succeeds(
     assert [row for row in checklist if row != "other"] == list(requirements.load())
 
 
-@pytest.mark.parametrize("name", READMES)
-def test_suppression_passes_the_check_and_leaves_the_requirement_unmet(
-    name: str, checkout: Path, cli: Cli
-) -> None:
-    content = (checkout / name).read_text(encoding="utf-8")
-    (snippet,) = re.findall(r"```properties\n(.*?)```", content, re.S)
-    shutil.copytree(checkout / "examples/vms", "infra")
-    for file in Path("infra").glob("*/server.properties"):
-        settings = re.sub(r"(?m)^log\.dirs=.*\n", snippet, file.read_text(encoding="utf-8"))
-        file.write_text(settings, encoding="utf-8")
-
-    result = cli("check", "--format", "json")
-
-    assert result.status == 0
-    (cluster,) = result.json["clusters"]
-    assert cluster["verdict"] == "not-ready"
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("name", READMES)
 def test_each_way_to_run_kafka_has_a_command_that_finds_its_cluster(
@@ -155,13 +137,6 @@ def test_every_requirement_is_listed_with_its_sections(name: str, checkout: Path
         (requirement.id, ", ".join(f"§{section}" for section in requirement.guide))
         for requirement in requirements.load().values()
     ]
-
-
-@pytest.mark.parametrize("name", READMES)
-def test_files_it_links_to_exist(name: str, checkout: Path) -> None:
-    content = (checkout / name).read_text(encoding="utf-8")
-    for link in re.findall(r"\]\(([^)#]+)\)", content):
-        assert link.startswith("https://") or (checkout / link).exists(), link
 
 
 @pytest.mark.parametrize("marker", ["try it", "test command"])

@@ -1,4 +1,9 @@
-"""Compares the systemd unit and the Ansible tasks of a node, of which rules read only parts."""
+"""Compares the systemd unit and the Ansible tasks of a node, of which rules read only parts.
+
+The tasks are those of the play itself, of the roles that have a node's settings or unit, of roles
+such as `kafka_disks` (but not `kafka_ui`), and any other that manages disks or names a data
+directory. They are compared as they are rendered for each host.
+"""
 
 from __future__ import annotations
 

@@ -4,7 +4,7 @@
     # kafkalint: ignore-block[rule-id] the reason          the same, with all that is indented below
     # kafkalint: ignore-file[rule-id] the reason           anywhere in the file
 
-A requirement, `guide`, a group of rules or `*` can stand for an id. With `until 2027-01-31` in the
+A requirement, `guide`, a group of rules or `*` can stand for an id. With `until 2099-01-31` in the
 reason, the comment counts up to that day. A comment works at the input that supplies the offending
 value, at its use, and on the call of a Terraform module.
 """

@@ -1,4 +1,10 @@
-"""Conversion of CloudWatch data points to the state that they prove."""
+"""Conversion of CloudWatch data points to the state that they prove.
+
+A missing data point never counts as zero. So a count is a lower bound unless every broker or group
+has data, and zero offline partitions needs an active controller in the same minute. "No active
+controller" needs a zero from every broker in two consecutive minutes, and is unknown with KRaft,
+whose controllers are not brokers.
+"""
 
 from __future__ import annotations
 
