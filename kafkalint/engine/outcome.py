@@ -1,7 +1,16 @@
 """The outcome of a run: the verdicts, the exit status and the heading of the report.
 
 They follow from a report and its `PassConditions`, and are decided nowhere else. Reporters choose
-the words for them.
+the words for them. docs/reference/report.md describes them for users. The first that applies wins:
+
+- Verdict: not ready for a serious finding, or for a requirement that is not met in production;
+  unconfirmed for one that is unknown in production; ready.
+- Exit status: a failing finding, or a cluster that `require_ready` finds not ready; a crash; an
+  incomplete audit, or readiness that `require_ready` cannot confirm; success.
+- Heading of an audit: no cluster; a cluster that is not ready, of production if there is any; a
+  failing finding; an incomplete audit, even if that is allowed; a deployment that was omitted
+  outside production; a failure of `require_ready`; the worst verdict.
+- Heading of a change: a status other than 0; harm; a part that was not evaluated; notes; passed.
 """
 
 from __future__ import annotations

@@ -10,4 +10,13 @@ model as files. The client permits only read requests. Only `canary.py` writes, 
 imports it. Dedicated controllers get one DescribeConfigs request each, with their own client
 settings. `model/facts/tool_options.py` chooses the client settings of printed commands by the
 permissions that they need.
+
+kafka-python only supplies the protocol's messages, including those of PLAIN, SCRAM and OAUTHBEARER.
+Sockets, TLS, deadlines, the SASL exchange and routing are in this package, so that it can report
+the step at which a connection fails.
+
+Only the canary uses confluent-kafka, the client that applications use. librdkafka has no requests
+for the metadata quorum, log directories or running reassignments. confluent-kafka also keeps one
+synonym per setting name, so that a dynamic value hides the static one. It fails on unknown ACL
+types, and aborts the process on some malformed responses.
 """

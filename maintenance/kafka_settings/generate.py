@@ -2,7 +2,7 @@
 
     python maintenance/kafka_settings/generate.py [--cache DIRECTORY]
 
-This is one of the steps under "Adding a Kafka release" in CONTRIBUTING.md.
+This is one of the steps under "Adding a Kafka release" in docs/dev/releases.md.
 
 It needs `mvn` and JDK 17. Maven stores the jars in its local repository, and the class paths and
 answers are cached outside the checkout. Each minor version in schemas/data/kafka/releases.json is

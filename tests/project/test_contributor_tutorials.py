@@ -1,7 +1,7 @@
 """The code in the contributor tutorials works when it is applied to a copy of the project.
 
 A code block with a `title` is added to that file, a `diff` block is applied, and each line of an
-`sh` block is a pytest command that must pass.
+`sh` block is a pytest or Python command that must pass. A `text` block is a part of their output.
 """
 
 from __future__ import annotations
@@ -18,8 +18,9 @@ from pathlib import Path
 import pytest
 from transcripts import BLOCK
 
-PAGES = ("CONTRIBUTING.md", "docs/reference/rule-files.md")
+PAGES = ("CONTRIBUTING.md", "docs/dev/recipes.md", "docs/dev/built-in-rules.md")
 SECTION = re.compile(r"^## (?P<heading>.*?)\n(?P<text>.*?)(?=^## |\Z)", re.M | re.S)
+LINE_IN_CODE = re.compile(r"(?<=\.py):\d+")
 TUTORIALS = {
     section["heading"]: section["text"]
     for page in PAGES
@@ -37,7 +38,7 @@ def project(checkout: Path, tmp_path: Path) -> Path:
     return tmp_path
 
 
-def run_in(project: Path, *command: str, stdin: str = "") -> None:
+def run_in(project: Path, *command: str, stdin: str = "") -> str:
     result = subprocess.run(
         command,
         cwd=project,
@@ -47,6 +48,7 @@ def run_in(project: Path, *command: str, stdin: str = "") -> None:
         check=False,
     )
     assert result.returncode == 0, (result.stdout + result.stderr).decode(errors="replace")
+    return result.stdout.decode(errors="replace")
 
 
 def apply_tutorial(project: Path, heading: str) -> list[str]:
@@ -58,7 +60,7 @@ def apply_tutorial(project: Path, heading: str) -> list[str]:
             commands += text.splitlines()
         elif block["language"] == "diff":
             run_in(project, "git", "apply", stdin=text)
-        else:
+        elif block["language"] != "text":
             assert block["file"], f"this block needs its path as a title:\n{text}"
             with (project / block["file"]).open("a", encoding="utf-8", newline="") as file:
                 file.write(text)
@@ -71,8 +73,15 @@ def test_tutorial_passes_its_tests(heading: str, project: Path) -> None:
     commands = apply_tutorial(project, heading)
 
     assert commands
+    output = ""
     for command in commands:
-        run_in(project, sys.executable, "-m", *shlex.split(command))
+        program, *arguments = shlex.split(command)
+        module = () if program == "python" else ("-m", program)
+        output += run_in(project, sys.executable, *module, *arguments)
+
+    for block in BLOCK.finditer(TUTORIALS[heading]):
+        if block["language"] == "text":
+            assert LINE_IN_CODE.sub("", block["text"].strip()) in LINE_IN_CODE.sub("", output)
 
 
 @pytest.mark.conformance

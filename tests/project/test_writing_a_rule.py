@@ -56,8 +56,18 @@ def test_findings_of_a_new_rule_fail_no_check(cli: Cli, directory: Path) -> None
     assert f"· {file.name} · new rule, fails no check yet" in " ".join(result.stdout.split())
 
 
-def test_order_of_keys_is_documented() -> None:
-    assert " ".join(KEYS) in " ".join(DOCUMENT.split())
+def test_every_key_is_documented(checkout: Path) -> None:
+    pages = DOCUMENT + (checkout / "docs/dev/built-in-rules.md").read_text(encoding="utf-8")
+    schema = checked_yaml.schema("rule")
+    parts = (
+        schema,
+        schema["properties"]["problems"]["additionalProperties"],
+        schema["$defs"]["fix"],
+        schema["$defs"]["example"],
+    )
+    keys = {key for part in parts for key in part["properties"]}
+
+    assert {key for key in keys if f"`{key}`" not in pages} == set()
 
 
 @pytest.mark.parametrize("name", sorted({*FUNCTIONS, *METHODS}))

@@ -1,4 +1,4 @@
-"""Built-in rules keep to the limits in "Choosing a severity" of docs/reference/rule-files.md."""
+"""Built-in rules keep to the limits in "Choosing a severity" of docs/dev/built-in-rules.md."""
 
 from __future__ import annotations
 
