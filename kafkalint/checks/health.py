@@ -77,12 +77,14 @@ _LISTING_OPTIONS = {
 
 @check
 def broker_state(node: Node) -> Problems:
-    """Yield a problem if the broker hangs or is down, alone or with its whole rack."""
+    """Yield a problem if the broker hangs, is cut off, or is down alone or with its whole rack."""
     status = running_cluster.broker_status(node)
     if status == "hung":
         yield Problem("hung", node.is_up.origins)
     elif status == "unreachable":
         yield unknown(phrase("live.unreachable"), node.anchor)
+    elif node.cluster.running and broker_id(node) in node.cluster.running.cut_off:
+        yield Problem("cut-off", node.is_up.origins)
     if node.is_up.need():
         return
     down = _down_together(node)

@@ -9,7 +9,10 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import all_of, unknown
 from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Checklist, Status
+from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes, unseen_topics
 from kafkalint.model.facts.availability.running_losses import Loss, losses
@@ -43,19 +46,27 @@ TABLE_HEAD = (
 )
 
 
-def summary(cluster: Cluster, checklist: Checklist) -> list[tuple[str, Status, str]]:
+def summary(report: Report, cluster: Cluster) -> list[tuple[str, Status, str]]:
     """Return a label, a status and the worst effect for the loss of a broker, and of a zone.
 
     Unknown effects are left out, and two losses with the same effect share an item.
     """
     if not brokers(cluster):
         return []
-    effects = dict(_worst_effects(cluster, checklist))
-    known = {name: effect for name, effect in effects.items() if effect[0] is not Status.UNKNOWN}
+    effects = dict(_worst_effects(cluster, report.checklist_of(cluster)))
+    unproven = {Status.UNKNOWN}
+    if cluster.running and any(map(_is_broken_listener, report.findings_of(cluster))):
+        unproven.add(Status.MET)  # Its broker is in sync, but may be of no use as a leader.
+    known = {name: effect for name, effect in effects.items() if effect[0] not in unproven}
     if len(known) == len(effects) and len(set(known.values())) == 1:
         _, wider_failure = known
         return [(localize(_LABEL_WITH_BROKER[wider_failure]), *known[wider_failure])]
     return [(localize(_LABEL[name]), *effect) for name, effect in known.items()]
+
+
+def _is_broken_listener(finding: Finding) -> bool:
+    is_about_listener = finding.rule.kind == "endpoint" or finding.rule.group == "listeners"
+    return is_about_listener and finding.impact == "broken" and finding.severity >= Severity.HIGH
 
 
 def _worst_effects(cluster: Cluster, checklist: Checklist) -> Iterator[tuple[str, _Effect]]:

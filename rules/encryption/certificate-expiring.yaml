@@ -3,7 +3,7 @@ title: Certificate has expired or expires soon
 impact: outage
 severity: {production: medium, test: low, development: off}
 for: endpoint
-when: endpoint.shows_certificate && has(endpoint.days_left)
+when: has(endpoint.days_left)
 check: encryption.tls.served_expiry
 guide: "6"
 references:

@@ -67,6 +67,18 @@ problems:
         Also check any proxy in front of it. Take a thread dump before you restart it, and stop no
         other broker until it is in sync again.
       platforms: *services
+  cut-off:
+    title: Broker is cut off from the controllers
+    message: "{broker.name} {answers|answer} clients, but {does|do} not follow the metadata log."
+    why: >-
+      The controllers fence a broker that they do not hear from, and it cannot know that. It keeps
+      reporting its old leaders and in-sync replicas, to clients and to this audit.
+    fix:
+      summary: Restore the connection from {broker.name} to the controllers
+      note: >-
+        Check the network, its list of controllers, and the certificates and credentials of the
+        controller listener. Stop no other broker until it is in sync again.
+      platforms: *services
 ko:
   title: 브로커가 다운되었습니다
   why: >-
@@ -109,6 +121,15 @@ ko:
         summary: "{broker.name}에 긴 GC 중단이나 디스크 지연이 있는지 확인합니다"
         note: 앞단의 프록시도 확인하십시오. 재시작 전에 스레드 덤프를 남기고, 다시 동기화될 때까지 다른 브로커를 멈추지 마십시오.
         platforms: *ko-services
+    cut-off:
+      title: 브로커와 컨트롤러의 연결이 끊겼습니다
+      message: 브로커({broker.name})가 클라이언트에는 응답하지만 메타데이터 로그를 따라가지 않습니다.
+      why: >-
+        컨트롤러는 응답이 없는 브로커를 펜싱하지만 브로커는 이를 알 수 없습니다. 클라이언트와 이 점검에 예전 리더와 ISR을 계속 알려 줍니다.
+      fix:
+        summary: "{broker.name}에서 컨트롤러로 가는 연결을 복구합니다"
+        note: 네트워크, 컨트롤러 목록, 컨트롤러 리스너의 인증서와 자격 증명을 확인하십시오. 다시 동기화될 때까지 다른 브로커를 멈추지 마십시오.
+        platforms: *ko-services
 examples:
   - bad: snapshot.yaml
     name: partitions refer to a broker that is not registered
@@ -136,6 +157,17 @@ examples:
       brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}]
       refusals:
         - {call: Connect, scope: broker 2, kind: timeout, error: accepts connections but does not answer}
+  - bad: snapshot.yaml
+    name: the last fetch from the quorum was two minutes ago
+    finds: ["broker 2 [cut-off]"]
+    text: |
+      brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}]
+      quorum:
+        leader: 101
+        epoch: 4
+        high_watermark: 900
+        voters: [{id: 101, last_fetch_ms: 1700000120000}]
+        observers: [{id: 1, last_fetch_ms: 1700000120000}, {id: 2, last_fetch_ms: 1700000000000}]
   - undecided: snapshot.yaml
     name: a firewall may drop the connection
     text: |

@@ -40,5 +40,5 @@ def test_unclean_election_loses_nothing_with_one_broker() -> None:
     )
 
     cluster = report.clusters[0]
-    _, _, effect = _losses.summary(cluster, report.checklist_of(cluster))[0]
+    _, _, effect = _losses.summary(report, cluster)[0]
     assert effect == "reads and writes continue"

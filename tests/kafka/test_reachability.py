@@ -7,9 +7,6 @@ client's error.
 
 from __future__ import annotations
 
-import contextlib
-import socket
-import threading
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -17,6 +14,7 @@ import pytest
 import yaml
 from confluent_kafka import Producer
 from harness.cluster import FAST_SETTINGS, Cluster, Node, properties_text, wait_until
+from harness.forwarding import PortForwarder
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
 from harness.pytest_support import add_to_summary
@@ -124,39 +122,6 @@ def broker_properties(case: Case) -> dict[str, str]:
     return {**settings, **FAST_SETTINGS}
 
 
-class PortForwarder:
-    """A TCP forwarder from a host port to a container port, like Docker's published ports."""
-
-    def __init__(self, port: int, target: int) -> None:
-        self._target = target
-        self._listening = socket.create_server((LOOPBACK, port))
-        threading.Thread(target=self._serve, daemon=True).start()
-
-    def _serve(self) -> None:
-        while True:
-            try:
-                client, _ = self._listening.accept()
-                broker = socket.create_connection((CONTAINER, self._target))
-            except OSError:  # closed
-                return
-            for sockets in ((client, broker), (broker, client)):
-                threading.Thread(target=_forward, args=sockets, daemon=True).start()
-
-    def close(self) -> None:
-        with contextlib.suppress(OSError):  # Some systems cannot shut down a listening socket.
-            self._listening.shutdown(socket.SHUT_RDWR)
-        self._listening.close()
-
-
-def _forward(source: socket.socket, sink: socket.socket) -> None:
-    """Copy bytes until either side closes. Each thread closes the socket that it reads."""
-    with source, contextlib.suppress(OSError):
-        while data := source.recv(65536):
-            sink.sendall(data)
-    with contextlib.suppress(OSError):
-        sink.shutdown(socket.SHUT_RDWR)
-
-
 def produce(bootstrap: str, protocol: str, error: str) -> str:
     """Produce a record; return "" if it is delivered, or the client error containing `error`."""
     errors: list[str] = []
@@ -191,7 +156,7 @@ def client_error(case: Case) -> str:
     published, target = map(int, case.ports.strip('"').split(":"))
     if case.client_location == "app":
         return produce(f"{CONTAINER}:{INSIDE}", case.protocol, case.error)
-    forwarder = PortForwarder(published, target)
+    forwarder = PortForwarder((LOOPBACK, published), (CONTAINER, target))
     try:
         return produce(f"{LOOPBACK}:{published}", case.protocol, case.error)
     finally:

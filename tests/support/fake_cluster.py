@@ -114,6 +114,15 @@ def page(*topics: Any, next_cursor: tuple[str, int] | None = None) -> Any:
     return schema(topics=list(topics), next_cursor=cursor)
 
 
+def _metadata_topic(name: str) -> Any:
+    """Return a topic of a Metadata response, with one partition as `partition` returns it."""
+    schema = response_class("Metadata").MetadataResponseTopic
+    first = schema.MetadataResponsePartition(
+        partition_index=0, leader_id=1, replica_nodes=[1], isr_nodes=[1]
+    )
+    return schema(error_code=0, name=name, partitions=[first])
+
+
 class FakeCluster:
     """A cluster of fake brokers with the IDs 1 to `size`.
 
@@ -181,7 +190,7 @@ class FakeCluster:
             ],
             cluster_id=CLUSTER_ID,
             controller_id=1,
-            topics=[],
+            topics=[_metadata_topic(wanted.name) for wanted in request.topics or ()],
         )
 
     def _describe_cluster(self, request: Any) -> Any:
@@ -235,15 +244,18 @@ class FakeCluster:
         topic = schema.TopicData
         partition = topic.PartitionData
         voter = partition.ReplicaState
-        state = voter(replica_id=1, log_end_offset=10)
+        leader, *observers = (
+            voter(replica_id=broker.number, log_end_offset=10, last_fetch_timestamp=10**12)
+            for broker in self.brokers
+        )
         quorum = partition(
             partition_index=0,
             error_code=0,
             leader_id=1,
             leader_epoch=2,
             high_watermark=10,
-            current_voters=[state],
-            observers=[],
+            current_voters=[leader],
+            observers=observers,
         )
         topics = [topic(topic_name="__cluster_metadata", partitions=[quorum])]
         return schema(error_code=0, topics=topics, nodes=[])

@@ -107,11 +107,11 @@ def _covers(spec: Field, host: Value[str]) -> Value[bool]:
     origins = (*host.origins, field.place)
     if not _NAME.fullmatch(pattern):
         return unknown(host.reason or phrase("unknown.placeholder", text=pattern), *host.origins)
-    if any(_may_match(name, pattern) for name in names):
+    if any(may_match(name, pattern) for name in names):
         return known(True, *origins)
     is_complete = not field.is_open and all(map(_NAME.fullmatch, names))
     # Some issuers add the common name to the alternative names.
-    may_get_name = _may_match(spec.get("commonName").word, pattern)
+    may_get_name = may_match(spec.get("commonName").word, pattern)
     if not is_complete or may_get_name or not spec.get("literalSubject").is_absent:
         return unknown(phrase("security.issued-names"), field.place)
     return known(False, *origins)
@@ -124,7 +124,7 @@ def _address(text: str) -> str:
         return ""
 
 
-def _may_match(name: str, host: str) -> bool:
+def may_match(name: str, host: str) -> bool:
     """Return whether a name may match a host, in which `*` stands for a part that names a node."""
     name_labels = (_address(name) or name.lower()).split(".")
     host_labels = (_address(host) or host.rstrip(".")).split(".")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -17,7 +17,7 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent
 from kafkalint.core.visible import visible
-from kafkalint.engine import requirements
+from kafkalint.engine import node_findings, requirements
 from kafkalint.fixes.cluster_commands import with_connection
 from kafkalint.fixes.plan import growth
 from kafkalint.fixes.plan.placement import RESERVED_DISK_PERCENT, Move
@@ -25,7 +25,7 @@ from kafkalint.fixes.plan.procedure import Plan
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Partition, Running
 from kafkalint.model.facts.availability.controller_discovery import omits_voters
-from kafkalint.model.facts.availability.stopping import restart_order
+from kafkalint.model.facts.availability.stopping import NodeFinding, restart_order
 from kafkalint.model.facts.health.running_cluster import (
     broker_load,
     count_partitions,
@@ -127,7 +127,8 @@ def _readme(
     load = broker_load(plan.cluster)
     moves = plan.placement.moves
     nodes = sorted(brokers(plan.cluster), key=broker_id)
-    order = restart_order(plan.cluster)
+    broken = node_findings.find(plan.cluster, crashes=[])  # The audit has reported any crash.
+    order = restart_order(plan.cluster, broken)
     cluster_id = plan.cluster.metadata.get("cluster.id", absent()).or_else("CLUSTER_ID")
     return environment.get_template("README.md.jinja").render(
         vars(plan),
@@ -144,6 +145,7 @@ def _readme(
         can_convert_quorum=versions.at_least(kafka_version(plan.cluster), "4.1").is_true,
         cluster_id=visible(shell_words.quote(cluster_id)),
         restart_order=[broker_id(node) for node in order],
+        can_stop=partial(_can_stop_command, broken),
         omitting_voters=[broker_id(node) for node in order if omits_voters(node)],
         marker=_MARKER,
         next_step=partial(next, itertools.count(1)),
@@ -160,6 +162,13 @@ def _readme(
         replicas=_replicas_after(moves, load.replicas),
         leaders=_leaders_after(moves, load.preferred),
     )
+
+
+def _can_stop_command(findings: Iterable[NodeFinding], repaired: Collection[str]) -> str:
+    """Return the check before a restart that repairs these rules, or "rule/code", on each node."""
+    names = sorted({finding.name for finding in findings if finding.matches(repaired)})
+    options = [f"--except-rule {name}" for name in names]
+    return " ".join(["can-stop --wait 600", *options, '"$ID"'])
 
 
 class _ClientFiles(NamedTuple):

@@ -151,6 +151,17 @@ def resolve(address: Address, seconds: float) -> list[Any]:
 _UNRESOLVED: dict[Address, str] = {}
 
 
+def is_unresolved(address: Address) -> bool:
+    """Return whether `resolve` has failed for an address, so that no connection can be made."""
+    return (address.via or address) in _UNRESOLVED
+
+
+def forget_addresses() -> None:
+    """Empty the caches of `resolve`. Call it only between two readings of a cluster."""
+    _UNRESOLVED.clear()
+    _DNS_CACHE.clear()
+
+
 def _look_up(host: str, port: int) -> list[Any]:
     """Resolve a host, keeping the first result even if lookups race, to prevent DNS rebinding."""
     if (host, port) not in _DNS_CACHE:

@@ -27,6 +27,7 @@ from kafkalint.network.read_only_client import (
     enum_name,
     refusal,
 )
+from kafkalint.readers.live.model.liveness import last_fetch_times
 from kafkalint.readers.live.snapshot import (
     Broker,
     Config,
@@ -138,6 +139,7 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
     if reader.seconds_left > 2 * QUORUM_RECHECK_SECONDS:
         reached = {broker.id for broker in cluster.brokers or ()}
         quorum = _with_confirmed_voters(reader, quorum, reached)
+        quorum = _with_listed_brokers(reader, quorum, reached)
     return Snapshot(quorum=quorum)
 
 
@@ -162,6 +164,20 @@ def _with_confirmed_voters(reader: Reader, quorum: Quorum, reached: Set[int]) ->
         for voter in quorum.voters:
             if (voter.last_fetch_ms or 0) > start_ms + FETCH_WAIT_MS:
                 unconfirmed.discard(voter.id)
+    return quorum
+
+
+def _with_listed_brokers(reader: Reader, quorum: Quorum, reached: Set[int]) -> Quorum:
+    """Describe the quorum until it lists every reached broker, or they are overdue.
+
+    A new leader knows no observers until each has found it.
+    """
+    deadline = time.monotonic() + QUORUM_RECHECK_SECONDS
+    while quorum.observers and time.monotonic() < deadline:
+        if reached <= last_fetch_times(quorum).keys():
+            break
+        time.sleep(QUORUM_POLL_SECONDS)
+        quorum = _describe_quorum(reader)
     return quorum
 
 

@@ -56,7 +56,7 @@ def _risks(report: Report, cluster: Cluster) -> Iterator[str]:
         return
     if exposure := _outline.exposed_listeners(cluster):
         yield exposure
-    for label, _, effect in _losses.summary(cluster, report.checklist_of(cluster)):
+    for label, _, effect in _losses.summary(report, cluster):
         yield f"{label}: {effect}"
 
 

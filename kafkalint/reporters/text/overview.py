@@ -68,7 +68,7 @@ def canary(cluster: Cluster, paint: Paint) -> Iterator[str]:
 
 def loss_summary(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
     """Yield what the loss of a broker and of a zone does, as far as it is known."""
-    for label, status, effect in _losses.summary(cluster, report.checklist_of(cluster)):
+    for label, status, effect in _losses.summary(report, cluster):
         yield from paint.wrap(Text(f"{label}: ") + paint.text(effect, status), 0, 2)
 
 

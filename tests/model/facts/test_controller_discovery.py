@@ -22,7 +22,7 @@ def cluster_with(key: str, value: str) -> Cluster:
 
 def effects_of_losses(report: Report) -> str:
     (cluster,) = report.clusters
-    return " ".join(text for _, _, text in _losses.summary(cluster, report.checklist_of(cluster)))
+    return " ".join(text for _, _, text in _losses.summary(report, cluster))
 
 
 @pytest.mark.parametrize(

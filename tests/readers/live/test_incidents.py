@@ -91,9 +91,11 @@ def test_hung_broker_makes_further_losses_unknown() -> None:
 
 
 def test_losing_the_only_broker_stops_a_cluster_without_topics() -> None:
-    single_broker = cluster(brokers=BROKERS[:1], topics=())
-    assert _losses.summary(single_broker, {})[0][1:] == (Status.NOT_MET, "the cluster stops")
-    assert _losses.summary(cluster(topics=()), {})[0][1] is Status.MET
+    def effect(running: Cluster) -> tuple[Status, str]:
+        return _losses.summary(report(running), running)[0][1:]
+
+    assert effect(cluster(brokers=BROKERS[:1], topics=())) == (Status.NOT_MET, "the cluster stops")
+    assert effect(cluster(topics=()))[0] is Status.MET
 
 
 def test_defaults_stay_known_while_a_broker_is_down() -> None:

@@ -20,6 +20,7 @@ from kafkalint.model.facts import fact, failure_formulas, once, once_per_key
 from kafkalint.model.facts.availability.controller_discovery import discovery_doubt
 from kafkalint.model.facts.availability.ensemble import ensemble_left
 from kafkalint.model.facts.failure_formulas import FINE, OFFLINE, REFUSES
+from kafkalint.model.facts.health import migration
 from kafkalint.model.facts.health.partition_state import brokers_down
 from kafkalint.model.facts.health.running_cluster import (
     broker_load,
@@ -171,7 +172,8 @@ def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
     down = brokers_down(cluster)
     leaving = stopped - down
     lost = stopped | down
-    suspect = silent_brokers(cluster) - lost
+    doubtful = doubtful_brokers(cluster)
+    suspect = frozenset(doubtful) - lost
     for group in _groups_on(cluster, leaving):
         if group.part.leader == -1 or leaving.isdisjoint(group.part.in_sync):
             continue
@@ -181,8 +183,8 @@ def impacts(cluster: Cluster, stopped: frozenset[int]) -> Iterator[Impact]:
         if after is None:
             doubts = [phrase("loss.min-isr-unknown")]
         elif before == after and _may_depend_on(group, suspect, lost):
-            unreachable = sorted(suspect.intersection(group.part.replicas))
-            doubts = [phrase("loss.broker-unreachable", id=number) for number in unreachable]
+            holders = sorted(suspect.intersection(group.part.replicas))
+            doubts = [doubtful[number] for number in holders]
         is_unclean = group.unclean and after != group._replace(unclean=False).state(lost)
         yield Impact(group, before, after, tuple(doubts), is_unclean)
 
@@ -196,14 +198,28 @@ def _may_depend_on(group: PartitionGroup, brokers: frozenset[int], lost: frozens
     return group.state(lost) != group.state(lost | brokers)
 
 
-def silent_brokers(cluster: Cluster) -> frozenset[int]:
-    """Return the brokers that count as up, but did not serve the audit.
+@once
+def doubtful_brokers(cluster: Cluster) -> dict[int, Reason]:
+    """Return the brokers that count as up without proof that they work, and why.
 
     One that hangs or has just crashed stays in the ISR until its session expires. One with a wrong
     address or certificate for clients stays there for good, and can be elected leader.
     """
     running = cluster.running or Running()
-    return running.unreachable.union(running.unresponsive) - brokers_down(cluster)
+    down = brokers_down(cluster)
+    silent = running.unreachable.union(running.unresponsive) - down
+    reasons = {number: phrase("loss.broker-unreachable", id=number) for number in sorted(silent)}
+    unconfirmed = sorted(running.unconfirmed - silent - down)
+    stale = phrase("loss.metadata-unconfirmed", ids=", ".join(map(str, unconfirmed)))
+    return reasons | dict.fromkeys(unconfirmed, stale)
+
+
+def controller_doubt(cluster: Cluster) -> Reason:
+    """Return why no controller may be able to elect leaders; NO_REASON if it cannot be asked."""
+    answer = (cluster.running or Running()).controller_answered
+    if answer.is_unknown:
+        return phrase("loss.controller-silent", cause=answer.reason)
+    return migration.former_leader_doubt(cluster)
 
 
 def enforced_min_isr(topic: Topic) -> int | None:
@@ -385,7 +401,7 @@ def quorum_left(
         return known(False, cluster.anchor)
     running = cluster.running
     if running is None or not running.has_quorum:
-        return _unreported_quorum(cluster)
+        return _unreported_quorum(cluster, lost)
 
     voters = [member for member in running.members if member.is_voter]
     majority = failure_formulas.majority(len(voters))
@@ -402,7 +418,14 @@ def quorum_left(
     return known(True, cluster.anchor)
 
 
-def _unreported_quorum(cluster: Cluster) -> Value[bool]:
+def _unreported_quorum(cluster: Cluster, lost: frozenset[int]) -> Value[bool]:
+    listed = migration.migration_voters(cluster)
+    if lost & listed:
+        if not failure_formulas.quorum_continues(len(listed), len(lost & listed)):
+            return known(False, cluster.anchor)
+        return unknown(phrase("quorum.unread-in-migration"), cluster.anchor)
+    if migration.migrating_brokers(cluster) and (doubt := controller_doubt(cluster)):
+        return unknown(doubt, cluster.anchor)
     if cluster.running is not None and cluster.running.zookeeper_error:
         return unknown(cluster.running.zookeeper_error, cluster.anchor)
     if _may_have_kraft_quorum(cluster):

@@ -14,6 +14,7 @@ from kafkalint.model import Cluster, ConsumerGroup, Directory, Member, Node, Par
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authorization import ANONYMOUS
 from kafkalint.model.facts.failure_formulas import quorum_continues
+from kafkalint.model.facts.health.migration import answering_voters, former_leader_doubt
 from kafkalint.model.facts.health.partition_state import (
     brokers_down,
     is_refusing,
@@ -89,6 +90,8 @@ def has_active_controller(cluster: Cluster) -> Value[bool]:
             return known(False, cluster.anchor)
     if running.quorum_error and running.has_controller.or_else(True):
         return unknown(running.quorum_error, cluster.anchor)
+    if running.has_controller.is_true and (doubt := former_leader_doubt(cluster)):
+        return unknown(doubt, cluster.anchor)
     return running.has_controller
 
 
@@ -103,6 +106,14 @@ def is_following(member: Member) -> bool:
         or member.silent.or_else(0) > FETCH_TIMEOUT_SECONDS
         or member.lag.or_else(0) > BEHIND_RECORDS
     )
+
+
+@once
+def working_nodes(cluster: Cluster) -> frozenset[int]:
+    """Return the IDs of the brokers and voters that are not already counted as lost."""
+    serving = frozenset(broker_id(node) for node in brokers(cluster) if node.is_up.or_else(True))
+    following = {voter.id for voter in voters(cluster) if is_following(voter)}
+    return serving | following | answering_voters(cluster)
 
 
 @fact
@@ -228,7 +239,9 @@ def broker_status(node: Node) -> BrokerStatus:
     if node.cluster.running is None or not node.is_up.is_known:
         return "unknown"
     if node.is_up.data:
-        return node.cluster.running.unresponsive.get(broker_id(node), "up")
+        is_cut_off = broker_id(node) in node.cluster.running.cut_off
+        status: BrokerStatus = "unknown" if is_cut_off else "up"
+        return node.cluster.running.unresponsive.get(broker_id(node), status)
     if broker_id(node) in node.cluster.running.unfenced_down:
         return "down"
     can_fence = node.cluster.running.has_controller.or_else(True)
