@@ -38,6 +38,7 @@ class ScramServer:
         self.mechanism = mechanism
         self.proofs: list[str] = []
         self.extensions: list[str] = []
+        self.user = ""
         self._exchange = ""
 
     def handshake(self, _: Any) -> Any:
@@ -51,7 +52,7 @@ class ScramServer:
         )
 
     def _first(self, bare: str) -> str:
-        _, client_nonce, *self.extensions = bare.split(",")
+        self.user, client_nonce, *self.extensions = bare.split(",")
         nonce = self.nonce or client_nonce.removeprefix("r=") + "server"
         answer = f"r={nonce},s={base64.b64encode(SALT).decode()},i={self.iterations}"
         self._exchange = f"{bare},{answer}"
@@ -91,6 +92,33 @@ def test_server_that_knows_the_password_is_trusted(cluster: ClusterFactory, mech
 
     assert authenticate_client(start_cluster(cluster, server), server)
     assert server.extensions == []
+
+
+@pytest.mark.parametrize("library_escapes", [False, True])
+@pytest.mark.parametrize(
+    ("name", "escaped"),
+    [("CN=audit,O=shop", "CN=3Daudit=2CO=3Dshop"), ("a=2C,r=", "a=3D2C=2Cr=3D")],
+)
+def test_user_name_is_escaped_once(
+    cluster: ClusterFactory,
+    monkeypatch: pytest.MonkeyPatch,
+    name: str,
+    escaped: str,
+    library_escapes: bool,
+) -> None:
+    class EscapingClient(scram.ScramClient):  # type: ignore[misc]
+        def __init__(self, user: str, *others: str) -> None:
+            super().__init__(user.replace("=", "=3D").replace(",", "=2C"), *others)
+
+    if library_escapes:
+        monkeypatch.setattr(scram, "ScramClient", EscapingClient)
+    server = ScramServer()
+    login = Sasl(server.mechanism, name, PASSWORD)
+    settings = Settings(start_cluster(cluster, server).bootstrap, "SASL_PLAINTEXT", sasl=login)
+
+    assert connect(settings, 30)
+    assert server.user == f"n={escaped}"
+    assert settings.principal == name
 
 
 def test_delegation_token_is_announced(cluster: ClusterFactory) -> None:

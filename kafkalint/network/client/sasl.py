@@ -63,15 +63,31 @@ class StrictScram(SaslMechanismScram):  # type: ignore[misc]
     broker's place could then try billions of passwords a second against the client's proof.
     """
 
-    _client_nonce = ""
-    _is_proof_sent = False
+    def __init__(self, **config: Any) -> None:
+        super().__init__(**config)
+        self._user_name: str = config["sasl_plain_username"]
+        self._client_nonce = ""
+        self._is_proof_sent = False
 
     def auth_bytes(self) -> bytes:
         """Return the client's next message."""
         message = bytes(super().auth_bytes())
-        self._is_proof_sent = bool(self._client_nonce)
-        self._client_nonce = self._client_nonce or message.rpartition(b",r=")[2].decode()
-        return message
+        if self._client_nonce:
+            self._is_proof_sent = True
+            return message
+        self._client_nonce = message.rpartition(b",r=")[2].decode()
+        return self._first_message()
+
+    def _first_message(self) -> bytes:
+        """Return the client-first message, with the name escaped as in RFC 5802, section 5.1.
+
+        kafka-python 3.0 does not escape it. Its message is replaced rather than its input escaped,
+        so that a release which does cannot escape the name twice.
+        """
+        name = self._user_name.replace("=", "=3D").replace(",", "=2C")
+        bare_message = f"n={name},r={self._client_nonce}".encode()
+        self._scram_client.auth_message = bare_message  # the proof covers it
+        return b"n,," + bare_message
 
     def receive(self, auth_bytes: bytes) -> bool:
         """Take the server's next message; raises ServerNotTrusted."""
