@@ -31,6 +31,23 @@ problems:
     message: "{item} is no longer a super user."
     outcome: removes super user {item}
     fix: First create the ACLs that {item} needs.
+  nodes-unauthorized:
+    title: Change locks out the nodes
+    possible: "!is_proven"
+    subject: user {item}
+    message: With these files, nodes authenticate as {item}, which is not in super.users.
+    why: >-
+      A restarted node rejects the requests of its peers, so that it can neither replicate nor take
+      part in the quorum.
+    outcome: locks out the nodes that are {item}
+    fix: Before you deploy these files, add `{item}` to `super.users` on every controller and broker.
+  node-certificate-unmapped:
+    title: No mapping rule matches a node's certificate
+    subject: certificate {item}
+    message: No rule of ssl.principal.mapping.rules matches the node certificate {item}.
+    why: Kafka rejects a certificate that no rule matches, so a restarted node locks out its peers.
+    outcome: rejects the node certificate {item}
+    fix: Add `DEFAULT` as the last rule of `ssl.principal.mapping.rules`, to keep all other subjects.
   user-removed:
     title: Change removes a user
     possible: "!is_proven"
@@ -95,6 +112,18 @@ ko:
       message: "{item} 사용자가 슈퍼 유저에서 제외됩니다."
       outcome: 슈퍼 유저 {item} 제거
       fix: 먼저 {item}에 필요한 ACL을 만듭니다.
+    nodes-unauthorized:
+      title: 변경으로 노드의 접근이 차단됩니다
+      message: 이 파일을 배포하면 노드가 super.users에 없는 {item} 주체로 인증됩니다.
+      why: 재시작한 노드가 다른 노드의 요청을 거부하므로 복제도 쿼럼 참여도 할 수 없습니다.
+      outcome: "{item} 주체인 노드 차단"
+      fix: 이 파일을 배포하기 전에 모든 컨트롤러와 브로커의 `super.users`에 `{item}` 주체를 추가합니다.
+    node-certificate-unmapped:
+      title: 노드의 인증서와 일치하는 매핑 규칙이 없습니다
+      message: ssl.principal.mapping.rules에 노드 인증서({item})와 일치하는 규칙이 없습니다.
+      why: Kafka는 일치하는 규칙이 없는 인증서를 거부하므로 재시작한 노드가 다른 노드를 차단합니다.
+      outcome: 노드 인증서 {item} 거부
+      fix: "`ssl.principal.mapping.rules`의 끝에 나머지 subject를 그대로 유지하는 `DEFAULT`를 추가합니다."
     user-removed:
       title: 변경으로 사용자가 제거됩니다
       message: "{item}의 자격 증명이 제거됩니다."
@@ -540,3 +569,63 @@ examples:
           acl_operation       = "Read"
           acl_permission_type = "Allow"
         }
+  - bad: snapshot.yaml
+    name: a mapping rule renames the certificate of the running nodes
+    files:
+      server.properties: |
+        broker.id=1
+        log.dirs=/data
+        zookeeper.connect=zk:2181
+        listeners=SSL://kafka-1:9093
+        inter.broker.listener.name=SSL
+        ssl.client.auth=required
+        authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+        # finding: nodes-unauthorized
+        super.users=User:CN=kafka;User:admin
+        ssl.principal.mapping.rules=RULE:^CN=([^,]*).*$/$1/,DEFAULT
+      snapshot.yaml: |
+        acls: []
+        brokers:
+          - id: 1
+            host: kafka-1
+            port: 9093
+            configs:
+              broker.id: {value: "1", source: STATIC_BROKER_CONFIG}
+              log.dirs: {value: /data, source: STATIC_BROKER_CONFIG}
+              zookeeper.connect: {value: "zk:2181", source: STATIC_BROKER_CONFIG}
+              listeners: {value: "SSL://kafka-1:9093", source: STATIC_BROKER_CONFIG}
+              inter.broker.listener.name: {value: SSL, source: STATIC_BROKER_CONFIG}
+              ssl.client.auth: {value: required, source: STATIC_BROKER_CONFIG}
+              authorizer.class.name: {value: kafka.security.authorizer.AclAuthorizer, source: STATIC_BROKER_CONFIG}
+        probes:
+          - {broker: 1, host: kafka-1, port: 9093, listener: SSL, chain: [{subject: CN=kafka, issuer: CN=ca}]}
+  - bad: snapshot.yaml
+    name: the mapping rules cover only the clients
+    files:
+      server.properties: |
+        broker.id=1
+        log.dirs=/data
+        zookeeper.connect=zk:2181
+        listeners=SSL://kafka-1:9093
+        inter.broker.listener.name=SSL
+        ssl.client.auth=required
+        authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+        super.users=User:CN=kafka;User:admin
+        # finding: node-certificate-unmapped
+        ssl.principal.mapping.rules=RULE:^CN=([^,]*),OU=apps$/$1/
+      snapshot.yaml: |
+        acls: []
+        brokers:
+          - id: 1
+            host: kafka-1
+            port: 9093
+            configs:
+              broker.id: {value: "1", source: STATIC_BROKER_CONFIG}
+              log.dirs: {value: /data, source: STATIC_BROKER_CONFIG}
+              zookeeper.connect: {value: "zk:2181", source: STATIC_BROKER_CONFIG}
+              listeners: {value: "SSL://kafka-1:9093", source: STATIC_BROKER_CONFIG}
+              inter.broker.listener.name: {value: SSL, source: STATIC_BROKER_CONFIG}
+              ssl.client.auth: {value: required, source: STATIC_BROKER_CONFIG}
+              authorizer.class.name: {value: kafka.security.authorizer.AclAuthorizer, source: STATIC_BROKER_CONFIG}
+        probes:
+          - {broker: 1, host: kafka-1, port: 9093, listener: SSL, chain: [{subject: CN=kafka, issuer: CN=ca}]}

@@ -9,6 +9,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.first_acls import first_acls
 from kafkalint.checks.changes.listeners import successor
 from kafkalint.checks.changes.provisioning import is_released
+from kafkalint.checks.changes.running_access import dropped_administrator, node_lockouts
 from kafkalint.checks.changes.targets import (
     AclGroup,
     acl_groups,
@@ -96,8 +97,9 @@ def revocations(transition: Transition) -> Problems:
     for old, new in working_pairs(transition):
         if new in brokers(transition.head):
             yield from _enforcement(old, new)
-            yield from _super_users(old, new)
+            yield from _super_users(transition, old, new)
             yield from _jaas_users(transition, old, new)
+    yield from node_lockouts(transition)
     if transition.base.running is None and not transition.head.gaps.unread:
         users = [*_strimzi_changes(transition)]
         yield from users
@@ -237,21 +239,24 @@ def _has_topic_without_acl(cluster: Cluster, allowed: Collection[AclEntry]) -> b
     return False
 
 
-def _super_users(old: Node, new: Node) -> Problems:
-    before = authorization.super_users(old)
+def _super_users(transition: Transition, old: Node, new: Node) -> Problems:
     after = authorization.super_users(new)
-    if not differs(before, after):
+    if not after.is_known:
         return
+    before = set(authorization.super_users(old).or_else(()))
+    if administrator := dropped_administrator(transition):
+        before.add(administrator)
     if not all(authorization.has_authorizer(node).is_true for node in (old, new)):
         return
     is_open = authorization.allows_everyone(new).or_else(True)
-    for user in sorted({*before.data} - {*after.data, "User:*"}):
+    acls = (*new.cluster.acls, *(old.cluster.acls if old.cluster.running else ()))
+    for user in sorted(before - {*after.data, "User:*"}):
         is_unused = user == authorization.ANONYMOUS and all(
             requires_authentication(listener).or_else(False) for listener in listeners(old)
         )
         is_one_principal = ":" in user and len(authorization.split_principals(user)) == 1
         if is_one_principal and not is_unused:
-            has_acls = any(acl.principal.or_else(user) == user for acl in new.cluster.acls)
+            has_acls = any(acl.principal.or_else(user) == user for acl in acls)
             yield Problem(
                 "super-user-removed", after.origins, user, is_proven=not (is_open or has_acls)
             )
