@@ -74,6 +74,9 @@ _LISTING_OPTIONS = {
     "lagging": "--under-replicated-partitions",
 }
 
+_REBALANCING_STATES = ("preparing_rebalance", "completing_rebalance", "assigning", "reconciling")
+"""Kafka's GroupState: two states of the classic protocol, and two of KIP-848."""
+
 
 @check
 def broker_state(node: Node) -> Problems:
@@ -370,6 +373,18 @@ def is_empty(group: ConsumerGroup) -> Value[bool]:
     is_inactive = group.state.map(lambda state: state in ("empty", "dead"))
     has_no_members = group.members.map(lambda members: members == 0)
     return is_inactive if is_inactive.is_known else any_of([is_inactive, has_no_members])
+
+
+@fact
+def lacks_members(group: ConsumerGroup) -> bool:
+    """Return whether the group is known to have no members, which a rebalance can leave behind."""
+    return group.members.or_else(None) == 0
+
+
+@fact
+def is_rebalancing(group: ConsumerGroup) -> bool:
+    """Return whether the group is known to be assigning its partitions anew."""
+    return group.state.or_else("") in _REBALANCING_STATES
 
 
 @fact
