@@ -35,7 +35,8 @@ repository still decides, and `unknown_results` what the policy needs, but the f
 
 `addresses` locates findings in rendered input (docs/reference/rendered.md) by their resource.
 `drift` compares a running cluster with its files, and `pull_requests` the working tree with a base
-revision. `merging` combines the reports of `live --all`.
+revision. `merging` combines the reports of `live --all`. `unselected` finds the clusters that
+`fix --new` must leave alone.
 
 `base_revision` audits a commit without a checkout: `disk.showing` puts its files
 (`workspace/commits.py`) in place of the working tree's. That works only because all access to

@@ -53,6 +53,9 @@ class Boundary:
         base: The last trusted revision. If set, files cannot refer to untracked or overwritten
             files, such as credentials left by an earlier CI step.
         tracked: A cache of Git's answers to reuse.
+
+    Attributes:
+        areas: The real, absolute directories that `checked` permits, each with a final slash.
     """
 
     def __init__(
@@ -70,7 +73,7 @@ class Boundary:
         self._real_paths: dict[str, str] = {}
         self._listings: dict[str, list[disk.Entry]] = {}
         self._permitted: set[str] = set()  # listed files that are not links
-        self._areas = tuple({paths.as_prefix(self._area(path)) for path in _distinct(checked)})
+        self.areas = tuple({paths.as_prefix(self._area(path)) for path in _distinct(checked)})
         self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
 
     def objection(self, path: str) -> Reason:
@@ -83,14 +86,14 @@ class Boundary:
         names = paths.with_slashes(f"{path}/{real}").lower().split("/")
         if not _GIT_DIRECTORIES.isdisjoint(names):
             return _GIT
-        if paths.as_prefix(real).startswith(self._areas) or real in self._files:
+        if paths.as_prefix(real).startswith(self.areas) or real in self._files:
             return NO_REASON
-        is_link = paths.as_prefix(paths.absolute(path)).startswith(self._areas)
+        is_link = paths.as_prefix(paths.absolute(path)).startswith(self.areas)
         return _LINK if is_link else _OUTSIDE
 
     def surrounds(self, path: str) -> bool:
         """Return whether `path` is in a checked repository or directory."""
-        return paths.as_prefix(self._real_path(path)).startswith(self._areas)
+        return paths.as_prefix(self._real_path(path)).startswith(self.areas)
 
     def refusal(self, path: str) -> Reason:
         """Return why `path` may not be read, or NO_REASON, and record a refusal for `notices`."""
@@ -154,7 +157,7 @@ class Boundary:
         if self.is_hidden(path) or (real in self._files and not self.tracked.matches_index(real)):
             return _UNTRACKED_GROUP
         innermost = repository = disk.repository(paths.parent(real))
-        while repository and paths.as_prefix(repository) not in self._areas:
+        while repository and paths.as_prefix(repository) not in self.areas:
             if not self.tracked.is_trusted_submodule(repository, self.base):
                 return repository
             repository = disk.repository(paths.parent(repository))

@@ -12,6 +12,7 @@ from directories import Tree, commit, git
 from invocation import Audit, Cli, CommandResult
 
 from kafkalint.audit import Options, audit_with_sources
+from kafkalint.audit.unselected import Unselected
 from kafkalint.engine.report import Report
 
 pytestmark = pytest.mark.usefixtures("tree")
@@ -198,9 +199,12 @@ def test_fix_edits_only_the_selected_environment(cli: Cli) -> None:
 def test_fix_sees_the_unselected_clusters_that_share_a_file(tree: Tree) -> None:
     tree(overlays(prod="orders", staging="trial"))
 
-    _, sources = audit_with_sources(["."], Options(environment="auto", cluster="env:production"))
+    options = Options(environment="auto", cluster="env:production")
+    report, _ = audit_with_sources(["."], options)
 
-    assert [cluster.path for cluster in sources.unselected_clusters()] == ["staging"]
+    others = Unselected(["."], options, report.clusters, protects=False)
+
+    assert [cluster.path for cluster in others.clusters] == ["staging"]
 
 
 @pytest.mark.slow

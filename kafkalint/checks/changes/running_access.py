@@ -20,10 +20,10 @@ from kafkalint.knowledge import principal_mapping, versions
 from kafkalint.model import Cluster, Listener, Node, Transition
 from kafkalint.model.authorizer import AclEntry
 from kafkalint.model.facts import authorization, once
-from kafkalint.model.facts.encryption import client_auth, effective_for, effective_key
+from kafkalint.model.facts.encryption import client_auth, effective_key
 from kafkalint.model.facts.listeners.resolution import controller_listener_names, listeners
 from kafkalint.model.facts.nodes import brokers, connects_to_brokers, is_operated
-from kafkalint.model.facts.settings import text_of
+from kafkalint.model.facts.settings import effective_for, text_of
 
 _ATTRIBUTE = r"(?:CN|OU|O|L|STREET|ST|C|DC|UID)=(?:\\,|[\w .@*/()&'-])++"
 _PLAIN_SUBJECT = regex(rf"{_ATTRIBUTE}(?:,{_ATTRIBUTE})*+")

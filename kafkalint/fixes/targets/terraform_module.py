@@ -17,6 +17,7 @@ from kafkalint.knowledge.targets import instruction
 from kafkalint.model import Cluster
 from kafkalint.model.provisioning import Provisioned, without_keys
 from kafkalint.syntax.hcl import tree
+from kafkalint.workspace import disk
 
 _REFERENCE = regex(r"(var|local)\.([\w-]+)")
 _INPUT = regex(r"(?:var|each)\.[\w-]+")
@@ -422,7 +423,8 @@ def _switch_for(expression: tree.Expression, value: str) -> tuple[tree.Expressio
 
 def skipped_instances(cluster: Cluster, draft: Draft) -> list[Cluster]:
     """Return the skipped clusters that the file of a cluster also declares."""
-    return [other for other in draft.skipped if other.anchor.path == cluster.anchor.path]
+    path = disk.real_path(cluster.anchor.path)
+    return [other for other in draft.skipped if disk.real_path(other.anchor.path) == path]
 
 
 def with_arguments(resource: str, arguments: Sequence[str]) -> str:

@@ -132,6 +132,9 @@ supply:
   scram: >-
     A Secrets Manager secret for each SCRAM user of @{cluster}, with a name that starts with
     AmazonMSK_ and a customer managed KMS key. List them in an aws_msk_scram_secret_association.
+  bootstrap_output: >-
+    An output with @{attribute} for the clients of @{cluster}. The present one in @{path} is empty for
+    it, and stays because other clusters use that module.
   enable_iam: >-
     IAM authentication for @{cluster}, because Kafka denies by default and so only an IAM client can
     create the first ACLs. Set iam = true in client_authentication.sasl, and open port 9098 in the
@@ -184,6 +187,9 @@ ko:
   scram: >-
     @{cluster}의 SCRAM 사용자별 Secrets Manager 시크릿. 이름은 AmazonMSK_로 시작하고 고객 관리형 KMS 키를
     사용해야 합니다. aws_msk_scram_secret_association에 나열합니다.
+  bootstrap_output: >-
+    @{cluster}의 클라이언트가 사용할 @{attribute} 출력. @{path}의 현재 출력은 이 클러스터에서 비어 있지만, 다른
+    클러스터도 그 모듈을 사용하므로 그대로 둡니다.
   enable_iam: >-
     @{cluster}의 IAM 인증. Kafka가 기본적으로 거부하므로 첫 ACL은 IAM 클라이언트만 만들 수 있습니다.
     client_authentication.sasl에 iam = true를 설정하고, 보안 그룹에서 관리자의 머신에 9098 포트를 엽니다.

@@ -98,7 +98,7 @@ def _set_security_arguments(cluster: Cluster, module: Module, methods: list[str]
         if not is_set[path[-1]] and not _keeps_default_encryption(module, path, value):
             module.set_argument(path, value)
     if not module.is_call:
-        module.draft.replace(list(_bootstrap_edits(module, methods)))
+        _update_bootstrap_attributes(cluster, module, methods)
     if not (is_set["unauthenticated"] and is_set["client_broker"]):
         ask_for_client_credentials(cluster, module.draft, address_referrers(module))
 
@@ -121,6 +121,21 @@ def _arguments(body: tree.Body, *path: str) -> Iterator[tuple[tuple[str, ...], s
         yield (*path, name), attribute.value.source
     for block in body.blocks:
         yield from _arguments(block.body, *path, block.type)
+
+
+def _update_bootstrap_attributes(cluster: Cluster, module: Module, methods: list[str]) -> None:
+    """Edit the bootstrap attributes, unless the clients of an unselected cluster may read them.
+
+    No model has a module's outputs, so the verification would not notice that harm.
+    """
+    draft = module.draft
+    edits = list(_bootstrap_edits(module, methods))
+    is_shared = any(other in draft.protected for other in skipped_instances(cluster, draft))
+    if edits and is_shared:
+        values = {"cluster": cluster.label, "attribute": edits[0].text, "path": edits[0].path}
+        draft.ask(instruction("msk", "bootstrap_output", **values))
+    else:
+        draft.replace(edits)
 
 
 def _bootstrap_edits(module: Module, methods: list[str]) -> Iterator[Replacement]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from kafkalint.checks.monitoring.alerts import working_alerts
 from kafkalint.checks.msk import has_unwatched_disks
+from kafkalint.core.paths import directory_of
 from kafkalint.fixes.editing import hcl_edits
 from kafkalint.fixes.editing.draft import Draft, EditError
 from kafkalint.fixes.targets.terraform_module import (
@@ -21,6 +22,7 @@ from kafkalint.model import Alert, Cluster, platform_of
 from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.facts.monitoring import notifies, watches
 from kafkalint.model.provisioning import without_keys
+from kafkalint.workspace import disk
 
 _TYPE = "aws_cloudwatch_metric_alarm"
 _UNKNOWN_KEY = "[*]"
@@ -89,8 +91,14 @@ def _is_shared(cluster: Cluster, module: Module) -> bool:
         return True  # It can also be deployed without a variable file.
     assert cluster.provisioned is not None
     stack = cluster.provisioned.stack
-    stacks = (other.provisioned.stack for other in module.draft.skipped if other.provisioned)
-    return any(other.path == stack.path and other.id != stack.id for other in stacks)
+    directory = disk.real_path(module.directory or ".")
+    for other in module.draft.skipped:
+        if other.provisioned is None or other.provisioned.stack.id == stack.id:
+            continue
+        directories = {disk.real_path(directory_of(path)) for path in other.files}
+        if other.provisioned.stack.path == stack.path or directory in directories:
+            return True
+    return False
 
 
 def _shares_call(cluster: Cluster, draft: Draft) -> bool:
