@@ -267,12 +267,15 @@ def test_the_brokers_own_listener_by_its_name(called: str, is_inter_broker: bool
 
 @pytest.mark.parametrize("own", ["BROKERS", "INTERNAL"])
 def test_loopback_brokers_imply_local_clients(own: str) -> None:
-    settings = {
-        "process.roles": explicit_value("broker"),
-        "listeners": explicit_value(f"CLIENTS://127.0.0.1:9092,{own}://127.0.0.1:9093"),
-        "inter.broker.listener.name": explicit_value(own),
-    }
-    nodes = tuple(Node(f"broker {number}", HERE, settings=settings) for number in (1, 2))
+    def settings(number: int) -> dict:
+        listeners = f"CLIENTS://127.0.0.1:9092,{own}://127.0.0.1:{9093 + number}"
+        return {
+            "process.roles": explicit_value("broker"),
+            "listeners": explicit_value(listeners),
+            "inter.broker.listener.name": explicit_value(own),
+        }
+
+    nodes = tuple(Node(f"broker {number}", HERE, settings=settings(number)) for number in (1, 2))
     Cluster("c", HERE, id="c", platform="live", nodes=nodes, running=Running())
     assert problem(nodes[0]) == "?"
 

@@ -186,10 +186,10 @@ def test_two_frozen_voters_lose_the_quorum(snapshot: live.Snapshot) -> None:
     ],
 )
 def test_next_loss_includes_a_doubtful_quorum(snapshot: live.Snapshot, expected: str) -> None:
-    cluster = model.cluster(snapshot)
-    (checklist,) = report(snapshot).checklists.values()
+    audited = report(snapshot)
+    (cluster,) = audited.clusters
 
-    _, _, effect = _losses.summary(cluster, checklist)[0]
+    _, _, effect = _losses.summary(audited, cluster)[0]
 
     assert expected in effect
     assert any("quorum" in reason for reason in stopping.evaluate(cluster, ["1"]).unknown)
