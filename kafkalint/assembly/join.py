@@ -187,6 +187,7 @@ def _with_clients(cluster: Cluster, clients: Cluster) -> Cluster:
         related_services=(*cluster.related_services, *clients.related_services),
         files=tuple(dict.fromkeys((*cluster.files, *clients.files))),
         resources=(*cluster.resources, *clients.resources),
+        joined_from=(*cluster.joined_from, *clients.with_its_parts()),
     )
 
 
@@ -336,6 +337,7 @@ def _merge(parts: Sequence[Cluster]) -> Cluster:
         resources=_flatten(part.resources for part in parts),
         files=tuple(dict.fromkeys(_flatten(part.files for part in parts))),
         metadata=metadata,
+        joined_from=_flatten(part.with_its_parts() for part in parts),
     )
 
 

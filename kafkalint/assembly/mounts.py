@@ -56,6 +56,7 @@ def join_container_tasks(clusters: Sequence[Cluster]) -> list[Cluster]:
                     nodes=nodes,
                     related_services=(),
                     declared_topics=(),
+                    joined_from=of_tasks.with_its_parts(),
                 )
             )
     return [*result, *remainders]
@@ -84,6 +85,7 @@ def _with_attachments(cluster: Cluster, of_tasks: Cluster) -> Cluster:
         related_services=(*cluster.related_services, *of_tasks.related_services),
         declared_topics=(*cluster.declared_topics, *of_tasks.declared_topics),
         gaps=replace(cluster.gaps, commands=(*cluster.gaps.commands, *others)),
+        joined_from=(*cluster.joined_from, *of_tasks.with_its_parts()),
     )
 
 

@@ -55,5 +55,6 @@ def with_part(cluster: Cluster, part: Cluster) -> Cluster:
         related_services=(*cluster.related_services, *part.related_services),
         files=tuple(dict.fromkeys((*cluster.files, *part.files))),
         managed=managed,
+        joined_from=(*cluster.joined_from, *part.with_its_parts()),
         source=replace(cluster.source, stacks=(*cluster.source.stacks, *part.source.stacks)),
     )

@@ -75,12 +75,12 @@ class _Remaining:
 
     def __init__(self, matcher: Matcher) -> None:
         self._matcher = matcher
-        self._severities: defaultdict[Key, list[Severity]] = defaultdict(list)
-        self._whole_rules: dict[Key, list[Severity]] = {}
+        self._severities: dict[Key, list[Severity]] = {}
+        self._accepted: dict[Key, list[Severity]] = {}
         self._opens: defaultdict[Key, set[str]] = defaultdict(set)
         for entry in matcher.baseline.findings:
             key = matcher.key_of(entry)
-            self._severities[key].append(Severity[entry.severity.upper()])
+            self._accepted.setdefault(key, []).append(Severity[entry.severity.upper()])
             self._opens[key].update(entry.opens)
 
     def take(self, finding: Finding) -> bool:
@@ -89,9 +89,9 @@ class _Remaining:
 
     def _take(self, keys: Sequence[Key], finding: Finding) -> bool:
         exposures = set(exposures_of(finding))
-        if finding.code:
-            for key in keys:
-                self._inherit(key)
+        for key in keys:
+            if key not in self._severities:
+                self._provide(key, has_code=bool(finding.code))
         for key, needed in Counter(keys).items():
             available = sum(severity >= finding.severity for severity in self._severities[key])
             if available < needed or not exposures <= self._opens[key]:
@@ -100,14 +100,16 @@ class _Remaining:
             self._severities[key].remove(max(self._severities[key]))
         return bool(keys)
 
-    def _inherit(self, key: Key) -> None:
-        """Apply the entries without a problem code to one problem of their rule and subject."""
-        if key in self._severities:
-            return
-        whole_rule = key._replace(problem="")
-        accepted = self._whole_rules.setdefault(whole_rule, self._severities.pop(whole_rule, []))
-        self._severities[key] = list(accepted)
-        self._opens[key] = self._opens[whole_rule]
+    def _provide(self, key: Key, has_code: bool) -> None:
+        """Give a key its own copy of the entries that apply to it.
+
+        Each heir of an entry gets one, and so does each problem if the entry has no problem code.
+        """
+        stored = key.stored
+        if has_code and stored not in self._accepted:
+            stored = stored._replace(problem="")
+        self._severities[key] = list(self._accepted.get(stored, ()))
+        self._opens[key] = self._opens[stored]
 
 
 def mark_known(

@@ -19,7 +19,7 @@ from kafkalint.core.record import Record
 from kafkalint.core.values import is_piped
 from kafkalint.engine import requirements
 from kafkalint.engine.baseline.derived_names import is_subject_of, stored_cluster_name
-from kafkalint.engine.baseline.entries import Known
+from kafkalint.engine.baseline.entries import Known, per_cluster, places_of
 from kafkalint.engine.baseline.matching import Matcher
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
 from kafkalint.engine.evaluation.subjects import Subject
@@ -90,7 +90,7 @@ class Coverage:
         failing = self._matcher.keys_of(self._matcher.failures)
         entries = self._baseline.findings
         missing = (entry for entry in entries if self._matcher.key_of(entry) not in failing)
-        return set(filter(self.decides, missing))
+        return {entry for entry in filter(self.decides, missing) if not self._may_be_lost(entry)}
 
     def decides(self, entry: Known) -> bool:
         """Return whether the report has the finding of an entry if that still exists."""
@@ -113,7 +113,8 @@ class Coverage:
         owner = self._owners.of_entry(entry)
         clusters = self._owners.clusters_of(owner) if any(owner) else self._users_of_file(entry)
         own = (cluster for cluster in clusters if is_subject_of(entry.subject, cluster))
-        return [cluster for cluster in own if cluster.running is None]
+        candidates = dict.fromkeys((*own, *self._owners.successors_of(entry)))
+        return [cluster for cluster in candidates if cluster.running is None]
 
     def is_deleted(self, place: str) -> bool:
         """Return whether a path is missing, and neither piped input nor a file that Git ignores."""
@@ -121,6 +122,20 @@ class Coverage:
         if disk.exists(path) or is_piped(path):
             return False
         return self._report.is_in_repository(path) and not self._is_generated(path)
+
+    def _may_be_lost(self, entry: Known) -> bool:
+        """Return whether the cluster of an entry is gone, but its file has that problem anew."""
+        return (entry.place, entry.rule) in self._unlisted and not self.clusters_of(entry)
+
+    @cached_property
+    def _unlisted(self) -> set[tuple[str, str]]:
+        """The files and rules of the findings that have no entry."""
+        unlisted: set[tuple[str, str]] = set()
+        for finding in per_cluster(self._report.active):
+            if not self._matcher.is_listed(finding):
+                places = places_of(finding, self._baseline.directory)
+                unlisted.update((place, finding.rule.id) for place in places)
+        return unlisted
 
     def _users_of_file(self, entry: Known) -> list[Cluster]:
         place = self._matcher.current_place(entry.place)

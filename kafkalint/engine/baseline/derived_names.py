@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kafkalint.core import paths as local_paths
-from kafkalint.engine.evaluation.subjects import Subject
+from kafkalint.engine.evaluation.subjects import local_name_of
 from kafkalint.model import Cluster, Node
 
 _IN = " in "
@@ -18,7 +18,7 @@ _IN = " in "
 
 def cluster_name(cluster: Cluster) -> str:
     """Return the name with which the stored subjects of a cluster end, or ""."""
-    return stored_cluster_name(Subject("cluster", cluster, cluster, {}).stable_id)
+    return local_name_of(cluster).text
 
 
 def stored_cluster_name(subject: str) -> str:

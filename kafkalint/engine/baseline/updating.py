@@ -118,7 +118,7 @@ def _rewritten_keys(former: Baseline, matcher: Matcher) -> Counter[Key]:
     keys: Counter[Key] = Counter()
     for finding in per_cluster(matcher.report.active):
         if not former.is_mandatory(finding):
-            keys.update(chain.from_iterable(matcher.keys_by_location(finding)))
+            keys.update(key.stored for key in chain(*matcher.keys_by_location(finding)))
     return keys
 
 
@@ -128,6 +128,9 @@ def _with_current_names(entry: Known, matcher: Matcher, coverage: Coverage) -> K
     for cluster in coverage.clusters_of(entry):
         if renamed.place in matcher.owners.places_used_by(cluster):
             owner = owner_of(cluster, matcher.baseline.directory)
+            if cluster in matcher.owners.successors_of(entry):
+                # Its subject still has the names of a part, which go with the unit of that part.
+                return structs.replace(renamed, cluster=owner.name)
             return structs.replace(renamed, unit=owner.unit, cluster=owner.name)
     return renamed
 

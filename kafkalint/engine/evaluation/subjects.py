@@ -9,7 +9,7 @@ from typing import NamedTuple
 from kafkalint.core.enumerations import enumeration, is_plural, plural_of
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.model import Cluster, Entity, Node
-from kafkalint.model.entity import owning_node
+from kafkalint.model.entity import EntityIdentity, owning_node
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import brokers
 
@@ -42,34 +42,39 @@ class Subject:
         This is a stored format, although it reads like a sentence. Users' baselines hold these
         texts, so rewording one, a kind or an `Entity.identity` makes accepted findings new.
         """
-        identity = self.entity.identity
-        names = " of ".join(filter(None, identity))
-        text = f"{self.kind} {names}".rstrip()
-
-        cluster_name = _local_name(self.cluster)
-        belongs_to_node = isinstance(self.entity, Node) or owning_node(self.entity) is not None
-        if not cluster_name.text or (belongs_to_node and cluster_name.is_node_name):
-            return text
-        return f"{text} in {cluster_name.text}"
+        entity = self.entity
+        return stable_id(self.kind, entity, entity.identity, local_name_of(self.cluster))
 
 
-class _LocalName(NamedTuple):
+class LocalName(NamedTuple):
     """The name of a cluster within its file. An unnamed one has the name of a node."""
 
     text: str
     is_node_name: bool
 
 
+def stable_id(kind: str, entity: Entity, identity: EntityIdentity, cluster_name: LocalName) -> str:
+    """Return the `Subject.stable_id` of an entity with this identity, in a cluster of this name."""
+    names = " of ".join(filter(None, identity))
+    text = f"{kind} {names}".rstrip()
+
+    belongs_to_node = isinstance(entity, Node) or owning_node(entity) is not None
+    if not cluster_name.text or (belongs_to_node and cluster_name.is_node_name):
+        return text
+    return f"{text} in {cluster_name.text}"
+
+
 @once
-def _local_name(cluster: Cluster) -> _LocalName:
+def local_name_of(cluster: Cluster) -> LocalName:
+    """Return the name with which the stored subjects of a cluster end."""
     # The declared name is not used, so that naming a cluster changes no fingerprint.
     if all(node.name != cluster.local_name for node in cluster.nodes):
-        return _LocalName(cluster.local_name, is_node_name=False)
+        return LocalName(cluster.local_name, is_node_name=False)
     if cluster.is_alone:
-        return _LocalName("", is_node_name=False)  # so that it does not depend on the members
+        return LocalName("", is_node_name=False)  # so that it does not depend on the members
     # The lowest name does not depend on the order of the nodes.
     names = (node.name for node in brokers(cluster) or cluster.nodes)
-    return _LocalName(min(names), is_node_name=True)
+    return LocalName(min(names), is_node_name=True)
 
 
 def describe_subject(kind: str, entity: Entity) -> str:

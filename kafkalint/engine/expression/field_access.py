@@ -19,7 +19,7 @@ Getter = Callable[[Any], Any]
 
 HIDDEN = frozenset(
     {"memo", "anchor", "definition", "blocks", "surroundings", "identity", "is_alone"}
-    | {"directives", "tasks"}
+    | {"directives", "tasks", "joined_from"}
 )
 """The attributes that only the engine uses. Rules cannot read them."""
 _PLAIN = (int, float, str, bool, tuple, list, frozenset, set)
