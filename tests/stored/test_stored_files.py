@@ -1,7 +1,8 @@
 """The files that users stored with a release still open, and mean the same.
 
-Each directory beside this file was written by that release, for `tests/deployments` and for a real
-broker. Never regenerate one: a failure here means that an upgrade breaks the users' own files.
+The files in each numbered directory were written or accepted by that release, for a real broker,
+for `tests/deployments` and for the `deployments` beside this file. Never regenerate or edit one: a
+failure here means that an upgrade breaks the users' own files.
 """
 
 from __future__ import annotations
@@ -17,10 +18,20 @@ from invocation import Cli, CommandResult
 
 from kafkalint.readers.live.snapshot import from_json, to_json
 
-RELEASE = Path(__file__).parent / "0.1.0"
+STORED = Path(__file__).parent
+RELEASE = STORED / "0.1.0"
+POLICY_RELEASE = STORED / "0.2.0"
 DEPLOYMENTS = CHECKOUT / "tests" / "deployments"
 PLATFORMS = sorted(path.stem for path in (RELEASE / "baselines").iterdir())
 WITH_BASELINE = ("--baseline", "baseline.json", "--format", "json")
+
+REGROUPED = {
+    "ensemble-compose": {"broker-count-below-three", "rf-exceeds-brokers"},
+    "ensemble-files": {"zk-connect-incomplete", "zk-no-authentication"},
+    "mounted-file": {"single-host-deployment"},
+    "topic-stack": set(),
+}
+"""The deployments that were several clusters in 0.1.0, with the problems of only their parts."""
 
 
 def assert_all_accepted(result: CommandResult) -> None:
@@ -53,6 +64,55 @@ def test_configuration_from_init_still_declares_its_clusters(cli: Cli) -> None:
     assert_all_accepted(result)
     declared = json.loads(Path("baseline.json").read_text(encoding="utf-8"))["clusters"]
     assert sorted(cluster["id"] for cluster in result.json["clusters"]) == declared
+
+
+def stored_entries() -> list[dict[str, str]]:
+    entries: list[dict[str, str]] = json.loads(Path("baseline.json").read_bytes())["findings"]
+    return entries
+
+
+@pytest.mark.parametrize("deployment", REGROUPED)
+@pytest.mark.parametrize("release", ["0.1.0", "0.2.0"])
+def test_baseline_holds_however_clusters_are_grouped(
+    cli: Cli, release: str, deployment: str
+) -> None:
+    shutil.copytree(STORED / "deployments" / deployment, ".", dirs_exist_ok=True)
+    shutil.copy(STORED / release / "regrouped" / f"{deployment}.json", "baseline.json")
+    obsolete = REGROUPED[deployment] if release == "0.1.0" else set()
+    valid = [entry for entry in stored_entries() if entry["rule"] not in obsolete]
+
+    result = cli("check", "--env", "production", *WITH_BASELINE, "--prune-baseline")
+
+    assert stored_entries() == valid
+    accepted = {(entry["rule"], entry["place"]) for entry in valid}
+    new = [finding for finding in result.json["findings"] if finding["new"]]
+    assert accepted.isdisjoint((item["rule"], item["locations"][0]["path"]) for item in new)
+
+
+def test_policy_and_scoped_suppressions_mean_the_same(cli: Cli) -> None:
+    for deployment in ("topic-stack", "ensemble-compose"):
+        shutil.copytree(STORED / "deployments" / deployment, deployment)
+    shutil.copy(POLICY_RELEASE / "policy.yaml", ".")
+    shutil.copy(POLICY_RELEASE / "kafkalint.yaml", ".kafkalint.yaml")
+    shutil.copy(POLICY_RELEASE / "declared-baseline.json", "baseline.json")
+    stored_rules = {entry["rule"] for entry in stored_entries()}
+
+    report = cli("check", *WITH_BASELINE).json
+
+    rows = [row for row in report["exceptions"] if row["kind"] in ("entry", "policy")]
+    assert {(row["kind"], row["rule"], row["cluster"], row["owner"]) for row in rows} == {
+        ("policy", "replication-factor-below-two", "ledger", "platform team"),
+        ("entry", "authorizer-missing", "ledger", "security team"),
+        ("entry", "no-client-authentication", "rehearsal", "test team"),
+    }
+    active = [item for item in report["findings"] if item["new"] and not item["suppressed"]]
+    active_rules = {finding["rule"] for finding in active}
+    assert active_rules >= {"log-dirs-in-tmp", "replication-factor-below-two"}  # mandatory
+    assert active_rules.isdisjoint(stored_rules)
+    severities = {finding["rule"]: finding["severity"] for finding in report["findings"]}
+    assert severities["unclean-leader-election-enabled"] == "critical"
+    versions = {cluster["id"]: cluster["kafka_version"] for cluster in report["clusters"]}
+    assert versions == {"ledger": "3.9", "rehearsal": "3.6"}
 
 
 def test_snapshot_keeps_every_field() -> None:

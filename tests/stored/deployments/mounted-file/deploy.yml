@@ -1,0 +1,2 @@
+- hosts: ledger
+  roles: [ledger]
