@@ -57,7 +57,7 @@ def assemble(
     joined = _join_ensemble_users(joined, levels=2)
     joined = _join_ensembles(joined)
     if kafka_version is not None:
-        joined = [_with_version(cluster, kafka_version, overrides_version) for cluster in joined]
+        joined = [with_version(cluster, kafka_version, overrides_version) for cluster in joined]
     return _with_mirrors(sorted(with_unique_ids(joined), key=_by_id))
 
 
@@ -365,7 +365,8 @@ def _with_distinct_names(nodes: Sequence[Node]) -> tuple[Node, ...]:
     return tuple(renamed)
 
 
-def _with_version(cluster: Cluster, version: str, overrides: bool) -> Cluster:
+def with_version(cluster: Cluster, version: str, overrides: bool) -> Cluster:
+    """Give the Kafka nodes a version; without `overrides`, only those whose files show none."""
     nodes = tuple(_node_with_version(node, version, overrides) for node in cluster.nodes)
     return replace(cluster, nodes=nodes)
 

@@ -84,7 +84,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Audit:
     )
     audit_options = audit_setup.for_files(ctx, args, selection)
     report, sources = audit_with_sources([path], audit_options)
-    files = audit_setup.audited_files(args, audit_options)
+    files = audit_setup.audited_files(ctx, args, audit_options)
     baseline = replace(audit_setup.baseline_of(ctx, args, writes=False), files=files)
     report = with_baseline(report, baseline)
     return Audit(localization.localized(report), sources)

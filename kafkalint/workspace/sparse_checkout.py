@@ -1,15 +1,16 @@
-"""The tracked files that a sparse checkout leaves out of the working tree."""
+"""The tracked files that a checkout omits: by being sparse, or by lacking a submodule."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from kafkalint.core import paths, shell_words
 from kafkalint.core.errors import UnavailableError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible
-from kafkalint.workspace import git
+from kafkalint.workspace import disk, git
 from kafkalint.workspace.disk import WORKING_TREE
 
 
@@ -81,6 +82,45 @@ class SparseCheckout:
 
     def _name(self, path: str) -> str:
         return paths.relative(path, self._root)
+
+
+class Omissions:
+    """Distinguishes the paths that a checkout omits from those that were deleted."""
+
+    def __init__(self) -> None:
+        self._names: dict[str, _OmittedNames | None] = {}
+
+    def may_omit(self, path: str) -> bool:
+        """Return whether a missing file or directory may exist in a complete checkout.
+
+        That also holds in a repository that Git cannot read.
+        """
+        repository = disk.repository(paths.parent(paths.absolute(path)))
+        if not repository:
+            return False
+        if repository not in self._names:
+            self._names[repository] = _omitted_names(repository)
+        omitted = self._names[repository]
+        if omitted is None:
+            return True
+        name = paths.relative(path, repository)
+        # The repository of a submodule that is checked out would have been the nearest.
+        is_in_submodule = not omitted.submodules.isdisjoint((name, *paths.parents(name)))
+        return is_in_submodule or name in omitted.skipped
+
+
+class _OmittedNames(NamedTuple):
+    skipped: set[str]
+    submodules: set[str]
+
+
+def _omitted_names(repository: str) -> _OmittedNames | None:
+    index = git.index(repository)
+    if index is None:
+        return None
+    skipped = _with_directories(name for name, entry in index.items() if entry.skips_worktree)
+    submodules = {name for name, entry in index.items() if entry.mode == git.SUBMODULE}
+    return _OmittedNames(skipped, submodules)
 
 
 def _with_directories(names: Iterable[str]) -> set[str]:

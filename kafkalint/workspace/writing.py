@@ -47,7 +47,7 @@ class Transaction:
 
     def write(self, path: str, content: bytes, mode: int = _DEFAULT_MODE) -> None:
         """Create or replace a regular file, with permissions no wider than `mode`."""
-        _reject_untrusted_links(path)
+        reject_untrusted_links(path)
         real = disk.real_path(path)
         self._staged[real] = self._stage(real, content, mode)
 
@@ -105,9 +105,9 @@ def write(path: str, text: str, mode: int = _DEFAULT_MODE) -> None:
     Raises:
         OSError: It cannot be written. A regular file is then unchanged.
     """
-    _reject_untrusted_links(path)
+    reject_untrusted_links(path)
     content = encoded(text)
-    if _is_stream(path):
+    if is_stream(path):
         with open(path, "wb") as stream:
             _narrow(stream.fileno(), path, mode)
             stream.write(content)
@@ -145,14 +145,15 @@ def _overwrite(path: str, content: bytes, mode: int) -> None:
         file.truncate()
 
 
-def _is_stream(path: str) -> bool:
+def is_stream(path: str) -> bool:
     """Return whether a path is a pipe, a device, or an open descriptor such as /dev/stdout."""
     if os.path.exists(path) and not os.path.isfile(path):
         return True
     return any(map(disk.differs_by_process, disk.links_in_path(path)))
 
 
-def _reject_untrusted_links(path: str) -> None:
+def reject_untrusted_links(path: str) -> None:
+    """Raise OSError if a path has a link that `write` does not follow."""
     here = paths.working_directory()
     is_root = paths.parent(here) == here
     for link in disk.links_in_path(path):

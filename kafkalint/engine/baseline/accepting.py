@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Container, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import product
 
 from kafkalint.core import shell_words
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
-from kafkalint.engine.baseline.coverage import Coverage, Scope
 from kafkalint.engine.baseline.entries import Content, exposures_of, per_cluster
+from kafkalint.engine.baseline.fragments import Fragments, Mark, marks_in_parts, marks_of
 from kafkalint.engine.baseline.matching import Key, Matcher
+from kafkalint.engine.baseline.proof import Proof
+from kafkalint.engine.baseline.scope import Scope
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.report import Report
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.model import Cluster
 
 _NO_FILES = Scope()
 
@@ -25,21 +29,21 @@ class Baseline(Content):
     Attributes:
         source: The label in reports: "accepted in baseline.json".
         mandatory: The rules and groups whose findings cannot be accepted.
+        stored: What the file held when it was read; None if there was none.
     """
 
     source: Reason = NO_REASON
     path: str = ""
     mandatory: Container[str] = ()
     notices: tuple[Notice, ...] = ()
+    stored: bytes | None = None
 
     def apply(self, report: Report, scope: Scope = _NO_FILES) -> Report:
         """Return the report with accepted findings marked as old, and a notice for stale ones."""
         matcher = Matcher(self, report, scope.declared_names)
-        remaining = _Remaining(matcher)
-        accepted = set()
-        for finding in per_cluster(report.active):
-            if not self.is_mandatory(finding) and remaining.take(finding):
-                accepted.add(finding.identity)
+        accepted = {finding.identity for finding in self._accepted(matcher)}
+        others = [item for item in per_cluster(report.active) if item.identity not in accepted]
+        accepted.update(item.identity for item in self._accepted_in_wholes(others, report, scope))
 
         def is_accepted(finding: Finding) -> bool:
             return finding.identity in accepted
@@ -53,12 +57,42 @@ class Baseline(Content):
         """Return whether no baseline may accept a finding: it is an effect or mandatory."""
         return finding.effect is not None or finding.matches(self.mandatory)
 
+    def _accepted(self, matcher: Matcher) -> Iterator[Finding]:
+        remaining = _Remaining(matcher)
+        for finding in per_cluster(matcher.report.active):
+            if not self.is_mandatory(finding) and remaining.take(finding):
+                yield finding
+
+    def _accepted_in_wholes(
+        self, findings: Iterable[Finding], report: Report, scope: Scope
+    ) -> Iterator[Finding]:
+        """Yield the findings of partly audited clusters that are accepted in the whole cluster."""
+        fragments = Fragments(self, report, scope)
+        partial = [item for item in findings if fragments.wholes_of(item.source_cluster)]
+        if not partial or fragments.wider is None:
+            return
+        matcher = Matcher(self, fragments.wider, scope.declared_names)
+        accepted = {finding.identity for finding in self._accepted(matcher)}
+        known: set[tuple[Cluster, Mark]] = set()
+        new: set[tuple[Cluster, Mark]] = set()
+        for finding in per_cluster(fragments.wider.active):
+            marks = known if finding.identity in accepted else new
+            marks.update((finding.cluster, mark) for mark in marks_in_parts(finding))
+        known -= new
+
+        # The severity of the whole cluster's finding counts, because a part lacks context.
+        for finding in partial:
+            keys = set(product(fragments.wholes_of(finding.source_cluster), marks_of(finding)))
+            if keys and keys <= known and not self.is_mandatory(finding):
+                yield finding
+
     def _stale_notices(self, matcher: Matcher, scope: Scope) -> Iterator[Notice]:
         """Yield a notice with the number of accepted findings of which no subject fails."""
-        fixed = Coverage(matcher, scope).fixed_entries()
+        fixed = Proof(matcher, scope).fixed_entries()
         results: defaultdict[tuple[str, ...], list[bool]] = defaultdict(list)
         for entry in self.findings:
-            results[entry.place, entry.rule, entry.problem, entry.finding].append(entry in fixed)
+            is_stale = entry in fixed and len(entry.inputs) <= 1  # Other runs may need it.
+            results[entry.place, entry.rule, entry.problem, entry.finding].append(is_stale)
         count = sum(map(all, results.values()))
         if not count or not self.path:
             return

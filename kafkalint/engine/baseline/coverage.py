@@ -7,54 +7,37 @@ checked, or the result may be unknown.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Sequence
+from collections.abc import Iterator
 from functools import cache, cached_property
+from itertools import chain
+from posixpath import splitext
 from typing import NamedTuple
 
+from kafkalint.assembly import join
 from kafkalint.core import paths as local_paths
 from kafkalint.core.environments import EnvironmentName
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON
-from kafkalint.core.record import Record
-from kafkalint.core.values import is_piped
+from kafkalint.core.values import all_origins, is_piped
 from kafkalint.engine import requirements
 from kafkalint.engine.baseline.derived_names import is_subject_of, stored_cluster_name
-from kafkalint.engine.baseline.entries import Known, per_cluster, places_of
+from kafkalint.engine.baseline.entries import Known
+from kafkalint.engine.baseline.fragments import Fragments
 from kafkalint.engine.baseline.matching import Matcher
+from kafkalint.engine.baseline.scope import Scope
 from kafkalint.engine.evaluation.evaluator import ClusterEvaluator
 from kafkalint.engine.evaluation.subjects import Subject
 from kafkalint.engine.findings import Environment
 from kafkalint.engine.rules import vocabulary
 from kafkalint.engine.rules.rule import Rule
 from kafkalint.engine.rules.selection import Selection
+from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
 from kafkalint.workspace import disk, git
 
 _LIVE_GROUPS = ("drift", "health")
 """The groups of rules that only a running cluster can fail, even if a finding is in a file."""
-
-
-class Scope(Record):
-    """What an audit was asked to check. By default, that includes no file.
-
-    Attributes:
-        declared_names: The names of all declared clusters, including those not audited.
-        paths: The files and directories that the user named.
-        is_excluded: Returns whether the user excludes a path.
-        is_never_checked: Returns whether the configuration does, so that no audit reads it.
-        searched_files: Returns the files at `paths` that were offered to the readers.
-        selects_clusters: Whether only some of the clusters at `paths` were asked for.
-        discovers: Whether clusters are audited without being declared.
-    """
-
-    declared_names: Container[str] = ()
-    paths: Sequence[str] = ()
-    is_excluded: Callable[[str], bool] = lambda path: False
-    is_never_checked: Callable[[str], bool] = lambda path: False
-    searched_files: Callable[[], Sequence[str]] = tuple
-    selects_clusters: bool = False
-    discovers: bool = True
 
 
 class _Evaluation(NamedTuple):
@@ -80,17 +63,12 @@ class Coverage:
         self._scope = scope
         self._rules = {rule.id: rule for rule in self._report.rules}
         self._evaluation = cache(self._evaluate)
+        self._version_dependent = cache(self._failing_in_any_version)
+        self._fragments = Fragments(self._baseline, self._report, scope)
         self._is_generated = cache(git.would_ignore)
-        self._may_lack_files = cache(self._is_beside_unread_file)
+        self._may_lack_files = cache(self._may_have_unread_file)
         self._is_requested = cache(self._is_within_scope)
         self.is_complete = not self._report.incomplete and not self._report.crashes
-
-    def fixed_entries(self) -> set[Known]:
-        """Return the entries whose findings no longer exist."""
-        failing = self._matcher.keys_of(self._matcher.failures)
-        entries = self._baseline.findings
-        missing = (entry for entry in entries if self._matcher.key_of(entry) not in failing)
-        return {entry for entry in filter(self.decides, missing) if not self._may_be_lost(entry)}
 
     def decides(self, entry: Known) -> bool:
         """Return whether the report has the finding of an entry if that still exists."""
@@ -103,10 +81,45 @@ class Coverage:
             return all(self._decides_in_running(cluster, rule) for cluster in running)
         if rule.group in _LIVE_GROUPS or not self._covers_location(entry):
             return False
+        if self._is_unavailable(entry.place) or self._is_unavailable(entry.unit):
+            return False
         clusters = self.clusters_of(entry)
         if clusters:
             return all(self._decides_in(cluster, entry, rule) for cluster in clusters)
         return self._is_cluster_gone(entry, rule)
+
+    def needs_version(self, entry: Known, only_releases: bool = False) -> bool:
+        """Return whether a decided entry has its finding in some version, and the files show none.
+
+        Many rules pass without a version. `only_releases` skips those that are not about releases.
+        """
+        rule = self._rules[entry.rule]
+        if only_releases and not rule.is_about_release:
+            return False
+        for cluster in self.clusters_of(entry):
+            failing = self._version_dependent(cluster, rule)
+            is_renamed = entry.subject not in self._evaluation(cluster, rule).subjects
+            if entry.subject in failing or (failing and is_renamed):
+                return True
+        return False
+
+    def subjects_beside(self, entry: Known) -> list[frozenset[str]]:
+        """Return the subjects of a decided entry's rule, for each of its possible clusters."""
+        rule = self._rules[entry.rule]
+        return [self._evaluation(cluster, rule).subjects for cluster in self.clusters_of(entry)]
+
+    def may_be_in_omitted_input(self, entry: Known) -> bool:
+        """Return whether an entry is in a listed file that exists, but that its cluster lacks now.
+
+        An option such as `--values` may have passed that file.
+        """
+        path = self._baseline.path_of(entry.place)
+        if entry.place not in self._baseline.files or not disk.exists(path):
+            return False
+        clusters = self.clusters_of(entry) or self._users_of_file(entry)
+        if not clusters:
+            return entry.unit == entry.place
+        return not any(entry.place in self._owners.places_used_by(item) for item in clusters)
 
     def clusters_of(self, entry: Known) -> list[Cluster]:
         """Return the audited clusters in files to which an entry may belong."""
@@ -117,25 +130,18 @@ class Coverage:
         return [cluster for cluster in candidates if cluster.running is None]
 
     def is_deleted(self, place: str) -> bool:
-        """Return whether a path is missing, and neither piped input nor a file that Git ignores."""
+        """Return whether a path is missing, and not piped, ignored or outside the checkout."""
         path = self._baseline.path_of(place)
-        if disk.exists(path) or is_piped(path):
+        if disk.exists(path) or is_piped(path) or self._baseline.is_omitted(place):
             return False
         return self._report.is_in_repository(path) and not self._is_generated(path)
 
-    def _may_be_lost(self, entry: Known) -> bool:
-        """Return whether the cluster of an entry is gone, but its file has that problem anew."""
-        return (entry.place, entry.rule) in self._unlisted and not self.clusters_of(entry)
-
-    @cached_property
-    def _unlisted(self) -> set[tuple[str, str]]:
-        """The files and rules of the findings that have no entry."""
-        unlisted: set[tuple[str, str]] = set()
-        for finding in per_cluster(self._report.active):
-            if not self._matcher.is_listed(finding):
-                places = places_of(finding, self._baseline.directory)
-                unlisted.update((place, finding.rule.id) for place in places)
-        return unlisted
+    def _is_unavailable(self, place: str) -> bool:
+        """Return whether a path is missing here, although another run may have it."""
+        path = self._baseline.path_of(place)
+        if not place or is_piped(path) or disk.exists(path):
+            return False
+        return not self.is_deleted(place)
 
     def _users_of_file(self, entry: Known) -> list[Cluster]:
         place = self._matcher.current_place(entry.place)
@@ -168,34 +174,56 @@ class Coverage:
         return self._is_requested(entry.place) or self._is_requested(entry.unit)
 
     def _is_within_scope(self, place: str) -> bool:
-        path = self._baseline.path_of(place)
-        if not place or self._scope.is_excluded(path) or self._scope.is_excluded(f"{path}/"):
-            return False
-        if is_piped(path):
-            return "-" in self._scope.paths
-        return any(local_paths.is_within(path, parent) for parent in self._scope.paths)
+        return bool(place) and self._scope.includes(self._baseline.path_of(place))
 
     def _decides_in(self, cluster: Cluster, entry: Known, rule: Rule) -> bool:
         if not self._is_conclusive(cluster, rule):
             return False
+        if rule.group == "monitoring" and self._has_unread_files:
+            return False  # The files of its Prometheus can be in any directory.
         is_used = entry.place in self._owners.places_used_by(cluster)
         if not is_used and not self._was_searched(entry):
             return False
         subjects = self._evaluation(cluster, rule).subjects
-        return entry.subject in subjects or self._is_subject_gone(entry)
+        if entry.subject in subjects:
+            return True
+        return self._is_subject_gone(entry) and not self._may_be_topic_elsewhere(entry, cluster)
+
+    def _may_be_topic_elsewhere(self, entry: Known, cluster: Cluster) -> bool:
+        """Return whether an unread file may declare a topic that inherits a broker's setting."""
+        if self._rules[entry.rule].kind != "topic" or not self._has_unread_files:
+            return False
+        path = self._baseline.path_of(entry.place)
+        origins = (all_origins(node.settings.values()) for node in cluster.nodes)
+        anchors = (node.settings_anchor or node.anchor for node in cluster.nodes)
+        return any(origin.path == path for origin in chain(anchors, *origins))
 
     def _is_conclusive(self, cluster: Cluster, rule: Rule) -> bool:
         return self._evaluation(cluster, rule).is_conclusive and not self._may_lack_files(cluster)
 
-    def _is_beside_unread_file(self, cluster: Cluster) -> bool:
+    def _may_have_unread_file(self, cluster: Cluster) -> bool:
         """Return whether a listed file that this audit leaves out may be a part of a cluster.
 
         A finding can depend on another file, as a topic's does on the number of brokers. A baseline
-        does not say which files form a cluster, so this goes by their directories.
+        does not say which files form a cluster, so this also goes by their directories and types.
         """
-        if not cluster.nodes and not cluster.unit:
-            return bool(self._unread_directories)
-        return not self._unread_directories.isdisjoint(map(local_paths.parent, cluster.files))
+        if not cluster.unit:
+            if not cluster.nodes and self._unread_directories:
+                return True
+            if any(splitext(file)[1] in self._omitted_suffixes for file in cluster.files):
+                return True
+        if not self._unread_directories.isdisjoint(map(local_paths.parent, cluster.files)):
+            return True
+        return self._fragments.may_be_partial(cluster)
+
+    @property
+    def _has_unread_files(self) -> bool:
+        return bool(self._unread_directories or self._omitted_suffixes)
+
+    @cached_property
+    def _omitted_suffixes(self) -> set[str]:
+        files = self._baseline.files - self._baseline.units
+        return {splitext(file)[1] for file in filter(self._baseline.is_omitted, files)}
 
     @cached_property
     def _unread_directories(self) -> set[str]:
@@ -209,13 +237,8 @@ class Coverage:
 
     def _is_subject_gone(self, entry: Known) -> bool:
         """Return whether a subject that was not found is removed, rather than unread."""
-        if self._has_notice(entry) or any(map(_has_unknown_names, self._users_of_file(entry))):
-            return False
-        # Loose files form other clusters, with other names, if only some of them are checked.
-        names_file = entry.subject.endswith(entry.place.rpartition("/")[2])
-        is_loose = not entry.unit and not entry.cluster
-        may_be_regrouped = is_loose and names_file and not self.is_deleted(entry.place)
-        return not may_be_regrouped or self._covers_all_files
+        users = (*self._users_of_file(entry), *self._owners.successors_of(entry))
+        return not self._has_notice(entry) and not any(map(_has_unknown_names, users))
 
     def _is_cluster_gone(self, entry: Known, rule: Rule) -> bool:
         """Return whether the audit would have found the cluster of an entry, if it existed."""
@@ -272,11 +295,6 @@ class Coverage:
         return frozenset(map(local_paths.relative, self._scope.searched_files()))
 
     @cached_property
-    def _covers_all_files(self) -> bool:
-        files = self._baseline.files
-        return all(self._is_requested(file) or self._baseline.is_gone(file) for file in files)
-
-    @cached_property
     def _reported(self) -> dict[tuple[Cluster, str], set[str]]:
         """The subjects that fail in the report, by cluster and rule."""
         subjects: defaultdict[tuple[Cluster, str], set[str]] = defaultdict(set)
@@ -286,13 +304,11 @@ class Coverage:
 
     def _evaluate(self, cluster: Cluster, rule: Rule) -> _Evaluation:
         """Run a rule in full: a report omits results by environment, selection and path."""
-        rule = rule.with_selection(Selection(pedantic=True))
         environment = self._environment_for(cluster, rule)
         if environment is None:
             return _Evaluation(is_conclusive=False, subjects=frozenset())
         crashes: list[Notice] = []
-        evaluator = ClusterEvaluator(cluster, Environment(environment, NO_REASON), crashes)
-        evaluator.evaluate_all([rule])
+        evaluator = _evaluated(cluster, rule, environment, crashes)
         failing = {failure.subject.stable_id for failure in evaluator.failures}
         unreported = failing - self._reported[cluster, rule.id]
         if crashes or unreported or evaluator.undecided:
@@ -301,11 +317,42 @@ class Coverage:
         subjects = (Subject(rule.kind, entity, cluster, {}).stable_id for entity in entities)
         return _Evaluation(is_conclusive=True, subjects=frozenset(subjects))
 
+    def _failing_in_any_version(self, cluster: Cluster, rule: Rule) -> set[str]:
+        """Return the subjects that get a problem in some version, if their nodes show none."""
+        environment = self._environment_for(cluster, rule) or "production"
+
+        def problems(model: Cluster) -> set[tuple[str, str, str]]:
+            failures = _evaluated(model, rule, environment, []).failures
+            return {(item.subject.stable_id, item.code, item.item) for item in failures}
+
+        possible: set[tuple[str, str, str]] = set()
+        for variant in _in_each_version(cluster):
+            possible |= problems(variant)
+        if possible:
+            possible -= problems(cluster)
+        return {subject for subject, _, _ in possible}
+
     def _environment_for(self, cluster: Cluster, rule: Rule) -> EnvironmentName | None:
         """Return an environment in which a rule is on, if possible that of the cluster."""
         own = self._report.environment_of(cluster).name
         names: tuple[EnvironmentName, ...] = (own, "production", "large-scale")
         return next((name for name in names if rule.severity.get(name)), None)
+
+
+def _evaluated(
+    cluster: Cluster, rule: Rule, environment: EnvironmentName, crashes: list[Notice]
+) -> ClusterEvaluator:
+    evaluator = ClusterEvaluator(cluster, Environment(environment, NO_REASON), crashes)
+    evaluator.evaluate_all([rule.with_selection(Selection(pedantic=True))])
+    return evaluator
+
+
+def _in_each_version(cluster: Cluster) -> Iterator[Cluster]:
+    """Yield a cluster as `--kafka-version` can make it; nothing if its files show the version."""
+    if all(node.version.is_known for node in cluster.nodes if node.software == "kafka"):
+        return
+    for version in versions.released():
+        yield join.with_version(cluster.with_copied_parts(), f"{version}.0", overrides=False)
 
 
 @once

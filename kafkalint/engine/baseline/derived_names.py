@@ -95,10 +95,13 @@ class Spellings:
 
 
 def _names_from_file(node: Node) -> list[str]:
-    """Return the ends of the path of a node's file, if one of them is its name."""
+    """Return the names that the path of its file can give a node, from any working directory."""
     parts = local_paths.absolute(node.anchor.path).split("/")
-    names = ["/".join(parts[start:]) for start in range(1, len(parts))]
-    return names if node.name in names else []
+    ends = ["/".join(parts[start:]) for start in range(1, len(parts))]
+    # Nodes of the same name are distinguished by their paths: "kafka (m1/compose.yml)".
+    name = node.name.removesuffix(f" ({node.anchor.path})")
+    qualified = [f"{name} ({end})" for end in ends]
+    return [*ends, *qualified] if name in ends else qualified
 
 
 def _node_names(clusters: Iterable[Cluster]) -> set[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import field
 from itertools import chain
 from typing import NamedTuple
 
@@ -16,6 +17,10 @@ from kafkalint.engine.report import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.workspace import disk
+from kafkalint.workspace.sparse_checkout import Omissions
+
+NO_INPUTS = "none"
+"""The inputs of a run that got nothing but the files."""
 
 
 class Owner(NamedTuple):
@@ -34,6 +39,8 @@ class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
         unit: The root module, overlay, project or input file that deploys its cluster, or "".
         cluster: The declared name of its cluster, or "".
         finding: An id that all entries of one finding share, used only to count findings.
+        inputs: For each run that accepted it, the inputs that only that run was given, as in
+            `Scope.inputs`. Releases up to 0.2.0 recorded none, so any input may have caused it.
     """
 
     place: str
@@ -45,6 +52,7 @@ class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
     unit: str = ""
     cluster: str = ""
     finding: str = ""
+    inputs: tuple[str, ...] = ()
 
 
 class Content(Record):
@@ -61,14 +69,22 @@ class Content(Record):
     units: frozenset[str] = frozenset()
     clusters: frozenset[str] = frozenset()
     directory: str = "."
+    _omissions: Omissions = field(default_factory=Omissions, init=False)
 
     def path_of(self, place: str) -> str:
         """Return a stored path relative to the working directory."""
         return local_paths.relative(local_paths.join(self.directory, place))
 
     def is_gone(self, place: str) -> bool:
-        """Return whether one of its files does not exist."""
-        return place in self.files and not disk.exists(self.path_of(place))
+        """Return whether one of its files does not exist, even in a complete checkout."""
+        if place not in self.files or disk.exists(self.path_of(place)):
+            return False
+        return not self.is_omitted(place)
+
+    def is_omitted(self, place: str) -> bool:
+        """Return whether a path is outside a sparse checkout, or in a submodule that is absent."""
+        path = self.path_of(place)
+        return not disk.exists(path) and self._omissions.may_omit(path)
 
 
 def per_cluster(findings: Iterable[Finding]) -> Iterator[Finding]:

@@ -17,6 +17,9 @@ from kafkalint.model.facts import once
 
 _NO_NAME = LocalName("", is_node_name=False)
 
+_PROBLEMS_OF_WHOLES = {("zk-connect-incomplete", "single-address"): "single-server"}
+"""By rule and problem code: the code that the same line gets once the other parts are known."""
+
 
 class FormerCluster(NamedTuple):
     """A part of a cluster, with the names that it has on its own.
@@ -65,6 +68,11 @@ def former_clusters(cluster: Cluster, directory: str) -> list[FormerCluster]:
     """
     joined = [_joined_part(part, cluster, directory) for part in cluster.joined_from]
     return [*joined, *_lone_files(cluster, directory)]
+
+
+def matched_problem(rule: str, problem: str) -> str:
+    """Return the `Finding.problem_key` that a problem has however its files are grouped."""
+    return _PROBLEMS_OF_WHOLES.get((rule, problem), problem)
 
 
 def other_places_of_node(cluster: Cluster, place: str, directory: str) -> list[str]:

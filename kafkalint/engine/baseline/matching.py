@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import cached_property
 from itertools import chain, product
 from typing import NamedTuple
 
 from kafkalint.engine.baseline.derived_names import Spellings
 from kafkalint.engine.baseline.entries import Content, Known, Owner, per_cluster, places_of
-from kafkalint.engine.baseline.former_clusters import other_places_of_node
+from kafkalint.engine.baseline.former_clusters import matched_problem, other_places_of_node
 from kafkalint.engine.baseline.owners import Owners
 from kafkalint.engine.evaluation.subjects import Subject
 from kafkalint.engine.findings import Finding
@@ -44,16 +44,14 @@ class Matcher:
 
     Args:
         declared_names: The names of all declared clusters, including those not audited.
-
-    Attributes:
-        moved: The deleted file that each renamed one replaces.
     """
 
     def __init__(self, baseline: Content, report: Report, declared_names: Container[str]) -> None:
         self.baseline = baseline
         self.report = report
         self.owners = Owners(baseline, report, declared_names)
-        self.moved = _moved(baseline, report)
+        self._moved = _moved(baseline, report)
+        self._current_places = {old: new for new, old in self._moved.items()}
         self._listed = set(map(self.key_of, baseline.findings))
         self._spellings: dict[tuple[Cluster, str], Spellings] = {}
         self._subjects: defaultdict[tuple[Owner, str], set[str]] = defaultdict(set)
@@ -63,7 +61,8 @@ class Matcher:
     def key_of(self, entry: Known) -> Key:
         """Return the key of an entry."""
         owner = self.owners.of_entry(entry)
-        return Key(owner, entry.place, entry.rule, entry.subject, entry.problem)
+        problem = matched_problem(entry.rule, entry.problem)
+        return Key(owner, entry.place, entry.rule, entry.subject, problem)
 
     def keys_by_location(self, finding: Finding) -> Iterator[list[Key]]:
         """Yield the keys of a finding's subjects, for each file at which entries may list it."""
@@ -95,13 +94,14 @@ class Matcher:
 
     def _exact_keys(self, finding: Finding) -> Iterator[list[Key]]:
         owner = self.owners.of_cluster(finding.source_cluster)
+        problem = matched_problem(finding.rule.id, finding.problem_key)
         directory = self.baseline.directory
         locations = places_of(finding, directory)
         locations += other_places_of_node(finding.source_cluster, locations[0], directory)
         for location in dict.fromkeys(locations):
-            listed_location = self.moved.get(location, location)
+            listed_location = self._moved.get(location, location)
             yield [
-                Key(owner, listed_location, finding.rule.id, subject, finding.problem_key)
+                Key(owner, listed_location, finding.rule.id, subject, problem)
                 for subject in finding.marks
             ]
 
@@ -171,7 +171,12 @@ class Matcher:
 
     def current_place(self, place: str) -> str:
         """Return the path that a listed file has now."""
-        return next((new for new, old in self.moved.items() if old == place), place)
+        return self._current_places.get(place, place)
+
+    def limit_renames(self, is_deleted: Callable[[str], bool]) -> None:
+        """Count a listed file as renamed only if it is proven to be deleted."""
+        self._moved = {new: old for new, old in self._moved.items() if is_deleted(old)}
+        self._current_places = {old: new for new, old in self._moved.items()}
 
 
 def _entities(finding: Finding) -> dict[str, Entity]:

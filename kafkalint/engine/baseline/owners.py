@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 from functools import cached_property
+from itertools import product
 
 from kafkalint.core import paths as local_paths
 from kafkalint.engine.baseline.derived_names import stored_cluster_name
@@ -80,9 +81,16 @@ class Owners:
         # A declaration may have covered all parts, or only the one that has the brokers.
         names = dict.fromkeys((self.of_cluster(cluster).name, ""))
         for part in former_clusters(cluster, self._baseline.directory):
-            unit = self._as_matched(part.owner).unit
-            for name in names:
+            units = {self._as_matched(part.owner).unit}
+            if part.is_lone_file:
+                units.update(self._unaudited_units_above(part))
+            for unit, name in product(sorted(units), names):
                 yield part._replace(owner=Owner(unit, name))
+
+    def _unaudited_units_above(self, part: FormerCluster) -> set[str]:
+        """Return the listed units that contain a file, as a role without an inventory does."""
+        directories = {parent for place in part.places for parent in local_paths.parents(place)}
+        return (directories & self._baseline.units) - self._audited_units - self._former_units
 
     @cached_property
     def _parts_by_place(self) -> dict[tuple[Owner, str], list[tuple[Cluster, FormerCluster]]]:
@@ -99,7 +107,7 @@ class Owners:
             return False
         path = self._baseline.path_of(unit)
         if not disk.exists(path):
-            return True
+            return not self._baseline.is_omitted(unit)
         for cluster, owner in self._audited.items():
             if owner.unit in self._baseline.units:
                 continue

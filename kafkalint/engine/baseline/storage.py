@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable
 from dataclasses import replace
-from pathlib import Path
 
 import msgspec
 
@@ -16,10 +15,14 @@ from kafkalint.core.visible import visible_json
 from kafkalint.engine.baseline.accepting import Baseline
 from kafkalint.engine.baseline.entries import Known
 from kafkalint.engine.rules.problem_type import Severity
-from kafkalint.workspace import commits, disk, writing
+from kafkalint.workspace import commits, disk, locks, writing
 from kafkalint.workspace.text_cache import decode_file
 
 VERSION = 1
+
+
+class ChangedError(UsageError):
+    """A baseline file has changed since it was read."""
 
 
 class _File(msgspec.Struct):
@@ -44,7 +47,12 @@ def empty(path: str, mandatory: Container[str] = ()) -> Baseline:
 
 
 def write(baseline: Baseline) -> None:
-    """Write a baseline to its file, one entry per line. Raises UsageError."""
+    """Write a baseline to its file, one entry per line.
+
+    Raises:
+        ChangedError: The file no longer holds what was read from it, and is left as it is.
+        UsageError: It cannot be written.
+    """
     sections = {
         "version": str(VERSION),
         "files": _listed(sorted(baseline.files)),
@@ -55,7 +63,14 @@ def write(baseline: Baseline) -> None:
     members = ",\n".join(f'"{name}": {value}' for name, value in sections.items())
     text = f"{{\n{members}\n}}\n"
     try:
-        writing.write(baseline.path, text)
+        with locks.locked(baseline.path):
+            if _stored_content(baseline.path) != baseline.stored:
+                raise ChangedError(
+                    "changed while it was being updated",
+                    path=baseline.path,
+                    remedy="run the command again",
+                )
+            writing.write(baseline.path, text)
     except OSError as problem:
         raise UsageError(
             f"cannot be written: {disk.error_message(problem)}", path=baseline.path
@@ -92,14 +107,20 @@ def read_for_update(path: str, mandatory: Container[str] = ()) -> Baseline:
         UsageError: The file is invalid, so that writing it would lose what it holds.
     """
     known = empty(path, mandatory)
-    if not Path(path).is_file():  # Reading a device such as /dev/stdout could block.
-        return known
     try:
-        content = _content(path)
-        return _parsed(content, known) if content and content.strip() else known
+        content = _stored_content(path)
+        if content and content.strip():
+            return _parsed(content, known)
+        return replace(known, stored=content)
     except UsageError as problem:
         remedy = problem.remedy or "repair the file to keep its entries, or delete it"
         raise UsageError(problem.message, path=path, remedy=remedy) from None
+
+
+def _stored_content(path: str) -> bytes | None:
+    if writing.is_stream(path):  # Reading a device such as /dev/stdout could block.
+        return None
+    return _content(path)
 
 
 def _content(path: str) -> bytes | None:
@@ -129,5 +150,10 @@ def _parsed(content: bytes, empty: Baseline) -> Baseline:
             remedy="use that version, or delete the file and write it again",
         )
     return replace(
-        empty, findings=file.findings, files=file.files, units=file.units, clusters=file.clusters
+        empty,
+        findings=file.findings,
+        files=file.files,
+        units=file.units,
+        clusters=file.clusters,
+        stored=content,
     )

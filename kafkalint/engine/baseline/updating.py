@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
 
 from msgspec import structs
 
 from kafkalint.engine.baseline.accepting import Baseline
-from kafkalint.engine.baseline.coverage import Coverage, Scope
+from kafkalint.engine.baseline.coverage import Coverage
 from kafkalint.engine.baseline.entries import (
+    NO_INPUTS,
     Known,
     exposures_of,
     files_of,
@@ -21,14 +22,16 @@ from kafkalint.engine.baseline.entries import (
     places_of,
 )
 from kafkalint.engine.baseline.matching import Key, Matcher
+from kafkalint.engine.baseline.proof import Proof
+from kafkalint.engine.baseline.scope import Scope
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.report import Report
 
 _ID_LENGTH = 8
 
 
-def known(report: Report, empty: Baseline) -> Baseline:
-    """Return the baseline `empty` filled with the active findings of a report."""
+def known(report: Report, empty: Baseline, inputs: str = NO_INPUTS) -> Baseline:
+    """Return the baseline `empty` with the active findings of a run that had these inputs."""
     entries: list[Known] = []
     occurrences: Counter[tuple[str, str]] = Counter()
     for finding in report.active:
@@ -40,7 +43,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
         occurrences[place, prefix] += 1
         finding_id = f"{prefix}-{occurrences[place, prefix]}"
         for member in finding.per_cluster():
-            entries += _entries(member, finding_id, empty.directory)
+            entries += _entries(member, finding_id, empty.directory, inputs)
 
     owners = owners_of(report, empty.directory).values()
     return replace(
@@ -52,7 +55,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
     )
 
 
-def _entries(finding: Finding, finding_id: str, directory: str) -> Iterator[Known]:
+def _entries(finding: Finding, finding_id: str, directory: str, inputs: str) -> Iterator[Known]:
     owner = owner_of(finding.source_cluster, directory)
     place = places_of(finding, directory)[0]
     exposures = exposures_of(finding)
@@ -67,33 +70,42 @@ def _entries(finding: Finding, finding_id: str, directory: str) -> Iterator[Know
             unit=owner.unit,
             cluster=owner.name,
             finding=finding_id,
+            inputs=(inputs,),
         )
 
 
 def pruned(baseline: Baseline, report: Report, scope: Scope) -> Baseline:
     """Return a baseline without the entries that an audit shows to be fixed."""
-    coverage = Coverage(Matcher(baseline, report, scope.declared_names), scope)
-    fixed = coverage.fixed_entries()
-    kept = [entry for entry in baseline.findings if entry not in fixed]
-    return _with_only(baseline, kept, coverage, scope)
+    proof = Proof(Matcher(baseline, report, scope.declared_names), scope)
+    fixed = proof.fixed_entries()
+    kept: list[Known] = []
+    for entry in baseline.findings:
+        kept += _for_other_runs(entry, scope) if entry in fixed else [entry]
+    return _with_only(baseline, kept, proof.coverage, scope)
 
 
 def undecided_part(former: Baseline, report: Report, scope: Scope) -> Baseline:
     """Return the part of a baseline that the findings of an audit cannot replace."""
     matcher = Matcher(former, report, scope.declared_names)
-    coverage = Coverage(matcher, scope)
+    proof = Proof(matcher, scope)
+    coverage = proof.coverage
     # Piped input and generated files only seem to be renamed.
-    matcher.moved = {new: old for new, old in matcher.moved.items() if coverage.is_deleted(old)}
+    matcher.limit_renames(coverage.is_deleted)
     rewritten = _rewritten_keys(former, matcher)
     unreported = matcher.keys_of((*report.deselected, *report.implied))
-    kept = []
+    kept: list[Known] = []
     for entry in former.findings:
         key = matcher.key_of(entry)
-        if rewritten[key]:
+        is_of_this_run = not entry.inputs or scope.inputs in entry.inputs
+        if is_of_this_run and rewritten[key]:
             rewritten[key] -= 1
-        elif key in unreported or not coverage.decides(entry):
-            kept.append(_with_current_names(entry, matcher, coverage))
-    return _with_only(former, kept, coverage, scope)
+            kept += _for_other_runs(entry, scope)
+        elif key in unreported or not proof.decides(entry):
+            kept.append(entry)
+        else:
+            kept += _for_other_runs(entry, scope)
+    renamed = [_with_current_names(entry, matcher, coverage) for entry in kept]
+    return _with_only(former, renamed, coverage, scope)
 
 
 def with_entries_of(current: Baseline, kept: Baseline) -> Baseline:
@@ -106,11 +118,32 @@ def with_entries_of(current: Baseline, kept: Baseline) -> Baseline:
         units = units.intersection(entry.unit for entry in current.findings)
     return replace(
         current,
-        findings=tuple(sorted((*current.findings, *kept.findings))),
+        findings=tuple(sorted(_merged(current.findings, kept.findings))),
         files=files | kept.files,
         units=units | kept.units,
         clusters=current.clusters | kept.clusters,
     )
+
+
+def _for_other_runs(entry: Known, scope: Scope) -> list[Known]:
+    """Return an entry without the inputs of this run, unless no other run has accepted it."""
+    others = tuple(inputs for inputs in entry.inputs if inputs != scope.inputs)
+    return [structs.replace(entry, inputs=others)] if others else []
+
+
+def _merged(current: Iterable[Known], kept: Iterable[Known]) -> Iterator[Known]:
+    """Yield the entries, with one for a finding that both this run and another have accepted."""
+    unpaired: defaultdict[Known, list[Known]] = defaultdict(list)
+    for entry in current:
+        unpaired[structs.replace(entry, inputs=(), finding="")].append(entry)
+    for entry in kept:
+        twins = unpaired[structs.replace(entry, inputs=(), finding="")]
+        if twins and entry.inputs and twins[-1].inputs[0] not in entry.inputs:
+            twin = twins.pop()
+            yield structs.replace(twin, inputs=tuple(sorted((*twin.inputs, *entry.inputs))))
+        else:
+            yield entry
+    yield from chain.from_iterable(unpaired.values())
 
 
 def _rewritten_keys(former: Baseline, matcher: Matcher) -> Counter[Key]:
@@ -128,10 +161,11 @@ def _with_current_names(entry: Known, matcher: Matcher, coverage: Coverage) -> K
     for cluster in coverage.clusters_of(entry):
         if renamed.place in matcher.owners.places_used_by(cluster):
             owner = owner_of(cluster, matcher.baseline.directory)
+            name = owner.name or entry.cluster  # Another run may still have its declaration.
             if cluster in matcher.owners.successors_of(entry):
                 # Its subject still has the names of a part, which go with the unit of that part.
-                return structs.replace(renamed, cluster=owner.name)
-            return structs.replace(renamed, unit=owner.unit, cluster=owner.name)
+                return structs.replace(renamed, cluster=name)
+            return structs.replace(renamed, unit=owner.unit, cluster=name)
     return renamed
 
 
