@@ -20,7 +20,7 @@ problems:
   unreachable:
     title: Listener is unreachable, unlike on the other nodes
     message: >-
-      {endpoint.listener} accepts connections on the other nodes, but not on {endpoint.node_name}
+      {endpoint.listener} answers on the other nodes, but not on {endpoint.node_name}
       ({error}).
     fix:
       summary: >-
@@ -63,7 +63,7 @@ ko:
   problems:
     unreachable:
       title: 다른 노드와 달리 리스너에 접속할 수 없습니다
-      message: "{endpoint.listener} 리스너가 다른 노드에서는 연결을 받지만 {endpoint.node_name}에서는 받지 않습니다({error})."
+      message: "{endpoint.listener} 리스너가 다른 노드에서는 응답하지만 {endpoint.node_name}에서는 응답하지 않습니다({error})."
       fix:
         summary: "{endpoint.node_name}의 `listeners`, `advertised.listeners`, 방화벽 규칙을 다른 노드와 비교합니다"
     protocol-differs:

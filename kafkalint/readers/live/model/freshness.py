@@ -15,22 +15,29 @@ from kafkalint.readers.live.model.liveness import last_fetch_times, silent_membe
 from kafkalint.readers.live.snapshot import Quorum, Snapshot
 
 
-def fetching_nodes(quorum: Quorum | None, seconds: float = FETCH_TIMEOUT_SECONDS) -> set[int]:
-    """Return the nodes that have fetched the metadata log within `seconds`, and are near its end.
+def fetching_nodes(quorum: Quorum | None) -> set[int]:
+    """Return the nodes that fetch the metadata log now, and are near its end.
 
     The result is empty if Kafka reports no fetch times.
     """
-    if quorum is None or not any(last_fetch_times(quorum).values()):
+    if quorum is None:
         return set()
     members = (*quorum.voters, *quorum.observers)
     near = {member.id for member in members if (member.lag or 0) <= BEHIND_RECORDS}
-    return near - silent_members(quorum, seconds)
+    return near & _in_contact(quorum, FETCH_TIMEOUT_SECONDS)
+
+
+def _in_contact(quorum: Quorum | None, seconds: float) -> set[int]:
+    """Return the nodes that have fetched within `seconds`; none if Kafka reports no times."""
+    if quorum is None or not any(last_fetch_times(quorum).values()):
+        return set()
+    return set(last_fetch_times(quorum)) - silent_members(quorum, seconds)
 
 
 def unconfirmed_brokers(snapshot: Snapshot) -> frozenset[int]:
     """Return the unfenced brokers that are not proven to act on the partitions of `topics`."""
     serving = _serving_brokers(snapshot)
-    not_fetching = _not_fetching(snapshot, FETCH_TIMEOUT_SECONDS)
+    not_fetching = _missing_brokers(snapshot, fetching_nodes(snapshot.quorum))
     if snapshot.current_brokers is not None:
         return not_fetching | serving.difference(snapshot.current_brokers)
 
@@ -41,21 +48,21 @@ def unconfirmed_brokers(snapshot: Snapshot) -> frozenset[int]:
 
 
 def cut_off_brokers(snapshot: Snapshot) -> frozenset[int]:
-    """Return the unfenced brokers without a vote that have long stopped following the quorum."""
-    return _not_fetching(snapshot, SILENT_SECONDS) - voter_ids(snapshot)
+    """Return the unfenced brokers without a vote that have long stopped fetching the log."""
+    in_contact = _in_contact(snapshot.quorum, SILENT_SECONDS)
+    return _missing_brokers(snapshot, in_contact) - voter_ids(snapshot)
 
 
 def _serving_brokers(snapshot: Snapshot) -> frozenset[int]:
     return frozenset(broker.id for broker in snapshot.brokers or () if not broker.fenced)
 
 
-def _not_fetching(snapshot: Snapshot, seconds: float) -> frozenset[int]:
-    """Return the unfenced brokers that the quorum shows not to follow it.
+def _missing_brokers(snapshot: Snapshot, fetching: set[int]) -> frozenset[int]:
+    """Return the unfenced brokers that the quorum should show among `fetching`, but does not.
 
     The leader forgets an observer after five minutes (LeaderState.OBSERVER_SESSION_TIMEOUT_MS), so
     one that is not listed does not fetch. A quorum without any observers says nothing about them.
     """
-    fetching = fetching_nodes(snapshot.quorum, seconds)
     if snapshot.quorum is None or not fetching:
         return frozenset()
     expected = _serving_brokers(snapshot)
