@@ -25,6 +25,8 @@ from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.workspace import report_path
 
+_DEFAULT_VARIABLES = "terraform.tfvars"
+
 
 class Unselected(OtherClusters):
     """The clusters that an audit of the whole repository has, and that of a selection lacks.
@@ -54,6 +56,8 @@ class Unselected(OtherClusters):
         if selection.configuration.clusters:
             areas.append(selection.configuration.directory)
         roots = [local_paths.relative(area) for area in Boundary(areas).areas]
+        if len(roots) > 1 and all(local_paths.is_within(root, ".") for root in roots):
+            roots = ["."]  # Without a repository, a shared directory's other users are beside it.
         is_narrowed = selection.cluster or selection.exclude or _input_files(selection.inputs)
         if not is_narrowed and set(roots).issubset(map(local_paths.relative, self._paths)):
             return ()
@@ -76,7 +80,31 @@ class Unselected(OtherClusters):
         for cluster in self._selected:
             selected.update(_counterparts(cluster, self._all_clusters, inputs))
         others = (cluster for cluster in self._all_clusters if cluster not in selected)
-        return list(filter(is_deployed, others))
+        defaults = (neighbour.cluster for neighbour in self._default_deployments)
+        return [*filter(is_deployed, others), *defaults]
+
+    @cached_property
+    def _default_deployments(self) -> Sequence[_Neighbour]:
+        """The other clusters that a selected root module creates from terraform.tfvars alone.
+
+        Beside a variable file for production, an audit does not assume that they are deployed.
+        """
+        if not self._selection.inputs.var_files:
+            return ()
+        names = set(map(_deployed_name, (*self._selected, *self._all_clusters)))
+        neighbours = []
+        for module in sorted({cluster.entry_point for cluster in self._selected}):
+            path = local_paths.normalize(local_paths.join(module, _DEFAULT_VARIABLES))
+            if not disk.exists(path):
+                continue
+            options = replace(self._options, inputs=Inputs(var_files=(path,)))
+            with log.muted(), gc_disabled():
+                units = read_units([module], options)
+                clusters = link(units, options).clusters
+            for cluster in clusters:
+                if _deployed_name(cluster) not in {"", *names}:
+                    neighbours.append(_Neighbour(cluster, path, units[0], options))
+        return neighbours
 
     @property
     def protected(self) -> Sequence[Cluster]:
@@ -94,9 +122,9 @@ class Unselected(OtherClusters):
             for directory in _directories(_real_files(cluster)):
                 directories.update(local_paths.with_parents(directory))
         names = display_names(self._all_clusters)
-        neighbours = []
+        neighbours = list(self._default_deployments) if self._protects else []
         for cluster in self.protected:
-            if not directories.isdisjoint(_directories(_real_files(cluster))):
+            if cluster in names and not directories.isdisjoint(_directories(_real_files(cluster))):
                 parts = self._unit_of(cluster)
                 neighbours.append(_Neighbour(cluster, names[cluster], parts, self._options))
         return neighbours
@@ -126,7 +154,7 @@ class _Neighbour:
 
     def __init__(self, cluster: Cluster, name: str, parts: Parts, options: Options) -> None:
         self.name = name
-        self._cluster = cluster
+        self.cluster = cluster
         self._parts = parts
         self._options = options
         self._verdicts: dict[frozenset[tuple[str, bytes]], bool] = {}
@@ -164,19 +192,19 @@ class _Neighbour:
     def _read_paths(self) -> Mapping[str, list[str]]:
         """The files that reading it loads, by real path. Its model does not list them all."""
         by_real_path: dict[str, list[str]] = {}
-        for path in sorted(self._unedited.files.used_paths() | input_paths(self._cluster)):
+        for path in sorted(self._unedited.files.used_paths() | input_paths(self.cluster)):
             if disk.exists(path):
                 by_real_path.setdefault(disk.real_path(path), []).append(path)
         return by_real_path
 
     def _read(self, contents: Mapping[str, bytes]) -> Linked:
         options = replace(self._options, contents=contents)
-        unit = self._parts.narrowed(self._cluster.files) or self._parts.unit
+        unit = self._parts.narrowed(self.cluster.files) or self._parts.unit
         with log.muted(), gc_disabled():
             return link([read(unit, options, self._parts.boundary.tracked)], options)
 
     def _version_in(self, linked: Linked) -> Cluster | None:
-        versions = _counterparts(self._cluster, linked.clusters)
+        versions = _counterparts(self.cluster, linked.clusters)
         return replace(versions[0], monitoring=Monitoring()) if versions else None
 
 
@@ -208,10 +236,17 @@ def _same_deployments(
     inputs = _real_files(cluster).union(map(disk.real_path, supplied))
     matches = []
     for candidate in candidates:
-        if _entry(candidate) == _entry(cluster) and _selecting_files(candidate) <= inputs:
+        # Discovery adds files such as common.tfvars to the one that names a deployment.
+        is_named = candidate.unit is not None and candidate.unit.path in supplied
+        has_same_inputs = is_named or _selecting_files(candidate) <= inputs
+        if _entry(candidate) == _entry(cluster) and has_same_inputs:
             matches.append(candidate)
     most = max((len(_selecting_files(match)) for match in matches), default=0)
     return [match for match in matches if len(_selecting_files(match)) == most]
+
+
+def _deployed_name(cluster: Cluster) -> str:
+    return cluster.managed.name.or_else("") if cluster.managed else ""
 
 
 def _entry(cluster: Cluster) -> tuple[str, str]:

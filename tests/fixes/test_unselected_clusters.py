@@ -227,3 +227,33 @@ def test_selected_cluster_is_not_taken_for_another(
 
     assert STEP not in steps
     assert any("prod-us" not in path for path in edited(files))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("other_file", "text", "is_shared"),
+    [
+        ("terraform.tfvars", 'name = "eu"', True),
+        ("terraform.tfvars", "iam = true", False),
+        ("common.tfvars", "iam = true", False),
+    ],
+)
+def test_variable_file_is_another_cluster_only_if_it_names_one(
+    cli: Cli, tree: Tree, other_file: str, text: str, is_shared: bool
+) -> None:
+    files = {"main.tf": MODULE, "prod-us.tfvars": 'name = "us"\n', other_file: f"{text}\n"}
+    create_repository(tree, files)
+
+    steps = fix_new(cli, "--var-file", "prod-us.tfvars")
+
+    assert (STEP in steps) is is_shared
+    assert ("main.tf" in edited(files)) is not is_shared
+
+
+@pytest.mark.slow
+def test_other_user_of_a_given_module_is_seen_without_git(cli: Cli, tree: Tree) -> None:
+    tree(TERRAFORM)
+
+    fix_new(cli, "prod-us", "msk")
+
+    assert edited(TERRAFORM) == {"prod-us/main.tf"}
