@@ -239,6 +239,21 @@ def test_entry_that_only_a_given_policy_causes_is_kept(tree: Tree, update: Updat
     assert entries("min-isr-too-low")
 
 
+def test_entry_of_another_value_in_the_environment_is_kept(
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    tree({"main.tf": STACK})
+    monkeypatch.setenv("TF_VAR_copies", "1")
+    run_cli(*CHECK, "--tf-var-env", *WRITE)
+    before = entries(REPLICAS)
+    monkeypatch.setenv("TF_VAR_copies", "3")
+
+    run_cli(*CHECK, "--tf-var-env", "--baseline", FILE, "--prune-baseline")
+
+    assert before
+    assert entries(REPLICAS) == before
+
+
 def test_no_value_is_recorded(tree: Tree, monkeypatch: pytest.MonkeyPatch) -> None:
     tree({"main.tf": STACK, "given/vars": "copies=1\npassword=first-secret\n"})
     monkeypatch.setenv("TF_VAR_token", "second-secret")
