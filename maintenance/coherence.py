@@ -18,6 +18,8 @@ from pathlib import Path
 
 import msgspec
 
+from kafkalint.engine.rules import catalogue
+
 Command = Callable[[Sequence[str]], int]
 """Audits one input with additional options, and returns the exit status."""
 
@@ -55,7 +57,9 @@ class Finding(msgspec.Struct, frozen=True):
 
     @property
     def fails(self) -> bool:
-        return self.severity in ("high", "critical")
+        rule = catalogue.find(self.rule, catalogue.built_in())
+        is_preview = rule is not None and rule.is_preview
+        return self.severity in ("high", "critical") and not is_preview
 
     @property
     def lines(self) -> list[str]:

@@ -20,6 +20,7 @@ FILE_SYSTEM_CALLS = {
 ALLOWED_MODULES = {
     "workspace.disk": "all other modules ask here",
     "workspace.writing": "all other modules write here",
+    "workspace.locks": "creates and removes lock files",
     "audit.configuration.search": "tells directories from files among the given paths",
     "core.paths": "resolves links for `disk`",
     "cli.terminal": "writes",
