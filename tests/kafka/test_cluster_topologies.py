@@ -59,7 +59,8 @@ def test_stops_with_dedicated_controllers(newest_kafka: Kafka, tmp_path: Path) -
         assert "broker 3 did not serve kafkalint" in str(stopping.evaluate(hung, ["1"]).unknown)
         assert [loss.uncounted for loss in losses(hung) if loss.kind == "broker"] == [3, 3, 0]
 
-        standby, other, *_, active = map(broker_id, stopping.restart_order(hung))
+        first, standby, other, *_, active = map(broker_id, stopping.restart_order(hung))
+        assert first == 3
         cluster.kill(standby)
         wait_until(lambda: can_stop(other) != 0, "the dead voter is noticed")
         assert can_stop("--wait", TIMEOUT, 1) == 0
