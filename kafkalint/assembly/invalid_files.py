@@ -20,9 +20,9 @@ from kafkalint.interpreters.commands import (
     SERVER_FILES,
     TOPIC_TASK,
     is_illustration,
-    may_be_pipeline,
     shared_depth,
 )
+from kafkalint.interpreters.commands.files import may_be_pipeline
 from kafkalint.interpreters.property_files.broker_keys import may_be_broker
 from kafkalint.interpreters.property_files.zookeeper_keys import may_be_zookeeper
 from kafkalint.model import Cluster, platform_of

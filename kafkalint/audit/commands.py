@@ -27,20 +27,21 @@ from kafkalint.interpreters.commands import (
     TOPIC_TASK,
     broker_setup,
     caveats,
-    embedded,
     is_illustration,
+    jobs,
     shared_depth,
     topics,
 )
 from kafkalint.interpreters.commands.effects import script_effects
-from kafkalint.interpreters.commands.invocations import EDITORS, Script
+from kafkalint.interpreters.commands.index import call_index
+from kafkalint.interpreters.commands.run import EDITORS, Script
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.commands import CommandEffect, DeployedEffect
 from kafkalint.model.facts.durability import reaches
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.interface import SourceFile
 from kafkalint.readers.unsupported_formats import sets_up_machine
-from kafkalint.syntax import failures
+from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.access import Workspace
@@ -52,6 +53,7 @@ _EDITOR_OR_REDIRECTION = regex(rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']"
 _KAFKA_COMMAND = regex(
     "|".join((*ADMIN_TOOLS, SERVER, STORAGE_TOOL, TOPIC_TASK.pattern, "kafka update-"))
 )
+_OTHER_TARGET = regex(r"kubectl|KUBECTL|\boc\b|\bmount |\.properties|kafka\.Kafka|\*\.\w")
 _EDIT_VERB = r"(?:.|\\\n){0,200}?\b(?:patch|edit|scale|set)\s"
 # A pattern that starts with a literal is searched many times as fast as an alternation.
 _RESOURCE_EDITS = tuple(
@@ -113,14 +115,20 @@ class _Commands:
         names_broker_file = any(name in text for name in self._file_names)
         return names_broker_file and _EDITOR_OR_REDIRECTION.search(text) is not None
 
+    def _may_matter(self, command: str) -> bool:
+        """Return whether a command of a relevant script names a program or a file of interest."""
+        if _KAFKA_COMMAND.search(command) or _OTHER_TARGET.search(command):
+            return True
+        return any(name in command for name in self._file_names)
+
     def add_file(self, file: SourceFile, workspace: Workspace) -> None:
         """Assign the commands of a file, except those that a reader has assigned."""
         candidates = self._candidates(file)
         if broker_setup.has_own_broker(file.text):
             candidates = self._holders(file.path, candidates)
         edited: set[str] = set()
-        for script in embedded.scripts(file.text, self.is_relevant):
-            for effect in script_effects(script):
+        for script in call_index(workspace).scripts(file.text, self.is_relevant):
+            for effect in script_effects(script, self._may_matter):
                 if not effect.copied_file:
                     edited.update(map(basename, effect.edited_files))
                 if (effect.origin.path, effect.origin.line) not in self._deployed_lines:
@@ -173,11 +181,11 @@ class _Commands:
     def add_jobs(self, file: SourceFile) -> None:
         """Assign the topics of Kubernetes jobs to the clusters to which they connect."""
         for script in _job_scripts(file, self.is_relevant):
-            for invocation in script.invocations:
-                topic = topics.topic_of(invocation, partial(script.located, invocation))
+            for call in script.calls:
+                topic = topics.topic_of(call, partial(script.located, call))
                 if topic is None or (topic.anchor.path, topic.anchor.line) in self._deployed_lines:
                     continue
-                servers = Value(topics.servers(invocation))
+                servers = Value(topics.servers(call))
                 reached = tuple(filter(partial(reaches, servers), self._candidates(file)))
                 for cluster in self._owners(file.path, reached):
                     if cluster.unit is None or file.unit is not None:
@@ -263,7 +271,8 @@ def _unread_overrides(effects: Iterable[CommandEffect]) -> dict[str, Reason]:
 def _task_effects(file: SourceFile, workspace: Workspace) -> list[DeployedEffect]:
     if not TOPIC_TASK.search(file.text.content):
         return []
-    if not any(isinstance(root, YamlList) for root in embedded.documents(file.text)):
+    is_yaml = file.path.endswith((".yaml", ".yml"))
+    if not is_yaml or not any(isinstance(root, YamlList) for root in yaml.roots(file.text)):
         return []  # Variables often have the name of a module.
     from kafkalint.readers.ansible.topic_tasks import TopicTasks  # It imports Jinja.
 
@@ -280,13 +289,13 @@ def _lines(effects: Iterable[CommandEffect]) -> Iterator[tuple[str, int]]:
             yield effect.origin.path, line
 
 
-def _job_scripts(file: SourceFile, is_relevant: embedded.ScriptFilter) -> Iterator[Script]:
+def _job_scripts(file: SourceFile, is_relevant: jobs.ScriptFilter) -> Iterator[Script]:
     content = file.text.content
     if "Job" not in content or not any(tool in content for tool in ADMIN_TOOLS):
         return
-    for root in embedded.documents(file.text):
+    for root in jobs.documents(file.text):
         if root.word("kind") in ("Job", "CronJob") and root.word("spec", "suspend") != "true":
-            yield from embedded.document_scripts(root, is_relevant)
+            yield from jobs.document_scripts(root, is_relevant)
 
 
 def _own_files(cluster: Cluster) -> set[str]:

@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.syntax import comments
@@ -23,19 +23,23 @@ _MAX_NESTED_SHELLS = 4
 _SHELL = r"(?<![\w./-])(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh"
 _SHELL_CALL = regex(rf"(?:{_SHELL}\s+|\A)(?:(?:-\w+|pipefail)\s+){{0,5}}-(?=\w*c)\w+\s+")
 _SHELL_READS_INPUT = regex(rf"(?:{_SHELL}(?: -\w+)?|\bssh(?: -\S+(?: [^\s-]\S*)?){{0,8}} \S+) *\Z")
-_TEMPLATE_TAG = regex(r"\{\{[^{}\n]*\}\}|\$\{[\w-]++(?:[.(]|::)[^{}\n]*+\}")
-"""A tag of Jinja or Go, or an expression of Terraform or CloudFormation that has no value."""
+_TEMPLATE_TAG = regex(
+    r"<< *(?:parameters|pipeline)\.[\w.-]+ *>>|\{\{[^{}\n]*\}\}|\$\{[\w-]++(?:[.(]|::)[^{}\n]*+\}"
+)
+"""A tag of CircleCI, Jinja or Go, or an expression of Terraform or CloudFormation."""
 _CONTINUATION = regex(r"(?m)(?P<comment>^[ \t]*+#[^\r\n]*+)|\\[ \t\r]*\n|\r")
 """A backslash at the end of a comment continues nothing."""
 _ASSIGNMENTS = ("variable_assignment", "variable_assignments")
 _COMMANDS = ("command", "declaration_command", "unset_command", "test_command", *_ASSIGNMENTS)
 _COMMAND_SEQUENCES = ("list", "pipeline", "program", "redirected_statement")
-_BLOCKS = ("if_statement", "case_statement", "while_statement", "c_style_for_statement", "do_group")
+_BLOCKS = ("case_statement", "c_style_for_statement", "do_group")
 _SUBSTITUTIONS = ("command_substitution", "process_substitution")
 _STRAY_WORDS = ("word", "command_name", "concatenation", "string_content")
 _TESTS = ("test_command", "negated_command", "||", "((")
 _TEST_PROGRAMS = frozenset("test grep egrep false command which type id pgrep mountpoint".split())
 _REDIRECTS = ("file_redirect", "herestring_redirect", "heredoc_redirect")
+_ARMS = ("if_statement", "elif_clause", "else_clause", "case_item", "while_statement")
+_COMPARED_WORD = regex(r"""[^!|\n]{0,200}?\s==?\s*["']?([\w-]+)[^!|\n]*""")
 _PIPES = ("|", "|&")
 _OUTPUT_OPERATORS = (">", ">>", ">|", "&>", "&>>")
 _OPERATOR = regex(r"(\d{0,3})(<<<|<<-?|<>|<&?|&?>[>|&]?)\s*")
@@ -80,6 +84,20 @@ class Redirect:
         return self.operator.endswith(">>")
 
 
+class Branch(NamedTuple):
+    """One way through a conditional statement.
+
+    Attributes:
+        statement: The offset of the statement, which the branches that exclude each other share.
+        start: Its own offset.
+        label: The patterns of a `case`, or the word with which an `if` compares a variable, or "".
+    """
+
+    statement: int
+    start: int
+    label: str = ""
+
+
 @dataclass(frozen=True)
 class Command:
     """A simple command, an assignment or the header of a `for` loop.
@@ -99,6 +117,8 @@ class Command:
         function_start: The offset of that function's definition.
         subshells: The offsets of the enclosing subshells and substitutions, outermost first.
         is_unparsed: Whether its words or redirections may differ from what a shell makes of it.
+        branches: The enclosing branches, outermost first.
+        loop_end: For the header of a `for` loop, the offset after its body.
     """
 
     start: int = 0
@@ -114,6 +134,8 @@ class Command:
     function_start: int = 0
     subshells: tuple[int, ...] = ()
     is_unparsed: bool = False
+    branches: tuple[Branch, ...] = ()
+    loop_end: int = 0
 
     @property
     def end(self) -> int:
@@ -269,7 +291,10 @@ class _Script:
                 yield from nested.commands(replace(context, start=start, subshells=subshells))
                 continue
             if parts := _command_parts(node, parent.type):
-                yield self._command(parts, context)
+                command = self._command(parts, context)
+                if node.type == "for_statement":
+                    command = replace(command, loop_end=context.start + node.end_byte)
+                yield command
             context = self._context_inside(node, context)
             pending += [(child, node, context) for child in reversed(node.children)]
 
@@ -436,6 +461,8 @@ class _Script:
         """Return the flags that the commands inside `node` inherit."""
         if node.type == "ERROR":
             return replace(context, in_block=True, is_unparsed=True)
+        if node.type in _ARMS:
+            return replace(context, in_block=True, branches=self._branches(node, context))
         if node.type in _BLOCKS:
             return replace(context, in_block=True)
         if node.type == "function_definition":
@@ -452,6 +479,20 @@ class _Script:
         if node.type in ("subshell", *_SUBSTITUTIONS):
             return replace(context, subshells=(*context.subshells, context.start + node.start_byte))
         return context
+
+    def _branches(self, arm: Node, context: Command) -> tuple[Branch, ...]:
+        start = context.start + arm.start_byte
+        outer = context.branches
+        if arm.type == "case_item" and arm.parent:
+            patterns = "|".join(map(self._text, arm.children_by_field_name("value")))
+            return (*outer, Branch(context.start + arm.parent.start_byte, start, patterns))
+        label = ""
+        if arm.type in ("if_statement", "elif_clause") and arm.named_children:
+            compared = _COMPARED_WORD.fullmatch(self._text(arm.named_children[0]))
+            label = compared[1] if compared else ""
+        if arm.type.endswith("_clause") and outer:  # The grammar nests it in the first branch.
+            return (*outer[:-1], Branch(outer[-1].statement, start, label))
+        return (*outer, Branch(start, start, label))
 
 
 def _start_of_list(parent: Node) -> float:

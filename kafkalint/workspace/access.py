@@ -2,17 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence, Set
+from collections.abc import Hashable, Iterable, Sequence, Set
 from typing import Protocol
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import Reason
 from kafkalint.syntax.text import Text
+from kafkalint.workspace.doubts import Doubts
 from kafkalint.workspace.workspace import DeclaredInputs
 
 
 class Workspace(Protocol):
     """The only way for readers to access other files, such as includes and env files."""
+
+    doubts: Doubts
+    searches: dict[Hashable, Sequence[str]]
+
+    def __hash__(self) -> int: ...
+
+    @property
+    def unscoped(self) -> Workspace:
+        """The workspace that this one shares with the other readers of its unit."""
 
     def read(self, path: str) -> Text | None:
         """Return the text at a normalised path, or None if there is no such file.
@@ -32,6 +42,9 @@ class Workspace(Protocol):
     def below(self, directory: str) -> Sequence[str]:
         """Return the paths of possible configuration files at any depth below `directory`."""
 
+    def script_programs(self, directory: str) -> Sequence[str]:
+        """Return the paths of the source code below `directory` that may script a deployment."""
+
     def list(self, directory: str) -> Sequence[str]:
         """Return the sorted paths of the files directly in `directory`."""
 
@@ -49,6 +62,9 @@ class Workspace(Protocol):
 
     def repository(self, path: str) -> str:
         """Return the absolute path of the file's repository, or the working directory."""
+
+    def trust_group(self, path: str) -> str:
+        """Return a name if the file is private to the CI job of a pull request, or else ""."""
 
     def is_ignored(self, path: str) -> bool:
         """Return whether Git ignores the file."""

@@ -71,6 +71,7 @@ _PROJECT_DIRECTORY = regex(
     r"(?i)(?:^|[/_-])(?:cdk|pulumi|iac|infra|infrastructure|constructs|stacks|recipes)[/_-]"
 )
 _LANGUAGES = (".ts", ".js", ".mjs", ".cjs", ".py", ".go", ".java", ".kt", ".cs", ".rb")
+_SCRIPT_LANGUAGES = (".ps1", ".psm1", ".bat", ".cmd", ".groovy", ".py", ".rb", ".js", ".mjs", ".ts")
 TEST_DATA = regex(
     r"(?i)^((?:.+/)?(?:__)?(?:fixtures?|test[-_]?data|snapshots?|src/test/resources)(?:__)?)/"
 )
@@ -119,6 +120,11 @@ def skips_file(name: str) -> bool:
 def is_program(path: str) -> bool:
     """Return whether the file is source code in a language of CDK, Pulumi or Chef."""
     return path.endswith(_LANGUAGES)
+
+
+def is_script_program(path: str) -> bool:
+    """Return whether the file is source code in a language in which people script deployments."""
+    return path.endswith(_SCRIPT_LANGUAGES)
 
 
 def is_infrastructure_project(prefix: str, names: Iterable[str]) -> bool:

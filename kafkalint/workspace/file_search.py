@@ -49,10 +49,18 @@ def files_with(
                 yield text
 
 
-def mentions(path: str, has_keywords: Callable[[str], bool], workspace: Workspace) -> bool:
-    """Return whether a file has keywords, even an unloadable one, without marking it as used."""
+def mentions(
+    path: str, has_keywords: Callable[[str], bool], workspace: Workspace, limit: int | None = None
+) -> bool:
+    """Return whether a file has keywords, even an unloadable one, without marking it as used.
+
+    With a `limit`, a larger file has none unless it starts like a script.
+    """
     try:
-        content = searchable(workspace.source(path))
+        content = workspace.source(path)
+        if limit and len(content) > limit and not content.startswith(b"#!"):
+            return False
+        content = searchable(content)
     except LimitExceeded:
         # Other files of that size are logs or data, which only quote commands.
         is_script = path.endswith((".sh", ".bash"))

@@ -87,10 +87,10 @@ class FileTree:
             return None
         return sorted(path for path in members if path.startswith(f"{directory}/"))
 
-    def files_below(self, directory: str) -> Sequence[str]:
-        """Return the possible configuration files and chart archives below a directory on disk."""
+    def files_below(self, directory: str) -> tuple[Sequence[str], Sequence[str]]:
+        """Return the files on disk that may be configuration or charts, and the source code."""
         walk = Walk(directory, Excluded(), self._boundary, gitignore=False)
         paths = [step.path for step in walk]
         # An ignored archive is a download, which another checkout of this revision lacks.
         paths += [path for path in walk.packed_charts if not self._boundary.tracked.ignores(path)]
-        return paths
+        return paths, [*walk.programs, *walk.skipped]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from kafkalint.core import paths
 from kafkalint.syntax.text import Text
@@ -19,10 +19,12 @@ def mention_of(path: str) -> re.Pattern[str]:
     return re.compile(rf"(?<![\w.-]){name}(?![\w.-])")
 
 
-def referring_files(path: str, candidates: re.Pattern[str], workspace: Workspace) -> Iterator[Text]:
-    """Yield the nearby files whose path matches `candidates`, and that mention the file `path`."""
+def referring_files(
+    path: str, is_candidate: Callable[[str], object], workspace: Workspace
+) -> Iterator[Text]:
+    """Yield the nearby files whose path passes `is_candidate`, and that mention the file `path`."""
     mention = mention_of(path)
-    for candidate in filter(candidates.search, nearby_files(path, workspace)):
+    for candidate in filter(is_candidate, nearby_files(path, workspace)):
         text = read_or_none(workspace, candidate)
         if text is not None and mention.search(text.code):
             yield text

@@ -156,6 +156,7 @@ hints:
   alert-chain: 알람이 동작하는지 확인한 뒤 .kafkalint.yaml에 `{declaration}` 설정
   against: --against PATH 추가 또는 .kafkalint.yaml에 `{declaration}` 설정
   declare: "`kafkalint live` 실행 또는 .kafkalint.yaml에 `{declaration}` 설정"
+  exact-inputs: ".kafkalint.yaml에 `{entry}` 설정, 명령이 값을 더 전달한다면 그 값도 함께 기재"
   one-cluster: "같은 클러스터라면 .kafkalint.yaml에 `{entry}` 설정, 아니라면 `{declaration}` 설정"
   advice: "{advice}"
   review: 해당 줄을 검토한 뒤 .kafkalint.yaml에 `{declaration}` 설정

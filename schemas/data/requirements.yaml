@@ -294,6 +294,7 @@ hints:
   templates: render the template, and pipe it to `kafkalint check -`
   files: run `kafkalint live`, or check all hosts' files in one directory
   brokers: check the brokers' repository, or run `kafkalint live`
+  exact-inputs: "set `{entry}` in .kafkalint.yaml, with any values that the command adds"
   one-cluster: "if these are one cluster, set `{entry}` in .kafkalint.yaml, or else `{declaration}`"
   permissions: grant the denied permissions, and run `kafkalint live` again
   describe-topics: grant the permissions as the notice describes, and run again

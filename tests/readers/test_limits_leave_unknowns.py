@@ -12,7 +12,6 @@ from ready_clusters import (
     ALL_UNKNOWN,
     CREATE,
     DURABILITY_UNKNOWN,
-    ONE_REPLICA,
     example,
     unmet_requirements,
 )
@@ -75,8 +74,8 @@ def test_last_command_of_a_long_chain(tree: Tree, replicas: int, expected: dict[
 
 def test_command_beyond_the_limit_of_calls(tree: Tree) -> None:
     numbers = " ".join(map(str, range(900)))
-    loop = f"for n in {numbers}; do\n" + "touch $n\n" * 6 + "done\n"
-    tree({**example("strimzi"), "topics.sh": f"{loop}{ONE_REPLICA}\n"})
+    loop = f"for n in {numbers}; do\nfor m in {numbers}; do {CREATE}-$n-$m; done\ndone\n"
+    tree({**example("strimzi"), "topics.sh": loop})
 
     assert unmet_requirements() == COMMANDS_UNKNOWN
 
@@ -110,9 +109,10 @@ def test_undecodable_script_that_edits_the_broker_file(tree: Tree) -> None:
 
 
 @pytest.mark.slow
-def test_installer_beyond_the_limit_of_characters(tree: Tree) -> None:
+@pytest.mark.parametrize("rest", [" -n a" * 30_000, "\nhelm list" * 11_000], ids=["words", "calls"])
+def test_installer_beyond_a_limit(tree: Tree, rest: str) -> None:
     templates = example("strimzi", "bus/templates")
-    script = "helm upgrade --install kafka ./bus --set isr=1\n" + ("#" * 999 + "\n") * 2_001
+    script = f"helm upgrade --install kafka ./bus --set isr=1{rest}\n"
     chart = "apiVersion: v2\nname: bus\nversion: 1.0.0\n"
     tree({**templates, "bus/Chart.yaml": chart, "install.sh": script})
 

@@ -79,6 +79,8 @@ def with_specific_hints(checklist: Checklist, cluster: Cluster, directory: str) 
         if hinted is None:
             hinted = _with_one_cluster_hint(assessment, cluster, directory)
         if hinted is None:
+            hinted = _with_exact_inputs_hint(assessment, cluster, directory)
+        if hinted is None:
             hinted = _with_running_cluster_hint(assessment, cluster)
         if hinted is None:
             hinted = _with_validator_hint(assessment, cluster)
@@ -233,6 +235,26 @@ def _with_hint(assessment: Assessment, hint: str, **values: Reason | str) -> Ass
     return replace(assessment, hint=hint, values={**assessment.values, **values})
 
 
+def _with_exact_inputs_hint(
+    assessment: Assessment, cluster: Cluster, directory: str
+) -> Assessment | None:
+    """Return the assessment with the entry which states that a command passes nothing else."""
+    if assessment.caveat is None or not assessment.caveat.reason.find("command.open-word"):
+        return None
+    entry = _cluster_entry(
+        cluster, cluster.entry_point, directory, _input_files(cluster, directory)
+    )
+    return _with_hint(assessment, "exact-inputs", entry=entry)
+
+
+def _input_files(cluster: Cluster, directory: str) -> list[str]:
+    unit = cluster.unit
+    if unit is None:
+        return []
+    var_files = _yaml_paths("var-files", unit.var_files, directory)
+    return [var_files, _yaml_paths("values", unit.values, directory)]
+
+
 def _with_input_hint(
     assessment: Assessment, cluster: Cluster, variables: Sequence[str], directory: str
 ) -> Assessment | None:
@@ -288,11 +310,7 @@ def _with_variables_hint(
     if declaration:
         return _with_hint(assessment, "more-variables", entry=variables_item, cluster=declaration)
 
-    items = []
-    if unit := cluster.unit:
-        items.append(_yaml_paths("var-files", unit.var_files, directory))
-        items.append(_yaml_paths("values", unit.values, directory))
-    items.append(variables_item)
+    items = [*_input_files(cluster, directory), variables_item]
     entry = _cluster_entry(cluster, cluster.entry_point, directory, items)
     return _with_hint(assessment, "variables", entry=entry, cluster=declaration)
 

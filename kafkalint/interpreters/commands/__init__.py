@@ -1,9 +1,11 @@
 """Kafka's command lines, and the commands that edit a broker's configuration.
 
-`invocations` parses a script. `overrides` and `topics` evaluate what a deployment runs. For every
-command, `effects` extracts the values that bear on the requirements, and `caveats` compares them
-with a cluster. `embedded` finds the scripts in any file, and `broker_setup` those that are
-deployments themselves.
+`files` tells the language of a file, and `jobs` finds its scripts. `run` evaluates a script, which
+gives `calls`. `index` holds those of a repository, for the readers of deployment tools.
+
+`overrides` and `topics` evaluate what a deployment runs. For every command, `effects` extracts the
+values that bear on the requirements, and `caveats` compares them with a cluster. `broker_setup`
+finds the scripts that are deployments themselves.
 
 It claims no files, so a script never creates a cluster.
 
@@ -19,6 +21,8 @@ It claims no files, so a script never creates a cluster.
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
 
@@ -32,17 +36,19 @@ TOPIC_MODULES = ("kafka_topic", "kafka_topics", "kafka_lib")
 TOPIC_TASK = regex(rf"(?:{'|'.join(TOPIC_MODULES)}):")
 SERVER_FILES = ("server.properties", "broker.properties", "controller.properties")
 """The names of the files in Kafka's distribution."""
-_PIPELINE = regex(r"(?:\.(?:ya?ml|sh|bash|mk)|(?:^|/)(?:[^./]+|Jenkinsfile[^/]*))\Z")
+_AND_DEPLOYS = regex(r"(?i)(?:and|&)[ _-](?:deploy|apply|release)|(?:deploy|apply)[ _-](?:and|&)")
+"""A name such as "Test and deploy", which is no evidence of a test."""
 
 _KEYWORDS = (b"--override", b".properties", b"sed -", b"yq ", b"kubectl", b"oc ", b"kafka update-")
 _ADMIN_TOOL = regex("|".join((*ADMIN_TOOLS, STORAGE_TOOL, TOPIC_TASK.pattern)).encode())
 
 # Nothing in a script says what it is for, so these are conventional names.
 _NOT_DEPLOYED = frozenset(
-    "test tests testing testdata e2e smoke smoketest systemtest molecule fixture fixtures "
+    "test tests testing testdata e2e smoke molecule fixture fixtures "
     "benchmark benchmarks example examples sample samples demo demos tutorial tutorials quickstart "
     "doc docs documentation readme runbook runbooks help".split()
 )
+_KIND_OF_TEST = regex(r"(?!(?:grea|fas|shor|tigh|sof)test)[a-z]{4,}tests?")  # smoketest, kubetest
 _PROSE_NAMES = ("changelog", "notes", "usage")
 """These count only as a whole name, because topics are named after such things too."""
 _SETTING_KEY = regex(r"(?<![\w.-])(?:[a-z][a-z\d]*+(?:\.[a-z\d_-]++)++|listeners\b)")
@@ -56,11 +62,6 @@ def may_have_commands(content: bytes) -> bool:
     return any(keyword in content for keyword in _KEYWORDS)
 
 
-def may_be_pipeline(path: str) -> bool:
-    """Return whether a file is named like a script, a Makefile or the definition of a CI job."""
-    return _PIPELINE.search(path) is not None
-
-
 def setting_keys(script: str) -> frozenset[str]:
     """Return the words of a script that have the form of a setting's key."""
     return frozenset(_SETTING_KEY.findall(script.replace("\\.", ".")))
@@ -70,7 +71,14 @@ def is_test_or_documentation(name: str) -> bool:
     """Return whether a path, a key or a target is named as a test, an example or documentation."""
     if name.lower() in _PROSE_NAMES:
         return True
-    return any(word.lower() in _NOT_DEPLOYED for word in _WORD.findall(name))
+    words = (word.lower() for word in _WORD.findall(name))
+    return any(word in _NOT_DEPLOYED or _KIND_OF_TEST.fullmatch(word) for word in words)
+
+
+@lru_cache(maxsize=4096)
+def is_test(name: str) -> bool:
+    """Return whether a key or a target is only for tests, examples or documentation."""
+    return is_test_or_documentation(name) and not _AND_DEPLOYS.search(name)
 
 
 def shared_depth(path: str, other: str) -> int:

@@ -8,14 +8,15 @@ from posixpath import basename
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.interpreters.commands import SERVER, SERVER_FILES, embedded, setting_keys
+from kafkalint.interpreters.commands import SERVER, SERVER_FILES, jobs, setting_keys
+from kafkalint.interpreters.commands.calls import Call
 from kafkalint.interpreters.commands.effects import effect_of
-from kafkalint.interpreters.commands.invocations import Invocation
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.text import Text
 
 _RELEVANT = regex(r"(?i)kafka|confluent|\.properties|\b(?:tar|unzip) ")
+_START = regex(rf"{SERVER}|kafka\.Kafka|systemctl|service\s")
 _SERVICE = regex(r"(?:confluent-)?kafka(?:-server|-broker)?(?:\.service)?|confluent-server")
 _SERVICE_MANAGERS = frozenset({"systemctl", "service"})
 _START_VERBS = frozenset({"start", "restart", "enable"})
@@ -26,7 +27,7 @@ _FILE_TRANSFERS = frozenset("cp mv ln install rsync scp curl wget gsutil envsubs
 
 def configures_and_starts_broker(text: Text) -> bool:
     """Return whether the commands in a file change a broker's property file and start Kafka."""
-    calls = _invocations(text)
+    calls = _calls(text)
     return _starts_broker(calls) and bool(_edits(calls))
 
 
@@ -35,7 +36,7 @@ def has_own_broker(text: Text) -> bool:
 
     They write the whole property file, or edit the sample of a release that they unpack.
     """
-    calls = _invocations(text)
+    calls = _calls(text)
     edits = _edits(calls)
     if not edits or not _starts_broker(calls):
         return False
@@ -52,13 +53,13 @@ def unread_edit(path: str, script: str) -> UnreadInput:
     return UnreadInput(reason, phrase("advice.check-result"), edited=edited)
 
 
-def _invocations(text: Text) -> list[Invocation]:
-    """Return the calls in a file, or none if it does not mention a property file."""
-    if ".properties" not in text.plain:
+def _calls(text: Text) -> list[Call]:
+    """Return the calls in a file, or none unless it mentions a property file and a start."""
+    if ".properties" not in text.plain or not _START.search(text.plain):
         return []
-    calls: list[Invocation] = []
-    for script in embedded.scripts(text, _is_relevant):
-        calls += script.invocations
+    calls: list[Call] = []
+    for script in jobs.scripts(text, _is_relevant):
+        calls += script.runs(_is_relevant)
     return calls
 
 
@@ -66,12 +67,12 @@ def _is_relevant(script: str) -> bool:
     return _RELEVANT.search(script) is not None
 
 
-def _words(call: Invocation) -> tuple[str, ...]:
+def _words(call: Call) -> tuple[str, ...]:
     """Return the program with its arguments, because it may be a wrapper such as `sudo`."""
     return (call.program, *call.arguments)
 
 
-def _starts_broker(calls: Sequence[Invocation]) -> bool:
+def _starts_broker(calls: Sequence[Call]) -> bool:
     for call in calls:
         words = _words(call)
         starts_service = _SERVICE_MANAGERS.intersection(words) and _START_VERBS.intersection(words)
@@ -80,7 +81,7 @@ def _starts_broker(calls: Sequence[Invocation]) -> bool:
     return False
 
 
-def _edits(calls: Sequence[Invocation]) -> list[Invocation]:
+def _edits(calls: Sequence[Call]) -> list[Call]:
     """Return the calls that change the text of a broker's file, except by copying another."""
     names = set(SERVER_FILES)
     for call in calls:
@@ -97,7 +98,7 @@ def _edits(calls: Sequence[Invocation]) -> list[Invocation]:
     return edits
 
 
-def _takes_property_file(call: Invocation) -> bool:
+def _takes_property_file(call: Call) -> bool:
     """Return whether a call may install a broker's file that the repository holds."""
     words = _words(call)
     if _FILE_TRANSFERS.isdisjoint(words):
@@ -108,8 +109,10 @@ def _takes_property_file(call: Invocation) -> bool:
     return any(basename(word) in SERVER_FILES for word in (*words, *call.outputs))
 
 
-def _replaces_text(edit: Invocation) -> bool:
+def _replaces_text(edit: Call) -> bool:
     if edit.program == "tee":
         return {"-a", "--append"}.isdisjoint(edit.arguments)
     reads_file = "cat" in _words(edit) and _words(edit)[-1] != "cat"
-    return not _TEXT_WRITERS.isdisjoint(_words(edit)) and not edit.appends and not reads_file
+    return (
+        not _TEXT_WRITERS.isdisjoint(_words(edit)) and not edit.command.appends and not reads_file
+    )

@@ -12,7 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.core.values import all_origins
 from kafkalint.interpreters.commands import SERVER, SERVER_FILES, STORAGE_TOOL, shared_depth
-from kafkalint.interpreters.commands.invocations import is_resolved
+from kafkalint.interpreters.commands.calls import is_resolved
 from kafkalint.interpreters.commands.topics import MIN_ISR
 from kafkalint.model import Cluster
 from kafkalint.model.commands import CommandEffect, ResourceName

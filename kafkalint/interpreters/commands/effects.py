@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -16,7 +16,8 @@ from kafkalint.interpreters.commands import (
     STORAGE_TOOL,
     topics,
 )
-from kafkalint.interpreters.commands.invocations import Invocation, Script, is_resolved
+from kafkalint.interpreters.commands.calls import Call, is_resolved
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.model.commands import CommandEffect, ResourceName
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import whole_number
@@ -57,63 +58,74 @@ _MOUNT_VALUE_OPTIONS = ("-t", "--types", "-o", "--options")
 _MSK_EDITS = ("update-cluster-configuration", "update-security", "update-broker-count")
 
 
-def script_effects(script: Script) -> Iterator[CommandEffect]:
-    """Yield the effect of each relevant command of a script."""
-    for invocation in script.invocations:
-        if effect := effect_of(invocation, script.origin(invocation)):
-            yield effect
-    if script.unread_offset is None:
-        return
-    unread = script.text.content[script.unread_offset :]
-    origin = script.origin(script.invocations[-1])
-    for tool in ADMIN_TOOLS:
-        if tool in unread:
-            yield CommandEffect(tool, origin, breaks=ADMIN_REQUIREMENTS)
+def script_effects(
+    script: Script, may_matter: Callable[[str], object] | None = None
+) -> Iterator[CommandEffect]:
+    """Yield the effects of a script's commands, or only of those whose text `may_matter`."""
+    for call in dict.fromkeys(script.runs(may_matter)) if may_matter else script.calls:
+        readings = [call]
+        if call.program in ADMIN_TOOLS:
+            readings += call.guessed()
+        effects = (effect_of(reading, call.origin) for reading in readings)
+        yield from filter(None, dict.fromkeys(effects))
 
 
-def effect_of(invocation: Invocation, origin: Origin) -> CommandEffect | None:
+def effect_of(call: Call, origin: Origin) -> CommandEffect | None:
     """Return the effect of a call, or None if it cannot affect a cluster."""
-    effect = CommandEffect(invocation.program, origin)
-    if invocation.program == STORAGE_TOOL and "format" in invocation.arguments:
-        return _with_format(effect, invocation)
-    if invocation.program == "kafka-acls":
-        return _with_acls(effect, invocation)
-    if invocation.program == "kafka-topics" or topics.topic_name(invocation):
-        return _with_topic(effect, invocation)
-    if invocation.program == SERVER:
-        operands = (word for word in invocation.arguments if not word.startswith("-"))
-        keys = frozenset(topics.settings(invocation))
+    if call.program in ADMIN_TOOLS and call.is_cut:
+        return CommandEffect(call.program, origin, breaks=ADMIN_REQUIREMENTS)
+    return _with_arguments(CommandEffect(call.program, origin), call)
+
+
+def _with_arguments(effect: CommandEffect, call: Call) -> CommandEffect | None:
+    if call.program == STORAGE_TOOL and "format" in call.arguments:
+        return _with_format(effect, call)
+    if call.program == "kafka-acls":
+        return _with_acls(effect, call)
+    if call.program == "kafka-topics" or topics.topic_name(call):
+        return _with_topic(effect, call)
+    if call.program == SERVER:
+        operands = (word for word in call.arguments if not word.startswith("-"))
+        keys = frozenset(topics.settings(call))
         effect = replace(effect, overridden_keys=keys, server_file=next(operands, ""))
-        return _with_broker_settings(effect, invocation)
-    if _alters_brokers(invocation):
-        return _with_broker_settings(effect, invocation)
-    if invocation.program in ("kubectl", "oc"):
-        return _with_kubernetes_edit(effect, invocation)
-    if invocation.program == "aws" and not set(_MSK_EDITS).isdisjoint(invocation.arguments):
+        return _with_broker_settings(effect, call)
+    if _alters_brokers(call):
+        return _with_broker_settings(effect, call)
+    if call.program in ("kubectl", "oc"):
+        return _with_kubernetes_edit(effect, call)
+    if call.program == "aws" and not set(_MSK_EDITS).isdisjoint(call.arguments):
         return replace(effect, program="aws kafka", edited_resource=ResourceName("msk"))
-    if invocation.program == "mount" and any(
-        map(MEMORY_FILE_SYSTEM.fullmatch, invocation.arguments)
-    ):
-        return _with_memory_path(effect, invocation)
-    return _with_file_edit(effect, invocation)
+    if call.program == "mount" and any(map(MEMORY_FILE_SYSTEM.fullmatch, call.arguments)):
+        return _with_memory_path(effect, call)
+    return _with_file_edit(effect, call)
 
 
-def _with_memory_path(effect: CommandEffect, invocation: Invocation) -> CommandEffect | None:
+def written_files(call: Call) -> tuple[Sequence[str], str]:
+    """Return the files that a call writes or edits, and the file that it copies to them, or ""."""
+    operands = [word for word in call.arguments if not word.startswith("-")]
+    if call.program in ("cp", "mv", "ln") and len(operands) > 1:
+        return operands[-1:], operands[-2]
+    effect = _with_file_edit(CommandEffect(call.program, call.origin), call)
+    is_copy = call.program == "cat" and len(operands) == 1
+    return effect.edited_files if effect else (), operands[0] if is_copy else ""
+
+
+def _with_memory_path(effect: CommandEffect, call: Call) -> CommandEffect | None:
     operands = [
         word
-        for previous, word in pairwise(("", *invocation.arguments))
+        for previous, word in pairwise(("", *call.arguments))
         if not word.startswith("-") and previous not in _MOUNT_VALUE_OPTIONS
     ]
     return replace(effect, memory_path=operands[-1]) if operands else None
 
 
-def _with_format(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
-    is_standalone = not {"--standalone", "-s"}.isdisjoint(invocation.arguments)
+def _with_format(effect: CommandEffect, call: Call) -> CommandEffect:
+    is_standalone = not {"--standalone", "-s"}.isdisjoint(call.arguments)
     return replace(
         effect,
-        server_file=invocation.value("--config", "-c"),
+        server_file=call.value("--config", "-c"),
         is_standalone=is_standalone,
-        starts_quorum=is_standalone and not _selects_node(invocation.branches),
+        starts_quorum=is_standalone and not _selects_node(call.branches),
     )
 
 
@@ -125,15 +137,15 @@ def _selects_node(branches: str) -> bool:
     return any(map(_NODE_IDENTITY.search, comparisons))
 
 
-def _with_acls(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
+def _with_acls(effect: CommandEffect, call: Call) -> CommandEffect:
     """Add the grants to `User:*`. AclCommand defaults to all hosts and all operations."""
-    arguments = invocation.arguments
-    hosts = invocation.values("--allow-host") or ["*"]
-    is_for_everybody = "User:*" in invocation.values("--allow-principal") and "*" in hosts
+    arguments = call.arguments
+    hosts = call.values("--allow-host") or ["*"]
+    is_for_everybody = "User:*" in call.values("--allow-principal") and "*" in hosts
     if "--add" not in arguments or not is_for_everybody:
         return effect
 
-    operations = {operation.lower() for operation in invocation.values("--operation")}
+    operations = {operation.lower() for operation in call.values("--operation")}
     if "--producer" in arguments:
         operations.add("write")
     if "--consumer" in arguments:
@@ -143,34 +155,34 @@ def _with_acls(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
 
     if "--cluster" in arguments and not operations.isdisjoint(("alter", "clusteraction")):
         return replace(effect, breaks=("acls",))
-    is_literal = invocation.value("--resource-pattern-type").lower() in ("", "literal")
-    if is_literal and "*" in invocation.values("--topic"):
+    is_literal = call.value("--resource-pattern-type").lower() in ("", "literal")
+    if is_literal and "*" in call.values("--topic"):
         return replace(effect, public_operations=frozenset(operations & {"read", "write"}))
     return effect
 
 
-def _with_topic(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
-    name = topics.topic_name(invocation)
+def _with_topic(effect: CommandEffect, call: Call) -> CommandEffect:
+    name = topics.topic_name(call)
     return replace(
         effect,
         topic=name if is_resolved(name) else "",
-        replicas=_positive(topics.replication_factor(invocation)),
-        min_isr=_positive(topics.settings(invocation).get(topics.MIN_ISR, "")),
+        replicas=_positive(topics.replication_factor(call)),
+        min_isr=_positive(topics.settings(call).get(topics.MIN_ISR, "")),
     )
 
 
-def _alters_brokers(invocation: Invocation) -> bool:
-    if invocation.program != "kafka-configs":
+def _alters_brokers(call: Call) -> bool:
+    if call.program != "kafka-configs":
         return False
-    if "--broker-defaults" in invocation.arguments or invocation.value("--broker"):
+    if "--broker-defaults" in call.arguments or call.value("--broker"):
         return True
-    return invocation.value("--entity-type") == "brokers"
+    return call.value("--entity-type") == "brokers"
 
 
-def _with_broker_settings(effect: CommandEffect, invocation: Invocation) -> CommandEffect:
-    if has_unresolved_key(invocation):
+def _with_broker_settings(effect: CommandEffect, call: Call) -> CommandEffect:
+    if has_unresolved_key(call):
         return replace(effect, breaks=REQUIREMENT_IDS)
-    settings = topics.settings(invocation)
+    settings = topics.settings(call)
     breaks: list[RequirementId] = []
     for key, text in settings.items():
         breaks += _broken_by_setting(key, text)
@@ -183,9 +195,9 @@ def _with_broker_settings(effect: CommandEffect, invocation: Invocation) -> Comm
     )
 
 
-def has_unresolved_key(invocation: Invocation) -> bool:
+def has_unresolved_key(call: Call) -> bool:
     """Return whether an `--override` may set any key."""
-    keys = [entry.partition("=")[0] for entry in invocation.values("--override")]
+    keys = [entry.partition("=")[0] for entry in call.values("--override")]
     return not all(map(is_resolved, keys))
 
 
@@ -209,16 +221,16 @@ def _positive(text: str) -> int | None:
     return number if number is not None and number > 0 else None
 
 
-def _with_kubernetes_edit(effect: CommandEffect, invocation: Invocation) -> CommandEffect | None:
-    operands = _kubectl_operands(invocation.arguments)
+def _with_kubernetes_edit(effect: CommandEffect, call: Call) -> CommandEffect | None:
+    operands = _kubectl_operands(call.arguments)
     if not operands or operands[0] not in _KUBECTL_EDITS:
         return None
-    patch = invocation.value("-p", "--patch")
+    patch = call.value("-p", "--patch")
     if "metadata" in patch and "spec" not in patch:
         return None  # It changes only labels, annotations or finalizers.
     verb, *target = operands
-    effect = replace(effect, program=f"{invocation.program} {verb}")
-    if manifest := invocation.value("-f", "--filename"):
+    effect = replace(effect, program=f"{call.program} {verb}")
+    if manifest := call.value("-f", "--filename"):
         return replace(effect, edited_files=(manifest,))
     if verb == "set":
         target = target[1:]  # after `env` or `image`
@@ -243,45 +255,43 @@ def _kubectl_operands(arguments: Sequence[str]) -> list[str]:
     return operands
 
 
-def _with_file_edit(effect: CommandEffect, invocation: Invocation) -> CommandEffect | None:
-    program = invocation.program
-    operands = tuple(word for word in invocation.arguments if not word.startswith("-"))
-    is_in_place = any(map(_IN_PLACE.match, invocation.arguments))
+def _with_file_edit(effect: CommandEffect, call: Call) -> CommandEffect | None:
+    program = call.program
+    operands = tuple(word for word in call.arguments if not word.startswith("-"))
+    is_in_place = any(map(_IN_PLACE.match, call.arguments))
     if is_in_place and _only_fills_in(operands):
         return None
     if program in ("cp", "mv") and len(operands) > 1 and operands[-1].endswith(".properties"):
         return replace(effect, edited_files=operands[-1:], copied_file=operands[-2])
     if program == "tee" or (program in ("sed", "perl", "yq") and is_in_place):
         return replace(effect, edited_files=operands)
-    if program == "crudini" and "--get" not in invocation.arguments:
+    if program == "crudini" and "--get" not in call.arguments:
         return replace(effect, edited_files=operands[:1])
-    if invocation.outputs and not _only_appends_password(invocation):
-        return _with_redirection(effect, invocation, operands)
+    if call.outputs and not _only_appends_password(call):
+        return _with_redirection(effect, call, operands)
     return None
 
 
-def _only_appends_password(invocation: Invocation) -> bool:
+def _only_appends_password(call: Call) -> bool:
     """Return whether it adds one password to a file, on which no requirement depends."""
-    if not invocation.appends or invocation.program not in ("echo", "printf"):
+    if not call.command.appends or call.program not in ("echo", "printf"):
         return False
-    keys = _ASSIGNED_KEY.findall(" ".join(invocation.arguments).replace("\\n", " "))
-    match invocation.arguments:
+    keys = _ASSIGNED_KEY.findall(" ".join(call.arguments).replace("\\n", " "))
+    match call.arguments:
         case [template, key, _] if template.replace("\\n", "") == "%s=%s":
             keys = [key]
     return len(keys) == 1 and keys[0].lower().endswith("password")
 
 
-def _with_redirection(
-    effect: CommandEffect, invocation: Invocation, operands: Sequence[str]
-) -> CommandEffect:
-    words = (invocation.program, *operands)
+def _with_redirection(effect: CommandEffect, call: Call, operands: Sequence[str]) -> CommandEffect:
+    words = (call.program, *operands)
     is_copy = words[-2:-1] == ("cat",) and words[-1].endswith(".properties")
     return replace(
         effect,
-        program=invocation.program if invocation.program in _NAMED_WRITERS else ">",
-        edited_files=invocation.outputs,
+        program=call.program if call.program in _NAMED_WRITERS else ">",
+        edited_files=call.outputs,
         copied_file=words[-1] if is_copy else "",
-        may_add_host=invocation.program == "echo" and invocation.appends and _is_host(operands),
+        may_add_host=call.program == "echo" and call.command.appends and _is_host(operands),
     )
 
 

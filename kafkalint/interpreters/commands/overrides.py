@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands.invocations import PRINTERS, is_resolved
+from kafkalint.interpreters.commands.calls import PRINTERS, is_resolved
 from kafkalint.syntax import shell
 
 STARTS_KAFKA = regex(r"kafka-server-start|kafka\.Kafka\b")

@@ -9,7 +9,8 @@ from functools import partial
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
-from kafkalint.interpreters.commands.invocations import Invocation, Script, is_resolved
+from kafkalint.interpreters.commands.calls import Call, is_resolved
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.model import Topic
 from kafkalint.syntax.scalar import whole_number
 
@@ -23,26 +24,26 @@ Locate = Callable[[str, str], Value[str]]
 """Returns the text of an option or a setting with its locations, given its name and that text."""
 
 
-def topic_name(invocation: Invocation) -> str:
+def topic_name(call: Call) -> str:
     """Return the topic that a call creates or alters, which may be unresolved, or ""."""
-    if invocation.program not in ("kafka-topics", "kafka-configs"):
+    if call.program not in ("kafka-topics", "kafka-configs"):
         return ""
-    if {"--create", "--alter"}.isdisjoint(invocation.arguments):
+    if {"--create", "--alter"}.isdisjoint(call.arguments):
         return ""
-    if invocation.value("--entity-type") == "topics":
-        return invocation.value("--entity-name")
-    return invocation.value("--topic")
+    if call.value("--entity-type") == "topics":
+        return call.value("--entity-name")
+    return call.value("--topic")
 
 
-def servers(invocation: Invocation) -> str:
+def servers(call: Call) -> str:
     """Return the addresses to which a tool connects."""
-    return invocation.value("--bootstrap-server", "--zookeeper")
+    return call.value("--bootstrap-server", "--zookeeper")
 
 
-def settings(invocation: Invocation) -> dict[str, str]:
+def settings(call: Call) -> dict[str, str]:
     """Return the settings that a call of one of Kafka's programs passes."""
-    entries = invocation.values("--config") + invocation.values("--override")
-    for listed in invocation.values("--add-config"):
+    entries = call.values("--config") + call.values("--override")
+    for listed in call.values("--add-config"):
         entries += _CONFIG_ENTRY.findall(listed)
     result = {}
     for entry in entries:
@@ -52,26 +53,26 @@ def settings(invocation: Invocation) -> dict[str, str]:
     return result
 
 
-def replication_factor(invocation: Invocation) -> str:
+def replication_factor(call: Call) -> str:
     """Return the replication factor as written or as an assignment implies it, or ""."""
-    assignment = invocation.value("--replica-assignment")
+    assignment = call.value("--replica-assignment")
     if assignment and is_resolved(assignment):
         first_partition = assignment.split(",")[0]
         return str(len(first_partition.split(":")))
-    return assignment or invocation.value("--replication-factor")
+    return assignment or call.value("--replication-factor")
 
 
-def topic_of(invocation: Invocation, locate: Locate) -> Topic | None:
+def topic_of(call: Call, locate: Locate) -> Topic | None:
     """Return the topic that a call creates or configures, if its name is literal."""
-    name = topic_name(invocation)
+    name = topic_name(call)
     if not _NAME.fullmatch(name):
         return None
     anchor = locate("--topic", name).origins[0]
-    values = {key: _resolved(key, text, locate) for key, text in settings(invocation).items()}
+    values = {key: _resolved(key, text, locate) for key, text in settings(call).items()}
     topic = Topic(name, anchor, settings=values, is_from_command=True)
-    if "--create" in invocation.arguments:
-        partitions = _count("--partitions", invocation.value("--partitions"), locate)
-        replicas = _count("--replication-factor", replication_factor(invocation), locate)
+    if "--create" in call.arguments:
+        partitions = _count("--partitions", call.value("--partitions"), locate)
+        replicas = _count("--replication-factor", replication_factor(call), locate)
         return replace(topic, partitions=partitions, replicas=replicas)
     if not values:
         return None
@@ -88,8 +89,8 @@ def topic_of(invocation: Invocation, locate: Locate) -> Topic | None:
 
 def script_topics(script: Script) -> Iterator[Topic]:
     """Yield the topic of each command of a script."""
-    for invocation in script.invocations:
-        if topic := topic_of(invocation, partial(script.located, invocation)):
+    for call in script.calls:
+        if topic := topic_of(call, partial(script.located, call)):
             yield topic
 
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
-from kafkalint.interpreters.commands.invocations import PRINTERS
+from kafkalint.interpreters.commands.calls import PRINTERS
 from kafkalint.interpreters.containers import command_lines
 from kafkalint.interpreters.containers.roles import DescribedContainer
 from kafkalint.syntax import shell

@@ -12,7 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.interpreters.containers.command_lines import Start
 from kafkalint.interpreters.scripts import SEARCH_PATH
-from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY, UNKNOWN_PART, is_known
+from kafkalint.interpreters.words import UNKNOWN_DIRECTORY, UNKNOWN_PART, is_known
 from kafkalint.model import Mount
 from kafkalint.syntax import shell
 from kafkalint.syntax.properties import Property

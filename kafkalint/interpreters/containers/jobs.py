@@ -10,8 +10,9 @@ from functools import partial
 from kafkalint.core.requirement_ids import REQUIREMENT_IDS
 from kafkalint.core.values import Origin, Value
 from kafkalint.interpreters.commands import SERVER, STORAGE_TOOL, may_have_commands, topics
+from kafkalint.interpreters.commands.calls import Call
 from kafkalint.interpreters.commands.effects import effect_of, has_unresolved_key
-from kafkalint.interpreters.commands.invocations import Invocation, Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.containers.roles import DescribedContainer
 from kafkalint.model import Topic
 from kafkalint.model.commands import CommandEffect
@@ -36,36 +37,36 @@ def read(described: DescribedContainer) -> Iterator[ContainerCommand]:
     if not may_have_commands(start.text.or_else("").encode(errors="replace")):
         return
     line = Script(Text("", start.line), described.environment)
-    for number, invocation in enumerate(line.invocations):
+    for number, call in enumerate(line.calls):
         origin = start.text.origins[0]
         anchor = origin
         if number < _MAX_LOCATED:
-            earlier_calls = _word(invocation.program).findall(start.line, 0, invocation.start)
-            origin = _locate(described, invocation.program, len(earlier_calls))
-            anchor = _locate(described, topics.topic_name(invocation))
-        yield from _command(described, invocation, origin, partial(_value_at, anchor))
+            earlier_calls = _word(call.program).findall(start.line, 0, call.start)
+            origin = _locate(described, call.program, len(earlier_calls))
+            anchor = _locate(described, topics.topic_name(call))
+        yield from _command(described, call, origin, partial(_value_at, anchor))
 
     for path, content in start.scripts:
         text = described.files.script_text(path)
         if text is None:
             continue
         script = Script(text._replace(content=content), described.environment)
-        for invocation in script.invocations:
-            locate = partial(script.located, invocation)
-            yield from _command(described, invocation, script.origin(invocation), locate)
+        for call in script.calls:
+            locate = partial(script.located, call)
+            yield from _command(described, call, call.origin, locate)
 
 
 def _command(
-    described: DescribedContainer, invocation: Invocation, origin: Origin, locate: topics.Locate
+    described: DescribedContainer, call: Call, origin: Origin, locate: topics.Locate
 ) -> Iterator[ContainerCommand]:
-    effect = effect_of(invocation, origin)
+    effect = effect_of(call, origin)
     if effect is None:
         return
-    if invocation.program == SERVER and not has_unresolved_key(invocation):
+    if call.program == SERVER and not has_unresolved_key(call):
         effect = CommandEffect(SERVER, origin)  # The node has its overrides.
     elif effect.edited_files and described.role == "kafka":
         effect = replace(effect, edited_files=())  # The node has the result.
-    yield ContainerCommand(effect, topics.topic_of(invocation, locate), topics.servers(invocation))
+    yield ContainerCommand(effect, topics.topic_of(call, locate), topics.servers(call))
 
 
 def unknown_edit(origin: Origin, commands: Iterable[ContainerCommand]) -> ContainerCommand:

@@ -21,7 +21,7 @@ from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, abso
 from kafkalint.interpreters.scripts.programs import Call
 from kafkalint.interpreters.scripts.settings import read_properties, without_later_changes
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import Variables, Word
+from kafkalint.interpreters.words import Variables, Word
 from kafkalint.model.kinds import SOFTWARE
 from kafkalint.syntax import shell
 from kafkalint.syntax.text import Lines, Text

@@ -28,7 +28,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.expressions import UnresolvedError, iterations, passes_value
 from kafkalint.interpreters.jinja.role_variables import RoleVariables
 from kafkalint.interpreters.jinja.variables import Locals, Resolved, Variables, unresolved

@@ -8,7 +8,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.systemd import ServiceFiles, installed_path
 from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret

@@ -13,7 +13,7 @@ from kafkalint.interpreters.scripts import file_commands, programs
 from kafkalint.interpreters.scripts.files import File, FileStep, FileTable, Line, absolute
 from kafkalint.interpreters.scripts.programs import Call, parse_arguments
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import (
+from kafkalint.interpreters.words import (
     UNKNOWN_DIRECTORY,
     Variables,
     Word,

@@ -19,7 +19,7 @@ from kafkalint.interpreters.scripts.files import (
     edited,
 )
 from kafkalint.interpreters.scripts.programs import Arguments, Call, parse_arguments
-from kafkalint.interpreters.scripts.words import UNKNOWN_PART, Word, interpret_escapes, is_known
+from kafkalint.interpreters.words import UNKNOWN_PART, Word, interpret_escapes, is_known
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.images.distribution import sample_files
 

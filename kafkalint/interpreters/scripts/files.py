@@ -12,7 +12,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import MAX_LENGTH, UNKNOWN_PART, is_known
+from kafkalint.interpreters.words import MAX_LENGTH, UNKNOWN_PART, is_known
 from kafkalint.syntax.placeholders import HIDDEN_COMMAND
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text

@@ -9,7 +9,7 @@ from posixpath import basename, dirname
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.scripts import SEARCH_PATH
 from kafkalint.interpreters.scripts.files import File, FileStep, absolute
-from kafkalint.interpreters.scripts.words import Variables, Word
+from kafkalint.interpreters.words import Variables, Word
 
 SHELLS = frozenset("sh bash dash ash zsh".split())
 _SYSTEM_DIRECTORIES = ("", "/usr/sbin", "/usr/bin", "/sbin", "/bin")

@@ -12,7 +12,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.scripts.files import File, Line, UnknownEdit
-from kafkalint.interpreters.scripts.words import UNKNOWN_PART, Word, is_known
+from kafkalint.interpreters.words import UNKNOWN_PART, Word, is_known
 
 _COMMAND = regex(
     r"""(?sx) [\s;]*+

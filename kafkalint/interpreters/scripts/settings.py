@@ -14,7 +14,7 @@ from kafkalint.interpreters.property_files.file import (
     origin,
 )
 from kafkalint.interpreters.scripts.files import File, Line, Obstacle
-from kafkalint.interpreters.scripts.words import UNKNOWN_PART, Word
+from kafkalint.interpreters.words import UNKNOWN_PART, Word
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import literal
 from kafkalint.syntax.properties import Property

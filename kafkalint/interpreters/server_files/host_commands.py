@@ -9,9 +9,10 @@ from posixpath import basename
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, unknown
 from kafkalint.interpreters.commands import SERVER, SERVER_FILES, topics
+from kafkalint.interpreters.commands.calls import Call, is_resolved
 from kafkalint.interpreters.commands.effects import effect_of, has_unresolved_key
-from kafkalint.interpreters.commands.invocations import Invocation, Script, is_resolved
 from kafkalint.interpreters.commands.overrides import is_optional, read_overrides
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.systemd import (
     ServiceFiles,
     ServiceUnit,
@@ -43,8 +44,8 @@ class HostCommands:
     def overrides(self) -> dict[str, Value[str]]:
         """Return the settings on the broker's command line."""
         settings: dict[str, Value[str]] = {}
-        for script, invocation in self._starts():
-            settings.update(_overrides(script, invocation))
+        for script, call in self._starts():
+            settings.update(_overrides(script, call))
         return settings
 
     def topics(self) -> Iterator[Topic]:
@@ -55,13 +56,13 @@ class HostCommands:
 
     def effects(self) -> Iterator[CommandEffect]:
         """Yield the effects of all commands, except those that `overrides` accounts for."""
-        starts = [invocation for _, invocation in self._starts()]
+        starts = [call for _, call in self._starts()]
         for script in self.scripts:
-            for invocation in script.invocations:
-                effect = effect_of(invocation, script.origin(invocation))
+            for call in script.calls:
+                effect = effect_of(call, call.origin)
                 if effect is None:
                     continue
-                if invocation in starts and not has_unresolved_key(invocation):
+                if call in starts and not has_unresolved_key(call):
                     effect = CommandEffect(SERVER, effect.origin)
                 elif self.file_name in map(basename, effect.edited_files):
                     # Only this host knows the name under which the file is installed.
@@ -70,14 +71,14 @@ class HostCommands:
                     effect = replace(effect, starts_quorum=False)
                 yield effect
 
-    def _starts(self) -> Iterator[tuple[Script, Invocation]]:
+    def _starts(self) -> Iterator[tuple[Script, Call]]:
         for script in self.scripts:
-            for invocation in script.invocations:
-                if invocation.program != SERVER:
+            for call in script.calls:
+                if call.program != SERVER:
                     continue
-                names_file = self.file_name in map(basename, invocation.arguments)
+                names_file = self.file_name in map(basename, call.arguments)
                 if script in self.starting or (names_file and not self.starting):
-                    yield script, invocation
+                    yield script, call
 
 
 def unit_scripts(files: ServiceFiles, unit: ServiceUnit) -> Iterator[Script]:
@@ -121,12 +122,12 @@ def with_called_scripts(
     return result
 
 
-def _overrides(script: Script, start: Invocation) -> Iterator[tuple[str, Value[str]]]:
+def _overrides(script: Script, start: Call) -> Iterator[tuple[str, Value[str]]]:
     content = script.text.content
     # Options that are collected under a condition or in an array are not among the arguments.
     for override in read_overrides(content):
         reason = phrase("command.unresolved", name=override.key)
-        yield override.key, unknown(reason, script.origin(start))
+        yield override.key, unknown(reason, start.origin)
 
     is_certain = script.is_certain and not is_optional(content, start.start)
     for key, text in topics.settings(start).items():
@@ -137,10 +138,10 @@ def _overrides(script: Script, start: Invocation) -> Iterator[tuple[str, Value[s
             yield key, unknown(phrase("command.unresolved", name=key), *value.origins)
 
 
-def _located(script: Script, start: Invocation, key: str, text: str) -> Value[str]:
+def _located(script: Script, start: Call, key: str, text: str) -> Value[str]:
     """Locate an override at the variable that supplies it, and at the command."""
     value = script.located(start, key, text)
-    command = script.text.content[start.start : start.end]
+    command = script.text.content[start.start : start.command.end]
     if f"{key}={text}" in command:
         return value
     for name, variable in script.environment.items():

@@ -23,12 +23,12 @@ from kafkalint.interpreters.commands import (
     SERVER,
     STORAGE_TOOL,
     broker_setup,
-    embedded,
     is_illustration,
+    jobs,
     topics,
 )
-from kafkalint.interpreters.commands.invocations import Script
 from kafkalint.interpreters.commands.overrides import STARTS_KAFKA
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.templates import read_lines
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.server_files.host_commands import (
@@ -518,11 +518,11 @@ def _editing_script(path: str, workspace: Workspace) -> Text | None:
 
 def _changes_settings(text: Text, name: str) -> bool:
     """Return whether a script writes, filters or overrides the file called `name`."""
-    for script in embedded.scripts(text, lambda script: name in script):
-        for invocation in script.invocations:
-            paths = invocation.outputs
-            if invocation.program in ("sed", "tee") or invocation.values("--override"):
-                paths += invocation.arguments
+    for script in jobs.scripts(text, lambda script: name in script):
+        for call in script.calls:
+            paths = call.outputs
+            if call.program in ("sed", "tee") or call.values("--override"):
+                paths += call.arguments
             if name in map(basename, paths):
                 return True
     return False

@@ -30,7 +30,7 @@ def passed_variables(file: PropertyFile, workspace: Workspace) -> dict[str, Reas
         return {}
 
     passed: dict[str, Reason] = {}
-    for text in referring_files(file.path, _TERRAFORM_FILE, workspace):
+    for text in referring_files(file.path, _TERRAFORM_FILE.search, workspace):
         for call, variables in _calls(text, file.path):
             for name in sorted(names):
                 # Variables that are not a literal object may have any name.

@@ -8,7 +8,7 @@ from posixpath import join, normpath
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.ansible_tasks import Step, elements
 from kafkalint.interpreters.jinja.expressions import UNDEFINED
 from kafkalint.interpreters.jinja.variables import Locals, Variables

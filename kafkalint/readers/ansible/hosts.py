@@ -9,6 +9,7 @@ from posixpath import dirname, join
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands.inputs import Input
 from kafkalint.interpreters.jinja.ansible_projects import Play, Project
 from kafkalint.interpreters.jinja.ansible_tasks import Step, elements, words
 from kafkalint.interpreters.jinja.expressions import UNDEFINED, Lazy, UnresolvedError, combine
@@ -21,6 +22,7 @@ from kafkalint.interpreters.jinja.variables import (
     variable_files,
 )
 from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.readers.ansible.extra_variables import extra_variables
 from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.readers.ansible.written_files import WrittenFiles
 from kafkalint.syntax.tree_node import Node, Scalar
@@ -94,6 +96,17 @@ class Host(Variables):
         self._included: list[Layer] = []
         self._play_hosts: list[str] = []
         self._peers: dict[str, Host] = {}
+        self._playbook = ""
+
+    def value(self, name: str) -> Resolved:
+        """Return a variable's value, which is a placeholder if a command may replace it."""
+        value = super().value(name)
+        inventory = self.site.inventory.path
+        passed = extra_variables(self.workspace.unscoped).of(inventory, self._playbook)
+        if not passed or self._special(name) is not None:
+            return value
+        source = Input(inventory, (name,), value.data, name in self.workspace.variables())
+        return unresolved(name) if source.replacement(passed, self.workspace, "deferred") else value
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition with the highest precedence."""
@@ -173,6 +186,7 @@ class Host(Variables):
         if self.name not in hosts:
             return
         self._play_hosts = hosts
+        self._playbook = play.node.path
         roles = [
             *dict.fromkeys(step.directories[0] for step in play.steps if step.action == "role")
         ]

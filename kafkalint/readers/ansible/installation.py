@@ -11,7 +11,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.interpreters.commands import may_have_commands
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.ansible_tasks import (
     COMMANDS,
     CONTAINER_MODULES,

@@ -10,7 +10,7 @@ from posixpath import basename, join, normpath
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import SERVER, SERVER_FILES, STORAGE_TOOL
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.ansible_tasks import (
     CONTAINER_MODULES,
     SERVICE_MODULES,
@@ -38,7 +38,7 @@ class _Uses:
 
     def add_script(self, script: Script, volumes: Mapping[str, str]) -> None:
         mounts = {**volumes, **text_mounts(script.text.code)}
-        for call in script.invocations:
+        for call in script.calls:
             arguments = (_host_path(argument, mounts) for argument in call.arguments)
             if call.program == STORAGE_TOOL:
                 self.formatted += arguments

@@ -11,7 +11,7 @@ from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands.effects import MEMORY_FILE_SYSTEM
-from kafkalint.interpreters.commands.invocations import Script
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.jinja.ansible_tasks import EDITS, TRUE_WORDS, Step, Tasks, words
 from kafkalint.interpreters.jinja.templates import render_script
 from kafkalint.interpreters.jinja.variables import Variables

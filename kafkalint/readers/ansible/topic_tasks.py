@@ -12,7 +12,7 @@ from posixpath import dirname, join
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
-from kafkalint.interpreters.commands import TOPIC_MODULES, TOPIC_TASK, embedded, is_illustration
+from kafkalint.interpreters.commands import TOPIC_MODULES, TOPIC_TASK, is_illustration, jobs
 from kafkalint.interpreters.commands.topics import MIN_ISR
 from kafkalint.interpreters.jinja.ansible_projects import Play, Projects
 from kafkalint.interpreters.jinja.ansible_tasks import Step, Tasks
@@ -62,7 +62,7 @@ class TopicTasks:
     def _unevaluated_effects(self, path: str) -> Iterator[DeployedEffect]:
         """Yield an effect with unknown values for each topic task that a file spells out."""
         text = read_or_none(self._workspace, path)
-        for line in embedded.logical_lines(text) if text else ():
+        for line in jobs.logical_lines(text) if text else ():
             if task := TOPIC_TASK.search(line.content):
                 origin = line.origin(1, 1, 1, 1)
                 module = task[0].removesuffix(":")

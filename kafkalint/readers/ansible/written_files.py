@@ -43,9 +43,9 @@ from kafkalint.interpreters.scripts.files import (
 )
 from kafkalint.interpreters.scripts.settings import read_properties, unknown_line
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY
 from kafkalint.interpreters.server_files.settings import read_settings
 from kafkalint.interpreters.systemd import installed_path
+from kafkalint.interpreters.words import UNKNOWN_DIRECTORY
 from kafkalint.knowledge.images.distribution import sample_files
 from kafkalint.readers.ansible.installation import source_paths
 from kafkalint.readers.ansible.lineinfile import LineInFile, Replace, terminated

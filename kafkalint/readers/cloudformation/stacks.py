@@ -14,6 +14,7 @@ from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, Argument, Reason, phrase
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
+from kafkalint.interpreters.commands.inputs import Input
 from kafkalint.interpreters.stacks.assembled_text import Encoded
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.interpreters.stacks.supplied_values import Values, declared_environment, opposite
@@ -21,6 +22,7 @@ from kafkalint.model.kinds import Guard
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import alerts, aws_shapes, cloudwatch_alarms, platforms
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
+from kafkalint.readers.cloudformation import passed_parameters
 from kafkalint.readers.cloudformation.evaluation import (
     Location,
     StackContext,
@@ -83,7 +85,9 @@ def read_stacks(
         loader.notices = []
         try:
             nearby_values = parameter_values(posixpath.dirname(path), workspace)
-            stack, disabled_notices = _deploy(template, {**nearby_values, **parameters}, loader)
+            values = {**nearby_values, **parameters}
+            values |= dict(_replaced_parameters(template, values, workspace))
+            stack, disabled_notices = _deploy(template, values, loader)
             opened.append((path, stack, [*loader.notices, *disabled_notices]))
         except InputError as problem:
             unreadable.append(Notice("unreadable", path, problem.line, problem.reason))
@@ -93,6 +97,19 @@ def read_stacks(
         if path not in loader.nested_paths:
             yield stack, _merge_undefined(notices)
     yield None, unreadable
+
+
+def _replaced_parameters(
+    template: Template, values: Values, workspace: Workspace
+) -> Iterator[tuple[str, Value[Any]]]:
+    """Yield an unknown for each parameter that a command replaces in this reading."""
+    declared = template.sections["Parameters"].entries
+    passed = list(passed_parameters.passed_to(template.path, workspace)) if declared else []
+    for name in declared if passed else ():
+        data = template.parameter(name, values.get(name)).known_part
+        source = Input(template.path, (name,), data, name in workspace.variables())
+        if data is not None and source.replacement(passed, workspace, "deferred"):
+            yield name, unknown(phrase("stack.parameter-unset", name=name))
 
 
 def _deploy(template: Template, values: Values, loader: StackLoader) -> tuple[Stack, list[Notice]]:

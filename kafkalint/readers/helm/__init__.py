@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands import may_be_pipeline
 from kafkalint.readers.interface import SourceFile, reader
 from kafkalint.readers.kubernetes.helm_files import is_helmfile
 
@@ -31,13 +30,9 @@ _VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
 CHART_KEYS = ("chartPath", "chart_ref")
 """The keys for the chart of Skaffold and Ansible."""
 _CHART_KEY = regex(rb"chart(?:Path|_ref):")
-_HELM_CALL = regex(
-    rb'helm_release"|helm (?:-\S+ \S+ ){0,3}"?\$'
-    rb'|(?:helm|HELM\w{0,9}[)}]?"?) [^\n]{0,200}?\b(?:install|upgrade|template) '
-)
+_RESOURCE = regex(rb'helm_release"|argocd_application"')
 _TOOL_KEYS = (b"apps:", b"helm:", b"targetCustomizations:", b"[apps")
 """The top-level keys of Helmsman and Fleet."""
-_OTHER_TOOL = regex(rb'argocd app (?:create|set) |"argocd_application"')
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 
 
@@ -52,22 +47,18 @@ def claims(path: str, content: bytes) -> bool:
 
 
 def may_pass_values(path: str, content: bytes) -> bool:
-    """Return whether the file may be a script, a CI job or a tool's file that installs a chart."""
+    """Return whether the file may be that of a tool which installs a chart."""
     return may_be_installer(path) and has_installer_keywords(content)
 
 
 def may_be_installer(path: str) -> bool:
-    """Return whether a file is named like a script, a CI job or the file of a tool."""
-    name = path.rpartition("/")[2]
-    is_pipeline = may_be_pipeline(path) and not name.isupper()  # such as README
-    return is_pipeline or name.endswith((".tf", ".toml"))
+    """Return whether a file has the format of such a tool."""
+    return path.endswith((".yaml", ".yml", ".tf", ".toml"))
 
 
 def has_installer_keywords(content: bytes) -> bool:
-    """Return whether a text may have a command or the section of a tool that installs a chart."""
-    if any(sign.search(content) for sign in (_HELM_CALL, _VALUES_FILE_KEY, _CHART_KEY)):
-        return True
-    if b"argocd" in content and _OTHER_TOOL.search(content):
+    """Return whether a text may have the section of a tool that installs a chart."""
+    if any(sign.search(content) for sign in (_RESOURCE, _VALUES_FILE_KEY, _CHART_KEY)):
         return True
     return content.startswith(_TOOL_KEYS) or any(b"\n" + key in content for key in _TOOL_KEYS)
 

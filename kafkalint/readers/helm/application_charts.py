@@ -110,7 +110,7 @@ class ApplicationCharts:
     """
 
     files: Files
-    installers: Sequence[Installer]
+    installers: Iterable[Installer]
     manifests: Sequence[Text]
     has_other_values: Callable[[str, Collection[str]], bool]
 

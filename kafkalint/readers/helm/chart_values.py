@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table
@@ -29,20 +28,12 @@ from kafkalint.model.kinds import StorageKind
 from kafkalint.model.kubernetes.objects import Field, in_bytes
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
-from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, nested
+from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
 _KNOWN = {
     charts.BITNAMI: regex(r"(?is)\A(?>.*?bitnami)\S*/kafka/?\Z|soldevelo/kafka-chart\Z"),
     charts.CONFLUENT: regex(r"(?i)cp-helm-charts/?\Z"),
 }
-_CONTINUED = regex(r"\\\s*\n")
-_COMMAND = regex(r"(?m)^(?>.*?\bhelm\b).*\b(?:install|upgrade|template)\b(.*)$")
-_VERSION = regex(r"--version[ =]+[\"']?([^\s\"']+)")
-_FILE = regex(r"(?:-f|--values)[ =]+[\"']?([^\s\"']+)")
-_SET = regex(r"--set(?:-string)?[ =]+(?:\"([^\"]*)\"|'([^']*)'|(\S+))")
-_VARIABLE = regex(r"\$\{?(\w+)\}?\Z")
-_ASSIGNMENT = regex(r"(?m)^[ \t]*(?:export[ \t]+)?(\w+)[ \t]*:?=[ \t]*[\"']?([\w.-]+)")
 _INDEXED_KEY = regex(r"(?P<name>[^\[]+)\[(?P<index>\d{1,3})\]")
 
 _SUBCHARTS = ("zookeeper.", "cp-")
@@ -242,52 +233,6 @@ def recognise(repository: str, name: str, version: str = "") -> Chart | None:
         if pattern.search(reference):
             return charts.chart(chart, version)
     return None
-
-
-class Command(NamedTuple):
-    """A `helm install` or `helm upgrade` of a known chart, with the names of its values files."""
-
-    chart: Chart
-    files: tuple[str, ...]
-    values: Mapping
-
-
-def commands(script: Text) -> Iterator[Command]:
-    """Yield the Helm commands in a script or README that install a known chart."""
-    if "helm" not in script.content:
-        return
-    content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.code)
-    assigned = dict(reversed(_ASSIGNMENT.findall(content)))  # the first of each name
-    line = script.line
-    counted = 0
-    for command in _COMMAND.finditer(content):
-        words = command[1].replace('"', " ").replace("'", " ").split()
-        version = _VERSION.search(command[1])
-        number = _resolve_variable(version[1], assigned) if version else ""
-        charts = (recognise(word, "", number) for word in words if not word.startswith("-"))
-        chart = next(filter(None, charts), None)
-        if chart is not None:
-            line += script.content.count("\n", counted, command.start(1))
-            counted = command.start(1)
-            values = _set_values(command[1], script.path, Span(line, 1, line, 1))
-            yield Command(chart, tuple(_FILE.findall(command[1])), values)
-
-
-def _set_values(arguments: str, path: str, span: Span) -> Mapping:
-    """Return the values of the options such as `--set a.b=1,c=2`, located at their command."""
-    values = Mapping(path, span)
-    for alternatives in _SET.findall(arguments):
-        for assignment in "".join(alternatives).split(","):
-            key, equals, text = assignment.partition("=")
-            if equals:
-                value = Scalar(path, span, text.strip("\"'"))
-                values = merged(values, nested(key.split("."), value))
-    return values
-
-
-def _resolve_variable(text: str, assigned: dict[str, str]) -> str:
-    name = _VARIABLE.match(text)
-    return text if name is None else assigned.get(name[1], "")
 
 
 def role_definition(values: ChartValues, role: str) -> Definition:

@@ -27,6 +27,7 @@ from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import read_or_none
 from kafkalint.workspace.environment_files import (
+    environment_of,
     environment_of_file,
     environment_word,
 )
@@ -163,9 +164,36 @@ class DistantValues:
 
     def _distinct_keys(self, path: str, keys: set[str], chart: _Chart) -> set[str]:
         """Return the keys which show that a whole file is for a chart."""
-        if not keys <= chart.keys or _names_other_component(path, chart):
+        if not keys <= chart.keys or self._names_other_component(path, chart):
             return set()
         return keys - _COMMON_KEYS - self._keys_of_others(chart.directory)
+
+    def _names_other_component(self, path: str, chart: _Chart) -> bool:
+        """Return whether a path's last name, apart from environments and sites, is another's."""
+        names = posixpath.splitext(path)[0].split("/")
+        for depth, name in reversed(list(enumerate(names))):
+            if name in _DEPLOYMENT_DIRECTORIES:
+                return False
+            subject = releases.subject(name)
+            if not subject or _REGION.fullmatch(name):
+                continue
+            if _is_own(subject, chart):
+                return False
+            if not self._may_be_site("/".join(names[:depth]), name, chart):
+                return True
+        return False
+
+    def _may_be_site(self, parent: str, name: str, chart: _Chart) -> bool:
+        """Return whether a name is below an environment, and nothing shows it to be a component."""
+        above = posixpath.basename(parent)
+        if above not in releases.TARGETS and not environment_of(above):
+            return False
+        top = file_search.repository_root(posixpath.join(parent, name), self._files)
+        if any(f"/{path}".endswith(f"/{name}/Chart.yaml") for path in self._files.below(top)):
+            return False
+        siblings = (*self._files.directories(parent), *self._files.list(parent))
+        stems = (posixpath.splitext(posixpath.basename(path))[0] for path in siblings)
+        return not any(_is_own(releases.subject(stem), chart) for stem in stems)
 
     def _keys_of_other_charts(self, directory: str) -> set[str]:
         own = {directory, *self._index.used_by(directory)}
@@ -202,11 +230,5 @@ def _is_section(name: str, section: Mapping, chart_keys: Collection[str]) -> boo
     return is_distinct and 2 * len(accepted) > len(section.entries)
 
 
-def _names_other_component(path: str, chart: _Chart) -> bool:
-    """Return whether the last name in a path, apart from environments, is of something else."""
-    for name in reversed(posixpath.splitext(path)[0].split("/")):
-        if name in _DEPLOYMENT_DIRECTORIES:
-            return False
-        if (subject := releases.subject(name)) and not _REGION.fullmatch(name):
-            return "kafka" not in subject and subject not in map(releases.subject, chart.names)
-    return False
+def _is_own(subject: tuple[str, ...], chart: _Chart) -> bool:
+    return "kafka" in subject or subject in map(releases.subject, chart.names)

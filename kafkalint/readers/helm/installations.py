@@ -8,12 +8,17 @@ from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import cache, cached_property, lru_cache, reduce
 from itertools import islice, product
+from typing import NamedTuple
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.notices import REMOTE_CHART, Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.interpreters.commands.calls import Call
+from kafkalint.interpreters.commands.files import is_script
+from kafkalint.interpreters.commands.index import call_index
+from kafkalint.interpreters.commands.tools import HELM
 from kafkalint.knowledge import charts, images
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.knowledge.charts import Chart
@@ -23,18 +28,19 @@ from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject
 from kafkalint.readers.helm import (
     chart_values,
+    commands,
     deployed_charts,
     offers,
     private_charts,
     releases,
 )
-from kafkalint.readers.helm.chart_values import ChartValues, Command, merged
+from kafkalint.readers.helm.chart_values import ChartValues, merged
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping
+from kafkalint.syntax.tree_node import Mapping, Scalar, nested
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.nearby_files import referring_files
@@ -42,13 +48,10 @@ from kafkalint.workspace.nearby_files import referring_files
 _BASE = "values.yaml"
 _IMAGES = ("", "bitnami-kafka")
 """Image families that bitnami/kafka can run; "" stands for unrecognised copies."""
-# A values file does not identify its chart, but a `helm install` command in these files may.
-_SCRIPTS = (".sh", ".md", "Makefile", ".mk", "Taskfile.yml", "justfile")
 _MAX_SCRIPT_FILES = 20
 MAX_SCRIPTS = 1_000_000
 """Maximum characters of scripts searched for Helm commands, per directory."""
 _RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
-_VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
 # Many charts share keys such as `replicaCount`, so Kafka's tools are excluded by name.
 _KAFKA_NAME = regex(r"(?i)kafka(?![a-z]|[-_](?:ui|connect|exporter|rest)\b)")
 _CHART_NAME = regex(r"bitnami(?:charts|legacy)?/kafka(?![\w-])|cp-kafka(?![\w-])")
@@ -63,7 +66,6 @@ _SETTINGS_KEY = regex(
     r"(?:controller\.|broker\.)?(?:config|extraConfig|overrideConfiguration|extraEnvVars)"
     r"|provisioning\.topics"
 )
-_INSTALLER = regex(r"\.(?:sh|bash|tf)\Z|(?:^|/)(?:Makefile|justfile)\Z")
 _MIN_REPEATED_DEFAULTS = 5  # Our choice: values that are written for a release repeat a few.
 _chart_file = lru_cache(maxsize=32)(yaml.mapping)  # compared with every loose values file
 
@@ -92,7 +94,12 @@ def find(
 
 def is_evaluated_script(path: str, directory: str) -> bool:
     """Return whether the Helm commands of a file are evaluated for the values in `directory`."""
-    return posixpath.dirname(path) == directory and path.endswith(_SCRIPTS)
+    return posixpath.dirname(path) == directory and _may_name_chart(path)
+
+
+def _may_name_chart(path: str) -> bool:
+    """Return whether a file may have the `helm install` that names the chart of a values file."""
+    return is_script(path) or path.endswith((".md", "Taskfile.yml"))
 
 
 def values_for(
@@ -238,6 +245,14 @@ def _has(raw_values: Mapping, path: str) -> bool:
     return raw_values.entry(*path.split(".")) is not None
 
 
+class _Command(NamedTuple):
+    """A `helm install` or `helm upgrade` of a known chart, with patterns for its values files."""
+
+    chart: Chart
+    files: tuple[str, ...]
+    values: Mapping
+
+
 class _Directory:
     """A directory of values files outside any chart."""
 
@@ -302,7 +317,7 @@ class _Directory:
     def _is_only_saved(self, path: str, bound: Sequence[ChartValues]) -> bool:
         if path in self._workspace.named_files or not any(map(_is_saved_defaults, bound)):
             return False
-        return not any(referring_files(path, _INSTALLER, self._workspace))
+        return not any(referring_files(path, _may_install, self._workspace))
 
     def _has_local_chart_for(self, raw_values: Mapping, *, names_chart: bool) -> bool:
         """Return whether these values are those of a local chart.
@@ -323,13 +338,13 @@ class _Directory:
 
     @cached_property
     def _scripts(self) -> list[str]:
-        paths = [path for path in self._workspace.list(self._path) if path.endswith(_SCRIPTS)]
+        paths = [path for path in self._workspace.list(self._path) if _may_name_chart(path)]
         return paths[:_MAX_SCRIPT_FILES]
 
     @cached_property
-    def _commands(self) -> dict[tuple[str, ...], Command]:
+    def _commands(self) -> dict[tuple[str, ...], _Command]:
         """The first Helm command that uses each list of values files."""
-        by_files: dict[tuple[str, ...], Command] = {}
+        by_files: dict[tuple[str, ...], _Command] = {}
         remaining = MAX_SCRIPTS
         for path in self._scripts:
             script = self._read(posixpath.basename(path))
@@ -340,7 +355,8 @@ class _Directory:
                 message = phrase("limit.scripts-in-directory")
                 self._notices.append(Notice("unreadable", path, 0, message))
                 break
-            for command in chart_values.commands(script):
+            calls = call_index(self._workspace).in_file(HELM, script)
+            for command in filter(None, map(_known_command, calls)):
                 for paths in self._expanded(command.files):
                     by_files.setdefault(paths, command)
         return by_files
@@ -351,11 +367,11 @@ class _Directory:
         choices = []
         for name in names:
             path = file_search.resolve(self._path, name)
-            pattern = self._join(_VARIABLE.sub("*", posixpath.basename(name)))
+            pattern = self._join(posixpath.basename(name))
             matches = [file for file in listed if fnmatchcase(file, pattern)]
             if releases.exists(path, self._workspace):
                 choices.append([path])
-            elif matches and not pattern.endswith("*"):
+            elif matches and posixpath.basename(name).strip("*") == posixpath.basename(name):
                 choices.append(matches)
         combinations = islice(product(*choices), MAX_RELEASES + 1)
         return [paths for paths in combinations if len(set(paths)) == len(paths)]
@@ -365,6 +381,27 @@ class _Directory:
 
     def _read(self, name: str) -> Text | None:
         return read_or_none(self._workspace, self._join(name))
+
+
+def _may_install(path: str) -> bool:
+    return is_script(path) or path.endswith(".tf")
+
+
+def _known_command(call: Call) -> _Command | None:
+    """Return the command of a call that installs or renders a known chart."""
+    found = commands.installation(call, with_template=True)
+    if found is None:
+        return None
+    versions = [word.text for word in found.words.values("--version") if word.is_literal]
+    repository = "".join(word.pattern for word in found.words.values("--repo")[-1:])
+    chart = chart_values.recognise(repository, found.chart, "".join(versions[-1:]))
+    values = releases.empty_values(call.origin.path)
+    for _, item in found.assignments():
+        text = item.value.replace("*", "${value}")
+        value = Scalar(item.origin.path, item.origin.span or values.span, text)
+        if "*" not in item.name:
+            values = merged(values, nested(item.name.split("."), value))
+    return None if chart is None else _Command(chart, tuple(found.files), values)
 
 
 def _overrides_broker_settings(raw_values: Mapping) -> bool:

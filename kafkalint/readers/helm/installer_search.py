@@ -12,41 +12,30 @@ import tomllib
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import groupby
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
-from kafkalint.interpreters.commands import embedded
-from kafkalint.interpreters.commands.pipelines import Pipeline
+from kafkalint.interpreters.commands.calls import Call as CommandCall
+from kafkalint.interpreters.commands.calls import as_pattern, environment_of_names
+from kafkalint.interpreters.commands.files import is_for_secrets
+from kafkalint.interpreters.commands.index import Assignment, CallIndex
+from kafkalint.interpreters.commands.jobs import named_mappings
+from kafkalint.interpreters.commands.tools import ARGO_CD, HELM
 from kafkalint.interpreters.key_tables import key_table
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.model.inputs import Caveat
-from kafkalint.readers.helm import CHART_KEYS, VALUES_FILE_KEYS, local_clusters, releases
+from kafkalint.readers.helm import CHART_KEYS, VALUES_FILE_KEYS, commands, local_clusters, releases
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.releases import Layer
 from kafkalint.readers.kubernetes import objects
 from kafkalint.syntax import failures, hcl, yaml
 from kafkalint.syntax.hcl.tree import Body, Call, Expression, List, Literal, Object, Template
-from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 from kafkalint.workspace import file_search
 
-_VARIABLE = regex(r"\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|\$\w+")
-_PROGRAM_VARIABLE = regex(r'"?\$[({]?HELM(?:_?(?:BIN|CMD|BINARY|3))?\b[)}]?"?(?= )')
-_COMMAND = regex(
-    r"\bhelm (?:[^\n;&|]{0,200}?\b(install|upgrade|template(?= [^\n;&]*\| *(?:kubectl|oc) ))"
-    r'|(?:-\S+ \S+ ){0,3}"?\*"?) ([^\n;&|]*)'
-)
-"""A command that installs a chart, or whose subcommand is a variable; and its arguments."""
-_ARGO_COMMAND = regex(r"\bargocd app (?:create|set) ([^\n;&|]*)")
-_ARGO_PATH = regex(r"\s--path[ =]+(\S+)")
-_ARGO_OPTION = regex(r"\s(?:-p|--parameter|--helm-set(?:-string|-file)?)(?=[ =])")
-_FILE_OPTION = regex(r"\s(?:-f|--values|--values-literal-file)[ =]+(\S+)")
-_SET_OPTION = regex(r"\s--set(?:-\w+)?[ =]+(\S+)")
-_OPTION = regex(
-    r"\s(?:-[fn]|--(?:values|set[\w-]*|namespace|version|timeout|repo|kube[\w-]+))[ =]+\S+|\s-\S+"
-)
-"""An option of `helm install`, with its value if it is one of the usual options that have one."""
 _TEMPORARY_PATH = regex(r"(?<![a-z])(?:hack|kind|minikube|k3d|devcontainer|pr|preview)(?![a-z])")
 _TOOL_SECTION = regex(r"(?m)^(?:apps|helm|targetCustomizations):")
 _OVERRIDE_SEPARATOR = regex(r"[,\n]")  # in the Helm task of Azure Pipelines
@@ -56,69 +45,68 @@ _RELEASE_KEYS = (*VALUES_FILE_KEYS, *CHART_KEYS)
 _INLINE_KEYS = ("values", "valuesInline", "valuesObject", "overrides", "release_values")
 _PARAMETER_KEYS = ("setValues", "setValueTemplates", "set", "setString")
 _UNPARSED_KEYS = ("fileParameters", "set_values", "valuesFrom")
+_ENVIRONMENT_KEY = regex(r"(?:^|\.)(?:env|environment|stage)\Z")
+_LOCAL_CONTEXT = regex(r"kind-|k3d-|\w+-desktop\Z")
+_APPLYING = regex(r"(?:kubectl|oc) [^\n]{0,200}?(?:apply|create) ")
 _POST_RENDERER = "--post-renderer"
+_MAX_KEY = 300
+"""Our limit, below those of the YAML parser on the length and the depth of a key."""
 _START = Span(1, 1, 1, 1)
 
 
 def find(text: Text) -> Iterator[Installer]:
-    """Yield the Helm commands, `helm_release` resources and releases of other tools in a file."""
-    pipeline = Pipeline(text)
-    lines = embedded.command_lines(text)
-    may_be_local = any(map(local_clusters.MENTION.search, lines.values()))
-    local_lines = local_clusters.local_lines(text) if may_be_local else set()
-    commands = (*_of_commands(pipeline, lines, local_lines), *_of_argo_commands(pipeline, lines))
-    for found in (*commands, *_of_definitions(text)):
-        installer = replace(found, pipeline=pipeline)
-        if _TEMPORARY_PATH.search(text.path):
-            yield replace(installer, is_temporary=True)
-        elif may_be_local:
-            # It may install into the local cluster of another branch, or into a real one.
-            yield replace(installer, has_literal_values=False)
-        else:
-            yield installer
+    """Yield the `helm_release` resources and the releases of other tools in a file."""
+    for installer in _of_definitions(text):
+        yield replace(installer, is_temporary=bool(_TEMPORARY_PATH.search(text.path)))
 
 
-def _of_commands(
-    pipeline: Pipeline, lines: dict[int, str], local_lines: set[int]
-) -> Iterator[Installer]:
-    numbers: dict[tuple[str, str], list[int]] = {}
-    for number, line in lines.items():
-        source = _PROGRAM_VARIABLE.sub("helm", line)
-        if "helm " in source:
-            for command in _COMMAND.findall(_VARIABLE.sub("*", source)):
-                numbers.setdefault(command, []).append(number)
-
-    for (subcommand, quoted_arguments), rows in numbers.items():
-        arguments = _unquoted(quoted_arguments)
-        if "--dry-run" in arguments:
-            continue
-        chart = _chart_argument(arguments)
-        for row, options in pipeline.stored_options(lines[rows[0]], "--set").items():
-            if pipeline.environment(row) in ("", "production"):
-                arguments += _unquoted(_VARIABLE.sub("*", options).removesuffix(")"))
-        installer = _of_command(pipeline.text, arguments)
-        yield replace(
-            installer,
-            chart=chart,
-            has_literal_values=bool(subcommand and chart) and not installer.inline,
-            is_temporary=local_lines.issuperset(rows),
-            lines=tuple(rows),
-        )
+def of_commands(index: CallIndex, top: str) -> Iterator[Installer]:
+    """Yield the distinct commands of Helm and Argo CD in a repository that install a chart."""
+    for text in index.texts(HELM, top):
+        calls = index.in_file(HELM, text)
+        installations = [found for call in calls if (found := _installation(call, text))]
+        local_lines = local_clusters.local_lines(text, index) if installations else None
+        distinct: dict[tuple[object, bool], commands.Installation] = {}
+        for found in installations:
+            call = found.call
+            key = (tuple(word.pattern for word in call.words), call.directories, call.environment)
+            distinct.setdefault((key, call.origin.line in (local_lines or ())), found)
+        for (_, is_local), found in distinct.items():
+            installer = _of_command(found)
+            yield replace(
+                installer,
+                is_temporary=is_local or installer.is_temporary,
+                # It may install into the local cluster of another branch, or into a real one.
+                has_exact_files=installer.has_exact_files and local_lines is None,
+            )
+        yield from map(_of_command, commands.argo_installations(index.in_file(ARGO_CD, text)))
 
 
-def _of_argo_commands(pipeline: Pipeline, lines: dict[int, str]) -> Iterator[Installer]:
-    path = ""  # `app set` does not repeat that of `app create`.
-    for number, line in lines.items():
-        for quoted_arguments in _ARGO_COMMAND.findall(line):
-            arguments = _unquoted(_VARIABLE.sub("*", quoted_arguments))
-            path = next(iter(_ARGO_PATH.findall(arguments)), path)
-            if path:
-                installer = _of_command(pipeline.text, _ARGO_OPTION.sub(" --set", arguments))
-                yield replace(installer, chart=f"./{path}", lines=(number,))
+def of_other_texts(index: CallIndex, top: str) -> Iterator[Installer]:
+    """Yield the values that a repository sets without a command of Helm, for any chart."""
+    for call, group in groupby(index.loose(HELM, top), key=lambda item: item.call):
+        items = list(group)
+        installer = _installer(call.origin.path, "", (), parameters(items))
+        open_word = next((item.origin for item in items if item.is_open), None)
+        yield _at(replace(installer, chart="*", open_word=open_word), call)
 
 
-def _unquoted(arguments: str) -> str:
-    return " " + arguments.replace('"', "").replace("'", "")
+def _installation(call: CommandCall, text: Text) -> commands.Installation | None:
+    """Return what a call installs. Kubectl may apply the output of `helm template`."""
+    is_saved = call.command.redirect_of(1) or call.value("--output-dir")
+    is_applied = is_saved and _APPLYING.search(text.content)
+    return commands.installation(call, with_template=bool(is_applied))
+
+
+def _at(installer: Installer, call: CommandCall) -> Installer:
+    is_local = _LOCAL_CONTEXT.match(call.value("--kube-context"))
+    return replace(
+        installer,
+        call=call,
+        line=call.origin.line,
+        job_environment=call.environment,
+        is_temporary=bool(is_local or _TEMPORARY_PATH.search(call.origin.path)),
+    )
 
 
 def _of_definitions(text: Text) -> Iterator[Installer]:
@@ -133,16 +121,16 @@ def _of_definitions(text: Text) -> Iterator[Installer]:
         yield from _of_helmsman_toml(text)
     if any(key in text.plain for key in _RELEASE_KEYS):
         for root in yaml.roots(text):
-            for node in root.all():
-                if isinstance(node, Mapping) and any(key in node for key in _RELEASE_KEYS):
-                    yield _of_mapping(node)
+            for node, names in named_mappings(root):
+                if any(key in node for key in _RELEASE_KEYS):
+                    yield replace(_of_mapping(node), job_environment=environment_of_names(names))
 
 
 def _of_resources(text: Text) -> Iterator[Installer]:
     with suppress(InputError):  # Terraform cannot apply an invalid file.
         for block in hcl.read(text).of_type("resource"):
             if block.labels[:1] == ("helm_release",):
-                yield replace(_of_terraform(text.path, block.body), lines=(block.span.line,))
+                yield replace(_of_terraform(text.path, block.body), line=block.span.line)
             elif block.labels[:1] == ("argocd_application",):
                 yield from _of_terraform_application(text.path, block.body)
 
@@ -158,21 +146,23 @@ def _of_helmsman_toml(text: Text) -> Iterator[Installer]:
 
 def _of_fleet_or_helmsman(document: Mapping, *, with_files: bool = False) -> Iterator[Installer]:
     """Yield the releases. In YAML, those with values files are found by their key instead."""
-    found: list[tuple[Node | None, str]] = [
-        (app.value, "") for app in document.mapping("apps") or ()
+    found: list[tuple[Node | None, str, list[str]]] = [
+        (app.value, "", [app.key.text]) for app in document.mapping("apps") or ()
     ]
     if posixpath.basename(document.path) in ("fleet.yaml", "fleet.yml"):
         bundle_chart = document.word("helm", "chart") or "."
         targets = document.sequence("targetCustomizations") or ()
-        found = [(part.get("helm"), bundle_chart) for part in (document, *targets)]
-    for release, default_chart in found:
+        parts = (document, *targets)
+        found = [(part.get("helm"), bundle_chart, [part.word("name")]) for part in parts]
+    for release, default_chart, names in found:
         if not isinstance(release, Mapping):
             continue
         if not with_files and any(key in release for key in VALUES_FILE_KEYS):
             continue
         chart = release.word("chart") or default_chart
         if chart and release.word("enabled") != "false":
-            yield replace(_of_mapping(release), chart=chart)
+            environment = environment_of_names(names)
+            yield replace(_of_mapping(release), chart=chart, job_environment=environment)
 
 
 def _of_terraform_application(path: str, application: Body) -> Iterator[Installer]:
@@ -186,7 +176,7 @@ def _of_terraform_application(path: str, application: Body) -> Iterator[Installe
             for name, value in _terraform_parameters(options.body, "parameter"):
                 inline += _parameter(path, name, value)
             installer = _installer(path, chart, files, inline)
-            yield replace(installer, chart=f"./{chart}", lines=(options.span.line,))
+            yield replace(installer, chart=f"./{chart}", line=options.span.line)
 
 
 def of_application_template(text: Text) -> Iterator[Installer]:
@@ -203,27 +193,42 @@ def of_application_template(text: Text) -> Iterator[Installer]:
         if "plugin" in source or any(map(_TEMPLATE_LINE.match, lines[source.span.line :])):
             continue
         chart = posixpath.basename(source.word("path").rstrip("/"))
-        yield replace(_of_mapping(options), words=frozenset({chart}), pipeline=Pipeline(text))
+        yield replace(_of_mapping(options), words=frozenset({chart}))
 
 
-def _of_command(script: Text, arguments: str) -> Installer:
-    files = ",".join(_FILE_OPTION.findall(arguments)).split(",")
-    inline: list[Layer] = []
-    for assignment in ",".join(_SET_OPTION.findall(arguments)).split(","):
-        key, _, value = assignment.partition("=")
-        inline += _parameter(script.path, key, value)
-    installer = _installer(script.path, arguments, files, inline)
-    if _POST_RENDERER not in arguments:
-        return installer
-    start = max(script.code.find(_POST_RENDERER), 0)
-    origin = Lines(script).origin(start, start + len(_POST_RENDERER))
-    return replace(installer, caveats=(Caveat(_POST_RENDERER, origin),))
+def _of_command(found: commands.Installation) -> Installer:
+    call = found.call
+    assignments = list(found.assignments())
+    # Other values, such as `storageClass=local-path`, say nothing about its environment.
+    words = (*found.words.operands, *found.words.values("-n", "--namespace", "--kube-context"))
+    chosen = (item.value for _, item in assignments if _ENVIRONMENT_KEY.search(item.name))
+    source = " ".join((*(word.pattern for word in words), *chosen, *found.files, found.chart))
+    inline = parameters([item for _, item in assignments])
+    literals = {}
+    for option, item in assignments:
+        is_single = all(other == item for _, other in assignments if other.name == item.name)
+        if item.is_literal and is_single and parameters([item]):
+            value = Scalar(item.origin.path, item.origin.span or _START, item.value)
+            layer = releases.parameter(item.name, value, is_text=option != "--set")
+            literals[option, item.name, item.value] = layer
+    renderers = found.words.values(_POST_RENDERER)
+    installer = replace(
+        _installer(call.origin.path, source, found.files, inline),
+        caveats=tuple(Caveat(_POST_RENDERER, word.origin.plain) for word in renderers),
+        chart=found.chart,
+        has_exact_files=found.subcommand != "*" and found.has_exact_files,
+        literals=literals,
+        open_word=call.origin if found.words.open_words else None,
+    )
+    return _at(installer, call)
 
 
-def _chart_argument(arguments: str) -> str:
-    """Return the chart, which follows the name of the release unless Helm generates that."""
-    name_and_chart = _OPTION.sub("", arguments).split()[:2]
-    return name_and_chart[-1] if name_and_chart else ""
+def parameters(assignments: Sequence[Assignment]) -> list[Layer]:
+    """Return the layers of the values that a command sets."""
+    named = (item for item in assignments if not item.is_open)
+    return [
+        layer for item in named for layer in _parameter(item.origin.path, item.name, item.value)
+    ]
 
 
 def _of_terraform(path: str, release: Body) -> Installer:
@@ -244,14 +249,14 @@ def _of_terraform(path: str, release: Body) -> Installer:
     caveats = tuple(_open_arguments(path, release))
     local_chart = _local_chart(path, release)
     # The variables of a template are not evaluated here.
-    calls = (item.name for item in _items(values) if isinstance(item, Call))
-    is_literal = local_chart is not None and not inline and "templatefile" not in calls
+    functions = (item.name for item in _items(values) if isinstance(item, Call))
+    is_literal = local_chart is not None and not inline and "templatefile" not in functions
     return replace(
         installer,
         caveats=caveats,
         local_chart=local_chart,
         chart="" if local_chart is None else _pattern(release.expression("chart")),
-        has_literal_values=is_literal,
+        has_exact_files=is_literal,
     )
 
 
@@ -313,7 +318,7 @@ def _items(expression: Expression | None) -> Sequence[Expression]:
 def _pattern(expression: Expression | None) -> str:
     """Return the text of an expression, with * for each computed part."""
     if isinstance(expression, Literal | Template):
-        return _VARIABLE.sub("*", expression.source).strip('"')
+        return as_pattern(expression.source).strip('"')
     return "*"
 
 
@@ -324,7 +329,7 @@ def _of_mapping(release: Mapping) -> Installer:
     inline += _mapping_parameters(release)
     installer = _installer(release.path, " ".join(_texts(release)), files, inline)
     chart = "".join(name for key in CHART_KEYS for name in _texts(release.get(key)))
-    return replace(installer, chart=chart, lines=(release.span.line,))
+    return replace(installer, chart=chart, line=release.span.line)
 
 
 def _mapping_parameters(release: Mapping) -> Iterator[Layer]:
@@ -349,14 +354,14 @@ def _mapping_parameters(release: Mapping) -> Iterator[Layer]:
 
 def _texts(node: Node | None) -> list[str]:
     parts = node.all() if node else ()
-    return [_VARIABLE.sub("*", part.text) for part in parts if isinstance(part, Scalar)]
+    return [as_pattern(part.text) for part in parts if isinstance(part, Scalar)]
 
 
 def _parameter(path: str, key: str, value: str) -> list[Layer]:
     """Return the layer of a parameter, unless it is a credential or the image of a build."""
     if not key or is_sensitive(key) or "image" in key.lower():
         return []
-    if "*" in key:
+    if "*" in key or len(key) > _MAX_KEY:
         return [Layer("", None)]
     if "[" in key:  # Setting an item replaces the whole list.
         key = key.partition("[")[0]
@@ -366,6 +371,5 @@ def _parameter(path: str, key: str, value: str) -> list[Layer]:
 
 def _installer(path: str, source: str, files: Sequence[str], inline: Sequence[Layer]) -> Installer:
     words = frozenset(posixpath.basename(word.rstrip("/")) for word in _WORD.findall(source))
-    # As in the conventions, a file of secrets is taken to hold only credentials.
-    plain_files = [name for name in files if name and "secret" not in posixpath.basename(name)]
+    plain_files = [name for name in files if name and not is_for_secrets(name)]
     return Installer(path, words, tuple(plain_files), tuple(inline))

@@ -1,4 +1,4 @@
-"""Scripts, CI jobs and tools that pass values to Helm, and that are not evaluated.
+"""Scripts, CI jobs and tools that pass values to Helm.
 
 An `Installer` shows which values files a local chart gets, and whether that contradicts the values
 that a convention chose. `installer_search` finds them.
@@ -7,14 +7,17 @@ that a convention chose. `installer_search` finds them.
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
+from functools import cache
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
 from kafkalint.interpreters.commands import is_illustration
-from kafkalint.interpreters.commands.pipelines import Pipeline
+from kafkalint.interpreters.commands.calls import Call
+from kafkalint.interpreters.commands.index import call_index
 from kafkalint.model.inputs import Caveat
 from kafkalint.readers.helm import releases
 from kafkalint.readers.helm.releases import Layer, Release
@@ -27,6 +30,7 @@ from kafkalint.workspace.environment_files import (
 )
 
 _REPOSITORY_CHART = regex(r"oci://.*|\w[\w-]*/[\w-]+")
+_ARCHIVE = regex(r"-(?:v?\d[\w.+-]*|\*)\.tgz\Z")
 _COPY = regex(r"\b(?:cp|ln|mv|rsync|helm package) ")
 
 
@@ -42,10 +46,13 @@ class Installer:
         caveats: Its open keys and options.
         local_chart: The directory of the chart, if Terraform installs a local one.
         chart: The chart as written, if it is beside the values; otherwise "".
-        has_literal_values: Whether it certainly installs its chart with nothing but its `files`.
+        has_exact_files: Whether it certainly installs its chart with its `files` and no others.
         is_temporary: Whether it is for a local cluster or the preview of a pull request.
-        lines: The lines on which it starts; a command may be repeated.
-        pipeline: Its file, which shows the environment of each line.
+        line: The line on which it starts.
+        job_environment: The environment that the names around that line show, or "".
+        call: Its command, if it is one.
+        literals: Those of its `inline` values that can be evaluated, by option, key and value.
+        open_word: The location of a command with a word that may hold further options.
     """
 
     path: str
@@ -55,10 +62,13 @@ class Installer:
     caveats: tuple[Caveat, ...] = ()
     local_chart: str | None = None
     chart: str = ""
-    has_literal_values: bool = False
+    has_exact_files: bool = False
     is_temporary: bool = False
-    lines: tuple[int, ...] = ()
-    pipeline: Pipeline | None = field(default=None, compare=False)
+    line: int = 0
+    job_environment: str = ""
+    call: Call | None = None
+    literals: Mapping[tuple[str, str, str], Layer] = field(default_factory=dict)
+    open_word: Origin | None = None
 
     @property
     def environment(self) -> str:
@@ -90,45 +100,57 @@ class Installer:
         has_own_release = self.resolved_files(chart, workspace) is not None
         return not has_own_release and self.may_install(chart, workspace)
 
-    def overriding_line(self, release: Release, workspace: Workspace) -> int:
-        """Return a line on which it may add inline values to a conventional release, or 0."""
-        if not self.inline or self.pipeline is None:
-            return 0
+    def may_create(self, release: Release, workspace: Workspace) -> bool:
+        """Return whether it may be an installation of a conventional release."""
         chart = release.chart.directory or ""
         named_environment = environment_of_file(release.unit.path)
         environment = named_environment or "production"
-        if not self.installs(release, workspace):
-            if self.files or not self._names(chart, workspace):
-                return 0
-            # Without the values file of an environment, it is another release.
-            is_unnamed = not (named_environment and release.unit.values)
-            may_be_same = is_unnamed and self.may_deploy_production(chart)
-            if not may_be_same and self.environment != environment:
-                return 0
-        for line in self.lines:
-            if self.pipeline.environment(line) in ("", environment):
-                return line
-        return 0
+        if self.job_environment not in ("", environment):
+            return False
+        if self.installs(release, workspace):
+            return True
+        # A name that is only a variable may be that of the release's file.
+        may_pass_file = release.unit.values and "*" in map(_suffix, self.files)
+        if (self.files and not may_pass_file) or not self._names(chart, workspace):
+            return False
+        # Without the values file of an environment, it is another release.
+        is_unnamed = may_pass_file or not (named_environment and release.unit.values)
+        may_be_same = is_unnamed and self.may_deploy_production(chart)
+        return bool(may_be_same) or self.environment == environment
 
     def _names(self, chart: str, workspace: Workspace) -> bool:
         """Return whether its chart is the local one in a directory, rather than a namesake."""
         name = self.chart.rstrip("/")
-        if not name or posixpath.basename(name) == "*":
-            return bool(name) and self.may_install(chart, workspace)
+        if not name:
+            return False
+        if _suffix(name) in ("*", "."):
+            starts = self.call.directories if self.call and name == "." else ()
+            if any(releases.is_chart(start, workspace) for start in starts):
+                return chart in starts
+            return self._may_mean(chart, workspace)
         paths = [_resolve(start, name) for start in self._working_directories(workspace)]
-        local = [path for path in paths if releases.is_chart(path, workspace)]
-        if local or name.startswith("oci://"):
+        local = [path for path in paths if "*" not in path and releases.is_chart(path, workspace)]
+        if local:
             return chart in local
-        if name == ".":  # It runs in another directory.
-            return self.pipeline is not None and chart in self.pipeline.text.code
-        return fnmatchcase(f"/{chart}", f"*/{_suffix(name)}")
+        is_copy = _ARCHIVE.sub("", posixpath.basename(name)) == posixpath.basename(chart)
+        if is_copy and self._copies(chart, workspace):
+            return True
+        return not name.startswith("oci://") and fnmatchcase(f"/{chart}", f"*/{_suffix(name)}")
+
+    def _may_mean(self, chart: str, workspace: Workspace) -> bool:
+        """Return whether a variable, or a working directory that is not known, may be a chart."""
+        if self.call is None:
+            return self.may_install(chart, workspace)
+        index = call_index(workspace)
+        needs_name = not self.inline
+        return index.may_be_about(self.call, chart, ("Chart.yaml",), needs_name=needs_name)
 
     def resolved_files(self, chart: str, workspace: Workspace) -> list[str] | None:
         """Return the paths of all values that it passes to a local chart; None if that is unknown.
 
         The chart and the files must be relative to its own directory or to the repository's root.
         """
-        if not self.has_literal_values:
+        if not self.has_exact_files:
             return None
         for start in self._working_directories(workspace):
             paths = [_resolve(start, name) for name in self.files]
@@ -148,16 +170,23 @@ class Installer:
         if self.mentions(chart):
             return True
         # A variable may hold the chart's path, or another command may copy the chart.
-        script = read_or_none(workspace, self.path)
-        if script is None or not self.chart or "/" not in chart:
+        if not self.chart or "/" not in chart:
             return False
-        is_computed = posixpath.basename(self.chart) == "*"
-        code = script.code
-        copies = (line for line in code.splitlines() if _COPY.search(line))
-        return chart in (code if is_computed else "\n".join(copies))
+        if posixpath.basename(self.chart) != "*":
+            return self._copies(chart, workspace)
+        script = read_or_none(workspace, self.path)
+        return script is not None and chart in script.code
 
-    def _working_directories(self, workspace: Workspace) -> tuple[str, str]:
-        return posixpath.dirname(self.path), file_search.repository_root(self.path, workspace)
+    def _copies(self, chart: str, workspace: Workspace) -> bool:
+        """Return whether its file copies or packages a local chart."""
+        script = read_or_none(workspace, self.path)
+        lines = script.code.splitlines() if script else []
+        return any(chart in line and _COPY.search(line) for line in lines)
+
+    def _working_directories(self, workspace: Workspace) -> tuple[str, ...]:
+        entered = [path for path in self.call.directories if "*" not in path] if self.call else []
+        top = file_search.repository_root(self.path, workspace)
+        return (*entered, posixpath.dirname(self.path), top)
 
     def mentions(self, chart: str) -> bool:
         """Return whether it names the directory of a chart, or is located in it."""
@@ -199,6 +228,22 @@ class Installer:
             if ".." not in _suffix(name) and releases.exists(path, workspace):
                 return releases.load_layer(path, workspace)
         return Layer(name, None)
+
+
+class Installers:
+    """The installers of an audit. Its repositories are searched for commands on first use.
+
+    Attributes:
+        definitions: The releases of other tools, in the selected files.
+    """
+
+    def __init__(self, commands: Callable[[], Sequence[Installer]] = tuple) -> None:
+        self.definitions: list[Installer] = []
+        self._commands = cache(commands)
+
+    def __iter__(self) -> Iterator[Installer]:
+        yield from self._commands()
+        yield from self.definitions
 
 
 def _resolve(directory: str, path: str) -> str:

@@ -8,20 +8,14 @@ https://kind.sigs.k8s.io/docs/user/quick-start/#interacting-with-your-cluster
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from itertools import groupby
-from posixpath import basename
-from typing import Literal, NamedTuple
-
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands import embedded
-from kafkalint.syntax import shell
+from kafkalint.core.values import Origin
+from kafkalint.interpreters.commands.calls import MESSAGE, Call
+from kafkalint.interpreters.commands.index import CallIndex
+from kafkalint.interpreters.commands.jobs import ACTION
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
-MENTION = regex(r"\b(?:kind create|kind-action|minikube|k3d)\b")
-"""A use of a local cluster, which by itself proves nothing about the other commands of a file."""
-
+_MENTION = regex(r"\b(?:kind create|kind-action|minikube|k3d)\b")
 _START_COMMANDS = (("kind", "create"), ("minikube", "start"), ("k3d", "cluster", "create"))
 _START_ACTIONS = ("helm/kind-action@", "medyagh/setup-minikube@", "absaoss/k3d-action@")
 # Any other command or action may select another cluster. An assignment has no program.
@@ -31,96 +25,47 @@ _NEUTRAL_PROGRAMS = frozenset(
 _NEUTRAL_ACTIONS = ("actions/", "azure/setup-", "docker/", "helm/")
 _CONTEXT_OPTIONS = ("--kube-", "--kubeconfig", "--keep-context")
 _SWITCHING_WORDS = frozenset({"config", "delete", "stop"})
-_SCRIPT_KEYS = ("run", "script", "bash", "shell", "command", "cmd")
-_CONDITION_KEYS = ("if", "when", "condition", "tags")
 
 
-class _Step(NamedTuple):
-    """The first line of a command or an action, and what it does to the current context."""
-
-    line: int
-    effect: Literal["creates", "keeps", "may-switch"]
-
-
-def local_lines(text: Text) -> set[int]:
-    """Return the numbers of the lines whose commands run only on a local cluster.
+def local_lines(text: Text, index: CallIndex) -> set[int] | None:
+    """Return the lines whose commands run only on a local cluster; None if the file uses none.
 
     The same script, recipe or list of steps must have created that cluster, unconditionally.
     """
-    local: set[int] = set()
-    for steps in _sequences(text):
-        is_local = False
-        for step in steps:
-            if step.effect != "keeps":
-                is_local = step.effect == "creates"
-            if is_local:
-                local.add(step.line)
-            else:
-                local.discard(step.line)
-    return local
+    if not _MENTION.search(text.code):
+        return None
+    is_used = False
+    is_local: dict[Origin | int, bool] = {}
+    lines: dict[bool, set[int]] = {True: set(), False: set()}
+    for script, call in index.calls(text, bool):
+        job = script.job or id(script)
+        is_used |= bool(_MENTION.search(call.command.text)) and not MESSAGE.fullmatch(call.program)
+        if _may_select_cluster(call):
+            is_local[job] = False
+        elif _creates_cluster(call) and not call.is_conditional:
+            is_local[job] = True
+        lines[is_local.get(job, False)].add(call.origin.line)
+    return lines[True] - lines[False] if is_used else None
 
 
-def _sequences(text: Text) -> Iterator[Iterator[_Step]]:
-    if text.path.endswith((".sh", ".bash")):
-        yield _commands(text.content, 1)
-    elif embedded.is_makefile(text.path):
-        yield from _recipes(text)
-    for document in embedded.documents(text):
-        for node in document.all():
-            if isinstance(node, Sequence):
-                yield _job_steps(node)
+def _creates_cluster(call: Call) -> bool:
+    words = (call.program, *call.arguments)
+    if call.program == ACTION:
+        return _is_action(call, _START_ACTIONS) and "install_only=true" not in words
+    return any(words[: len(start)] == start for start in _START_COMMANDS)
 
 
-def _recipes(makefile: Text) -> Iterator[Iterator[_Step]]:
-    numbered = enumerate(makefile.code.split("\n"), 1)
-    for is_recipe, group in groupby(numbered, key=lambda line: not line[1][:1].strip()):
-        lines = dict(group)
-        if is_recipe:
-            script = "\n".join(line.lstrip("\t @+-") for line in lines.values())
-            yield _commands(script, min(lines))
+def _is_action(call: Call, names: tuple[str, ...]) -> bool:
+    return "".join(call.arguments[:1]).lower().startswith(names)
 
 
-def _job_steps(job: Sequence) -> Iterator[_Step]:
-    for item in job:
-        is_conditional = any(item.get(key) is not None for key in _CONDITION_KEYS)
-        for step in _item_steps(item):
-            if is_conditional and step.effect == "creates":
-                yield step._replace(effect="keeps")
-            else:
-                yield step
-
-
-def _item_steps(item: Node) -> Iterator[_Step]:
-    nodes = (item, *map(item.get, _SCRIPT_KEYS))
-    scripts = [node.embedded_text() for node in nodes if isinstance(node, Scalar)]
-    for script in scripts:
-        yield from _commands(script.content, script.line)
-    if scripts:
-        return
-
-    action = item.word("uses").lower()
-    if action.startswith(_START_ACTIONS) and item.word("with", "install_only") != "true":
-        yield _Step(item.span.line, "creates")
-    elif not action.startswith(_NEUTRAL_ACTIONS):
-        yield _Step(item.span.line, "may-switch")
-
-
-def _commands(script: str, first_line: int) -> Iterator[_Step]:
-    for command in shell.commands(script):
-        line = first_line + script.count("\n", 0, command.start)
-        words = (basename(command.program), *command.words[1:])
-        creates = any(words[: len(start)] == start for start in _START_COMMANDS)
-        if words[0] not in _NEUTRAL_PROGRAMS or _may_select_cluster(command):
-            yield _Step(line, "may-switch")
-        elif creates and not command.is_conditional:
-            yield _Step(line, "creates")
-        else:
-            yield _Step(line, "keeps")
-
-
-def _may_select_cluster(command: shell.Command) -> bool:
-    if any(word.startswith(_CONTEXT_OPTIONS) for word in command.words):
+def _may_select_cluster(call: Call) -> bool:
+    if call.program == ACTION:
+        return not _is_action(call, (*_NEUTRAL_ACTIONS, *_START_ACTIONS))
+    if call.program not in _NEUTRAL_PROGRAMS:
         return True
-    if any("KUBE" in assignment.partition("=")[0] for assignment in command.assignments):
+    if any(word.startswith(_CONTEXT_OPTIONS) for word in call.arguments):
         return True
-    return not _SWITCHING_WORDS.isdisjoint(command.words)
+    if any("KUBE" in word.text.partition("=")[0] for word in call.prefix):
+        return True
+    return not _SWITCHING_WORDS.isdisjoint(call.arguments)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import posixpath
-from collections.abc import Callable, Iterator, Sequence, Set
+from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from dataclasses import replace
 from functools import cache
 from itertools import chain
@@ -12,8 +12,10 @@ from itertools import chain
 from kafkalint.core import render_commands
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Span
+from kafkalint.interpreters.commands.index import call_index
+from kafkalint.model.container import flatten
 from kafkalint.model.fingerprint import digest
-from kafkalint.model.inputs import Caveat, Override
+from kafkalint.model.inputs import Caveat, Override, contradiction_caveat, open_word_caveat
 from kafkalint.readers import helm
 from kafkalint.readers.helm import chart_values, installer_search, releases
 from kafkalint.readers.helm.dependencies import ChartIndex
@@ -57,7 +59,7 @@ class Overrides:
         files: Files,
         index: ChartIndex,
         known: KnownCharts,
-        selected_installers: Sequence[Installer],
+        selected_installers: Iterable[Installer],
     ) -> None:
         self._selection = selection
         self._files = files
@@ -72,12 +74,15 @@ class Overrides:
 
         `used_files` are the values files that are evaluated with some release.
         """
-        if self._selection.values or not release.is_conventional:
+        if not release.is_conventional:
             return
         directory = release.chart.directory or ""
         defaults = chart_values.merged(self._known.defaults(directory), release.values)
         outputs = [render(release)]
-        sources = chain(self._of_installers(release), self._of_files(release, used_files))
+        installers = self._installers(release)
+        sources = chain(
+            self._of_installers(release, installers), self._of_files(release, used_files)
+        )
         for number, readings in enumerate(sources):
             for candidate in readings:
                 if candidate.values is None or number >= _MAX_TRIALS:
@@ -88,27 +93,73 @@ class Overrides:
                 output = render(replace(release, layers=(*release.layers, layer)))
                 if output not in outputs:
                     outputs.append(output)
-                    yield _override(release, candidate, text, digest(repr(output)))
+                    override = _override(release, candidate, text, digest(repr(output)))
+                    if self._selection.values and _is_literal(candidate.values):
+                        override = override._replace(caveat=contradiction_caveat(candidate.origin))
+                    yield override
                 if output != outputs[0]:
                     break
+        yield from self._of_open_words(release, installers)
 
-    def _of_installers(self, release: Release) -> Iterator[list[Candidate]]:
+    def _of_open_words(
+        self, release: Release, installers: Sequence[Installer]
+    ) -> Iterator[Override]:
         directory = release.chart.directory or ""
-        top = file_search.repository_root(posixpath.join(directory, "Chart.yaml"), self._files)
-        for installer in (*self._selected_installers, *self._other_installers(top)):
-            if line := installer.overriding_line(release, self._files):
-                layers = (*installer.inline, *self._known.as_subchart(installer.inline, directory))
+        origin = next((item.open_word for item in installers if item.open_word), None)
+        if origin and not self._selection.values and not self._files.declared.paths:
+            caveat = open_word_caveat(origin)
+            yield Override(caveat, directory or ".", release.unit.values, None, is_open=True)
+
+    def with_literals(self, release: Release) -> Release:
+        """Return a release with the literal values that every command which installs it passes."""
+        installers = self._installers(release) if release.is_conventional else []
+        directory = release.chart.directory or ""
+        defaults = posixpath.join(directory, "values.yaml")
+        for installer in installers:
+            paths = installer.resolved_files(directory, self._files)
+            if (
+                installer.is_temporary
+                or paths is None
+                or {defaults, *paths} != {defaults, *release.unit.values}
+            ):
+                return release
+        layers = [
+            layer
+            for key, layer in (installers[0].literals.items() if installers else ())
+            if all(key in other.literals for other in installers)
+        ]
+        if not layers:
+            return release
+        unit = replace(release.unit, has_defaults=False)  # Reports would say that it has no others.
+        return replace(release, layers=(*release.layers, *layers), unit=unit)
+
+    def _installers(self, release: Release) -> list[Installer]:
+        chart_file = posixpath.join(release.chart.directory or "", "Chart.yaml")
+        top = file_search.repository_root(chart_file, self._files)
+        installers = (*self._selected_installers, *self._other_installers(top))
+        return [item for item in installers if item.may_create(release, self._files)]
+
+    def _of_installers(
+        self, release: Release, installers: Sequence[Installer]
+    ) -> Iterator[list[Candidate]]:
+        directory = release.chart.directory or ""
+        for installer in installers:
+            inline = installer.inline
+            if self._selection.values:  # The user has supplied what is not known.
+                inline = tuple(layer for layer in inline if not _is_supplied(layer, release.values))
+            if inline:
+                layers = (*inline, *self._known.as_subchart(inline, directory))
                 is_available = all(layer.values is not None for layer in layers)
                 values = replace(release, layers=layers).values if is_available else None
-                origin = Origin(installer.path, Span(line, 1, line, 1))
+                origin = Origin(installer.path, Span(installer.line, 1, installer.line, 1))
                 is_deployed = installer.installs(release, self._files)
                 yield [Candidate(origin, values, is_certain=True, is_deployed=is_deployed)]
 
     def _unselected_installers(self, top: str) -> list[Installer]:
-        """Return the installers in the rest of a repository, of which only a part is checked."""
+        """Return the values outside Helm's commands, and the tools outside the checked paths."""
         selection = self._selection
         paths = [path for path in self._files.below(top) if not selection.includes(path)]
-        found: list[Installer] = []
+        found = list(installer_search.of_other_texts(call_index(self._files), top))
         texts = file_search.files_with(paths, _may_install, self._files, helm.may_be_installer)
         for text in texts:
             if not selection.excluded.ignores(text.path) and not self._files.is_ignored(text.path):
@@ -117,7 +168,7 @@ class Overrides:
 
     def _of_files(self, release: Release, used_files: Set[str]) -> Iterator[list[Candidate]]:
         directory = release.chart.directory or ""
-        if (directory or ".") in self._files.declared.paths:
+        if self._selection.values or (directory or ".") in self._files.declared.paths:
             return
         environment = environment_of_file(release.unit.path)
         for readings in self._distant.candidates(directory, environment):
@@ -125,6 +176,19 @@ class Overrides:
             is_passed = any(item.passes(path, directory) for item in self._selected_installers)
             if path not in used_files and not is_passed:
                 yield readings
+
+
+def _is_supplied(layer: Layer, supplied: Mapping) -> bool:
+    """Return whether the user's values stand for those of a command, which are not known."""
+    if layer.values is None:
+        return True
+    return all(path in flatten(supplied) for path in flatten(layer.values)) and not _is_literal(
+        layer.values
+    )
+
+
+def _is_literal(values: Node) -> bool:
+    return not any(placeholder(node.text) for node in values.all() if isinstance(node, Scalar))
 
 
 def _may_install(content: str) -> bool:
@@ -147,8 +211,16 @@ def _override(
     cause = phrase("chart.overridden", path=origin.path, line=origin.line, chart=chart)
     name = posixpath.basename(origin.path)
     caveat = Caveat(name, origin, cause=cause, advice=advice, digest=output_digest)
+    literals = replace(release, layers=tuple(layer for layer in release.layers if not layer.name))
+    own = _data(literals.values, None)
     return Override(
-        caveat, chart, release.unit.values, values, candidate.is_certain, candidate.is_deployed
+        caveat,
+        chart,
+        release.unit.values,
+        values,
+        candidate.is_certain,
+        candidate.is_deployed,
+        own_values=json.dumps(own),
     )
 
 

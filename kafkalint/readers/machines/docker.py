@@ -17,7 +17,7 @@ from kafkalint.interpreters.containers.ports import short_ports
 from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, may_contain
 from kafkalint.interpreters.scripts.programs import Arguments, Call, parse_arguments
 from kafkalint.interpreters.scripts.settings import unknown_line, word_value
-from kafkalint.interpreters.scripts.words import Word, is_known
+from kafkalint.interpreters.words import Word, is_known
 from kafkalint.knowledge.images import Family
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.model import Container, Image, Mount, Node, Topic

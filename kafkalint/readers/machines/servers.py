@@ -12,9 +12,10 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.interpreters import systemd
 from kafkalint.interpreters.commands import ADMIN_TOOLS, SERVER_FILES, STORAGE_TOOL, topics
+from kafkalint.interpreters.commands.calls import PRINTERS
 from kafkalint.interpreters.commands.effects import script_effects
-from kafkalint.interpreters.commands.invocations import PRINTERS, Script
 from kafkalint.interpreters.commands.overrides import STARTS_KAFKA
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.scripts.files import File, FileTable, Obstacle, may_contain
 from kafkalint.interpreters.scripts.programs import parse_arguments
@@ -25,9 +26,9 @@ from kafkalint.interpreters.scripts.settings import (
     word_value,
 )
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import is_known
 from kafkalint.interpreters.server_files.host_files import memory_limit, release_of, restart_policy
 from kafkalint.interpreters.server_files.zookeeper import Server
+from kafkalint.interpreters.words import is_known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import conceal
 from kafkalint.knowledge.images.jvm import start_script_options

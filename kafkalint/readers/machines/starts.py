@@ -16,8 +16,8 @@ from kafkalint.interpreters.scripts.evaluation import Evaluator
 from kafkalint.interpreters.scripts.files import File, FileStep, FileTable, Obstacle
 from kafkalint.interpreters.scripts.programs import SHELLS, Call, parse_arguments
 from kafkalint.interpreters.scripts.source import ScriptSource
-from kafkalint.interpreters.scripts.words import Variables, Word
 from kafkalint.interpreters.systemd import ServiceFiles, ServiceUnit
+from kafkalint.interpreters.words import Variables, Word
 from kafkalint.model.kinds import Software
 from kafkalint.readers.machines import docker
 

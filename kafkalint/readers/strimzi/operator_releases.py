@@ -16,6 +16,9 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.commands.calls import MESSAGE, Call
+from kafkalint.interpreters.commands.files import is_script
+from kafkalint.interpreters.commands.index import call_index
 from kafkalint.knowledge.strimzi_operator import Operator, matching_releases
 from kafkalint.model import Unit
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -30,7 +33,7 @@ from kafkalint.model.kubernetes.strimzi import (
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import is_kustomization
-from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Scalar
 from kafkalint.workspace.access import Workspace, read_or_none
 
@@ -60,12 +63,8 @@ _INSTALL_URLS = (
 
 The repository's other files, such as its examples and dashboards, install no operator.
 """
-_SCRIPTS = (".sh", ".bash", ".mk", "Makefile", "justfile")
-_INSTALL_COMMAND = regex(
-    rf"(?m)^(?![ \t@]*(?:#|echo|printf))(?!.*\b(?:delete|uninstall)\b).*"
-    rf"(?:{CHART}|install/cluster-operator|strimzi\.io/install/)"
-)
-"""A line with the operator's chart or install files, unless it prints or removes them."""
+_INSTALL_SOURCE = regex(rf"{CHART}|install/cluster-operator|strimzi\.io/install/")
+"""The operator's chart or install files."""
 
 
 @dataclass(frozen=True)
@@ -105,7 +104,7 @@ def nearest_installers(
         if not all(_is_of_other_installation(installer, item, index) for item in served):
             by_distance.setdefault(distance(installer, resource), []).append(installer)
     nearest = by_distance[min(by_distance)] if by_distance else []
-    declared = [installer for installer in nearest if not installer.root.path.endswith(_SCRIPTS)]
+    declared = [installer for installer in nearest if not is_script(installer.root.path)]
     return declared or nearest
 
 
@@ -130,11 +129,18 @@ def find_installers(
                     KubernetesObject("", _NO_KIND, "", "", {}, {}, document, unit=file.unit)
                 )
     for script in _scripts_beside(objects, workspace):
-        if command := _INSTALL_COMMAND.search(script.content):
+        calls = call_index(workspace).calls(script, _INSTALL_SOURCE.search)
+        if call := next((call for _, call in calls if _installs_operator(call)), None):
             # The script may be outdated or run under a condition, so its version proves nothing.
-            document = _release(script.path, Lines(script).origin(*command.span()), version="")
+            document = _release(script.path, call.origin, version="")
             resources.append(KubernetesObject("", _NO_KIND, "", "", {}, {}, document))
     return [resource for resource in resources if any(_pins(resource))]
+
+
+def _installs_operator(call: Call) -> bool:
+    if MESSAGE.fullmatch(call.program) or {"delete", "uninstall"} & set(call.arguments):
+        return False
+    return any(_INSTALL_SOURCE.search(word.likely) for word in (*call.prefix, *call.words))
 
 
 def _scripts_beside(objects: Sequence[KubernetesObject], workspace: Workspace) -> Iterator[Text]:
@@ -145,7 +151,7 @@ def _scripts_beside(objects: Sequence[KubernetesObject], workspace: Workspace) -
         parent = posixpath.dirname(directory)
         script_directories = [posixpath.join(above, "scripts") for above in (directory, parent)]
         for nearby in (directory, parent, *script_directories):
-            scripts = (path for path in workspace.list(nearby) if path.endswith(_SCRIPTS))
+            scripts = filter(is_script, workspace.list(nearby))
             paths.update(path for path in scripts if not is_illustration(path, cluster_file))
     for path in sorted(paths):
         with suppress(InputError, OSError):

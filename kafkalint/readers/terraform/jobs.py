@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands import ADMIN_TOOLS, embedded
+from kafkalint.interpreters.commands import ADMIN_TOOLS, jobs
 from kafkalint.interpreters.commands.effects import script_effects
 from kafkalint.interpreters.commands.topics import MIN_ISR
 from kafkalint.interpreters.stacks.resource import Resource, Stack
@@ -30,7 +30,7 @@ def effects(stack: Stack) -> Iterator[CommandEffect]:
         for root in _roots(resource):
             if root.word("kind") == "KafkaTopic":
                 yield _topic_effect(resource, root)
-            for script in embedded.document_scripts(root, _calls_tool):
+            for script in jobs.document_scripts(root, _calls_tool):
                 calls = (item for item in script_effects(script) if item.program in ADMIN_TOOLS)
                 yield from calls
 

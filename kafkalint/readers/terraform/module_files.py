@@ -11,7 +11,6 @@ from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, joined, phrase
 from kafkalint.readers.terraform import is_configuration, is_override, is_variables
-from kafkalint.readers.terraform.pipeline_variables import PipelineVariables
 from kafkalint.syntax import hcl, json, scalar
 from kafkalint.syntax.hcl.tree import (
     Attribute,
@@ -256,7 +255,6 @@ class ModuleLoader:
     def __init__(self, workspace: Workspace) -> None:
         self.workspace = workspace
         self.loaded: dict[str, Configuration] = {}
-        self.pipeline_variables = PipelineVariables(workspace)
 
     def load(self, directory: str) -> Configuration:
         """Return the module in `directory`."""

@@ -1,199 +1,392 @@
-"""The search for scripts and CI jobs that apply a root module with `-var` or `TF_VAR_`."""
+"""The variables that scripts, CI jobs and other tools pass to a root module.
+
+Sources: the options of `terraform plan` and `apply`, and "Variable Definition Precedence".
+"""
 
 from __future__ import annotations
 
 import posixpath
-import re
-from collections.abc import Iterator, Sequence
-from fnmatch import fnmatchcase
-from functools import cache
+from collections.abc import Iterator, Sequence, Set
+from contextlib import suppress
+from dataclasses import replace
+from functools import cache, lru_cache
+from itertools import dropwhile
 from typing import NamedTuple
 
+from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Span
-from kafkalint.interpreters.commands import embedded, is_illustration, may_be_pipeline
-from kafkalint.interpreters.commands.pipelines import Pipeline
-from kafkalint.workspace import file_search
+from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.commands.calls import (
+    Argument,
+    Call,
+    Parsed,
+    as_pattern,
+    environment_of_names,
+)
+from kafkalint.interpreters.commands.effects import written_files
+from kafkalint.interpreters.commands.files import is_for_secrets
+from kafkalint.interpreters.commands.index import Assignment, Tool, call_index, matches, resolved
+from kafkalint.interpreters.commands.tools import TERRAFORM
+from kafkalint.readers.terraform import is_variables
+from kafkalint.readers.terraform.module_files import read_variables
+from kafkalint.syntax import failures, hcl
+from kafkalint.syntax.hcl.tree import Block, Expression, Object
+from kafkalint.syntax.text import Text
 from kafkalint.workspace.access import Workspace
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 
-_APPLY = regex(
-    r"(?:(?i:terraform|tofu|terragrunt)\b|\$[({]?(?:TF|TERRAFORM)\w{0,9}\b)[^\n;&|]{0,200}?"
-    r" (?:apply\b|plan\b(?=[^;&|]{0,2000} -out\b))[^;&|]*"
-)
-_OPTION = regex(r"""(?<![\w-])--?var[ =]+["']?([\w-]+)=(\S*)""")
-_VAR_FILE = regex(r"""-var-file[ =]+["']?([^\s"']+)""")
-_ENVIRONMENT = regex(r"""\bTF_VAR_(\w+)["']? *[:?]?[=:] *(\S*)""")
-_ENVIRONMENT_OPTION = regex(r"""-var[ =]+["']?(?:env|environment|stage)=["']?([\w-]+)""")
-_WORKSPACE = regex(r"\bworkspace (?:select|new) +(?:-\S+ +)?([\w-]+)")
-_ALTERNATIVES = regex(r"\$\{\{[^{}|&]{0,200}[|&][^{}]{0,200}\}\}")
-"""An expression of GitHub whose operators would end a shell command."""
-_SUBSHELL = regex(r"\( *cd [^()]*\)")
-_ARGUMENT = regex(r"\$\{?\d\}?")
-_ANYWHERE = "**"
-_CHDIR = regex(r"-chdir=(\S+)")
-_DIRECTORY = regex(
-    r"(?i)(?:\b(?:cd|pushd|make -C) +|(?:working[-_]?dir(?:ectory)?|\bdir|\bTF_ROOT): *|\bdir ?\()"
-    r"([^\s;&|),}]+)"
+PREFIX = "TF_VAR_"
+
+_TAKES_VALUE = regex(
+    r"--?(?:var|var-file|target|exclude|replace|out|state(?:-out)?|backup|parallelism|lock-timeout"
+    r"|[\w-]+-(?:dir|config|role|source|level|path|parallelism))"
+).fullmatch
+_DIRECTORY_OPTIONS = ("-chdir", "--working-dir", "--terragrunt-working-dir")
+_MODULE_FILES = (".tf", ".tofu", "terragrunt.hcl")
+_VARIABLE_FILE = regex(r"\.tfvars")
+_OTHER_TOOLS = Tool(
+    regex(""), (regex('"tfe_variable"'), regex('component "')), endings=(".tf", ".hcl")
 )
 
 
-class Assignment(NamedTuple):
-    """A value that a command gives a variable.
+class Command(NamedTuple):
+    """A call that applies a root module, or saves a plan for it.
 
     Attributes:
-        value: Its source text, which is only compared, and never reported.
-        is_option: Whether it is a `-var`, which also replaces the values of variable files.
         directories: Patterns for the root module.
-        environment: The one that the command is for, or "".
-        var_files: Patterns for the names of the variable files that the command passes.
+        environment: The one that it is for, or "".
+        files: The variable files that it passes, or that its script copies to the module.
+        assignments: Its variables in rising precedence. Those of the environment keep `PREFIX`.
+        is_certain: Whether it is certainly such a call, and is in a shell.
+        ends_with_file: Whether a variable file follows a `-var`, and so may replace its value.
     """
 
-    name: str
-    value: str
-    origin: Origin
-    is_option: bool
-    directories: tuple[str, ...] = ()
-    environment: str = ""
-    var_files: tuple[str, ...] = ()
+    call: Call
+    directories: tuple[str, ...]
+    environment: str
+    files: tuple[Argument, ...]
+    assignments: tuple[Assignment, ...]
+    is_certain: bool
+    ends_with_file: bool
 
-    def is_for(self, directory: str, var_files: Sequence[str]) -> bool:
-        """Return whether its command may apply a root module with these variable files."""
-        if is_illustration(self.origin.path, posixpath.join(directory, "main.tf")):
-            return False
-        environment = environment_of_file(" ".join((directory, *var_files))) or "production"
-        if self.environment not in ("", environment):
-            return False
-        if var_files and self.var_files:
-            name = posixpath.basename(var_files[-1])
-            if not any(fnmatchcase(name, pattern) for pattern in self.var_files):
-                return False
-        return any(_matches(directory, pattern) for pattern in self.directories)
+
+class Passed(NamedTuple):
+    """What the repository passes to one deployment of a root module.
+
+    Attributes:
+        assignments: All values that it may get, except those of its own variable files.
+        literals: Those that every command passes, by name.
+        files_win: Whether its own variable files may replace those.
+    """
+
+    assignments: list[Assignment]
+    literals: dict[str, Assignment]
+    files_win: bool
 
 
 class PipelineVariables:
-    """The assignments in the repositories of a workspace, each of which is searched once."""
+    """The commands in the repositories of a workspace."""
 
     def __init__(self, workspace: Workspace) -> None:
         self._workspace = workspace
-        self._of_repository = cache(self._search)
+        self._index = call_index(workspace)
+        self._commands = cache(self._find_commands)
+        self._loose = cache(self._find_loose)
+        self._existing = cache(self._find_files)
+        self._of_module = cache(self._find_commands_of)
+        self.for_root = cache(self._find_passed)
+        """Returns what is passed to a root module when it is applied with some variable files."""
 
-    def for_root(self, directory: str, var_files: Sequence[str]) -> list[Assignment]:
-        """Return the assignments of the commands that may apply a root module."""
-        top = file_search.repository_root(posixpath.join(directory, "main.tf"), self._workspace)
-        return [item for item in self._of_repository(top) if item.is_for(directory, var_files)]
+    def files(self, directory: str) -> list[str]:
+        """Return the variable files that commands may pass to a module."""
+        words = (word for command in self._of_module(directory) for word in command.files)
+        return [path for word in words for path in self._existing(word.pattern, directory)]
 
-    def _search(self, top: str) -> list[Assignment]:
-        workspace = self._workspace
-        paths = workspace.below(top)
+    def combinations(self, directory: str) -> Iterator[tuple[str, ...]]:
+        """Yield the lists of several variable files that a command passes together."""
+        for command in self._of_module(directory):
+            choices = [self._existing(word.pattern, directory) for word in command.files]
+            if len(choices) > 1 and all(len(paths) == 1 for paths in choices):
+                yield tuple(paths[0] for paths in choices)
+
+    def _find_passed(self, directory: str, var_files: tuple[str, ...]) -> Passed:
+        environments = ("", environment_of_file(" ".join((directory, *var_files))) or "production")
+        commands = []
         assignments: list[Assignment] = []
-        for text in file_search.files_with(paths, _may_set_variables, workspace, may_be_pipeline):
-            if not workspace.is_excluded(text.path) and not workspace.is_ignored(text.path):
-                assignments += _assignments(Pipeline(text), top)
-        return assignments
+        for command in self._of_module(directory):
+            if command.environment in environments and self._uses(command, directory, var_files):
+                commands.append(command)
+                assignments += self._of_files(command, directory, var_files)
+                assignments += command.assignments
+        for item in self._loose(self._index.top(directory)):
+            if self._is_about(item.call, directory, needs_name=item.is_open or not item.name):
+                assignments.append(item)
+        assignments = [item for item in assignments if item.environment in environments]
+        literals = dict(_common_literals(commands, assignments))
+        return Passed(assignments, literals, any(one.ends_with_file for one in commands))
+
+    def _find_commands_of(self, directory: str) -> list[Command]:
+        top = self._index.top(directory)
+        modules = self._index.deployments(top, _MODULE_FILES)
+        found = []
+        for command in self._commands(top):
+            if is_illustration(command.call.origin.path, posixpath.join(directory, "main.tf")):
+                continue
+            if matches(directory, command.directories):
+                is_exact = not any("**" in pattern for pattern in command.directories)
+                found.append(command._replace(is_certain=command.is_certain and is_exact))
+            elif self._may_start_elsewhere(command, directory, modules):
+                if not self._is_about(command.call, directory, needs_name=True):
+                    closed = tuple(item for item in command.assignments if not item.is_open)
+                    command = command._replace(assignments=closed)
+                found.append(command._replace(is_certain=False))
+        return found
+
+    def _may_start_elsewhere(self, command: Command, directory: str, modules: Set[str]) -> bool:
+        """Return whether a command is in no module's directory, and may be started in this one."""
+        if any(matches(module, command.directories) for module in modules):
+            return False
+        own = posixpath.dirname(command.call.origin.path)
+        entered = set(command.directories) - {own, self._index.top(own)}
+        if entered:
+            return matches(directory, [f"**/{posixpath.basename(path)}" for path in entered])
+        return self._is_about(command.call, directory, needs_name=False)
+
+    def _is_about(self, call: Call, directory: str, *, needs_name: bool) -> bool:
+        if is_illustration(call.origin.path, posixpath.join(directory, "main.tf")):
+            return False
+        return self._index.may_be_about(call, directory, _MODULE_FILES, needs_name=needs_name)
+
+    def _uses(self, command: Command, directory: str, var_files: Sequence[str]) -> bool:
+        """Return whether a command may be that of the deployment with some variable files."""
+        if not var_files or not command.files:
+            return True
+        for word in command.files:
+            paths = self._existing(word.pattern, directory)
+            if var_files[-1] in paths or not word.pattern.strip("*"):
+                return True
+        return not any(self._existing(word.pattern, directory) for word in command.files)
+
+    def _of_files(
+        self, command: Command, directory: str, var_files: Sequence[str]
+    ) -> Iterator[Assignment]:
+        """Yield the values of the files that a command passes besides those of a deployment."""
+        for word in command.files:
+            unread = Assignment("*", "*", command.call.origin, command.call)
+            paths = self._existing(word.pattern, directory)
+            if not word.pattern.strip("*"):  # It usually selects one of the files that are checked.
+                yield unread._replace(is_open=bool(var_files))
+            elif not paths and not is_for_secrets(word.pattern):
+                yield unread
+            elif var_files and set(var_files).isdisjoint(paths):
+                for name, value in self._values_in(paths):
+                    yield unread._replace(name=name, value=value)
+
+    def _values_in(self, paths: Sequence[str]) -> Iterator[tuple[str, str]]:
+        for path in paths:
+            try:
+                text = self._workspace.read(path)
+                attributes = read_variables(text).attributes if text else {}
+            except InputError:
+                yield "*", "*"
+            else:
+                yield from ((name, _source(item.value)) for name, item in attributes.items())
+
+    def _find_files(self, pattern: str, directory: str) -> list[str]:
+        """Return the files that a pattern names, as seen from a module or else from anywhere."""
+        if not pattern.strip("*"):
+            return []
+        paths = self._index.named(self._index.top(directory), posixpath.basename(pattern))
+        if "/" in pattern:  # Paths that a script computes are not relative to the module.
+            pattern_lists = ([resolved(directory, pattern)], [f"**/{pattern.lstrip('./*')}"])
+        else:
+            pattern_lists = ([resolved(directory, pattern)], [])
+        found = ([path for path in paths if matches(path, item)] for item in pattern_lists)
+        return next(filter(None, found), [])
+
+    def _find_commands(self, top: str) -> list[Command]:
+        commands = []
+        for text in self._index.texts(TERRAFORM, top):
+            selected: dict[tuple[str, ...], str] = {}  # the workspace of each job or branch
+            calls = self._index.in_file(TERRAFORM, text)
+            plans = {name for call in calls for name in call.values("-out")}
+            written = list(self._written_files(text)) if ".tfvars" in text.content else []
+            for call in calls:
+                if state := _selected_state(call):
+                    selected[call.names[-2:]] = state
+                elif command := _command(call, selected.get(call.names[-2:], ""), plans):
+                    commands.append(_with_written_files(command, written))
+        return commands
+
+    def _written_files(self, text: Text) -> Iterator[tuple[Call, str, str]]:
+        """Yield the calls that write a variable file, with its name and the file that they copy."""
+        for _, call in self._index.calls(text, _VARIABLE_FILE.search):
+            paths, source = written_files(call)
+            for path in paths:
+                if ".tfvars" in path:
+                    yield call, as_pattern(posixpath.basename(path)), as_pattern(source)
+
+    def _find_loose(self, top: str) -> list[Assignment]:
+        seen = {item.origin.plain for one in self._commands(top) for item in one.assignments}
+        lines = {(origin.path, origin.line) for origin in seen}
+        loose = self._index.loose(TERRAFORM, top)
+        found = [item for item in loose if (item.origin.path, item.origin.line) not in lines]
+        for text in self._index.texts(_OTHER_TOOLS, top):
+            with suppress(InputError), failures.probing():
+                found += (item for block in hcl.read(text).blocks for item in _of_block(block))
+        return [item._replace(environment=item.own_environment) for item in found]
 
 
-def _may_set_variables(content: str) -> bool:
-    """Return whether a text has the keywords of a command that applies a module with variables."""
-    if "TF_VAR_" not in content and "-var" not in content:
-        return False
-    return any(word in content for word in ("apply", "deploy", "-out", "include:"))
+pipeline_variables = lru_cache(maxsize=1)(PipelineVariables)
+"""Returns the commands of a workspace, which all its root modules share."""
 
 
-def _assignments(pipeline: Pipeline, top: str) -> Iterator[Assignment]:
-    has_command = False
-    for number, source in embedded.command_lines(pipeline.text).items():
-        line = _ALTERNATIVES.sub("*", source)
-        for match in _APPLY.finditer(line):
-            has_command = True
-            if "-destroy" not in match[0]:
-                yield from _of_command(pipeline, number, line[: match.start()], match[0], top)
-    if not has_command and pipeline.text.path.endswith((".yaml", ".yml")):
-        yield from _of_delegating_jobs(pipeline, top)
+def _common_literals(
+    commands: Sequence[Command], assignments: Sequence[Assignment]
+) -> Iterator[tuple[str, Assignment]]:
+    """Yield the options that each command has, and that nothing else contradicts."""
+    is_complete = all(item.name for item in assignments)
+    if not commands or not is_complete or not all(command.is_certain for command in commands):
+        return
+    shared = set.intersection(*({item.name for item in one.assignments} for one in commands))
+    by_name: dict[str, list[Assignment]] = {}
+    for item in assignments:
+        by_name.setdefault(item.name, []).append(item)
+    for name in shared & by_name.keys():
+        first = by_name[name][0]
+        if all(item.is_literal and item.value == first.value for item in by_name[name]):
+            yield name, first
 
 
-def _of_command(
-    pipeline: Pipeline, number: int, before: str, command: str, top: str
-) -> Iterator[Assignment]:
-    stored = pipeline.stored_options(command, "-")
-    expanded = pipeline.expanded(" ".join((command, *stored.values())))
-    context = pipeline.context(number)
-    earlier = [before, *(pipeline.lines.get(row, "") for row in context.shell)]
-    directories = _directories(pipeline, earlier, expanded, top)
-    var_files = _VAR_FILE.findall(expanded)
-    patterns = tuple(map(posixpath.basename, var_files))
-    workspaces = [name for line in earlier for name in _WORKSPACE.findall(line)][:1]
-    options = _ENVIRONMENT_OPTION.findall(expanded)
-    named = environment_of_file(" ".join((*var_files, *options, *workspaces)))
+def _selected_state(call: Call) -> str:
+    """Return the workspace or the backend that a call selects, which may name an environment."""
+    if "workspace" in call.arguments and {"select", "new"} & set(call.arguments):
+        return call.words[-1].pattern
+    backends = [as_pattern(value) for value in call.values("-backend-config")]
+    return " ".join(value for value in backends if "=" not in value or value.startswith("key="))
+
+
+def _command(call: Call, workspace: str, plans: Set[str]) -> Command | None:
+    found = call.subcommand(("apply", "plan"), _TAKES_VALUE)
+    if found is None:
+        return None
+    subcommand, rest = found
+    words = replace(rest, words=(*_default_arguments(call), *rest.words)).parsed(_TAKES_VALUE, 1)
+    if words.has("-destroy") or (subcommand == "plan" and not words.values("-out")):
+        return None
+    options = [Assignment.of(word, call) for word in words.values("-var", "--var")]
+    files = words.values("-var-file", "--var-file")
+    open_words = _open_words(words, plans)
+    if words.operands and not (options or files or open_words):
+        return None  # Terraform accepts no variables beside a saved plan.
+
+    named = _named_environment(call, files, options, workspace)
     # A saved plan is applied later, whatever its step is called.
-    counts_trials = " -out" not in command
-    environment = named or pipeline.environment(number, counts_trials=counts_trials)
-
-    settings = {row: pipeline.lines.get(row, "") for row in context.scope}
-    # An assignment before another command applies only to that one.
-    settings = {row: text for row, text in settings.items() if not _is_prefix(text)}
-    stored |= {row: text for row, text in settings.items() if "TF_CLI_ARGS" in text}
-    sources = ((_ENVIRONMENT, settings | {number: before}), (_OPTION, stored | {number: command}))
-    for pattern, texts in sources:
-        for row, text in texts.items():
-            for setting in _settings(pipeline, row, text, pattern):
-                own = ""
-                if row != number:
-                    own = pipeline.environment(row, counts_trials=counts_trials)
-                yield _for(setting, directories, own or environment, patterns)
+    of_job = environment_of_names(call.names, counts_trials=subcommand != "plan")
+    return Command(
+        call,
+        _directories(call, words),
+        named or of_job or environment_of_file(call.origin.path),
+        tuple(files),
+        (*_variables(call), *options, *(Assignment.open(word, call) for word in open_words)),
+        is_certain=subcommand != "*" and call.is_exact,
+        ends_with_file=_ends_with_file(words),
+    )
 
 
-def _of_delegating_jobs(pipeline: Pipeline, top: str) -> Iterator[Assignment]:
-    """Yield the variables of jobs that leave the command to a Makefile, an action or a template."""
-    named = _DIRECTORY.findall(pipeline.expanded(pipeline.text.code))
-    directories = tuple(file_search.resolve(top, name.strip("\"'")) for name in named)
-    for row, text in pipeline.lines.items():
-        for setting in _settings(pipeline, row, text, _ENVIRONMENT):
-            yield _for(setting, directories or (_ANYWHERE,), pipeline.environment(row), ())
+def _default_arguments(call: Call) -> Iterator[Argument]:
+    for name, values in call.variables("TF_CLI_ARGS").items():
+        if name.removeprefix("TF_CLI_ARGS") in ("", "_apply", "_plan"):
+            yield from (part for word in values for part in word.as_optional_words())
 
 
-def _settings(
-    pipeline: Pipeline, row: int, text: str, pattern: re.Pattern[str]
-) -> Iterator[Assignment]:
-    origin = Origin(pipeline.text.path, Span(row, 1, row, 1))
-    for name, value in pattern.findall(text):
-        yield Assignment(name, pipeline.expanded(value).strip("\"'"), origin, pattern is _OPTION)
+def _open_words(words: Parsed, plans: Set[str]) -> list[Argument]:
+    others = (word for word in words.operands if not _is_saved_plan(word, plans))
+    return [*words.open_words, *others]
 
 
-def _for(
-    setting: Assignment, directories: tuple[str, ...], environment: str, var_files: tuple[str, ...]
-) -> Assignment:
-    environment = environment or environment_of_file(setting.origin.path)
-    return setting._replace(directories=directories, environment=environment, var_files=var_files)
+def _is_saved_plan(operand: Argument, plans: Set[str]) -> bool:
+    is_name = operand.pattern != "*" and not operand.text.startswith("@")  # PowerShell's `@args`
+    return is_name or operand.text in plans or "plan" in operand.text.lower()
 
 
-def _is_prefix(line: str) -> bool:
-    return "TF_VAR_" in line and "export" not in line and _APPLY.search(line) is not None
+def _ends_with_file(words: Parsed) -> bool:
+    names = (name.lstrip("-") for name, _ in words.options)
+    return "var-file" in dropwhile(lambda name: name != "var", names)
 
 
-def _directories(pipeline: Pipeline, earlier: list[str], command: str, top: str) -> tuple[str, ...]:
-    """Return the patterns of the directories in which a command may run after some lines."""
-    path = pipeline.text.path
-    own = posixpath.dirname(path)
-    names = _CHDIR.findall(command)[:1]
-    for line in (earlier[0], *(_SUBSHELL.sub("", line) for line in earlier[1:])):
-        if _DIRECTORY.search(line):
-            names += reversed(_DIRECTORY.findall(pipeline.expanded(_ARGUMENT.sub(_ANYWHERE, line))))
-        if len(names) > 1:
-            break
-    if not names:  # People and CI jobs start a script in its own directory or in the repository's.
-        return (own,) if embedded.is_makefile(path) else (own, top)
-    name, *outer = (name.strip("\"'").removeprefix("*/") for name in names[:2])
-    if not name.strip("*/"):  # In a script, a variable usually holds its own directory.
-        return (_ANYWHERE,) if name == _ANYWHERE or path.endswith((".yaml", ".yml")) else (own,)
-    relative = [name, *(posixpath.join(parent, name) for parent in outer)]
-    return tuple({file_search.resolve(start, item) for start in (own, top) for item in relative})
+def _directories(call: Call, words: Parsed) -> tuple[str, ...]:
+    directories = call.directories
+    for word in words.values(*_DIRECTORY_OPTIONS)[-1:]:
+        path = word.guess(0) if word.pattern == "*" else word.text
+        directories = tuple(resolved(start, path) for start in directories)
+    if "run-all" in call.arguments or "--all" in call.arguments:
+        directories += tuple(posixpath.join(start, "**") for start in directories)
+    return directories
 
 
-def _matches(directory: str, pattern: str) -> bool:
-    if pattern.startswith("../"):  # It follows another `cd`.
-        return fnmatchcase(f"/{directory}", f"*/{pattern.lstrip('./')}")
-    has_same_depth = pattern == _ANYWHERE or directory.count("/") == pattern.count("/")
-    return has_same_depth and fnmatchcase(directory, pattern)
+def _named_environment(
+    call: Call, files: Sequence[Argument], options: Sequence[Assignment], workspace: str
+) -> str:
+    chosen = [item.value for item in options if item.name in ("env", "environment", "stage")]
+    words = (*files, *call.variables("TF_WORKSPACE").get("TF_WORKSPACE", ()))
+    return environment_of_file(
+        " ".join(("", *(word.pattern for word in words), *chosen, workspace))
+    )
+
+
+def _variables(call: Call) -> Iterator[Assignment]:
+    """Yield the variables of a call's environment, also those that a wrapper such as `env` sets."""
+    for name, words in call.variables(PREFIX).items():
+        for word in words:
+            if word.is_optional or word.text != f"${{{name}}}":
+                origin = word.origin if word.origin.path else call.origin
+                item = Assignment(as_pattern(name), word.pattern, origin, call)
+                yield item._replace(environment=word.environment)
+    for word in call.prefix:
+        if word.text.startswith(PREFIX):
+            yield Assignment.of(word, call)._replace(is_literal=False)
+
+
+def _with_written_files(command: Command, written: Sequence[tuple[Call, str, str]]) -> Command:
+    """Add the variable files that the file of a command writes, and that Terraform then loads."""
+    passed = [posixpath.basename(word.pattern) for word in command.files]
+    for call, name, source in written:
+        is_loaded = is_variables(name) or name in passed
+        if (
+            not is_loaded
+            or is_for_secrets(name)
+            or call.environment not in ("", command.environment or "production")
+        ):
+            continue
+        if source:
+            kept = (word for word in command.files if posixpath.basename(word.pattern) != name)
+            command = command._replace(files=(Argument(source, call.origin), *kept))
+        else:
+            unread = Assignment("*", "*", call.origin, call)
+            command = command._replace(assignments=(unread, *command.assignments))
+    return command
+
+
+def _of_block(block: Block) -> Iterator[Assignment]:
+    """Yield the variables that HCP Terraform, or a component of Terraform Stacks, passes."""
+    body = block.body
+    if block.type == "component":
+        source = Argument(_source(body.expression("source")), block.origin)
+        call = Call("component", (source,), (), block.origin)
+        inputs = body.expression("inputs")
+        pairs = [("*", "*")]
+        if isinstance(inputs, Object):
+            pairs = [(_source(item.key), _source(item.value)) for item in inputs.elements]
+        yield from (Assignment(name, value, block.origin, call) for name, value in pairs)
+    elif block.labels[:1] == ("tfe_variable",):
+        key = body.expression("key")
+        name = as_pattern(_source(key)) if key and key.source.startswith('"') else "*"
+        if _source(body.expression("category")) != "env" or name.startswith(PREFIX):
+            call = Call("tfe_variable", (), (), block.origin, names=block.labels[1:])
+            value = _source(body.expression("value"))
+            yield Assignment(name, value, block.origin, call, is_open="*" in name)
+
+
+def _source(expression: Expression | None) -> str:
+    return expression.source.strip('"') if expression else ""

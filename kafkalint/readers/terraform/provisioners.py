@@ -1,17 +1,19 @@
-"""The calls of Kafka's tools in provisioners, and the provisioners that change machines."""
+"""The calls of Kafka's tools in a module's strings, and the provisioners that change machines."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.interpreters.commands import ADMIN_REQUIREMENTS, ADMIN_TOOLS
+from kafkalint.interpreters.commands.calls import is_resolved
 from kafkalint.interpreters.commands.effects import script_effects
-from kafkalint.interpreters.commands.invocations import Script, is_resolved
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.stacks.assembled_text import LocatedText
 from kafkalint.interpreters.stacks.resource import (
     Provisioning,
@@ -25,19 +27,20 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.model.provisioning import without_keys
 from kafkalint.readers.machines import ANSIBLE, MACHINE_TYPES, provisioner_name
 from kafkalint.readers.terraform import bodies
+from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import Scope
 from kafkalint.readers.terraform.module import DeclaredBlock, RootModule
-from kafkalint.syntax import shell
-from kafkalint.syntax.hcl.tree import Block
+from kafkalint.syntax.hcl.tree import Attribute, Block
 from kafkalint.syntax.text import Text
 
+_TOOL = regex("|".join(ADMIN_TOOLS))
 _COMMAND_ARGUMENTS = ("command", "inline")
 """The arguments of `local-exec` and `remote-exec`."""
 
 
 @dataclass(frozen=True)
 class Provisioner:
-    """A provisioner that calls Kafka's tools.
+    """A provisioner, or another string of a module, that calls Kafka's tools.
 
     Attributes:
         effects: The effects of those calls.
@@ -70,7 +73,34 @@ def read(root: RootModule) -> list[Provisioner]:
             except BudgetExceeded:
                 effect = CommandEffect("provisioner", block.origin, breaks=ADMIN_REQUIREMENTS)
                 provisioners.append(Provisioner((effect,), ""))
+    for attribute, scope in _strings_with_tools(root):
+        texts = walk_values(evaluate_or_unknown(attribute.value, scope))
+        commands = [text.known_part for text in texts if isinstance(text.known_part, str)]
+        scripts = (_script(command, attribute, {}) for command in commands)
+        effects = (effect for script in scripts for effect in script_effects(script))
+        calls = tuple(effect for effect in effects if effect.program in ADMIN_TOOLS)
+        provisioners.append(Provisioner(calls, " ".join(commands)))
     return [provisioner for provisioner in provisioners if provisioner.effects]
+
+
+def _strings_with_tools(root: RootModule) -> Iterator[tuple[Attribute, Scope]]:
+    """Yield the local values and the arguments of resources that spell out a call of a tool."""
+    blocks = [item for item in list(root.registry.values()) if isinstance(item, DeclaredBlock)]
+    holders = [
+        (module.configuration.locals, module.scope)
+        for module in dict.fromkeys(item.module for item in blocks)
+    ]
+    for block, scope in blocks:
+        if block.type == "resource" and block.labels[0] not in MACHINE_TYPES:
+            bodies_with_text = (
+                block.body,
+                *(inner.body for inner in block.body.blocks if inner.type != "provisioner"),
+            )
+            holders += ((body.attributes, scope) for body in bodies_with_text)
+    for attributes, scope in holders:
+        for name, attribute in attributes.items():
+            if name != "description" and _TOOL.search(attribute.value.source):
+                yield attribute, scope
 
 
 def of_machines(root: RootModule) -> Iterator[Provisioning]:
@@ -117,13 +147,16 @@ def _provisioner(root: RootModule, block: Block, scope: Scope) -> Provisioner:
         argument = bodies.argument(name, block.body, scope)
         command = _command(items(argument) or (argument,))
         references.append(command)
-        locate = partial(_line_origin, command, attribute.origin)
-        script = Script(Text(attribute.origin.path, command), environment, source_origin=locate)
-        effects += script_effects(script)
+        effects += script_effects(_script(command, attribute, environment))
         for text in _called_scripts(root, command):
             effects += script_effects(Script(text, environment))
     calls = tuple(effect for effect in effects if effect.program in ADMIN_TOOLS)
     return Provisioner(calls, " ".join(references))
+
+
+def _script(command: str, attribute: Attribute, environment: Mapping[str, Value[str]]) -> Script:
+    locate = partial(_line_origin, command, attribute.origin)
+    return Script(Text(attribute.origin.path, command), environment, source_origin=locate)
 
 
 def _command(lines: Sequence[Value[object]]) -> str:
@@ -140,8 +173,8 @@ def _line_origin(command: str, argument: Origin, start: int, _end: int) -> Origi
 
 def _called_scripts(root: RootModule, command: str) -> Iterator[Text]:
     """Yield the scripts of the repository that a command runs from the root module's directory."""
-    for call in shell.commands(command):
-        for word in call.words:
+    for call in Script(Text("", command)).calls:
+        for word in call.command.words:
             is_local_script = word.endswith(".sh") and not word.startswith("/")
             if is_local_script and is_resolved(word) and (text := root.file(word)):
                 yield text

@@ -45,7 +45,7 @@ def provisions_machine(path: str, workspace: Workspace) -> bool:
 
 def machine_definitions(path: str, workspace: Workspace) -> Iterator[str]:
     """Yield the nearby files that set up a machine with a script."""
-    for text in referring_files(path, _MACHINE_DEFINITION_OR_PULUMI, workspace):
+    for text in referring_files(path, _MACHINE_DEFINITION_OR_PULUMI.search, workspace):
         code = COMMENT.sub(b"", text.content.encode(errors="replace"))
         is_other_program = is_program(text.path) and b"pulumi" not in code
         if is_other_program or not mention_of(path).search(code.decode()):
@@ -90,7 +90,7 @@ def deploys_broker(path: str, workspace: Workspace) -> bool:
         return False
     if not broker_setup.configures_and_starts_broker(text):
         return False
-    return not any(referring_files(path, _CONTAINER_DEFINITION, workspace))
+    return not any(referring_files(path, _CONTAINER_DEFINITION.search, workspace))
 
 
 def starts_compose(content: bytes) -> bool:

@@ -29,7 +29,7 @@ def with_lifecycle(enabled: str) -> dict[str, str]:
 
 
 def test_added_override_makes_the_check_incomplete(check_change: CheckChange) -> None:
-    result = check_change({**CHART, "up.sh": INSTALL}, {"up.sh": f"{INSTALL} --set copies=1"})
+    result = check_change({**CHART, "up.sh": INSTALL}, {"up.sh": f"{INSTALL} --set copies=$N"})
 
     assert result.status == 3
     assert "kafkalint check bus --values FILE" in result.comment
@@ -37,7 +37,7 @@ def test_added_override_makes_the_check_incomplete(check_change: CheckChange) ->
 
 
 def test_edited_override_is_not_called_checked(check_change: CheckChange) -> None:
-    script = f"{INSTALL} --set copies=1"
+    script = f"{INSTALL}\n{INSTALL} --set copies=1"
 
     result = check_change({**CHART, "up.sh": script}, {"up.sh": f"{script} --set threads=1"})
 
@@ -46,9 +46,9 @@ def test_edited_override_is_not_called_checked(check_change: CheckChange) -> Non
 
 def test_edited_variable_is_not_called_checked(check_change: CheckChange) -> None:
     main = MSK.replace("factor=3", "factor=${var.copies}") + 'variable "copies" { default = 3 }\n'
-    base = {"main.tf": main, "up.sh": "terraform apply -var copies=4"}
+    base = {"main.tf": main, "up.sh": "TF_VAR_copies=4 terraform apply"}
 
-    result = check_change(base, {"up.sh": "terraform apply -var copies=1"})
+    result = check_change(base, {"up.sh": "TF_VAR_copies=1 terraform apply"})
 
     assert "this edit was not checked" in result.comment
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from kafkalint.interpreters.commands import embedded
+from kafkalint.interpreters.commands import jobs
 from kafkalint.interpreters.commands.effects import script_effects
-from kafkalint.interpreters.commands.invocations import Script
 from kafkalint.interpreters.commands.overrides import read_overrides
+from kafkalint.interpreters.commands.run import Script
 from kafkalint.syntax.text import Text
 
 OPTIONS = "--create --topic a --replication-factor"
@@ -14,7 +14,7 @@ COMMAND = f"kafka-topics {OPTIONS} 1"
 
 def lines_with_one_replica(path, content):
     lines = []
-    for script in embedded.scripts(Text(path, content), lambda text: "kafka-topics" in text):
+    for script in jobs.scripts(Text(path, content), lambda text: "kafka-topics" in text):
         lines += [effect.origin.line for effect in script_effects(script) if effect.replicas == 1]
     return lines
 
@@ -29,6 +29,9 @@ def lines_with_one_replica(path, content):
         f'COPIES=1; TOOL="docker exec broker kafka-topics"; $TOOL {OPTIONS} "$COPIES"',
         f"for copies in 3 1; do kafka-topics {OPTIONS} $copies; done",
         f"create() {{ {COMMAND} >/dev/null 2>&1; }}",
+        f"COPIES=1; if a; then COPIES=3; fi; kafka-topics {OPTIONS} $COPIES",
+        f"kafka-topics {OPTIONS} ${{COPIES:-1}}",
+        f'create() {{ shift; kafka-topics {OPTIONS} "$1"; }}; create a 3; create b 1',
         f"result=$({COMMAND})",
         "kafka-topics --create \\\n  --topic a --replica-assignment 1,2,3",
     ],
@@ -69,8 +72,11 @@ def test_variables_of_a_makefile_are_expanded():
         ("run.sh", f"# {COMMAND}"),
         ("run.sh", f"echo run {COMMAND}"),
         ("run.sh", f"cat <<EOF\n{COMMAND}\nEOF\n"),
-        ("run.sh", f"COPIES=1; if a; then COPIES=3; fi; kafka-topics {OPTIONS} $COPIES"),
-        ("run.sh", f"kafka-topics {OPTIONS} ${{COPIES:-1}}"),
+        ("run.sh", f"kafka-topics {OPTIONS} $COPIES"),
+        ("run.sh", f"COPIES=3; kafka-topics {OPTIONS} ${{COPIES:-1}}"),
+        ("run.sh", f"COPIES=3; (COPIES=1); kafka-topics {OPTIONS} $COPIES"),
+        ("run.sh", f"C=3; if a; then C=1; else kafka-topics {OPTIONS} $C; fi"),
+        ("run.sh", f"C=3; f() {{ local C=1; }}; f; kafka-topics {OPTIONS} $C"),
         ("Makefile", f"smoke-test:\n\t{COMMAND}\n"),
         ("commands.txt", COMMAND),
         ("main.tf", f"/*\n{COMMAND}\n*/\n// {COMMAND}\n"),

@@ -49,7 +49,7 @@ resource "helm_release" "events" {
         ("up.sh", "helm upgrade ev services/events -f site/unrelated.yaml", "met"),
         ("up.sh", "helm upgrade shop ./shop -f site/plant.yaml", "met"),
         ("up.sh", "helm -n bus $action ev services/events -f site/plant.yaml", "unknown"),
-        ("up.sh", "C=services/events\nhelm upgrade ev $C -f site/plant.yaml", "unknown"),
+        ("up.sh", "C=services/events\nhelm upgrade ev $C -f site/plant.yaml", "not-met"),
         (
             "up.sh",
             "cp -r services/events all/charts\nhelm install a ./all -f site/nested.yaml",

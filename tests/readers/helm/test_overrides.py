@@ -7,25 +7,11 @@ import shlex
 from pathlib import Path
 
 import pytest
+from deployed_examples import BUS, CHART, INSTALL
 from directories import Tree, commit
 from invocation import Cli, audit_files
-from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN, example, unmet_requirements
+from ready_clusters import ALL_UNKNOWN, DURABILITY_UNKNOWN, unmet_requirements
 
-STRIMZI = example("strimzi")
-CHART = {
-    "platform/charts/data/bus/Chart.yaml": "apiVersion: v2\nname: bus\nversion: 1.0.0\n",
-    "platform/charts/data/bus/values.yaml": "copies: 3\nthreads: 8\n",
-    "platform/charts/data/bus/templates/monitoring.yaml": STRIMZI["monitoring.yaml"].replace(
-        "{{", "(("
-    ),
-    "platform/charts/data/bus/templates/kafka.yaml": STRIMZI["kafka.yaml"].replace(
-        "default.replication.factor: 3",
-        "default.replication.factor: {{ .Values.copies }}\n"
-        "      num.io.threads: {{ .Values.threads }}",
-    ),
-}
-BUS = "platform/charts/data/bus"
-INSTALL = f"helm upgrade --install bus {BUS}"
 APPLICATION = """\
 resource "argocd_application" "bus" {
   spec {
@@ -55,11 +41,44 @@ slow = pytest.mark.slow
     ("path", "text"),
     [
         ("up.sh", f"{INSTALL} --set copies=1"),
-        pytest.param("up.sh", f'{INSTALL} --set-string copies="$COPIES"', marks=slow),
         pytest.param("up.sh", f"cd {BUS}\nhelm install bus . --set copies=1", marks=slow),
         pytest.param("up.sh", f'A=(\n --set copies=1\n)\n{INSTALL} "${{A[@]}}"', marks=slow),
         pytest.param("Makefile", f"SET := --set copies=1\nup:\n\t{INSTALL} $(SET)", marks=slow),
-        pytest.param(".github/workflows/cd.yml", WORKFLOW.replace("JOB", "ship"), marks=slow),
+        pytest.param(
+            ".github/workflows/cd.yml",
+            WORKFLOW.replace("JOB", "ship").replace("Test and ", ""),
+            marks=slow,
+        ),
+        pytest.param("bin/up", f"#!/bin/sh\n{INSTALL} --set copies=1", marks=slow),
+        pytest.param(
+            "up.sh", f"{INSTALL} --dry-run=none --history-max 5 --set a=b,copies=1", marks=slow
+        ),
+    ],
+)
+def test_value_that_every_command_passes_is_evaluated(tree: Tree, path: str, text: str) -> None:
+    tree({**CHART, path: f"{text}\n"})
+
+    assert unmet_requirements()["replication"] == "not-met"
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("up.sh", f'{INSTALL} --set-string copies="$COPIES"'),
+        pytest.param("up.sh", f"{INSTALL} --set copies=1\n{INSTALL}", marks=slow),
+        pytest.param("up.sh", f"{INSTALL} --set copies=${{C:-3}}", marks=slow),
+        pytest.param("up.sh", "./ship.sh --set copies=1", marks=slow),
+        pytest.param("up.sh", f"{INSTALL} --set copies=$N,storageClass=local-path", marks=slow),
+        pytest.param("up.sh", f"case $1 in dev|eu) {INSTALL} --set copies=1;; esac", marks=slow),
+        pytest.param("cd.yml", WORKFLOW.replace("JOB", "build-test-deploy"), marks=slow),
+        pytest.param(
+            "up.sh", 'helm upgrade "$1" "platform/charts/data/$1" --set copies=1', marks=slow
+        ),
+        pytest.param(
+            "up.sh", f"helm package {BUS}\nhelm install a bus-1.0.0.tgz --set copies=1", marks=slow
+        ),
+        pytest.param("up.ps1", f"{INSTALL} `\n  --set copies=1", marks=slow),
+        pytest.param("deploy/prod/frankfurt/values.yaml", "copies: 1", marks=slow),
         pytest.param(
             "up.sh", f"argocd app create b --path {BUS}\nargocd app set b -p copies=1", marks=slow
         ),
@@ -76,7 +95,6 @@ slow = pytest.mark.slow
         pytest.param("sites/qa.yaml", "bus: {copies: 1}", marks=slow),
         pytest.param("deploy/envs/prod/values.yaml", "copies: 1", marks=slow),
         pytest.param("deploy/envs/prod/eu-west-1/values.yaml", "copies: 1", marks=slow),
-        pytest.param("bin/up", f"#!/bin/sh\n{INSTALL} --set copies=1", marks=slow),
         pytest.param("azure.yml", f"chartPath: {BUS}\noverrideValues: copies=1", marks=slow),
     ],
 )
@@ -99,6 +117,10 @@ def test_only_the_changed_requirements_become_unknown(tree: Tree, path: str, tex
         {"Makefile": f"local:\n\t{INSTALL} --set copies=1"},
         {".github/workflows/ci.yml": WORKFLOW.replace("JOB", "test")},
         {"sites/qa.yaml": "bus: {copies: 1}", "sites/prod.yaml": "bus: {threads: 16}"},
+        {"up.sh": f'A=()\nif [ "$E" = dev ]; then A+=(--set copies=1); fi\n{INSTALL} "${{A[@]}}"'},
+        {"up.sh": f'A=""\nif [ -n "$W" ]; then A="$A --wait"; fi\n{INSTALL} $A -n "$NAMESPACE"'},
+        {"up.py": f'print("Try {INSTALL} --set copies=1")'},
+        {"envs/prod/cache/values.yaml": "copies: 1", "envs/prod/bus/values.yaml": "threads: 4"},
         {"docs/prod.yaml": "bus: {copies: 1}"},
         {"apps/database/prod/values.yaml": "copies: 1"},
     ],
@@ -115,6 +137,10 @@ def test_values_for_something_else_change_nothing(tree: Tree, files: dict[str, s
     [
         {"argo/main.tf": APPLICATION.replace("OPTIONS", "values = var.values")},
         {"deploy/envs/prod/values.yaml": "copies: [1\n"},
+        {"up.sh": f"""{INSTALL} --set-json '{{"copies": 1}}'"""},
+        {"up.sh": f'{INSTALL} "$@"'},
+        {"up.sh": f"{INSTALL} --set {'a' * 2_000}=$N"},
+        {"Makefile": f"FLAGS ?= --wait\nup:\n\t{INSTALL} $(FLAGS)"},
     ],
 )
 def test_unavailable_values_withdraw_everything(tree: Tree, files: dict[str, str]) -> None:
@@ -125,7 +151,7 @@ def test_unavailable_values_withdraw_everything(tree: Tree, files: dict[str, str
 
 @slow
 def test_chart_with_a_values_file_gets_the_override_too(tree: Tree) -> None:
-    script = f"{INSTALL} -f {BUS}/values-prod.yaml --set copies=1\n"
+    script = f"{INSTALL} -f {BUS}/values-prod.yaml --set copies=$C\n"
     tree({**CHART, f"{BUS}/values-prod.yaml": "threads: 16\n", "up.sh": script})
 
     assert unmet_requirements() == DURABILITY_UNKNOWN
@@ -134,7 +160,7 @@ def test_chart_with_a_values_file_gets_the_override_too(tree: Tree) -> None:
 
 @slow
 def test_script_counts_if_only_the_chart_is_checked(tree: Tree, cli: Cli) -> None:
-    tree({**CHART, "up.sh": f"#!/bin/sh\n{INSTALL} --set copies=1\n"})
+    tree({**CHART, "up.sh": f"#!/bin/sh\n{INSTALL} --set copies=$C\n"})
     commit()
 
     assert f"up.sh:2 may replace the values of {BUS}" in cli("check", BUS).stdout
@@ -146,7 +172,14 @@ def test_violation_of_a_replaced_default_is_withdrawn(tree: Tree) -> None:
     assert unmet_requirements()["replication"] == "not-met"
 
     tree({"up.sh": f"{INSTALL} --set copies=3\n"})
+    assert unmet_requirements() == {}
+
+    tree({"up.sh": f"{INSTALL} --set copies=$C\n"})
     assert unmet_requirements() == DURABILITY_UNKNOWN
+    assert audit_files().incomplete
+
+    tree({"up.sh": f'{INSTALL} "$@"\n'})
+    assert unmet_requirements()["replication"] == "not-met"
 
 
 @slow
@@ -173,7 +206,7 @@ def test_each_withdrawn_violation_names_its_own_override(tree: Tree, cli: Cli) -
 @pytest.mark.parametrize(
     ("path", "text"),
     [
-        ("up.sh", f"{INSTALL} --set copies=1\n"),
+        ("up.sh", f"{INSTALL} --set copies=$C\n"),
         ("sites/prod.yaml", "bus:\n  copies: 1\n"),
         ("deploy/envs/prod/values.yaml", "copies: 1\n"),
     ],

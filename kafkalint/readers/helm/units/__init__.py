@@ -28,8 +28,16 @@ from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import joined, phrase
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin
-from kafkalint.readers.helm import installations, known_dependencies, local_charts, releases
+from kafkalint.interpreters.commands.index import call_index
+from kafkalint.readers.helm import (
+    installations,
+    installer_search,
+    known_dependencies,
+    local_charts,
+    releases,
+)
 from kafkalint.readers.helm.dependencies import chart_index
+from kafkalint.readers.helm.installers import Installer, Installers
 from kafkalint.readers.helm.known_dependencies import KnownCharts
 from kafkalint.readers.helm.offers import LocalOffers
 from kafkalint.readers.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
@@ -57,7 +65,9 @@ class Units:
     def __init__(self, selection: Selection, files: Files, claims: Claims) -> None:
         self._selection = selection
         self._files = files
-        self._output = Output()
+        self._output = Output(
+            is_declared=bool(files.declared.paths), installers=Installers(self._commands)
+        )
         self._notices = self._output.reading.notices
         self._report = self._output.reading.cut_short
         self._index = chart_index(files)
@@ -109,6 +119,11 @@ class Units:
             unknown_values=self._unknown_values,
             output=self._output,
         )
+
+    def _commands(self) -> list[Installer]:
+        index = call_index(self._files)
+        tops = dict.fromkeys(map(index.top, self._selection.paths))
+        return [item for top in tops for item in installer_search.of_commands(index, top)]
 
     def evaluate(
         self, discovered: Discovery, directories: set[str], built: Sequence[SourceFile]

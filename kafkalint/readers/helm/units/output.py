@@ -13,11 +13,11 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.inputs import Caveat, Override, UnreadInput
+from kafkalint.model.inputs import Caveat, Override, UnreadInput, open_word_caveat
 from kafkalint.readers import helm
 from kafkalint.readers.helm import installations, known_charts
 from kafkalint.readers.helm.chart_values import ChartValues
-from kafkalint.readers.helm.installers import Installer
+from kafkalint.readers.helm.installers import Installer, Installers
 from kafkalint.readers.helm.local_charts import RenderedChart
 from kafkalint.readers.helm.releases import Release
 from kafkalint.readers.interface import Rendering
@@ -51,7 +51,8 @@ class Output(Rendering):
         overrides: The further values that the repository may pass to each unit.
         texts: The rendered templates of each unit.
         digests: The `Source.manifests_digest` of each unit that has one.
-        installers: The scripts and tools that pass values to Helm, but are not evaluated.
+        is_declared: Whether a declaration gives the exact inputs.
+        installers: The scripts and tools that pass values to Helm.
         without_brokers: The notice for each chart whose releases all omit its brokers, by the
             path of its Chart.yaml.
         remote_brokers: The notices for loose values that enable the brokers of a remote chart.
@@ -72,7 +73,8 @@ class Output(Rendering):
     namespaces: dict[Unit, str] = field(default_factory=dict)
     texts: dict[Unit, tuple[Text, ...]] = field(default_factory=dict)
     digests: dict[Unit, str] = field(default_factory=dict)
-    installers: list[Installer] = field(default_factory=list)
+    is_declared: bool = False
+    installers: Installers = field(default_factory=Installers)
     without_brokers: dict[str, Notice] = field(default_factory=dict)
     remote_brokers: list[Notice] = field(default_factory=list)
 
@@ -128,6 +130,8 @@ class Output(Rendering):
                 cluster = replace(cluster, gaps=replace(cluster.gaps, overrides=overrides))
         for installer in self._installers_of_values(cluster):
             cluster = cluster.with_caveats(installer.caveats)
+            if installer.open_word and not self.is_declared:
+                cluster = cluster.with_caveats([open_word_caveat(installer.open_word)])
         if unread := self._unread_input(cluster):
             return replace(
                 cluster, gaps=replace(cluster.gaps, unread=(*cluster.gaps.unread, unread))

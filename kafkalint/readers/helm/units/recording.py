@@ -65,6 +65,7 @@ class Recorder:
 
     def add(self, result: Result) -> None:
         """Add the clusters, manifests and notices of an evaluated release to the output."""
+        result = self._with_literals(result)
         release, chart, known, *_ = result
         self._evaluator.record_removals(release, chart)
         # Known charts make each value unknown that a missing layer may set.
@@ -96,6 +97,10 @@ class Recorder:
             if releases.exists(values_file, self._files):
                 self._output.chart_values[path] = values_file
         self._add_manifests(result)
+
+    def _with_literals(self, result: Result) -> Result:
+        release = self._overrides.with_literals(result.release)
+        return result if release is result.release else self._evaluator.evaluate(release)
 
     def _record_overrides(self, result: Result) -> None:
         def render(release: Release) -> object:

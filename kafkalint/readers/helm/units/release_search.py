@@ -2,16 +2,23 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from fnmatch import fnmatchcase
 
 from kafkalint.core import crashes
 from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import joined, phrase
+from kafkalint.interpreters.commands import is_illustration
+from kafkalint.interpreters.commands.index import call_index
+from kafkalint.interpreters.commands.tools import HELMFILE
+from kafkalint.model.inputs import Caveat
 from kafkalint.readers import helm
 from kafkalint.readers.helm import (
     application_charts,
+    commands,
     deployed_charts,
     helmfiles,
     installations,
@@ -33,6 +40,7 @@ from kafkalint.workspace.discovery import Discovery
 from kafkalint.workspace.workspace import Files
 
 _MAX_INSTALLER_CHARACTERS = 2_000_000
+_HELMFILES = ("helmfile.yaml", "helmfile.yaml.gotmpl")
 _TOO_LONG = phrase("limit.scripts")
 
 
@@ -114,7 +122,9 @@ class ReleaseSearch:
         if not declared and helm.may_pass_values(text.path, text.plain.encode(errors="replace")):
             self._add_installers(text)
         elif declared and "/templates/" in f"/{text.path}":
-            self._output.installers.extend(installer_search.of_application_template(text))
+            self._output.installers.definitions.extend(
+                installer_search.of_application_template(text)
+            )
         for release in declared:
             if release.chart.directory is None:
                 if list(installations.of_release(release, [])):
@@ -165,16 +175,16 @@ class ReleaseSearch:
         for chart, path in list(self.unevaluated):
             if chart.directory is not None and application_charts.is_template_of(directory, path):
                 del self.unevaluated[chart, path]
-        self._output.installers[:] = [
+        self._output.installers.definitions[:] = [
             installer
-            for installer in self._output.installers
+            for installer in self._output.installers.definitions
             if not application_charts.is_template_of(directory, installer.path)
         ]
 
     def _add_installers(self, text: Text) -> None:
         if len(text.content) <= self._searchable_characters:
             self._searchable_characters -= len(text.content)
-            self._output.installers.extend(installer_search.find(text))
+            self._output.installers.definitions.extend(installer_search.find(text))
         elif "kafka" in text.plain:
             self._notices.append(Notice("skipped", text.path, 0, _TOO_LONG))
             failures.report(text, LimitExceeded(_TOO_LONG, path=text.path))
@@ -215,7 +225,10 @@ class ReleaseSearch:
         self.helmfiles = [helmfile for helmfile in evaluated if helmfile.path not in included]
         for helmfile in self.helmfiles:
             self._report_failure(helmfile)
-            for release in helmfile.releases:
+            for written in helmfile.releases:
+                release = replace(
+                    written, caveats=(*written.caveats, *self._passed(helmfile, written))
+                )
                 if release.chart.directory is not None:
                     yield release
                 elif self._chart_search.is_selected(release):
@@ -224,6 +237,27 @@ class ReleaseSearch:
                     self._output.add_clusters(
                         release, [*installations.of_release(release, self._notices)]
                     )
+
+    def _passed(self, helmfile: Helmfile, release: Release) -> Iterator[Caveat]:
+        """Yield the commands of helmfile that may add values to a release."""
+        index = call_index(self._files)
+        directory = posixpath.dirname(helmfile.path)
+        for call in index.of(HELMFILE, index.top(directory)):
+            found = commands.helmfile_installation(call)
+            if found is None or is_illustration(call.origin.path, helmfile.path):
+                continue
+            words = found.words
+            environments = [word.pattern for word in words.values("-e", "--environment")]
+            if not all(fnmatchcase(release.unit.environment or "default", e) for e in environments):
+                continue
+            if not environments and call.environment not in ("", "production"):
+                continue
+            inline = installer_search.parameters([item for _, item in found.assignments()])
+            options = ("--values", "--state-values-file", "--args", "--sync-args")
+            adds_values = inline or words.values(*options) or words.open_words
+            if adds_values and index.may_be_about(call, directory, _HELMFILES):
+                advice = offers.for_helmfile(helmfile, release.unit.environment)
+                yield Caveat("helmfile", call.origin, advice=advice)
 
     def _report_failure(self, helmfile: Helmfile) -> None:
         """Add a notice for one failed environment of a selected helmfile with Kafka."""

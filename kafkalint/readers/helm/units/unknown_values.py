@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Iterable
 from dataclasses import replace
 from fnmatch import fnmatchcase
 from typing import NamedTuple
@@ -55,7 +55,7 @@ class UnknownValuesSearch:
         evaluator: Evaluator,
         local_offers: LocalOffers,
         release_search: ReleaseSearch,
-        installers: Sequence[Installer],
+        installers: Iterable[Installer],
     ) -> None:
         self._selection = selection
         self._files = files

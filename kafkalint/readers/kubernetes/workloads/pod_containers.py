@@ -11,7 +11,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.interpreters.commands import STORAGE_TOOL, embedded
+from kafkalint.interpreters.commands import STORAGE_TOOL, jobs
 from kafkalint.interpreters.commands.effects import script_effects
 from kafkalint.interpreters.containers import command_lines, exports, members, roles
 from kafkalint.interpreters.containers.files import ContainerFiles
@@ -102,7 +102,7 @@ def _initial_formats(pod: Pod) -> Iterator[ContainerCommand]:
     containers = pod.workload.pod.get("initContainers").node
     if containers is None:
         return
-    for script in embedded.document_scripts(containers, lambda text: STORAGE_TOOL in text):
+    for script in jobs.document_scripts(containers, lambda text: STORAGE_TOOL in text):
         for effect in script_effects(script):
             if effect.is_standalone:
                 yield ContainerCommand(effect, None, "")

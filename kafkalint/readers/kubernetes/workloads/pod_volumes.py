@@ -23,7 +23,7 @@ from kafkalint.interpreters.containers.written_files import command_source
 from kafkalint.interpreters.scripts.evaluation import Evaluator
 from kafkalint.interpreters.scripts.files import File, FileStep, FileTable
 from kafkalint.interpreters.scripts.settings import unknown_line
-from kafkalint.interpreters.scripts.words import UNKNOWN_DIRECTORY, Variables, Word
+from kafkalint.interpreters.words import UNKNOWN_DIRECTORY, Variables, Word
 from kafkalint.model import Mount
 from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field

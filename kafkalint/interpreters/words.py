@@ -21,7 +21,7 @@ UNKNOWN_DIRECTORY = "${PWD}"
 
 _NAME = regex(r"[A-Za-z_]\w*|[\d@*#?$!-]")
 _LEADING_NAME = regex(r"[A-Za-z_]\w*")
-_WITH_DEFAULT = regex(r"(?s)([A-Za-z_]\w*):[-=](.*)")
+_WITH_DEFAULT = regex(r"(?s)(\w+):[-=](.{0,300})")
 _FOREIGN_REFERENCE = regex(r"[\w-]+(?:\.|::)[\w.:*\[\]\"-]+")
 """A reference that Terraform or CloudFormation left unresolved. No shell accepts it."""
 _SIMPLE_COMMAND = regex(r"[\w-]+(?: -\w)?")
@@ -274,8 +274,8 @@ class _Expansion:
         is_empty = self._variables.is_complete if word is None else not word.text
         if not is_empty:
             return self._variable(name)
-        is_plain = not default or _PLAIN.fullmatch(default)
-        return _Piece(default if is_plain else f"$({name})")
+        text = "".join(piece.text for piece in _Expansion(default, self._variables).pieces())
+        return _Piece(text if is_known(text) else f"$({name})")
 
     def _substitution(self, command: str) -> _Piece:
         if command == "pwd":
