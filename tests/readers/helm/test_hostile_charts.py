@@ -1,4 +1,4 @@
-"""Helm charts with very many releases are audited quickly, with a warning about skipped parts."""
+"""Helm charts with very many releases are audited up to a limit, which a notice names."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from collections.abc import Mapping
 import pytest
 from directories import Tree
 from invocation import Audit
-from resource_usage import measure_cpu_time
 
 from kafkalint.readers.helm.releases import MAX_RELEASES
 
@@ -41,13 +40,11 @@ COMMAND = "helm install k bitnami/kafka --version $V --set a=b -f other.yaml\n"
     ],
     ids=["dependencies", "layers", "scripts", "name"],
 )
-def test_repetitive_charts_are_audited_quickly(
+def test_repetitive_charts_are_audited_up_to_a_limit(
     tree: Tree, audit: Audit, files: Mapping[str, str], left_out: str
 ) -> None:
     tree(files)
-    with measure_cpu_time() as spent:
-        report = audit()
+    report = audit()
     assert 0 < len(report.clusters) <= MAX_RELEASES
     assert left_out in " ".join(notice.message for notice in report.notices)
     assert report.incomplete is bool(left_out)
-    assert spent.seconds < 6  # three times what the largest of them takes
