@@ -27,13 +27,13 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import Caveat, contradiction_caveat, open_word_caveat
-from kafkalint.workspace.doubts import Doubt
+from kafkalint.workspace.doubts import Doubt, DoubtKind
 
 _MAX_TRIALS = 8
 """Our limit on the doubts that are tried one by one, since each costs a reading."""
 
 _MODULES = (".tf", ".tofu", ".tf.json", ".hcl")
-_DEFERRED = ("deferred", "contradicting")
+_DEFERRED: tuple[DoubtKind, ...] = ("deferred", "contradicting")
 _Trial = Callable[[frozenset[Doubt]], Answers | None]
 
 

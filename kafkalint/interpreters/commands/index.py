@@ -169,7 +169,7 @@ class CallIndex:
             ]
         texts = []
         for path in workspace.searches[tool, top]:
-            if workspace.is_excluded(path) or workspace.is_ignored(path):
+            if workspace.is_ignored(path):
                 continue
             text = None if workspace.trust_group(path) else read_or_none(workspace, path)
             if text and tool.is_mentioned(text.code):
@@ -177,7 +177,8 @@ class CallIndex:
         return texts
 
     def _may_concern(self, tool: Tool, path: str) -> bool:
-        if not path.endswith(tool.endings):
+        # An excluded file is not opened: a sparse checkout cannot supply those that it omits.
+        if not path.endswith(tool.endings) or self._workspace.is_excluded(path):
             return False
         limit = None if files.is_script(path) else _MAX_DATA
         return file_search.mentions(path, tool.is_mentioned, self._workspace, limit)

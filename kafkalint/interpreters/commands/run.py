@@ -36,7 +36,7 @@ _STATEFUL = ("shift", "set", "source", ".", "eval", "export")
 _DIRECTORY = "cd"
 """The name under which the working directory is stored."""
 _ARRAY_ITEM = regex(rf"#[^\n]*|({shell.WORD})")
-_COUNTED = regex(r"(\w+) *(?:\+\+|--|[-+*/]?=(?!=))")
+_COUNTED = regex(r"\b(\w++) *+(?:\+\+|--|[-+*/]?=(?!=))")
 _EXTENSION = regex(r"\.(?:sh|bat|exe)\Z")
 
 _MAX_REPEATED = 20_000

@@ -20,7 +20,9 @@ from kafkalint.workspace.environment_files import environment_of_file
 _DEPLOYING = frozenset({"deploy", "create-stack", "update-stack", "create-change-set"})
 _LISTS = ("--parameter-overrides", "--parameters")
 _TEMPLATE_OPTIONS = ("--template-file", "--template-body", "--template-url", "--template", "-t")
-_PAIR = regex(r"ParameterKey\W+([\w*]+)\W+ParameterValue[\"':= ]+([^\s\"]*)|([\w*]+)=(\S*)")
+_PAIR = regex(
+    r"ParameterKey\W+([\w*]+)\W+ParameterValue[\"':= ]+([^\s\"]*)|(?<![\w*])([\w*]++)=(\S*)"
+)
 
 
 def passed_to(path: str, workspace: Workspace) -> Iterator[Assignment]:
