@@ -23,11 +23,19 @@ WRONG_CHECKOUT = (
     "pull_request_target, actions/checkout takes the base by default, which would be compared with "
     "itself. Use the pull_request event, or check out github.event.pull_request.head.sha."
 )
+NO_BASE = (
+    "::error title=kafkalint::Under {event}, kafkalint has no base to compare a change with. The "
+    "change's own configuration would count, and its results would be filed under the default "
+    "branch. Use the pull_request event, which also works for forks."
+)
 
 
 def main() -> None:
     """Fetch the base and write the step outputs."""
     event = json.loads(Path(os.environ["GITHUB_EVENT_PATH"]).read_bytes())
+    if follows_change(event):
+        print(NO_BASE.format(event=os.environ["GITHUB_EVENT_NAME"]))
+        raise SystemExit(USAGE)
     trusted = merge_target(event)
     base = trusted or push_base(event)
     if base:
@@ -41,6 +49,17 @@ def main() -> None:
             raise SystemExit(USAGE)
     with Path(os.environ["GITHUB_OUTPUT"]).open("a", encoding="utf-8") as file:
         file.write(f"since={base}\ntrusted={trusted}\n")
+
+
+def follows_change(event: Any) -> bool:
+    """Return whether the event runs on the default branch, but may be about an unmerged change."""
+    if "workflow_run" not in event:
+        return "pull_request" in event.get("issue", {})
+    run = event["workflow_run"]
+    repository = event.get("repository", {})
+    # A fork's branch can have any name.
+    is_own = (run.get("head_repository") or {}).get("full_name") == os.environ["GITHUB_REPOSITORY"]
+    return not is_own or run.get("head_branch") != repository.get("default_branch")
 
 
 def merge_target(event: Any) -> str:

@@ -716,6 +716,20 @@ class TestChanges:
         assert ("does not contain the pull request" in job.log) is (branch == "main")
         assert UPLOAD not in job.used_actions
 
+    @pytest.mark.parametrize(
+        ("branch", "repository", "is_refused"),
+        [("change", OWN_REPOSITORY, True), ("main", FORK, True), ("main", OWN_REPOSITORY, False)],
+    )
+    def test_workflow_run_is_only_for_the_default_branch(
+        self, hosted: Repository, branch: str, repository: object, is_refused: bool
+    ) -> None:
+        run = {"head_branch": branch, "head_repository": repository}
+        event = {"workflow_run": run, "repository": {"default_branch": "main"}}
+        job = hosted.run(event, "workflow_run")
+        assert (job.status == 2) is is_refused, job.log
+        assert ("Use the pull_request event" in job.log) is is_refused
+        assert (UPLOAD in job.used_actions) is not is_refused
+
     def test_step_that_fails_before_the_check_replaces_the_comment(
         self, hosted: Repository
     ) -> None:
