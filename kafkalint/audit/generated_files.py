@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
+from kafkalint.audit.declarations import is_within
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import is_piped
@@ -17,10 +19,12 @@ class GeneratedFiles:
     """Tells generated files from new ones that their author has not committed yet.
 
     Args:
+        submodules: The submodules that cannot be compared. Their files count as generated.
         is_job: Whether a CI job made the checkout, so that all untracked files are generated.
     """
 
-    def __init__(self, *, is_job: bool) -> None:
+    def __init__(self, submodules: Collection[str], *, is_job: bool) -> None:
+        self._submodules = submodules
         self._is_job = is_job
         self._tracked = TrackedFiles()
 
@@ -28,6 +32,8 @@ class GeneratedFiles:
         """Return whether a file is generated."""
         if not path or is_piped(path):
             return bool(path)
+        if is_within(path, self._submodules):
+            return True
         return self._tracked.holds(path) is False and (self._is_job or self._tracked.ignores(path))
 
     def source_of(self, cluster: Cluster) -> str:
@@ -66,7 +72,7 @@ class GeneratedFiles:
             if cluster.id in with_results:
                 affected[cluster] = report.checklist_of(cluster)
             has_own_base = any(stack.is_plan for stack in cluster.source.stacks)
-            if not has_own_base:
+            if not has_own_base and not is_within(path, self._submodules):  # That has a notice.
                 message = phrase("comparison.generated", revision=revision)
                 notices.append(Notice("compared", path, 0, message))
         return replace(

@@ -5,8 +5,9 @@ the words for them. docs/reference/report.md describes them for users. The first
 
 - Verdict: not ready for a serious finding, or for a requirement that is not met in production;
   unconfirmed for one that is unknown in production; ready.
-- Exit status: a failing finding, or a cluster that `require_ready` finds not ready; a crash; an
-  incomplete audit, or readiness that `require_ready` cannot confirm; success.
+- Exit status: a shallow clone without a merge base; a failing finding, or a cluster that
+  `require_ready` finds not ready; a crash; an incomplete audit, or readiness that `require_ready`
+  cannot confirm; success.
 - Heading of an audit: no cluster; a cluster that is not ready, of production if there is any; a
   failing finding; an incomplete audit, even if that is allowed; a deployment that was omitted
   outside production; a failure of `require_ready`; the worst verdict.
@@ -106,6 +107,7 @@ class Note(StrEnum):
     ADDED_SUPPRESSION = "added-suppression"
     CHANGED_STATEMENT = "changed-statement"
     MEDIUM_FINDINGS = "medium-findings"
+    LOST_REQUIREMENT = "lost-requirement"
     REPEATED_PROBLEM = "repeated-problem"
 
 
@@ -131,6 +133,9 @@ def serious_findings_of(report: Report, cluster: Cluster) -> list[Finding]:
 def exit_status(report: Report, conditions: PassConditions) -> ExitStatus:
     """Return the exit status. Findings take precedence over crashes, and those over gaps."""
     required = _required_verdicts(report) if conditions.require_ready else set()
+    lacks_history = any(notice.find("git.no-merge-base") for notice in report.notices)
+    if lacks_history and not conditions.allow_incomplete:
+        return ExitStatus.INCOMPLETE  # Nothing shows that the change caused a finding.
     if failures(report, conditions) or Verdict.NOT_READY in required:
         return ExitStatus.FAILED
     if report.crashes:
@@ -231,8 +236,21 @@ def notes(report: Report) -> Iterator[Note]:
         yield Note.CHANGED_STATEMENT
     if medium_findings_in_production(report):
         yield Note.MEDIUM_FINDINGS
+    if _loses_requirement(report):
+        yield Note.LOST_REQUIREMENT
     if any(finding.comparison.repeating_subjects for finding in report.findings):
         yield Note.REPEATED_PROBLEM
+
+
+def _loses_requirement(report: Report) -> bool:
+    """Return whether a requirement that a production cluster met becomes unknown."""
+    for cluster, before in (report.affected or {}).items():
+        if not before or not report.environment_of(cluster).is_production:
+            continue
+        for name, row in report.checklist_of(cluster).items():
+            if row.status is Status.UNKNOWN and before[name].status is Status.MET:
+                return True
+    return False
 
 
 def _note_on_effect(change: Finding) -> Note | None:

@@ -94,7 +94,7 @@ class ConfigurationFile:
     Attributes:
         path: Its path, relative to the working directory.
         directory: The directory from which its patterns start.
-        lists: Those of the keys `suppress` and `exclude` that it has in the working tree.
+        lists: Those of `suppress`, `exclude` and `clusters` that it has in the working tree.
     """
 
     path: str = ".kafkalint.yaml"

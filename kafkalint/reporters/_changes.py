@@ -69,7 +69,8 @@ def _repetition(report: Report, finding: Finding, names: Mapping[Cluster, str]) 
 def _outcome(change: Finding) -> str:
     """Describe an effect, after its location if only a reviewer can evaluate it."""
     outcome = change.comparison.outcome or change.message.removesuffix(".")
-    if change.effect is not Effect.UNCHECKED or not change.locations[0].path:
+    needs_review = change.effect is Effect.UNCHECKED or (change.effect and change.is_possible)
+    if not needs_review or not change.locations[0].path:
         return outcome
     return f"{location(change.locations[0], with_column=False)}: {outcome}"
 

@@ -7,9 +7,11 @@ from typing import NamedTuple
 
 from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
-from kafkalint.engine.comparison.suppression_entries import path_pattern
+from kafkalint.engine.comparison.suppression_entries import development_entry, path_pattern
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.report import CommitState, Gap, Report
+from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.model import Cluster
 from kafkalint.reporters.localization import listed, say
 
 _EMPTY_COMMIT = "git commit --allow-empty -m 'Accept the change'"
@@ -62,6 +64,9 @@ def steps(report: Report, results: Results, separator: str = " \\\n  ") -> Itera
     """Yield the instructions that accept the results. `separator` precedes every trailer."""
     alternatives = commands(report, results, separator)
     entries = suppression_entries(report, results)
+    if declarations := _declarations(report, results):
+        text = say("accept.with-declaration", file=_file(report))
+        yield Step(text, _list_lines(report, "clusters", declarations))
     if entries:
         text = say("accept.with-suppression", file=_file(report))
         yield Step(text, _list_lines(report, "suppress", entries))
@@ -88,6 +93,26 @@ def brief(report: Report, finding: Finding) -> list[str]:
     """Return the preferred instruction and one line of code, for formats with one line each."""
     step = next(steps(report, [finding], " "), None)
     return [step.text, step.code[-1].strip()] if step else []
+
+
+def _declarations(report: Report, results: Results) -> list[str]:
+    """Return the entries of `clusters` for new Compose projects that are assumed to be production.
+
+    Unlike `environments`, the declaration of a new cluster counts in the change that adds it.
+    """
+    clusters: list[Cluster] = []
+    for finding in results:
+        if isinstance(finding, Finding) and finding.severity >= Severity.HIGH:
+            clusters += (cluster for cluster in finding.clusters if _may_be_local(report, cluster))
+    entries = (development_entry(cluster, report) for cluster in dict.fromkeys(clusters))
+    return list(dict.fromkeys(map(report.hide, entries)))
+
+
+def _may_be_local(report: Report, cluster: Cluster) -> bool:
+    environment = report.environment_of(cluster)
+    is_added = (report.affected or {}).get(cluster, {}) is None
+    is_assumed = environment.is_compose_default and environment.is_production
+    return is_added and is_assumed and not cluster.configured.declaration
 
 
 def _trailers(results: Results) -> list[str]:
@@ -126,7 +151,7 @@ def _file(report: Report) -> str:
 
 
 def _list_lines(report: Report, key: str, entries: Sequence[str]) -> Sequence[str]:
-    """Return the entries of a list, below its key unless the configuration already has that."""
+    """Return entries, below their key unless the configuration already has that."""
     if key in report.configuration_file.lists:
         return entries
     return [f"{key}:", *(f"  {entry}" for entry in entries)]

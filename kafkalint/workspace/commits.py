@@ -10,9 +10,9 @@ import errno
 import io
 import os
 import tempfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, suppress
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import IO
 
 from kafkalint.core import paths
@@ -24,7 +24,8 @@ from kafkalint.workspace.sparse_checkout import OmittedPaths, SparseCheckout
 
 _MAX_LINKS = 40
 """The number of links that Linux follows in one path (path_resolution(7))."""
-_DIRECTORY_MODES = (git.DIRECTORY, git.SUBMODULE)  # A checkout leaves a submodule empty.
+_DIRECTORY_MODES = (git.DIRECTORY, git.SUBMODULE)
+_MAX_CACHED_BYTES = 64_000
 
 
 class CommitFiles:
@@ -38,6 +39,8 @@ class CommitFiles:
         sparse: What the working tree omits. Those files are unavailable here too, because the
             other revision of a comparison cannot read them.
         untracked: Files and directories of the working tree that remain visible.
+        with_submodules: Whether a submodule has the files of the commit that is recorded for it,
+            if its checkout has that commit. Otherwise it is empty.
 
     Raises:
         UnavailableError: Git cannot list the commit.
@@ -49,6 +52,8 @@ class CommitFiles:
         commit_id: str,
         sparse: SparseCheckout | None = None,
         untracked: Iterable[str] = (),
+        *,
+        with_submodules: bool = False,
     ) -> None:
         self.root = WORKING_TREE.real_path(repository)
         self._commit_id = commit_id
@@ -59,6 +64,21 @@ class CommitFiles:
         self._untracked = tuple(paths.as_prefix(paths.absolute(path)) for path in untracked)
         self._link_targets: dict[str, str] = {}
         self._real_directories: dict[str, str] = {}
+        self._submodules: list[str] = []  # the outer ones first
+        if with_submodules:
+            self._add_submodules("", self._tree)
+
+    def _add_submodules(self, prefix: str, tree: git.Tree) -> None:
+        """Add the files of the submodules in a tree that lies at `prefix`."""
+        for name, commit_id in _submodules(tree):
+            path = self._prefix + prefix + name
+            if not git.submodule_has(path, commit_id):
+                continue
+            inner = git.tree(path, commit_id)
+            moved = {f"{prefix}{name}/{key}".rstrip("/"): inner[key] for key in inner}
+            self._tree = {**self._tree, **moved}
+            self._submodules.append(f"{prefix}{name}/")
+            self._add_submodules(f"{prefix}{name}/", inner)
 
     @cached_property
     def index(self) -> dict[str, git.Entry]:
@@ -283,14 +303,11 @@ class CommitFiles:
     def _copy_from_git(self, name: str, entry: git.Entry) -> IO[bytes]:
         if self._sparse.omits(self._prefix + name):
             raise self._sparse.error(self._prefix + name)
-        with ExitStack() as on_failure:
-            # Not in memory, because its size is unknown.
-            file = on_failure.enter_context(tempfile.TemporaryFile())
-            if not git.copy_blob(self.root, entry.object_id, file):
-                raise self._missing_blob_error(name, entry.object_id)
-            on_failure.pop_all()
-        file.seek(0)
-        return file
+        submodules = (prefix for prefix in reversed(self._submodules) if name.startswith(prefix))
+        try:
+            return open_blob(self._prefix + next(submodules, ""), entry.object_id)
+        except FileNotFoundError:
+            raise self._missing_blob_error(name, entry.object_id) from None
 
     def _missing_blob_error(self, name: str, object_id: str) -> UnavailableError:
         # Fetching the changes would not supply a file that is omitted and unchanged.
@@ -302,6 +319,41 @@ class CommitFiles:
     @cached_property
     def _working_index(self) -> dict[str, git.Entry]:
         return git.index(self.root) or {}
+
+
+def _submodules(tree: git.Tree) -> Iterator[tuple[str, str]]:
+    """Yield the path and the commit of each submodule."""
+    if ".gitmodules" not in tree[""]:
+        return
+    for directory, children in tree.items():
+        for name, entry in children.items():
+            if entry.mode == git.SUBMODULE:
+                yield paths.as_prefix(directory) + name, entry.object_id
+
+
+def open_blob(repository: str, object_id: str) -> IO[bytes]:
+    """Open a blob. Raises FileNotFoundError if the clone lacks it."""
+    content = _small_blob(paths.normalize(repository), object_id)
+    return _copied_blob(repository, object_id) if content is None else io.BytesIO(content)
+
+
+@lru_cache(maxsize=2048)
+def _small_blob(repository: str, object_id: str) -> bytes | None:
+    """Return a blob unless it is large. A comparison reads it again, and each read is a process."""
+    with _copied_blob(repository, object_id) as file:
+        content = file.read(_MAX_CACHED_BYTES + 1)
+    return content if len(content) <= _MAX_CACHED_BYTES else None
+
+
+def _copied_blob(repository: str, object_id: str) -> IO[bytes]:
+    with ExitStack() as on_failure:
+        # Not in memory, because its size is unknown.
+        file = on_failure.enter_context(tempfile.TemporaryFile())
+        if not git.copy_blob(repository, object_id, file):
+            raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT))
+        on_failure.pop_all()
+    file.seek(0)
+    return file
 
 
 def files_at(revision: str, path: str = ".") -> CommitFiles | None:

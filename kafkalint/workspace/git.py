@@ -63,6 +63,24 @@ Tree = Mapping[str, Mapping[str, Entry]]
 """The entries of a commit, by the path of their directory ("" for the root) and their name."""
 
 
+class Edit(NamedTuple):
+    """A tracked file that may differ on disk from a commit.
+
+    Attributes:
+        before: Its entry in the commit, or None if it is new.
+        mode: Its mode on disk, or "" if it is deleted.
+        repository: The root of the repository that tracks it.
+    """
+
+    before: Entry | None
+    mode: str
+    repository: str
+
+    def has_mode(self, mode: str) -> bool:
+        """Return whether either version is of some kind, such as a link."""
+        return mode in (self.mode, self.before and self.before.mode)
+
+
 class _Difference(NamedTuple):
     """A changed file. A path is "" in the revision that lacks the file."""
 
@@ -197,17 +215,25 @@ def changes(revision: str) -> dict[str, str] | None:
     return {difference.after: difference.before for difference in differences if difference.after}
 
 
-def changed_paths(revision: str) -> list[str] | None:
+def edits(revision: str, repository: str = "") -> dict[str, Edit] | None:
     """Return the tracked files that were added, edited or deleted since `revision`.
 
-    Paths are relative to the working directory. Returns None if Git fails.
+    Paths are relative to the working directory, whose repository is the default. Returns None if
+    Git fails.
     """
-    words = ("diff-index", "--name-only", "-z", "--ignore-submodules=dirty", "--end-of-options")
-    root = _root()
+    words = ("diff-index", "--raw", "-z", "--ignore-submodules=dirty", "--end-of-options")
+    root = repository or _root()
     output = _run(root, *words, revision, "--")
     if output is None:
         return None
-    return [_from_working_directory(root, name) for name in _records(output)]
+    records = _records(output)
+    found = {}
+    for fields, name in zip(records[::2], records[1::2], strict=True):
+        old_mode, mode, old_id, _, status = fields.removeprefix(":").split()
+        before = None if status == "A" else Entry(old_mode, old_id)
+        edit = Edit(before, "" if status == "D" else mode, root)
+        found[_from_working_directory(root, name)] = edit
+    return found
 
 
 def staged_paths() -> set[str]:
@@ -216,26 +242,6 @@ def staged_paths() -> set[str]:
     for difference in _differences("HEAD") or ():
         staged.update(filter(None, (difference.before, difference.after)))
     return staged
-
-
-def edited_files(revision: str) -> dict[str, bool] | None:
-    """Map the tracked files that may differ from `revision` on disk to whether they are new.
-
-    Returns None if a file was deleted or renamed, if a link or submodule changed, or if Git fails.
-    """
-    words = ("diff-index", "--raw", "-z", "--ignore-submodules=dirty", "--end-of-options")
-    root = _root()
-    output = _run(root, *words, revision, "--")
-    if output is None:
-        return None
-    records = _records(output)
-    edited = {}
-    for fields, name in zip(records[::2], records[1::2], strict=True):
-        _, mode, _, _, status = fields.split()
-        if status not in ("A", "M") or mode in (LINK, SUBMODULE):
-            return None
-        edited[_from_working_directory(root, name)] = status == "A"
-    return edited
 
 
 def may_have_new_links(revision: str) -> bool:
@@ -285,13 +291,32 @@ def has_submodule(repository: str, revision: str, name: str) -> bool:
     return output.startswith(SUBMODULE.encode())
 
 
-def merge_base(revision: str) -> str:
-    """Return the merge base of HEAD and `revision`, or "" if the revision is missing.
+def submodule_has(path: str, commit_id: str) -> bool:
+    """Return whether a submodule is checked out at a path without links, and has a commit."""
+    return is_checked_out(path) and bool(commit(commit_id, path))
 
-    Falls back to `revision` itself in a shallow checkout and if there are several merge bases.
+
+def is_checked_out(submodule: str) -> bool:
+    """Return whether the working tree has a repository at a path without links."""
+    with disk.showing(disk.WORKING_TREE):
+        is_linked = disk.real_path(submodule) != paths.absolute(submodule)
+        return not is_linked and disk.exists(paths.join(submodule, ".git"))
+
+
+def merge_base(revision: str) -> str:
+    """Return the merge base of HEAD and `revision`, or "" if the clone lacks it.
+
+    Returns `revision` itself if a complete history has no merge base, or several.
     """
     points = _run(_root(), "merge-base", "--all", "--end-of-options", "HEAD", revision) or b""
-    return points.decode().strip() if len(points.split()) == 1 else commit(revision)
+    if len(points.split()) == 1:
+        return points.decode().strip()
+    tip = commit(revision)
+    if points or not is_shallow():
+        return tip
+    # A shallow clone hides the parents of its oldest commit, but that commit still names them.
+    header, _, _ = (_run(_root(), "cat-file", "commit", "HEAD") or b"").partition(b"\n\n")
+    return tip if f"parent {tip}".encode() in header.splitlines() else ""
 
 
 def messages_since(commit_id: str) -> str:

@@ -21,13 +21,14 @@ _ABBREVIATED_ID = regex(r"[0-9a-f]{7,}")
 
 
 def missing_revision_reason(revision: str) -> Reason:
-    """Return the reason that explains how to get a missing revision."""
+    """Return the reason that explains how to get a missing revision, or its merge base."""
     remotes = sorted(git.remotes(), key=lambda remote: remote != "origin")
-    return phrase("git.missing-commit", revision=revision, advice=_advice(revision, remotes))
+    key = "git.no-merge-base" if git.commit(revision) else "git.missing-commit"
+    return phrase(key, revision=revision, advice=_advice(revision, remotes))
 
 
 def _advice(revision: str, remotes: Sequence[str]) -> Reason:
-    for remote in remotes:
+    for remote in remotes if not git.commit(revision) else ():
         if git.commit(f"{remote}/{revision}"):
             return phrase("git.use-remote-branch", branch=f"{remote}/{revision}")
 

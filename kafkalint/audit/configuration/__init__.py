@@ -151,6 +151,7 @@ class Configuration(Record):
             return self.head.file
         lists = {"suppress": self.values.suppress, "exclude": self.values.exclude}
         written = {key for key, entries in lists.items() if isinstance(entries, list)}
+        written.update({"clusters"}.intersection(self.written))
         return ConfigurationFile(self.path, self.directory, frozenset(written))
 
     @property

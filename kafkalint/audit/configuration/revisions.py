@@ -6,6 +6,7 @@ revision supplies its clusters and its suppressions.
 
 from __future__ import annotations
 
+from collections.abc import Set
 from dataclasses import replace
 
 from kafkalint.audit.configuration import Configuration, parse
@@ -29,10 +30,13 @@ def for_base(trusted: Configuration, content: bytes) -> Configuration:
     )
 
 
-def first_entries(head: Configuration, base: Configuration) -> dict[str, Declaration]:
+def first_entries(
+    head: Configuration, base: Configuration, passed: Set[str]
+) -> dict[str, Declaration]:
     """Return the added entries with inputs for files that `base` leaves to discovery.
 
-    They describe what is already deployed. Their environments and declarations are new.
+    They describe what is already deployed. Their environments and declarations are new, and so are
+    the inputs that the change `passed`: the names of variables and workspaces, and paths.
     """
     if not base.discovers:
         return {}
@@ -42,14 +46,23 @@ def first_entries(head: Configuration, base: Configuration) -> dict[str, Declara
 
     entries = {}
     for name, entry in head.clusters.items():
-        has_inputs = bool(entry.variables or entry.input_files or entry.workspace)
-        if name in base.clusters or entry.patterns or not has_inputs:
+        if name in base.clusters or entry.patterns or not entry.has_inputs:
             continue
         if any(is_within(path, declared_in_base) for path in entry.paths):
             continue
         if all(map(disk.exists, entry.files)):
-            entries[name] = replace(entry, environment=None, declared={})
+            entries[name] = replace(_without(entry, passed), environment=None, declared={})
     return entries
+
+
+def _without(entry: Declaration, inputs: Set[str]) -> Declaration:
+    return replace(
+        entry,
+        variables={name: value for name, value in entry.variables.items() if name not in inputs},
+        var_files=tuple(path for path in entry.var_files if path not in inputs),
+        values=tuple(path for path in entry.values if path not in inputs),
+        workspace="" if entry.workspace in inputs else entry.workspace,
+    )
 
 
 def for_head(trusted: Configuration, content: bytes) -> Configuration:

@@ -36,14 +36,14 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from difflib import SequenceMatcher
 from functools import cached_property
 from typing import NamedTuple
 
 from kafkalint.engine.comparison.pairing import Pairing, pair
 from kafkalint.engine.comparison.states import Deployment, deployment_of, is_deployed
-from kafkalint.engine.findings import Finding
+from kafkalint.engine.findings import Environment, Finding
 from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Checklist
 from kafkalint.model import Cluster
@@ -66,6 +66,8 @@ class Comparison:
         changes: The path in the base of every changed file, by its path in the head; "" for an
             added file.
         is_left_behind: Whether an edit of a base cluster's entry drops a file that still exists.
+        demoted: The new environments of the clusters that leave production, by id in the head.
+            The head's report still has them in production.
     """
 
     base: Report
@@ -73,6 +75,7 @@ class Comparison:
     revision: str
     changes: Mapping[str, str]
     is_left_behind: Callable[[Cluster, str], bool] = lambda base, path: False
+    demoted: Mapping[str, Environment] = field(default_factory=dict)
 
     @cached_property
     def pairing(self) -> Pairing:
@@ -145,6 +148,11 @@ class Comparison:
         """Return the former versions of a cluster that were checked for production."""
         bases = self.pairing.bases.get(head, ())
         return [base for base in bases if self.base.environment_of(base).is_production]
+
+    def is_promoted(self, head: Cluster) -> bool:
+        """Return whether a cluster of both revisions is checked for production only in the head."""
+        is_production = self.head.environment_of(head).is_production
+        return is_production and head in self.pairing.bases and not self.production_bases(head)
 
     def is_edited(self, head: Cluster) -> bool:
         """Return whether a cluster is new, or one of its files in either revision changed."""
@@ -224,7 +232,7 @@ class Comparison:
         if head in self.pairing.leftovers:
             return False
         base = self.base_of(head)
-        if base is None:
+        if base is None or head.id in self.demoted:
             return True
         if leaves_gitops(base, head) or not self.has_same_environment(base, head):
             return True

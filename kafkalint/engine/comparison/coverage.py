@@ -94,7 +94,7 @@ def _find_loss(comparison: Comparison, base: Cluster, head: Cluster | None) -> _
             cause=phrase("comparison.left-gitops"),
             fix=phrase("comparison.restore-gitops"),
         )
-    environment = comparison.head.environment_of(head)
+    environment = comparison.demoted.get(head.id) or comparison.head.environment_of(head)
     if not environment.is_production:
         return _Loss(
             cause=phrase("comparison.demoted", environment=environment.name),
@@ -234,13 +234,8 @@ def unchecked_input(comparison: Comparison, base: Cluster) -> str:
         The path in the head of a file that was moved out of the checked paths, that the cluster's
         declaration no longer finds, or that is now unreadable or skipped; "" if there is none.
     """
-    inputs = input_paths(base)
-    for head_path, base_path in comparison.changes.items():
-        if head_path == base_path or base_path not in inputs:
-            continue
-        has_same_type = PurePath(head_path).suffix == PurePath(base_path).suffix
-        if has_same_type and head_path not in comparison.head.inputs:
-            return head_path
+    if path := moved_input(comparison, base):
+        return path
 
     if _has_wrong_declaration(comparison, base):
         for head_path, base_path in comparison.changes.items():
@@ -248,7 +243,19 @@ def unchecked_input(comparison: Comparison, base: Cluster) -> str:
                 return head_path
         return base.anchor.path
 
-    return _unreadable_or_skipped_input(comparison, base, inputs)
+    return _unreadable_or_skipped_input(comparison, base, input_paths(base))
+
+
+def moved_input(comparison: Comparison, base: Cluster) -> str:
+    """Return the new path of a cluster's file that was moved out of the checked paths, or ""."""
+    inputs = input_paths(base)
+    for head_path, base_path in comparison.changes.items():
+        if head_path == base_path or base_path not in inputs:
+            continue
+        has_same_type = PurePath(head_path).suffix == PurePath(base_path).suffix
+        if has_same_type and head_path not in comparison.head.inputs:
+            return head_path
+    return ""
 
 
 def _has_wrong_declaration(comparison: Comparison, base: Cluster) -> bool:

@@ -29,6 +29,7 @@ def with_limited_reach(
     comparison: Comparison,
     base_entries: Sequence[ConfiguredSuppression],
     base_comments: Callable[[str], Sequence[Comment]],
+    base_clusters: Callable[[], Sequence[Cluster]],
 ) -> Report:
     """Return the head, in which no old suppression newly reaches a production cluster.
 
@@ -36,9 +37,10 @@ def with_limited_reach(
         comparison: The two revisions.
         base_entries: The entries of `suppress` in the base.
         base_comments: Returns the comments of a file in the base, even if no cluster used it.
+        base_clusters: Returns the clusters of the base, even those that are not selected.
     """
     head = comparison.head
-    reach = _Reach(comparison, base_entries, base_comments)
+    reach = _Reach(comparison, base_entries, base_comments, base_clusters)
     findings = []
     notices = list(head.notices)
     for shared in head.findings:
@@ -66,10 +68,12 @@ class _Reach:
         comparison: Comparison,
         base_entries: Sequence[ConfiguredSuppression],
         base_comments: Callable[[str], Sequence[Comment]],
+        base_clusters: Callable[[], Sequence[Cluster]],
     ) -> None:
         self._comparison = comparison
         self._base_entries = base_entries
         self._base_comments = cache(base_comments)
+        self._base_clusters = cache(base_clusters)
         self._was_suppressed = FindingMatcher(comparison, comparison.base.suppressed).matches
         self._used_in = cache(self._suppressions_used_in)
         self._resources = cache(self._resources_of_kind)
@@ -124,7 +128,7 @@ class _Reach:
         return used
 
     def _resources_of_kind(self, kind: str) -> set[EntityIdentity]:
-        clusters = self._comparison.base.clusters
+        clusters = self._base_clusters()
         return {part.identity for base in clusters for part in vocabulary.subjects(kind, base)}
 
 

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from kafkalint.core.notices import NO_CLUSTER
+from kafkalint.core.values import Origin
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
 from kafkalint.engine.comparison.coverage import unchecked_input
 from kafkalint.engine.comparison.takeovers import takeovers_by_cluster
-from kafkalint.engine.comparison.unchecked import ChangedPaths
 from kafkalint.engine.findings import Environment
 from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
 from kafkalint.model.entity import Part
@@ -23,7 +23,7 @@ from kafkalint.workspace import disk
 
 
 class ClusterChange(NamedTuple):
-    """A transition, and the environment of the cluster before it, which decides severities."""
+    """A transition, and the cluster's stricter environment, which decides severities."""
 
     transition: Transition
     environment: Environment
@@ -37,11 +37,12 @@ class _Succession(NamedTuple):
 
 
 def cluster_changes(
-    comparison: Comparison, changed_paths: ChangedPaths = tuple
+    comparison: Comparison, unaccounted: Callable[[Cluster], Iterable[Origin]] = lambda cluster: ()
 ) -> Iterator[ClusterChange]:
     """Yield the transition of every cluster that may differ or is removed.
 
     A cluster with an input that the head does not check has none: `coverage` reports it.
+    `unaccounted` returns the edits that may steer a cluster, in files that no model used.
     """
     deployed = _deployed_clusters(comparison)
     takeovers = takeovers_by_cluster(comparison)
@@ -51,7 +52,12 @@ def cluster_changes(
             head = None
         if not _has_transition(comparison, base, head):
             continue
-        unread_edits = _unread_edits(base, changed_paths)
+        environment = comparison.base.environment_of(base)
+        if head and comparison.is_promoted(head):
+            environment = comparison.head.environment_of(head)
+        unread_edits: tuple[Origin, ...] = ()
+        if head and environment.is_production:
+            unread_edits = tuple(sorted({*unaccounted(base), *unaccounted(head)}, key=str))
         is_reached = bool(unread_edits) or base in takeovers
         if head and not is_reached and not _may_differ(comparison, base, head):
             continue
@@ -76,7 +82,7 @@ def cluster_changes(
             unread_edits=unread_edits,
             takeovers=tuple(takeovers.get(base, ())),
         )
-        yield ClusterChange(transition, comparison.base.environment_of(base))
+        yield ClusterChange(transition, environment)
 
 
 def _is_disabled(comparison: Comparison, base: Cluster, successor: Cluster | None) -> bool:
@@ -148,14 +154,6 @@ def _has_transition(comparison: Comparison, base: Cluster, head: Cluster | None)
 def _may_differ(comparison: Comparison, base: Cluster, head: Cluster) -> bool:
     # The application that applies a directory is not among the files of its cluster.
     return base.source.destinations != head.source.destinations or comparison.may_differ(head)
-
-
-def _unread_edits(cluster: Cluster, changed_paths: ChangedPaths) -> tuple[str, ...]:
-    paths: set[str] = set()
-    for stack in cluster.source.stacks:
-        if stack.computed_paths:  # Only then is Git asked.
-            paths.update(filter(stack.may_load, changed_paths() or ()))
-    return tuple(sorted(paths.difference(cluster.files)))
 
 
 def _existing_parts(comparison: Comparison, base: Cluster, head: Cluster | None) -> Cluster:

@@ -65,6 +65,7 @@ CLOUDFORMATION = Tool(
     ("cloudformation", "deploy"),
     regex(rf"parameter.overrides[ =]+{_PAIRS}"),
 )
+DEPLOYING = (HELM, HELMFILE, ARGO_CD, TERRAFORM, ANSIBLE, CLOUDFORMATION)
 
 
 def may_deploy(path: str, content: bytes) -> bool:
@@ -72,5 +73,4 @@ def may_deploy(path: str, content: bytes) -> bool:
     if skips_file(path) and not is_script_program(path):
         return False
     text = as_utf8(content).decode(errors="replace")
-    tools = (HELM, HELMFILE, ARGO_CD, TERRAFORM, ANSIBLE, CLOUDFORMATION, MAKE)
-    return any(tool.is_mentioned(text) for tool in tools)
+    return any(tool.is_mentioned(text) for tool in (*DEPLOYING, MAKE))

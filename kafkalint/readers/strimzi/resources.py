@@ -113,7 +113,9 @@ def _with_operator_values(
         return cluster
     from kafkalint.readers.strimzi.operator_values import operator_values  # It imports Helm.
 
-    source = replace(cluster.source, operator_values=operator_values(installers, workspace))
+    values = operator_values(installers, workspace)
+    files = frozenset(installer.root.path for installer in installers)
+    source = replace(cluster.source, operator_values=values, operator_files=files)
     return replace(cluster, source=source)
 
 

@@ -62,24 +62,44 @@ def gaps(report: Report) -> Iterator[str]:
 def assumptions(report: Report, names: Mapping[Cluster, str], style: Style) -> Iterator[str]:
     """Yield the assumed environments that may decide the result, and how to change them."""
     passes = exit_status(report, style.conditions) is ExitStatus.OK
-    names_by_reason: dict[str, list[str]] = {}
+    assumed = []
     for cluster in report.kafka_clusters:
         environment = report.environment_of(cluster)
         if not environment.is_assumed or cluster.running is not None:
             continue
         if report.affected is not None and cluster not in report.affected:
             continue
-        if environment.is_production and passes:
-            continue  # It would pass in any environment.
-        reason = readiness.environment_reason(environment)
+        if not (environment.is_production and passes):  # That would pass in any environment.
+            assumed.append(cluster)
+
+    changeable = [cluster for cluster in assumed if _may_get_environment(report, cluster)]
+    if lines := _assumption_lines(report, changeable, names):
+        yield from ("", "<br>".join([*lines, say("detection.how-to-change")]))
+    others = [cluster for cluster in assumed if cluster not in changeable]
+    if lines := _assumption_lines(report, others, names):
+        yield from ("", "<br>".join(lines))
+
+
+def _may_get_environment(report: Report, cluster: Cluster) -> bool:
+    """Return whether to offer `environments`, which must never be the way past a finding."""
+    environment = report.environment_of(cluster)
+    if not environment.is_production:
+        return True
+    return environment.is_fallback and not report.register.policy and not _is_added(report, cluster)
+
+
+def _assumption_lines(
+    report: Report, clusters: Sequence[Cluster], names: Mapping[Cluster, str]
+) -> list[str]:
+    names_by_reason: dict[str, list[str]] = {}
+    for cluster in clusters:
+        reason = readiness.environment_reason(report.environment_of(cluster))
         names_by_reason.setdefault(reason, []).append(names[cluster])
     lines = []
     for reason, group in names_by_reason.items():
         subject = plural(len(group), "cluster") if len(group) > _MAX_NAMES else listed(group)
-        lines.append(f"{subject}: {reason}")
-    if lines:
-        shown = [escaped(report.hide(line)) for line in lines]
-        yield from ("", "<br>".join([*shown, say("detection.how-to-change")]))
+        lines.append(escaped(report.hide(f"{subject}: {reason}")))
+    return lines
 
 
 def effects(report: Report, outline: Outline) -> Iterator[str]:
@@ -163,16 +183,9 @@ def _without_effects(report: Report, cluster: Cluster) -> str:
         return "unknown, because it was not fully compared"
     if cluster in report.clusters and any(stack.is_plan for stack in cluster.source.stacks):
         return "no data loss, outage or restart was found in the plan"
-    if cluster in report.clusters and _has_ignored_edit(report, cluster):
-        return "no data loss, outage or restart was found"
     if cluster in report.clusters:
-        return "changes the cluster, but no data loss, outage or restart was found"
+        return "no data loss, outage or restart was found"
     return "the cluster is no longer found"
-
-
-def _has_ignored_edit(report: Report, cluster: Cluster) -> bool:
-    paths = cluster.used_files
-    return any(notice.is_ignored_edit and notice.path in paths for notice in report.notices)
 
 
 def acceptance_steps(report: Report) -> Iterator[str]:

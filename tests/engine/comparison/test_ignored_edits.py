@@ -50,7 +50,6 @@ def test_larger_volume_is_not_applied(check_change: CheckChange, text: str) -> N
     assert (result.status, result.effects) == (0, [])
     assert NOTE in result.comment
     assert r"main.tf:<!-- -->5: the edit of volume\_size will not be applied" in result.comment
-    assert "changes the cluster" not in result.comment
 
 
 def test_json_marks_the_notice_for_the_action(check_change: CheckChange) -> None:

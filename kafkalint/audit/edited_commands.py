@@ -1,0 +1,208 @@
+"""What the edit of a file changes in its lines and its commands, and which paths those name."""
+
+from __future__ import annotations
+
+import posixpath
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from kafkalint.audit.configuration import Configuration
+from kafkalint.audit.declarations import Declaration
+from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands import files, jobs, tools
+from kafkalint.interpreters.commands.calls import MESSAGE, Call, as_pattern
+from kafkalint.interpreters.commands.index import Tool, resolved
+from kafkalint.syntax import failures
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.changed_files import ChangedFiles, Versions
+from kafkalint.workspace.exclusion import is_script_program, skips_file
+
+_PATH = regex(r"(?<![\w.@-])[\w./-]+")
+_CUE = regex(r"(?i)(?:\bcd |-[kf] |(?:dir|directory|path|folder)[\"']?(?: ?[:=] ?| ))[\"']?\Z")
+"""What makes a path of the word after it."""
+_MAX_CUE = 20
+_WORD = regex(r"[\w.-]+")
+_START = regex(r"\A(?:\.{0,2}/)+")
+_PASSES_INPUT = regex(
+    r"(?<![\w-])(?:-var-file|-replace|--extra-vars|--env-file|--parameter-overrides"
+    r"|-backend-config|TF_WORKSPACE|TF_CLI_ARGS\w*|workspace select)\b"
+)
+_READING = frozenset(
+    "fmt validate lint show output version template diff dependency dep repo list ls status get "
+    "history search package push pull".split()
+)
+"""The subcommands of deployment tools that change no deployment."""
+_ASSIGNING = regex(r"--?(?:var|e|extra-vars|set(?:-\w+)?)\Z|.*\w=")
+"""The words that give an input its value."""
+
+
+class Statement(NamedTuple):
+    """A line or a command.
+
+    Attributes:
+        text: Its words.
+        line: Its number; 0 if the edit removes it.
+        paths: Patterns for the report paths that it names.
+        releases: For a call of Helm, the words that may be the name of its release.
+    """
+
+    text: str
+    line: int
+    paths: frozenset[str] = frozenset()
+    releases: frozenset[str] = frozenset()
+
+
+class FileEdit:
+    """The edit of a text file.
+
+    Args:
+        versions: The file before and after it.
+        top: The root of the repository, as a report path.
+        is_modelled: Whether a model took values from the file. Those are then left out.
+    """
+
+    def __init__(self, versions: Versions, top: str, *, is_modelled: bool = False) -> None:
+        self._versions = versions
+        self._path = versions.after.path
+        self._starts = (posixpath.dirname(self._path), top)
+        self._is_modelled = is_modelled
+
+    @cached_property
+    def lines(self) -> tuple[list[Statement], list[Statement]]:
+        """The lines of both versions, without comments. One that is continued counts once."""
+        return _lines(self._versions.before), _lines(self._versions.after)
+
+    @cached_property
+    def changed_lines(self) -> list[Statement]:
+        """The added lines, and then the removed ones."""
+        return _changed(*self.lines)
+
+    @cached_property
+    def first_line(self) -> int | None:
+        """The first edit that no model accounts for; 0 for a removal, and None without one."""
+        before, after = self.lines
+        if self._is_modelled and files.is_script(self._path):
+            before, after = map(_other_commands, self._versions)
+        elif self._is_modelled or files.language(self._path) == "program":
+            return None  # Only its calls of deployment tools count.
+        if [item.text for item in before] == [item.text for item in after]:
+            return None
+        return next((item.line for item in _changed(before, after)), 0)
+
+    @cached_property
+    def references(self) -> list[Statement]:
+        """The changed calls of deployment tools and the changed lines, with what they name."""
+        found = _changed(*map(self._deploy_commands, self._versions))
+        if self._is_modelled or files.language(self._path) == "program":
+            return found
+        found += (line._replace(paths=self._named_by([line])) for line in self.changed_lines)
+        passing = [line for line in self.changed_lines if _PASSES_INPUT.search(line.text)]
+        if passing:
+            before, after = self.lines
+            found.append(passing[0]._replace(paths=self._named_by([*before, *after])))
+        return [item for item in found if item.paths or item.releases]
+
+    def _named_by(self, lines: Iterable[Statement]) -> frozenset[str]:
+        """Return the files and directories in lines of any format."""
+        own, top = self._starts
+        named: set[str] = set()
+        for text in (as_pattern(line.text) for line in lines):
+            for match in _PATH.finditer(text):
+                word = match[0].rstrip(".")
+                before = text[max(0, match.start() - _MAX_CUE) : match.start()]
+                if "/" in word or "." in word or _CUE.search(before):
+                    named.update((resolved(own, word), resolved(top, _START.sub("", word))))
+        return frozenset(named.difference(self._starts))
+
+    def _deploy_commands(self, text: Text) -> list[Statement]:
+        commands = []
+        for tool in tools.DEPLOYING:
+            calls = _calls(text, tool.is_mentioned) if tool.is_mentioned(text.content) else ()
+            for call in filter(None, map(tool.call_in, calls)):
+                operands = [word for word in call.arguments if not word.startswith("-")]
+                if not _READING.intersection(operands[:1]):
+                    commands.append(self._deploy_command(call, tool))
+        return commands
+
+    def _deploy_command(self, call: Call, tool: Tool) -> Statement:
+        entered = call.directories or (".",)
+        directories = [resolved(start, path) for start in self._starts for path in entered]
+        values = (word.likely.rpartition("=")[2] for word in call.words)
+        words = [word for word in values if word.strip("*/") and not word.startswith("-")]
+        named = {resolved(directory, word) for directory in directories for word in words}
+        if tool in (tools.TERRAFORM, tools.HELMFILE) and not call.value("-chdir"):
+            named.update(directories)  # These deploy their working directory.
+        text = " ".join((*entered, *_words(call, with_values=not self._is_modelled)))
+        releases = list(words) if tool is tools.HELM else []
+        if (namespace := call.value("-n", "--namespace")) in releases:
+            releases.remove(namespace)
+        return Statement(text, call.origin.line, frozenset(named), frozenset(releases))
+
+
+def passed_inputs(configuration: Configuration, changed: ChangedFiles) -> set[str]:
+    """Return the declared variables, workspaces and input files that a changed line passes."""
+    entries = [entry for entry in configuration.clusters.values() if entry.has_inputs]
+    passed: set[str] = set()
+    for path in (changed.paths() or ()) if entries else ():
+        is_read = not skips_file(path) or is_script_program(path)
+        if not is_read or path == configuration.file.path or changed.is_identical(path, path):
+            continue
+        versions = changed.versions(path, path)
+        for line in FileEdit(versions, top="").changed_lines if versions else ():
+            passed.update(*(_passed_by(line.text, path, entry) for entry in entries))
+    return passed
+
+
+def _passed_by(line: str, path: str, entry: Declaration) -> Iterator[str]:
+    words = set(_WORD.findall(line))
+    yield from (file for file in entry.input_files if posixpath.basename(file) in words)
+    if entry.workspace in words and "workspace" in line.lower():
+        yield entry.workspace
+    for name, value in entry.variables.items() if not path.endswith(".tf") else ():
+        is_assigned = name in words and (f"{name}=" in line or str(value).lower() in line.lower())
+        if is_assigned or f"TF_VAR_{name}" in words:
+            yield name
+
+
+def _lines(text: Text) -> list[Statement]:
+    lines = jobs.logical_lines(text._replace(content=text.code.replace("\r\n", "\n")))
+    return [Statement(line.content.rstrip(), line.line) for line in lines if line.content.strip()]
+
+
+def _changed(before: Sequence[Statement], after: Sequence[Statement]) -> list[Statement]:
+    removed = (item._replace(line=0) for item in _surplus(before, after))
+    return [*_surplus(after, before), *removed]
+
+
+def _surplus(items: Sequence[Statement], others: Sequence[Statement]) -> Iterator[Statement]:
+    unmatched = Counter(other.text.strip() for other in others)
+    for item in items:
+        unmatched[item.text.strip()] -= 1
+        if unmatched[item.text.strip()] < 0:
+            yield item
+
+
+def _calls(text: Text, is_relevant: jobs.ScriptFilter) -> list[Call]:
+    """Return the calls in a file, except those of tests and of other environments."""
+    with failures.probing():
+        scripts = list(jobs.scripts(text, is_relevant))
+        calls = [call for script in scripts for call in script.runs(is_relevant)]
+    return [call for call in calls if call.environment in ("", "production")]
+
+
+def _other_commands(script: Text) -> list[Statement]:
+    """Return the commands of a script, without the values and the topics that a model reads."""
+    commands = []
+    for call in _calls(script, bool):
+        creates_topic = "--create" in call.arguments and "--topic" in call.arguments
+        if call.program and not creates_topic and not MESSAGE.fullmatch(call.program):
+            commands.append(Statement(" ".join(_words(call, with_values=False)), call.origin.line))
+    return commands
+
+
+def _words(call: Call, *, with_values: bool) -> list[str]:
+    words = [word.guess(0) for word in call.words]
+    kept = [word for word in words if with_values or not _ASSIGNING.match(word)]
+    return [call.program, *kept]
