@@ -93,6 +93,14 @@ problems:
     possible: is_possible
     message: The change to fullnameOverride renames the volume claims, unless it equals the name that the chart derives from the release.
     fix: Check that the StatefulSets keep their names.
+  project-changed:
+    title: Change can rename the Compose volumes
+    possible: is_possible
+    message: >-
+      {name} gets a new, empty volume unless the volume keeps its name. That depends on a Compose
+      project name that the files do not show.
+    why: Compose names volumes after the project, which by default has the name of its directory.
+    fix: Check on the host that `docker compose config` shows the same project and volume names before and after the change.
   container-recreated:
     title: Change recreates a container that holds its data
     possible: is_possible
@@ -198,6 +206,11 @@ ko:
       title: 이름 재정의로 볼륨이 교체될 수 있습니다
       message: fullnameOverride 값이 차트가 릴리스에서 만드는 이름과 다르면 볼륨 클레임의 이름이 바뀝니다.
       fix: StatefulSet의 이름이 그대로인지 확인합니다.
+    project-changed:
+      title: 변경으로 Compose 볼륨의 이름이 바뀔 수 있습니다
+      message: 볼륨 이름이 바뀌면 {name} 노드가 비어 있는 새 볼륨을 받습니다. 그 이름은 파일에 없는 Compose 프로젝트 이름에 따라 정해집니다.
+      why: Compose는 프로젝트 이름으로 볼륨 이름을 만들며, 프로젝트의 기본 이름은 디렉터리 이름입니다.
+      fix: 호스트에서 `docker compose config`가 변경 전후에 같은 프로젝트 이름과 볼륨 이름을 출력하는지 확인합니다.
     container-recreated:
       title: 데이터가 들어 있는 컨테이너가 다시 생성됩니다
       message: "{field} 변경으로 {name} 노드가 다시 생성되지만, 데이터를 보존하는 볼륨이 파일에 없습니다."
@@ -369,6 +382,26 @@ examples:
         services:
           broker:
             image: apache/kafka:4.1.0
+            volumes: ["kafka:/data"]
+            environment: {KAFKA_LOG_DIRS: /data/logs}
+        volumes: {kafka: }
+  - bad: compose.yml
+    name: a literal name for a project whose name is unknown
+    files:
+      before/compose.yml: |
+        name: ${PROJECT}
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+            volumes: ["kafka:/data"]
+            environment: {KAFKA_LOG_DIRS: /data/logs}
+        volumes: {kafka: }
+      compose.yml: |
+        name: events
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+            # finding: project-changed
             volumes: ["kafka:/data"]
             environment: {KAFKA_LOG_DIRS: /data/logs}
         volumes: {kafka: }

@@ -343,6 +343,8 @@ def _field_updates(old: Node, new: Node) -> Iterator[Update]:
     if not is_same or before.kind != after.kind:
         yield Update("recreate", "name", (new.anchor,))
         return
+    if after.kind == "service" and before.namespace != after.namespace:
+        yield Update("recreate", "name", (new.anchor,), is_certain=False)
     is_partial = before.is_partial or after.is_partial
     for change in _changed_fields(before, after, new.anchor):
         behaviour = _field_behaviour(change.path, before, after)

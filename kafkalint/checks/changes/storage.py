@@ -76,7 +76,13 @@ def _losses(transition: Transition, old: Node, successors: Sequence[Node]) -> li
         losses += _moves(old, successors, updates)
         losses += _host_changes(old, successors)
         losses += _destination_changes(old, new)
-    return losses or list(_changed_ids(old, successors)) or list(_renames(old, new, updates))
+    if losses:
+        return losses
+    return [
+        *_changed_ids(old, successors),
+        *_renames(old, new, updates),
+        *_project_changes(old, successors),
+    ]
 
 
 def _prunings(transition: Transition) -> Iterator[Problem]:
@@ -212,6 +218,19 @@ def _renames(old: Node, new: Node, updates: Sequence[Update]) -> Iterator[Proble
     for update in updates:
         if update.field.endswith("fullnameOverride"):
             yield Problem("name-overridden", update.origins, is_possible=True)
+
+
+def _project_changes(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
+    """Yield a possible loss if a volume stays the same only for some names of a Compose project."""
+    definition = definition_of(old)
+    if definition is None or definition.kind != "service":
+        return
+    for source in directories(old):
+        location = data_location(source)
+        targets = [target for node in _holders(source, successors) for target in directories(node)]
+        if targets and not is_ephemeral(source) and location not in map(data_location, targets):
+            origins = storage_kind(targets[0]).origins
+            yield Problem("project-changed", origins, name=old.name, is_possible=True)
 
 
 def _has_known_name(node: Node) -> bool:

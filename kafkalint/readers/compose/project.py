@@ -35,6 +35,7 @@ from kafkalint.workspace import environment_files
 _REFERENCE = regex(r"(?<!\$)\$[{\w]")
 _BRACED_NAME = regex(r"\$\{(\w+)")
 _ASSIGNED_NAME = regex(r"\b(\w++)[ \t]*+[=:]")
+_NOT_IN_NAME = regex(r"[^a-z0-9_-]")
 
 _MAX_LAYERS = 100
 """The maximum number of included files, or of services in an `extends` chain."""
@@ -64,6 +65,7 @@ class Project:
 
     Attributes:
         root: The merged top-level sections.
+        name: Its name, which may have placeholders; "" for that of the checkout's directory.
         headings: The location of each file's `services` key.
         overlay: The last file, if its base is also audited separately.
         is_swarm: Whether it is deployed as a Swarm stack.
@@ -101,6 +103,11 @@ class Project:
         self.inline: dict[str, Scalar] = {}
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
+
+    @property
+    def volume_prefix(self) -> str:
+        """The start of the names that Compose gives to volumes, or "" if it is unknown."""
+        return f"{self.name}_" if self.name and not placeholder(self.name) else ""
 
     def take(self, path: str, root: tree_node.Mapping, scope: FileContext) -> None:
         """Make the file at `path` a part of the project."""
@@ -289,11 +296,15 @@ def _is_rendered(path: str, documents: Documents) -> bool:
 
 
 def _project_name(project: Project, variables: Variables, directory: str) -> str:
-    declared_name = project.plain(project.root.get("name"))
-    if declared_name and not placeholder(declared_name):
-        return declared_name
-    name = variables.get("COMPOSE_PROJECT_NAME")
-    return name.text if name else posixpath.basename(directory)
+    """Return the name as `withNamePrecedenceLoad` and `NormalizeProjectName` of compose-go do."""
+    variable = variables.get("COMPOSE_PROJECT_NAME", VariableValue(""))
+    declared = project.plain(project.root.get("name"))
+    name = variable.text or declared or posixpath.basename(directory)
+    if variable.is_doubtful and declared:
+        name = declared
+    if placeholder(name):
+        return name
+    return _NOT_IN_NAME.sub("", name.lower()).lstrip("_-")
 
 
 class _Including(NamedTuple):

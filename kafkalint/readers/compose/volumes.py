@@ -165,13 +165,13 @@ def _driver(project: Project, volume: Mapping) -> _Driver:
 
 def _named_volume(project: Project, name: str, point: _MountPoint) -> Mount:
     """Return the mount of a named volume, which its driver may turn into a bind or a tmpfs."""
-    scoped_name = f"{project.name}_{name}" if project.name else name
+    scoped_name = project.volume_prefix + name
     volume = project.section("volumes").mapping(name)
     if volume is None:
         return replace(
             point.mount("volume"),
             source=Value(scoped_name, point.origins),
-            is_scoped=not project.name,
+            is_scoped=not project.volume_prefix,
             is_undeclared=name not in project.section("volumes"),
         )
 
@@ -190,7 +190,7 @@ def _named_volume(project: Project, name: str, point: _MountPoint) -> Mount:
         shared_storage=driver.is_shared,
         file_server=driver.file_server,
         file_system=driver.options.get("type", ""),
-        is_scoped=not explicit_name and not project.name,
+        is_scoped=not explicit_name and not project.volume_prefix,
     )
 
 

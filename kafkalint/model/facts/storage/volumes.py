@@ -113,7 +113,7 @@ def data_location(directory: Directory) -> DataLocation | None:
         return DataLocation("claim", f"{pool}:{path}", namespace, owner)
     if node.container is None:
         return DataLocation("directory", path)
-    return _mounted_location(directory, namespace if node.pod else "")
+    return _mounted_location(directory, namespace)
 
 
 def _mounted_location(directory: Directory, namespace: str) -> DataLocation | None:
@@ -124,8 +124,10 @@ def _mounted_location(directory: Directory, namespace: str) -> DataLocation | No
     _, volume, path = identity
     if mount.kind == "bind":
         return DataLocation("directory", path)
-    prefix = "_" if mount.is_scoped else ""
-    return DataLocation("volume", f"{prefix}{volume}/{path}".removesuffix("/."), namespace)
+    name = f"{volume}/{path}".removesuffix("/.")
+    if mount.is_scoped:
+        return DataLocation("volume", f"_{name}", namespace)
+    return DataLocation("volume", name, namespace if directory.node.pod else "")
 
 
 def shares_storage(one: Cluster, other: Cluster) -> bool:
