@@ -43,7 +43,7 @@ class Mount(Record):
     """A container mount.
 
     Attributes:
-        source: The volume name with its project scope resolved, the host path, or "".
+        source: The volume name with its project scope and its subpath, the host path, or "".
         shared_storage: Whether all hosts see the same data (NFS, a cluster driver).
         file_server: The network file system, such as "nfs".
         has_unknown_kind: Whether a "volume" may be of any kind. `source` then has the reason.

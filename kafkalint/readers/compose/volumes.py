@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
@@ -233,7 +234,12 @@ def _long_syntax(project: Project, item: Mapping, logical: str) -> Mount:
         return _bind(project, source, point, item)
     if not source:
         return point.mount("anonymous")
-    return _named_volume(project, source, point)
+    mount = _named_volume(project, source, point)
+    subpath = project.plain(item.get("volume", "subpath"))
+    if not subpath or mount.kind == "tmpfs":
+        return mount
+    directory = mount.source.map(lambda volume: posixpath.normpath(f"{volume}/{subpath}"))
+    return replace(mount, source=literal(directory))
 
 
 def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator[Mount]:

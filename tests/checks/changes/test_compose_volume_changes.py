@@ -73,3 +73,46 @@ def test_project_at_the_root_may_have_any_name(
     result = check_change({**DECLARED, "compose.yml": before}, {"compose.yml": after})
 
     assert loss(result) == expected
+
+
+def long_syntax(subpath: str = "", target: str = "/data") -> str:
+    options = f", volume: {{subpath: '{subpath}'}}" if subpath else ""
+    return f"{{type: volume, source: data, target: {target}{options}}}"
+
+
+BOUND = "{driver_opts: {type: none, o: bind, device: /srv/kafka}}"
+
+
+@pytest.mark.parametrize("volume", ["", BOUND])
+@pytest.mark.parametrize(
+    ("before", "after", "expected"),
+    [
+        (long_syntax(), long_syntax("kafka"), "certain"),
+        (long_syntax("kafka"), "data:/data", "certain"),
+        (long_syntax("one"), long_syntax("two"), "certain"),
+        (long_syntax(), long_syntax("${NODE}"), "possible"),
+        (long_syntax("kafka"), long_syntax("./kafka/"), "none"),
+        (long_syntax(), long_syntax("logs", target="/data/logs"), "none"),
+    ],
+)
+def test_subpath_selects_another_directory(
+    check_change: CheckChange, volume: str, before: str, after: str, expected: str
+) -> None:
+    result = check_change(
+        {"prod/compose.yml": compose(mount=before, volume=volume)},
+        {"prod/compose.yml": compose(mount=after, volume=volume)},
+    )
+
+    assert loss(result) == expected
+
+
+def test_another_export_of_a_file_server_needs_a_review(check_change: CheckChange) -> None:
+    volume = "{driver_opts: {type: nfs, o: addr=files, device: ':/kafka'}}"
+
+    result = check_change(
+        {"prod/compose.yml": compose(volume=volume)},
+        {"prod/compose.yml": compose(volume=volume.replace(":/kafka", ":/events"))},
+    )
+
+    assert [change["effect"] for change in result.changes] == ["unchecked"]
+    assert "driver_opts.device" in result.comment
