@@ -130,6 +130,15 @@ problems:
     why: *node-id-changed-why
     outcome: stops the nodes with a new cluster ID
     fix: Keep the cluster ID `{before}`.
+  cluster-id-respelled:
+    title: Kafka 3.7 rejects this spelling of the cluster ID
+    severity: *stops
+    effect: stops-clients
+    possible: is_possible
+    message: The nodes have stored the cluster ID as {before}, and Kafka 3.7 and later reject {after} for that data.
+    why: Up to 3.6, Kafka clears the unused bits of the ID's last character. Later versions compare the text, and fail to start.
+    outcome: stops the nodes, which have stored the cluster ID as {before}
+    fix: Set the cluster ID to `{before}` on every node, in this change or before it.
   owner-pruned:
     title: Pruning can delete the cluster with its owner
     possible: is_possible
@@ -233,6 +242,12 @@ ko:
       why: ID가 데이터 디렉터리의 meta.properties와 다르면 Kafka가 시작되지 않습니다.
       outcome: 클러스터 ID가 바뀐 노드 중단
       fix: 기존 클러스터 ID(`{before}`)를 유지합니다.
+    cluster-id-respelled:
+      title: Kafka 3.7부터 이 표기의 클러스터 ID를 거부합니다
+      message: 노드에 저장된 클러스터 ID({before})와 설정된 값({after})의 표기가 달라 Kafka 3.7 이상에서 거부됩니다.
+      why: Kafka 3.6까지는 ID 마지막 문자의 사용하지 않는 비트를 지우고 저장합니다. 이후 버전은 문자열을 비교하므로 시작되지 않습니다.
+      outcome: 저장된 클러스터 ID({before})와 표기가 다른 노드 중단
+      fix: 이 변경에서 또는 그 전에 모든 노드의 클러스터 ID를 저장된 값(`{before}`)으로 설정합니다.
     owner-pruned:
       title: prune으로 상위 객체와 함께 클러스터가 삭제될 수 있습니다
       message: "{tool}에서 {before} 객체를 더 이상 적용하지 않으므로 클러스터와 볼륨이 삭제될 수 있습니다."
@@ -422,6 +437,32 @@ examples:
             volumes: ["kafka:/data"]
             # finding: cluster-id-changed
             environment: {KAFKA_LOG_DIRS: /data/logs, KAFKA_PROCESS_ROLES: broker, CLUSTER_ID: b7Tk-2_ISia_zwGINzRvyQ}
+        volumes: {kafka: }
+  - bad: compose.yml
+    name: an upgrade with unused bits in the cluster ID
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.6.1
+            volumes: ["kafka:/var/lib/kafka/data"]
+            environment:
+              KAFKA_NODE_ID: 1
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+              CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qk
+        volumes: {kafka: }
+      compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.7.1
+            volumes: ["kafka:/var/lib/kafka/data"]
+            environment:
+              KAFKA_NODE_ID: 1
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+              # finding: cluster-id-respelled
+              CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qk
         volumes: {kafka: }
   - bad: compose.yml
     name: another node ID for the same volume

@@ -10,9 +10,14 @@ from kafkalint.checks.changes.machines import lost_disks
 from kafkalint.checks.changes.nodes import Update, node_updates
 from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.transitions import can_start, node_pairs
+from kafkalint.checks.quorum.ids import (
+    canonical_id,
+    cluster_id,
+    has_literal_id,
+    stored_cluster_id,
+)
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent
-from kafkalint.knowledge import versions
+from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Directory, Node, Transition, platform_of
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers, is_sample, is_scaled_to_zero
@@ -35,8 +40,6 @@ from kafkalint.model.facts.storage.volumes import (
     may_equal,
 )
 
-_CHECKS_CLUSTER_ID = "3.7"
-"""The first Kafka whose kafka-storage.sh refuses a formatted directory of another cluster."""
 _STORAGE_FIELD = regex(
     r"(?:log\.dirs?|dataDir|volumes\..*|name|.*\.(?:hostPath\.path|claimName))\Z"
 )
@@ -384,6 +387,8 @@ def _is_running_from(reported: Directory, declared: Directory) -> bool:
 
 def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
     stored = directories(old) if old.software == "kafka" else ()
+    if stored and data_location(stored[0]) is None:
+        yield from _changed_cluster_id(old, successors[0], has_same_data=False)
     holders = _holders(stored[0], successors) if stored else []
     holders = [new for new in holders if may_equal(old.host.or_else(""), new.host.or_else(""))]
     if not holders:
@@ -396,26 +401,29 @@ def _changed_ids(old: Node, successors: Sequence[Node]) -> Iterator[Problem]:
     )
     if is_same_node and before not in ids and all(map(str.isdecimal, (before, *ids))):
         yield Problem("node-id-changed", node_id(new).origins, before, after=ids[0], name=old.name)
-    yield from _changed_cluster_id(old, new)
+    yield from _changed_cluster_id(old, new, has_same_data=True)
 
 
-def _changed_cluster_id(old: Node, new: Node) -> Iterator[Problem]:
-    before = _cluster_id(old)
-    after = _cluster_id(new)
-    if not may_equal(before.or_else(""), after.or_else("")):
-        is_checked = versions.at_least(new.version, _CHECKS_CLUSTER_ID).is_true
-        yield Problem(
-            "cluster-id-changed",
-            after.origins,
-            is_possible=not is_checked,
-            before=before.data,
-            after=after.data,
-        )
+def _changed_cluster_id(old: Node, new: Node, *, has_same_data: bool) -> Iterator[Problem]:
+    before = stored_cluster_id(old)
+    after = stored_cluster_id(new)
+    if may_equal(before, after):
+        return
+    code = "cluster-id-changed"
+    is_certain = has_same_data and has_literal_id(new).is_true
+    if canonical_id(before) == canonical_id(after):
+        if has_literal_id(new).is_false or _keeps_stored_id(new):
+            return
+        if has_literal_id(old).is_false:
+            code = "cluster-id-respelled"
+        is_certain = is_certain and has_literal_id(old).is_known
+    origins = cluster_id(new).origins
+    yield Problem(code, origins, is_possible=not is_certain, before=before, after=after)
 
 
-def _cluster_id(node: Node) -> Value[str]:
-    metadata = node.cluster.metadata
-    return metadata.get(f"cluster.id@{node.name}") or metadata.get("cluster.id", absent())
+def _keeps_stored_id(node: Node) -> bool:
+    family = image_family(node)
+    return family is not None and family.keeps_stored_id
 
 
 def _is_declared_ephemeral(directory: Directory) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import urlsafe_b64decode, urlsafe_b64encode
 from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
@@ -134,14 +135,15 @@ def consistent_cluster_id(cluster: Cluster) -> Problems:
         return
 
     distinct = {value.data.strip() for value in ids}
-    if len(distinct) > 1:
+    stored = {stored_cluster_id(node) for node in cluster.nodes} - {""}
+    if len(distinct) > 1 and len(stored) != 1:
         yield Problem("ids-differ", all_origins(ids), count=len(distinct))
 
     invalid = [value for value in ids if not _UUID.match(value.data.strip())]
     if not invalid:
         return
     origins = all_origins(invalid)
-    accepts_any = all_of(versions.at_least(node.version, "3.7") for node in cluster.nodes)
+    accepts_any = all_of(map(has_literal_id, cluster.nodes))
     if not accepts_any.at(origins).need():
         yield Problem("id-invalid", origins, id=invalid[0], accepts_any=accepts_any)
 
@@ -159,6 +161,33 @@ def own_cluster_id(cluster: Cluster) -> Problems:
     distinct = {value.data.strip() for value in ids}
     if len(distinct) == 1 and distinct.issubset(_EXAMPLE_CLUSTER_IDS):
         yield Problem("example-id", all_origins(ids), id=ids[0])
+
+
+def cluster_id(node: Node) -> Value[str]:
+    """Return the ID with which a node formats its storage, or else that of its cluster."""
+    metadata = node.cluster.metadata
+    return metadata.get(f"cluster.id@{node.name}") or metadata.get("cluster.id", absent())
+
+
+def stored_cluster_id(node: Node) -> str:
+    """Return the cluster ID that a node's version writes to meta.properties; "" if unknown."""
+    text = cluster_id(node).or_else("").strip()
+    return canonical_id(text) if has_literal_id(node).is_false else text
+
+
+def has_literal_id(node: Node) -> Value[bool]:
+    """Return whether its kafka-storage.sh stores a cluster ID as written and compares that text."""
+    return versions.at_least(node.version, "3.7")
+
+
+def canonical_id(text: str) -> str:
+    """Return a UUID without the four unused bits of its last character; other text unchanged.
+
+    Up to Kafka 3.6, `StorageTool.buildMetadataProperties` decodes an ID and encodes it again.
+    """
+    if not _UUID.match(text):
+        return text
+    return urlsafe_b64encode(urlsafe_b64decode(f"{text}==")).decode().rstrip("=")
 
 
 def _cluster_ids(cluster: Cluster) -> list[Value[str]]:

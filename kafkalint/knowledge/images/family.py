@@ -61,6 +61,7 @@ class Family(NamedTuple):
     """Programs that others of its kind have, each with the first tag without it ("" for all)."""
     cluster_id: str = ""  # the variable of the cluster id
     default_cluster_id: str = ""  # "" if the image generates one, or fails to start without one
+    keeps_stored_id: bool = False  # it ignores `cluster_id` once the storage is formatted
     heap: str = ""  # its default: "-Xmx1G -Xms1G"
     java: Mapping[str, int] = MappingProxyType({})  # Kafka versions from which it has this Java
     sources: tuple[str, ...] = ()  # the upstream sources of this data
