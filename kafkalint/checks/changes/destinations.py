@@ -41,8 +41,8 @@ def _destinations(node: Node) -> list[Destination]:
     """Return where a node is deployed. The namespace of its manifest takes precedence."""
     cluster = node.cluster
     definition = definition_of(node)
-    if definition is None:
-        return []
+    if definition is None or definition.kind == "service":
+        return []  # The volumes of Docker belong to a host, whichever project mounts them.
     destinations = list(cluster.source.destinations)
     if cluster.unit and cluster.unit.destination:
         destinations = [cluster.unit.destination]

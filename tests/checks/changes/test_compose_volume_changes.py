@@ -116,3 +116,12 @@ def test_another_export_of_a_file_server_needs_a_review(check_change: CheckChang
 
     assert [change["effect"] for change in result.changes] == ["unchecked"]
     assert "driver_opts.device" in result.comment
+
+
+def test_renamed_project_that_keeps_its_data_needs_a_review(check_change: CheckChange) -> None:
+    result = check_change(
+        {"prod/compose.yml": compose("kafka", mount="/srv:/data")},
+        {"prod/compose.yml": compose("events", mount="/srv:/data")},
+    )
+
+    assert {change["effect"] for change in result.changes} == {"restarts", "unchecked"}
