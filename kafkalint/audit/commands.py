@@ -34,9 +34,10 @@ from kafkalint.interpreters.commands import (
 )
 from kafkalint.interpreters.commands.effects import script_effects
 from kafkalint.interpreters.commands.index import call_index
+from kafkalint.interpreters.commands.operations import operation_of
 from kafkalint.interpreters.commands.run import EDITORS, Script
 from kafkalint.model import Cluster, Topic
-from kafkalint.model.commands import CommandEffect, DeployedEffect
+from kafkalint.model.commands import CommandEffect, DeployedEffect, Operation
 from kafkalint.model.facts.durability import reaches
 from kafkalint.model.inputs import UnreadInput
 from kafkalint.readers.interface import SourceFile
@@ -101,6 +102,7 @@ class _Commands:
         self._owners = cache(self._find_owners)
         self._effects: dict[Cluster, dict[CommandEffect, bool]] = {}
         self._topics: dict[Cluster, list[Topic]] = {}
+        self._job_operations: dict[Cluster, list[Operation]] = {}
         self._boot_edits: dict[Cluster, dict[str, UnreadInput]] = {}
         self._loose_starts: dict[CommandEffect, tuple[Cluster, ...]] = {}  # with their candidates
         self._deployed_lines: set[tuple[str, int]] = set()
@@ -179,17 +181,23 @@ class _Commands:
         return tuple(cluster for cluster in self._clusters if cluster.name == name)
 
     def add_jobs(self, file: SourceFile) -> None:
-        """Assign the topics of Kubernetes jobs to the clusters to which they connect."""
+        """Assign the topics and operations of Kubernetes jobs to the clusters that they reach."""
         for script in _job_scripts(file, self.is_relevant):
             for call in script.calls:
                 topic = topics.topic_of(call, partial(script.located, call))
-                if topic is None or (topic.anchor.path, topic.anchor.line) in self._deployed_lines:
+                operation = operation_of(call, call.origin)
+                is_assigned = (call.origin.path, call.origin.line) in self._deployed_lines
+                if is_assigned or not (topic or operation):
                     continue
                 servers = Value(topics.servers(call))
                 reached = tuple(filter(partial(reaches, servers), self._candidates(file)))
                 for cluster in self._owners(file.path, reached):
-                    if cluster.unit is None or file.unit is not None:
+                    if cluster.unit is not None and file.unit is None:
+                        continue
+                    if topic:
                         self._topics.setdefault(cluster, []).append(topic)
+                    if operation:
+                        self._job_operations.setdefault(cluster, []).append(operation)
 
     def applied_to(self, cluster: Cluster, configuration: Configuration) -> Cluster:
         """Return a cluster with the topics and caveats of its commands."""
@@ -201,9 +209,11 @@ class _Commands:
         created = topics.merged(self._topics.get(cluster, ()))
         added = [topic for topic in created if topic.name not in declared_names]
         acl_scripts = {effect.origin.path for effect in effects if effect.program == "kafka-acls"}
+        operations = [effect.operation for effect in cluster.gaps.commands if effect.operation]
         gaps = replace(
             cluster.gaps,
             commands=(),
+            operations=(*operations, *self._job_operations.get(cluster, ())),
             acl_scripts=tuple(sorted(acl_scripts)),
             unread_overrides=_unread_overrides(starts),
         )

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import Declaration
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands import files, jobs, tools
+from kafkalint.interpreters.commands import ADMIN_TOOLS, files, jobs, tools
 from kafkalint.interpreters.commands.calls import MESSAGE, Call, as_pattern
 from kafkalint.interpreters.commands.index import Tool, resolved
 from kafkalint.syntax import failures
@@ -61,13 +61,22 @@ class FileEdit:
         versions: The file before and after it.
         top: The root of the repository, as a report path.
         is_modelled: Whether a model took values from the file. Those are then left out.
+        has_operations: Whether a model has its calls of Kafka's tools, which are left out too.
     """
 
-    def __init__(self, versions: Versions, top: str, *, is_modelled: bool = False) -> None:
+    def __init__(
+        self,
+        versions: Versions,
+        top: str,
+        *,
+        is_modelled: bool = False,
+        has_operations: bool = False,
+    ) -> None:
         self._versions = versions
         self._path = versions.after.path
         self._starts = (posixpath.dirname(self._path), top)
         self._is_modelled = is_modelled
+        self._has_operations = has_operations
 
     @cached_property
     def lines(self) -> tuple[list[Statement], list[Statement]]:
@@ -84,7 +93,7 @@ class FileEdit:
         """The first edit that no model accounts for; 0 for a removal, and None without one."""
         before, after = self.lines
         if self._is_modelled and files.is_script(self._path):
-            before, after = map(_other_commands, self._versions)
+            before, after = map(self._other_commands, self._versions)
         elif self._is_modelled or files.language(self._path) == "program":
             return None  # Only its calls of deployment tools count.
         if [item.text for item in before] == [item.text for item in after]:
@@ -103,6 +112,19 @@ class FileEdit:
             before, after = self.lines
             found.append(passing[0]._replace(paths=self._named_by([*before, *after])))
         return [item for item in found if item.paths or item.releases]
+
+    def _other_commands(self, script: Text) -> list[Statement]:
+        """Return the commands of a script, without the values and the topics that a model reads."""
+        commands = []
+        for call in _calls(script, bool):
+            text = " ".join(_words(call, with_values=False))
+            creates_topic = "--create" in call.arguments and "--topic" in call.arguments
+            is_compared = self._has_operations and call.program in ADMIN_TOOLS
+            if call.program and not (
+                creates_topic or is_compared or MESSAGE.fullmatch(call.program)
+            ):
+                commands.append(Statement(text, call.origin.line))
+        return commands
 
     def _named_by(self, lines: Iterable[Statement]) -> frozenset[str]:
         """Return the files and directories in lines of any format."""
@@ -190,16 +212,6 @@ def _calls(text: Text, is_relevant: jobs.ScriptFilter) -> list[Call]:
         scripts = list(jobs.scripts(text, is_relevant))
         calls = [call for script in scripts for call in script.runs(is_relevant)]
     return [call for call in calls if call.environment in ("", "production")]
-
-
-def _other_commands(script: Text) -> list[Statement]:
-    """Return the commands of a script, without the values and the topics that a model reads."""
-    commands = []
-    for call in _calls(script, bool):
-        creates_topic = "--create" in call.arguments and "--topic" in call.arguments
-        if call.program and not creates_topic and not MESSAGE.fullmatch(call.program):
-            commands.append(Statement(" ".join(_words(call, with_values=False)), call.origin.line))
-    return commands
 
 
 def _words(call: Call, *, with_values: bool) -> list[str]:

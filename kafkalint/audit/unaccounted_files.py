@@ -122,7 +122,7 @@ class UnaccountedFiles:
     @cached_property
     def _modelled(self) -> set[str]:
         """The files that a model used, or that a notice already reports."""
-        modelled = set()
+        modelled = set(self._with_operations)
         for report in (self._comparison.base, self._comparison.head):
             for cluster in report.clusters:
                 modelled.update(_modelled_files(cluster))
@@ -131,9 +131,19 @@ class UnaccountedFiles:
                     modelled.add(notice.path)
         return modelled
 
+    @cached_property
+    def _with_operations(self) -> set[str]:
+        clusters = (*self._comparison.base.clusters, *self._comparison.head.clusters)
+        return {item.origin.path for cluster in clusters for item in cluster.gaps.operations}
+
     def _read_edit(self, path: str) -> FileEdit | None:
         versions = self._changed.versions(path, self._former_paths[path])
-        return versions and FileEdit(versions, self._top, is_modelled=path in self._modelled)
+        return versions and FileEdit(
+            versions,
+            self._top,
+            is_modelled=path in self._modelled,
+            has_operations=path in self._with_operations,
+        )
 
 
 class _Footprint:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.core.values import Origin
@@ -14,6 +15,28 @@ class ResourceName:
 
     kind: str
     name: str = ""
+
+
+class Operation(NamedTuple):
+    """A call of a tool that changes what a running cluster already has.
+
+    Attributes:
+        program: The tool: "kafka-configs".
+        digest: The hash of its arguments. No report may show it: they may hold a password.
+        deleted_topic: The topic that it deletes, if its name is literal.
+        altered_topic: The topic to which it only adds `settings`, if all of that is literal.
+        user: The user whose SCRAM credentials it only sets.
+        is_narrow_grant: Whether it only lets named users use named topics and groups.
+    """
+
+    program: str
+    origin: Origin
+    digest: str
+    deleted_topic: str = ""
+    altered_topic: str = ""
+    settings: tuple[tuple[str, str], ...] = ()
+    user: str = ""
+    is_narrow_grant: bool = False
 
 
 @dataclass(frozen=True)
@@ -39,6 +62,7 @@ class CommandEffect:
         is_standalone: Whether it formats a node as the only voter of a quorum.
         starts_quorum: Whether it does so on each node that runs it, instead of a selected one.
         runner: Identifies the container or host that starts that quorum; "" if it is unknown.
+        operation: What it changes in a running cluster, for the comparison of two revisions.
     """
 
     program: str
@@ -59,6 +83,7 @@ class CommandEffect:
     is_standalone: bool = False
     starts_quorum: bool = False
     runner: str = ""
+    operation: Operation | None = None
 
     def run_by(self, runner: str) -> CommandEffect:
         """Return the effect on one container or host. Most effects are the same on all."""

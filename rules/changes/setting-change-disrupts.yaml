@@ -22,11 +22,13 @@ problems:
     title: Shorter retention deletes records
     message: "{key} changes from {before} to {after} for {target}."
   compaction-enabled:
+    possible: is_possible
     title: Enabling compaction deletes records
     message: "{key} changes from {before} to {after} for {target}."
     why: Compaction keeps only the latest record of each key, and brokers reject records without a key.
     fix: Add a new compacted topic and copy the records to it.
   expiry-enabled:
+    possible: is_possible
     title: Compacted records start to expire
     message: "{key} changes from {before} to {after} for {target}."
   cleaner-enabled:

@@ -21,6 +21,11 @@ problems:
     possible: is_possible
     title: Change deletes a topic
     message: Topic {item} is no longer declared, so the tool that manages it deletes it.
+  deleted-by-command:
+    possible: "true"
+    title: Added command deletes a topic
+    message: The deployment gets a command that deletes topic {item} whenever it runs.
+    fix: Remove the command. Once no client needs the records, delete the topic manually.
   retargeted:
     possible: is_possible
     title: Change moves a topic to another cluster
@@ -89,6 +94,10 @@ ko:
     deleted:
       title: 변경으로 토픽이 삭제됩니다
       message: "{item} 토픽의 선언이 없어져 관리 도구가 토픽을 삭제합니다."
+    deleted-by-command:
+      title: 추가된 명령이 토픽을 삭제합니다
+      message: 실행될 때마다 {item} 토픽을 삭제하는 명령이 배포에 추가됩니다.
+      fix: 명령을 제거합니다. 레코드가 필요한 클라이언트가 없어지면 토픽을 직접 삭제합니다.
     retargeted:
       title: 변경으로 토픽이 다른 클러스터로 옮겨집니다
       message:
@@ -294,3 +303,18 @@ examples:
         resources: [kafka.yaml, topic.yaml]
       kustomization.yaml: |
         resources: [kafka.yaml]
+  - bad: compose.yml
+    name: an init service that deletes a topic
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+      compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+          init:
+            image: apache/kafka:4.1.0
+            # finding: deleted-by-command
+            command: /opt/kafka/bin/kafka-topics.sh --bootstrap-server kafka:9092 --delete --topic orders

@@ -9,6 +9,7 @@ from itertools import chain
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.commands import added_operations, altered_topics
 from kafkalint.checks.changes.provisioning import is_released
 from kafkalint.checks.changes.targets import Succession, topic_successions
 from kafkalint.checks.changes.transitions import broker_pairs
@@ -69,6 +70,9 @@ def declarations(transition: Transition) -> Problems:
     """Yield what the topics' managers do with removed and changed declarations."""
     effects = (_effects(transition, succession) for succession in _successions(transition))
     yield from _certain_first(chain.from_iterable(effects))
+    for operation in added_operations(transition):
+        if operation.deleted_topic:
+            yield Problem("deleted-by-command", [operation.origin], operation.deleted_topic)
 
 
 @check
@@ -322,11 +326,21 @@ def _setting_problems(transition: Transition) -> Iterator[Problem]:
     for old, new in _surviving_topics(transition):
         if is_complete and old.placement.is_absent:
             continue  # The topic does not exist.
-        for inherited in defaults:
-            changes = {change.key: _topic_change(change, old, new) for change in inherited}
-            yield from _min_isr(transition, changes[_MIN_ISR], old, new)
-            if old.kind != "internal":
-                yield from _record_problems(changes)
+        yield from _topic_problems(transition, defaults, old, new)
+    for old, new in altered_topics(transition):
+        for problem in _topic_problems(transition, defaults, old, new):
+            values = {**problem.values, "is_possible": True}
+            yield Problem(problem.code, problem.origins, problem.item, **values)
+
+
+def _topic_problems(
+    transition: Transition, defaults: list[list[_Change]], old: Topic, new: Topic
+) -> Iterator[Problem]:
+    for inherited in defaults:
+        changes = {change.key: _topic_change(change, old, new) for change in inherited}
+        yield from _min_isr(transition, changes[_MIN_ISR], old, new)
+        if old.kind != "internal":
+            yield from _record_problems(changes)
 
 
 def _compared_brokers(transition: Transition) -> list[_Brokers]:

@@ -4,8 +4,9 @@
 gives `calls`. `index` holds those of a repository, for the readers of deployment tools.
 
 `overrides` and `topics` evaluate what a deployment runs. For every command, `effects` extracts the
-values that bear on the requirements, and `caveats` compares them with a cluster. `broker_setup`
-finds the scripts that are deployments themselves.
+values that bear on the requirements, and `caveats` compares them with a cluster. `operations`
+describes what it changes in a running one. `broker_setup` finds the scripts that are deployments
+themselves.
 
 It claims no files, so a script never creates a cluster.
 

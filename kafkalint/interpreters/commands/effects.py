@@ -17,6 +17,7 @@ from kafkalint.interpreters.commands import (
     topics,
 )
 from kafkalint.interpreters.commands.calls import Call, is_resolved
+from kafkalint.interpreters.commands.operations import operation_of
 from kafkalint.interpreters.commands.run import Script
 from kafkalint.model.commands import CommandEffect, ResourceName
 from kafkalint.syntax.placeholders import placeholder
@@ -72,9 +73,10 @@ def script_effects(
 
 def effect_of(call: Call, origin: Origin) -> CommandEffect | None:
     """Return the effect of a call, or None if it cannot affect a cluster."""
+    effect = CommandEffect(call.program, origin, operation=operation_of(call, origin))
     if call.program in ADMIN_TOOLS and call.is_cut:
-        return CommandEffect(call.program, origin, breaks=ADMIN_REQUIREMENTS)
-    return _with_arguments(CommandEffect(call.program, origin), call)
+        return replace(effect, breaks=ADMIN_REQUIREMENTS)
+    return _with_arguments(effect, call) or (effect if effect.operation else None)
 
 
 def _with_arguments(effect: CommandEffect, call: Call) -> CommandEffect | None:

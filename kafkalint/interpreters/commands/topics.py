@@ -24,6 +24,11 @@ Locate = Callable[[str, str], Value[str]]
 """Returns the text of an option or a setting with its locations, given its name and that text."""
 
 
+def is_name(text: str) -> bool:
+    """Return whether a text is the literal name of one topic."""
+    return _NAME.fullmatch(text) is not None
+
+
 def topic_name(call: Call) -> str:
     """Return the topic that a call creates or alters, which may be unresolved, or ""."""
     if call.program not in ("kafka-topics", "kafka-configs"):
@@ -65,7 +70,7 @@ def replication_factor(call: Call) -> str:
 def topic_of(call: Call, locate: Locate) -> Topic | None:
     """Return the topic that a call creates or configures, if its name is literal."""
     name = topic_name(call)
-    if not _NAME.fullmatch(name):
+    if not is_name(name):
         return None
     anchor = locate("--topic", name).origins[0]
     values = {key: _resolved(key, text, locate) for key, text in settings(call).items()}

@@ -12,6 +12,7 @@ from kafkalint.core.values import Origin, Value
 from kafkalint.interpreters.commands import SERVER, STORAGE_TOOL, may_have_commands, topics
 from kafkalint.interpreters.commands.calls import Call
 from kafkalint.interpreters.commands.effects import effect_of, has_unresolved_key
+from kafkalint.interpreters.commands.operations import CHANGING_TOOL
 from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.containers.roles import DescribedContainer
 from kafkalint.model import Topic
@@ -34,7 +35,8 @@ class ContainerCommand:
 def read(described: DescribedContainer) -> Iterator[ContainerCommand]:
     """Yield the relevant commands of a container's command line and of its scripts."""
     start = described.start
-    if not may_have_commands(start.text.or_else("").encode(errors="replace")):
+    code = start.text.or_else("")
+    if not may_have_commands(code.encode(errors="replace")) and not CHANGING_TOOL.search(code):
         return
     line = Script(Text("", start.line), described.environment)
     for number, call in enumerate(line.calls):

@@ -438,7 +438,9 @@ def test_tick_says_what_it_does_not_cover(check_change: CheckChange) -> None:
 
     result = check_change(STATEFUL_SET, {"prod/others.yaml": others})
 
-    assert "no known harm found\n\nApplications and other scripts are not covered." in result.comment
+    assert (
+        "no known harm found\n\nApplications and other scripts are not covered." in result.comment
+    )
 
 
 def test_no_rule_decides_an_edit_that_is_not_resolved(review: Review) -> None:
