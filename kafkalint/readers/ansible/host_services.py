@@ -26,11 +26,13 @@ from kafkalint.interpreters.jinja.variables import Variables
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.server_files.file_grouping import Member
 from kafkalint.interpreters.server_files.host_files import ROLE, HostFiles
+from kafkalint.interpreters.systemd import unit_of
 from kafkalint.model import RelatedService
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup, Task
 from kafkalint.readers.ansible.hosts import Host, Site
 from kafkalint.readers.ansible.installation import Installation, source_paths
+from kafkalint.readers.ansible.playbooks import has_playbook_nearby
 from kafkalint.readers.ansible.task_definitions import server_tasks
 from kafkalint.syntax.tree_node import Node
 from kafkalint.workspace.access import Workspace
@@ -123,22 +125,35 @@ class RoleServices:
     def attach(self, members: Iterable[Member]) -> list[RelatedService]:
         """Give each installed file its service files, and return the relevant plays and tasks."""
         services: list[RelatedService] = []
+        single_restarts: list[list[Node]] = []
         for member in members:
+            file = member.file
             installation = None
             with suppress(InputError):
-                installation = self._installation(member.file)
+                installation = self._installation(file)
             if installation is None:
                 continue
-            services += _attach(member.file, installation, self._host_files)
-            if _is_broker(member.file) and not member.id:  # a literal ID fits only one host
-                services += _play_services(installation.parallel_restarts(member.file))
+            services += _attach(file, installation, self._host_files)
+            if (
+                not _is_in_project(file)
+                and not unit_of(installation.files, file.installed_path).lines
+            ):
+                file.service_files = None  # The play may only update what is set up elsewhere.
+            if not _is_broker(file):
+                continue
+            if member.id:  # A literal ID fits only one host.
+                single_restarts.append(installation.parallel_restarts(file))
+            else:
+                services += _play_services(installation.parallel_restarts(file))
+        if len(single_restarts) > 1:
+            services += _play_services(_common_plays(single_restarts))
         return _distinct(services)
 
     def _installation(self, file: PropertyFile) -> Installation | None:
         """Run the plays for the hosts that get a file, or else its role; None if neither has it."""
-        source_directory = _SOURCE_DIRECTORY.search(file.path)
-        if source_directory is None and not file.path.endswith(".j2"):
+        if not _is_in_project(file) and not has_playbook_nearby(file.path, self._workspace):
             return None
+        source_directory = _SOURCE_DIRECTORY.search(file.path)
         project = self._projects.around(file.path)
         tasks = project.tasks
         installation = Installation(tasks)
@@ -200,6 +215,11 @@ def _steps(play: Play) -> list[Step]:
     if is_loopback(play.pattern) or _MAY_BE_ONE_HOST.search(play.pattern):
         return [replace(step, is_parallel=False) for step in steps]
     return steps
+
+
+def _is_in_project(file: PropertyFile) -> bool:
+    """Return whether a file has the path of a template, or of the files of a role or playbook."""
+    return file.path.endswith(".j2") or _SOURCE_DIRECTORY.search(file.path) is not None
 
 
 def _is_broker(file: PropertyFile) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
 from posixpath import basename
@@ -18,6 +18,7 @@ _DESTINATION = regex(r"\bdest[:=]")
 _SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./*-]+)""")
 _PATTERN = regex(r"(?<![\w./*-])[\w./-]*+\*[\w./*-]*+")
 _EXPRESSION = regex(r"\{\{[^{}]*+\}\}")
+_PLAYBOOK_DIRECTORY = regex(r"(?i)ansible|playbook|\A(?:plays|deploy|roles|tasks)\Z")
 
 
 def installing_playbook(files: Sequence[str], workspace: Workspace) -> str:
@@ -25,6 +26,26 @@ def installing_playbook(files: Sequence[str], workspace: Workspace) -> str:
     # Outside a repository, only the checked directory may be read.
     roots = (workspace.repository(files[0]), *reversed(paths.parents(files[0])))
     candidates = next(filter(None, map(workspace.below, roots)), ())
+    return _first_installing(candidates, files, workspace)
+
+
+def has_playbook_nearby(file: str, workspace: Workspace) -> bool:
+    """Return whether a task in or beside a parent directory may copy a file.
+
+    It is cheap enough for every audit, and unlike parsing a project, it marks no file as used.
+    """
+    repository = workspace.repository(file)
+    parents = (parent for parent in paths.parents(file) if paths.is_within(parent, repository))
+    candidates: list[str] = []
+    for parent in parents:
+        candidates += workspace.list(parent)
+        for directory in workspace.directories(parent):
+            if _PLAYBOOK_DIRECTORY.search(basename(directory)):
+                candidates += workspace.below(directory)
+    return bool(_first_installing(candidates, [file], workspace))
+
+
+def _first_installing(candidates: Iterable[str], files: Sequence[str], workspace: Workspace) -> str:
     for path in candidates:
         if not path.endswith((".yml", ".yaml")):
             continue
