@@ -196,6 +196,7 @@ class Definition:
         namespace: The Kubernetes namespace or the Compose project; "" if unknown.
         fields: Its scalars by dotted path. They may hold placeholders and secrets.
         is_partial: Whether templates or missing inputs may change the fields.
+        role: The prefix of a chart's values for these pods, such as "broker.".
     """
 
     kind: DefinitionKind
@@ -203,6 +204,7 @@ class Definition:
     namespace: str
     fields: Mapping[str, Value[str]]
     is_partial: bool = False
+    role: str = ""
 
 
 def flatten(

@@ -22,6 +22,12 @@ problems:
           summary: Revert it, and move the partitions to a new node pool
         kubernetes, helm:
           note: To enlarge a StatefulSet's volumes, resize its claims, delete it with `--cascade=orphan` and apply it again.
+  request-above-limit:
+    title: Resource request exceeds its limit
+    message: The change puts {field} of {name} above its limit.
+    why: Kubernetes rejects the update, so the pods receive none of its changes.
+    outcome: fails to apply a request above its limit
+    fix: Raise the limit to at least the request, or lower the request.
   smaller-volume:
     title: Volume cannot shrink
     message: The change lowers {field} of {name}, but volumes can only grow.
@@ -50,6 +56,12 @@ ko:
             summary: 변경을 되돌리고 새 노드 풀로 파티션을 옮깁니다
           kubernetes, helm:
             note: StatefulSet의 볼륨을 늘리려면 클레임 크기를 바꾸고 `--cascade=orphan` 옵션으로 StatefulSet을 삭제한 뒤 다시 적용합니다.
+    request-above-limit:
+      title: 리소스 요청이 제한보다 큽니다
+      message: 변경 후 {name}의 {field} 값이 제한보다 큽니다.
+      why: Kubernetes가 업데이트를 거부하므로 파드에 어떤 변경도 적용되지 않습니다.
+      outcome: 제한보다 큰 요청 적용 실패
+      fix: 제한을 요청 이상으로 올리거나 요청을 낮춥니다.
     smaller-volume:
       title: 볼륨은 줄일 수 없습니다
       message: "{name}의 {field} 값을 낮추지만 볼륨은 늘릴 수만 있습니다."
@@ -86,6 +98,24 @@ examples:
             config: {num.io.threads: 8}
             # finding: immutable-field
             storage: {type: persistent-claim, size: 2Gi, class: slow}
+  - bad: values.yaml
+    name: more memory than the limit
+    files:
+      before/values.yaml: |
+        image: {repository: bitnami/kafka, tag: 3.9.0}
+        kraft: {enabled: true}
+        externalAccess: {enabled: false}
+        controller:
+          replicaCount: 3
+          resources: {requests: {memory: 4Gi}, limits: {memory: 4Gi}}
+      values.yaml: |
+        image: {repository: bitnami/kafka, tag: 3.9.0}
+        kraft: {enabled: true}
+        externalAccess: {enabled: false}
+        controller:
+          replicaCount: 3
+          # finding: request-above-limit
+          resources: {requests: {memory: 8Gi}, limits: {memory: 4Gi}}
   - bad: kafka.yaml
     name: a smaller volume
     files:

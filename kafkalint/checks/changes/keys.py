@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from itertools import chain
 from typing import Literal, NamedTuple
 
@@ -13,12 +13,14 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, all_origins
 from kafkalint.knowledge.safe_operations import fallback_key, is_listed_key, operations_of
+from kafkalint.model.kubernetes.objects import amount
 
 Fields = Mapping[str, Value[str]]
 """The scalars of an object by dotted path, with list items under their index."""
 Action = Literal["lowered", "multiplied", "changed", "removed", "added"]
 
 _LIST_INDEX = regex(r"\.\d++(?![^.])")
+_REQUEST = regex(r"\.requests\.(cpu|memory|ephemeral-storage)\Z")
 
 
 class Difference(NamedTuple):
@@ -110,9 +112,10 @@ def changed_keys(
     common_items = {()} | ({key.item_names for key in before} & {key.item_names for key in after})
     common_lists = {key.outer_list for key in before} & {key.outer_list for key in after}
     differences = list(_regrouped_lists(kind, old, new))
+    excessive = set(map(without_indexes, requests_above_limits(old, new)))
     for key in sorted(_with_requests({*before, *after})):
         edit = KeyEdit(kind, key.path, _effective(key, before), _effective(key, after))
-        if _is_safe_key(edit, adds_nodes):
+        if _is_safe_key(edit, adds_nodes, excessive):
             continue
         difference = _key_difference(edit, key, before, after)
         path = key.path if key.item_names in common_items else key.outer_list
@@ -122,6 +125,24 @@ def changed_keys(
         differences.append(difference._replace(name=name))
     parents = tuple({f"{difference.name}." for difference in differences})
     return [difference for difference in differences if not difference.name.startswith(parents)]
+
+
+def requests_above_limits(old: Fields, new: Fields) -> dict[str, tuple[Origin, ...]]:
+    """Return the paths of the requests that an edit puts above their limits, with its locations.
+
+    Kubernetes rejects such a container (`validateResourceRequirements` of its API server).
+    """
+    requests = {}
+    for path in filter(_REQUEST.search, new):
+        limit_path = _REQUEST.sub(r".limits.\1", path)
+        requested = amount(new[path].or_else(""))
+        allowed = amount(new.get(limit_path, absent()).or_else(""))
+        if requested is None or allowed is None or requested <= allowed:
+            continue
+        edited = [key for key in (path, limit_path) if not new[key].equals(old.get(key, absent()))]
+        if edited:
+            requests[path] = all_origins(new[key] for key in edited)
+    return requests
 
 
 def with_named_variables(fields: Fields) -> Fields:
@@ -163,7 +184,9 @@ def _variable_item(path: str, fields: Fields) -> tuple[str, str] | None:
     return None
 
 
-def _is_safe_key(edit: KeyEdit, adds_nodes: bool) -> bool:
+def _is_safe_key(edit: KeyEdit, adds_nodes: bool, excessive_requests: Set[str]) -> bool:
+    if edit.added and edit.path in excessive_requests:
+        return False
     if is_safe(edit):
         return True
     if adds_nodes and not edit.removed and is_listed_key(edit.path, "per-node-keys"):

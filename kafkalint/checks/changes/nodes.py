@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.arguments import stopped_machines
-from kafkalint.checks.changes.keys import field_default
+from kafkalint.checks.changes.keys import field_default, requests_above_limits
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
 from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.checks.zookeeper import connection_failures
@@ -245,7 +245,12 @@ def restarts(transition: Transition) -> Problems:
 @check
 def restrictions(transition: Transition) -> Problems:
     """Yield the changed fields that the platform rejects, or cannot change back."""
-    codes = {"reject": "immutable-field", "shrink": "smaller-volume", "grow": "larger-volume"}
+    codes = {
+        "reject": "immutable-field",
+        "exceed": "request-above-limit",
+        "shrink": "smaller-volume",
+        "grow": "larger-volume",
+    }
     updates = [(node, item) for node, items in node_updates(transition).items() for item in items]
     for node, update in sorted(updates, key=lambda pair: not pair[1].is_certain):
         if update.action in codes:
@@ -262,6 +267,7 @@ UpdateAction = Literal[
     "restart",  # the process
     "recreate",  # the container or pod
     "reject",
+    "exceed",  # a limit
     "shrink",  # a volume
     "grow",  # a volume
 ]
@@ -280,7 +286,7 @@ class Update:
     @property
     def is_rejected(self) -> bool:
         """Whether the platform refuses or ignores it."""
-        return self.action in ("reject", "shrink")
+        return self.action in ("reject", "exceed", "shrink")
 
 
 @once
@@ -350,6 +356,12 @@ def _field_updates(old: Node, new: Node) -> Iterator[Update]:
         behaviour = _field_behaviour(change.path, before, after)
         if update := _field_update(change, behaviour, is_partial):
             yield update
+    if after.kind == "strimzi":
+        return  # Its operator rejects the resource, which is a finding of the head.
+    for path, origins in requests_above_limits(before.fields, after.fields).items():
+        # The other values of a chart may be for a container that it does not render.
+        if after.kind != "chart" or path.startswith(f"{after.role}resources."):
+            yield Update("exceed", path, origins, is_certain=not is_partial)
 
 
 def _changed_fields(

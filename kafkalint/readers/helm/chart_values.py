@@ -242,7 +242,7 @@ def role_definition(values: ChartValues, role: str) -> Definition:
     if values.chart.oldest == values.chart.newest:
         fields["version"] = known(values.chart.title, values.place)
     name = _full_name(values, subchart)
-    return Definition("chart", name, values.namespace, fields, bool(values.unseen))
+    return Definition("chart", name, values.namespace, fields, bool(values.unseen), role)
 
 
 def _changed_values(values: ChartValues, role: str) -> dict[str, Value[str]]:
