@@ -54,6 +54,14 @@ problems:
     subject: user {item}
     message: The credentials of {item} are removed.
     outcome: removes user {item}
+  passwords-regenerated:
+    title: Chart replaces the passwords of all clients
+    possible: "!is_proven"
+    message: The number of users changes, so the chart generates a new password for every user.
+    outcome: replaces the passwords of all clients
+    fix: >-
+      First copy the current passwords to a Secret that you manage, and refer to it in
+      `sasl.existingSecret` (`auth.sasl.jaas.existingSecret` before chart 24).
   authentication-changed:
     title: Authentication type of a user changes
     subject: user {item}
@@ -128,6 +136,13 @@ ko:
       title: 변경으로 사용자가 제거됩니다
       message: "{item}의 자격 증명이 제거됩니다."
       outcome: "{item} 사용자 제거"
+    passwords-regenerated:
+      title: 차트가 모든 클라이언트의 비밀번호를 교체합니다
+      message: 사용자 수가 바뀌므로 차트가 모든 사용자의 비밀번호를 새로 생성합니다.
+      outcome: 모든 클라이언트의 비밀번호 교체
+      fix: >-
+        먼저 현재 비밀번호를 직접 관리하는 Secret에 복사하고 `sasl.existingSecret`(차트 24 이전에는
+        `auth.sasl.jaas.existingSecret`)에 지정합니다.
     authentication-changed:
       title: 사용자의 인증 방식이 바뀝니다
       message: "{item} 사용자의 {before} 자격 증명이 제거됩니다."
@@ -285,7 +300,7 @@ examples:
           replicaCount: 3
         externalAccess: {enabled: false}
         listeners: {client: {protocol: SASL_SSL}}
-        sasl: {client: {users: [admin, shop]}}
+        sasl: {existingSecret: users, client: {users: [admin, shop]}}
       values.yaml: |
         image: {repository: bitnami/kafka, tag: 3.9.0}
         kraft: {enabled: true}
@@ -294,7 +309,25 @@ examples:
         externalAccess: {enabled: false}
         listeners: {client: {protocol: SASL_SSL}}
         # finding: user-removed
-        sasl: {client: {users: [admin]}}
+        sasl: {existingSecret: users, client: {users: [admin]}}
+  - bad: values.yaml
+    name: a further user of a chart that generates the passwords
+    files:
+      before/values.yaml: |
+        image: {repository: bitnami/kafka, tag: 3.9.0}
+        kraft: {enabled: true}
+        controller:
+          replicaCount: 3
+        externalAccess: {enabled: false}
+        sasl: {client: {users: [shop]}}
+      values.yaml: |
+        image: {repository: bitnami/kafka, tag: 3.9.0}
+        kraft: {enabled: true}
+        controller:
+          replicaCount: 3
+        externalAccess: {enabled: false}
+        # finding: passwords-regenerated
+        sasl: {client: {users: [shop, billing]}}
   - bad: main.tf
     name: an API key
     files:

@@ -29,12 +29,13 @@ from kafkalint.model.authorizer import IMPLIED_BY, AclEntry, may_match
 from kafkalint.model.facts import authorization, once
 from kafkalint.model.facts.authentication import (
     login_modules,
+    mechanisms,
     plain_users,
     requires_authentication,
 )
 from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.kubernetes.objects import Field
+from kafkalint.model.facts.storage.volumes import definition_of
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import StrimziResource
 from kafkalint.model.managed import Grant
@@ -104,6 +105,7 @@ def revocations(transition: Transition) -> Problems:
         users = [*_strimzi_changes(transition)]
         yield from users
         yield from _chart_users(transition)
+        yield from _chart_passwords(transition)
         credentials = [*_credentials(transition)]
         yield from credentials
         if (users or credentials) and _admits_nobody(transition.head):
@@ -311,9 +313,8 @@ def _strimzi_changes(transition: Transition) -> Iterator[Problem]:
 
 def _chart_users(transition: Transition) -> Problems:
     """Yield the users that Bitnami's chart no longer writes to the JAAS configuration."""
-    before = _chart_user_lists(transition.base)
-    after = _chart_user_lists(transition.head)
-    for old, new in zip(before, after, strict=False):
+    for releases in _release_pairs(transition):
+        old, new = (release.values.get("sasl", "client", "users") for release in releases)
         kept = {user.word for user in new.items()}
         is_resolved = new.is_known and all(name and not placeholder(name) for name in kept)
         if _has_plain_clients(transition.base) and is_resolved:
@@ -321,9 +322,37 @@ def _chart_users(transition: Transition) -> Problems:
                 yield _user_removed(transition, name, [new.place])
 
 
-def _chart_user_lists(cluster: Cluster) -> list[Field]:
-    releases = [resource for resource in cluster.resources if isinstance(resource, HelmRelease)]
-    return [release.values.get("sasl", "client", "users") for release in releases]
+def _chart_passwords(transition: Transition) -> Problems:
+    """Yield a problem if the number of users changes, for which the chart replaces all passwords.
+
+    The brokers take those for PLAIN from the new Secret. They may keep those for SCRAM, which
+    fails only the clients that read the Secret.
+    """
+    base = transition.base
+    for old, new in _release_pairs(transition):
+        before = old.generated_users.or_else(())
+        after = new.generated_users.or_else(())
+        if len(before) == len(after) or set(before).isdisjoint(after):
+            continue
+        if not any(map(_may_accept_passwords, all_listeners(base))):
+            continue
+        definitions = filter(None, map(definition_of, brokers(transition.head)))
+        has_all_values = not any(definition.is_partial for definition in definitions)
+        is_proven = has_all_values and _has_plain_clients(base)
+        yield Problem("passwords-regenerated", new.generated_users.origins, is_proven=is_proven)
+
+
+def _may_accept_passwords(listener: Listener) -> bool:
+    if listener.is_client.is_false or "SASL" not in listener.protocol.or_else("SASL"):
+        return False
+    names = mechanisms(listener).or_else(("PLAIN",))
+    return any(name.startswith(("PLAIN", "SCRAM")) for name in names)
+
+
+def _release_pairs(transition: Transition) -> Iterator[tuple[HelmRelease, HelmRelease]]:
+    before = (item for item in transition.base.resources if isinstance(item, HelmRelease))
+    after = (item for item in transition.head.resources if isinstance(item, HelmRelease))
+    return zip(before, after, strict=False)
 
 
 def _has_plain_clients(cluster: Cluster) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import field
 from typing import Any, NamedTuple, Self
 
-from kafkalint.core.values import Origin, Value
+from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model import DeclaredResource
 from kafkalint.model.entity import EntityIdentity
@@ -76,6 +76,7 @@ class HelmRelease(DeclaredResource):
         other_images: The images that it certainly runs besides Kafka's, by the path of their
             values, such as "metrics.jmx.image".
         ignored_client_auth: The listeners' sslClientAuth values without effect, by their path.
+        generated_users: The clients whose passwords the chart generates; absent if there are none.
     """
 
     chart: Chart
@@ -86,6 +87,7 @@ class HelmRelease(DeclaredResource):
     other_images: dict[str, Value[str]]
     ignored_client_auth: dict[str, Origin]
     unbound_ports: tuple[UnboundPort, ...] = ()
+    generated_users: Value[tuple[str, ...]] = field(default_factory=absent)
 
     @property
     def identity(self) -> EntityIdentity:

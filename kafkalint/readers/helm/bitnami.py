@@ -124,6 +124,26 @@ _LISTS = (
 """The lists whose items are read. A template or a variable in their place hides the items."""
 
 
+class _ClientKeys(NamedTuple):
+    """The paths of the values with the credentials of clients, and the user without them."""
+
+    users: str
+    passwords: str
+    secret: str
+    default_user: str
+
+
+_CLIENT_KEYS = _ClientKeys(
+    "sasl.client.users", "sasl.client.passwords", "sasl.existingSecret", _DEFAULT_USER
+)
+_LEGACY_CLIENT_KEYS = _ClientKeys(
+    users="auth.sasl.jaas.clientUsers",
+    passwords="auth.sasl.jaas.clientPasswords",
+    secret="auth.sasl.jaas.existingSecret",
+    default_user="user",
+)
+
+
 # From chart 24: pods for each role, with a server.properties.
 
 
@@ -390,6 +410,23 @@ def _client_users(values: ChartValues) -> list[str]:
     if not field.is_known or isinstance(field.node, Scalar):
         return [_UNKNOWN_USER]
     return [item.word or _UNKNOWN_USER for item in field.items()]
+
+
+def generated_users(values: ChartValues, *, has_roles: bool) -> Value[tuple[str, ...]]:
+    """Return the clients whose passwords are neither in the values nor in an existing Secret.
+
+    Source: templates/secrets.yaml, or jaas-secret.yaml before chart 24.
+    """
+    keys = _CLIENT_KEYS if has_roles else _LEGACY_CLIENT_KEYS
+    users = values.field(keys.users)
+    for field in map(values.field, (keys.passwords, keys.secret)):
+        if field.is_filled or field.word or field.reason:
+            return absent(field.place)
+    if users.is_absent:
+        return known((keys.default_user,), users.place)
+    if users.is_open or not users.is_filled:
+        return absent(users.place)
+    return known(tuple(item.word or _UNKNOWN_USER for item in users.items()), users.place)
 
 
 def _paths(values: ChartValues, role: str, *names: str) -> list[str]:

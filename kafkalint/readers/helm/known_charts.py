@@ -75,6 +75,7 @@ def cluster(values: ChartValues) -> Cluster | None:
         bitnami.other_images(values, nodes) if is_bitnami else {},
         bitnami.ignored_client_auth(values) if has_roles else {},
         tuple(bitnami_failures.unbound_ports(values, nodes[0])) if is_bitnami else (),
+        bitnami.generated_users(values, has_roles=has_roles) if is_bitnami else absent(),
     )
     built = Cluster(
         "kafka",
