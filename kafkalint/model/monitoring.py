@@ -57,8 +57,8 @@ class Observer(Part):
 
     @property
     def is_omitted(self) -> bool:
-        """Whether a kustomization leaves it out."""
-        return self.unknown_cluster_reason.key == "monitoring.omitted"
+        """Whether a kustomization, Flux or Argo CD leaves it out."""
+        return self.unknown_cluster_reason.key in ("monitoring.omitted", "monitoring.not-applied")
 
 
 class Alert(Observer):

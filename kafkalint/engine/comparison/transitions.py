@@ -11,6 +11,7 @@ from kafkalint.core.notices import NO_CLUSTER
 from kafkalint.core.values import Origin
 from kafkalint.engine.comparison import Comparison, is_switched_off, pairing
 from kafkalint.engine.comparison.coverage import unchecked_input
+from kafkalint.engine.comparison.pruning import departures, is_pruned
 from kafkalint.engine.comparison.takeovers import takeovers_by_cluster
 from kafkalint.engine.findings import Environment
 from kafkalint.model import Acl, Cluster, DeclaredResource, Node, Topic, Transition
@@ -48,7 +49,7 @@ def cluster_changes(
     takeovers = takeovers_by_cluster(comparison)
     for base, successor in _successions(comparison):
         head = successor
-        if successor and is_switched_off(base, successor):
+        if successor and (is_switched_off(base, successor) or is_pruned(base, successor)):
             head = None
         if not _has_transition(comparison, base, head):
             continue
@@ -57,7 +58,9 @@ def cluster_changes(
             environment = comparison.head.environment_of(head)
         unread_edits: tuple[Origin, ...] = ()
         if head and environment.is_production:
-            unread_edits = tuple(sorted({*unaccounted(base), *unaccounted(head)}, key=str))
+            departed = map(Origin, departures(base, head).other_files)
+            edits = {*unaccounted(base), *unaccounted(head), *departed}
+            unread_edits = tuple(sorted(edits, key=str))
         is_reached = bool(unread_edits) or base in takeovers
         if head and not is_reached and not _may_differ(comparison, base, head):
             continue
@@ -73,8 +76,8 @@ def cluster_changes(
             transition,
             must_keep_storage=_must_keep_storage(comparison, base, head, others),
             is_disabled=head is None and _is_disabled(comparison, base, successor),
-            adopted_topics=tuple(_adopted_topics(comparison, adopters)),
-            adopted_resources=frozenset(_adopted_resources(comparison, adopters)),
+            adopted_topics=tuple(_adopted_topics(comparison, base, adopters)),
+            adopted_resources=frozenset(_adopted_resources(comparison, base, adopters)),
             base_state=comparison.deployment(base).state,
             head_state=comparison.deployment(head).state if head else "not-deployed",
             is_between_revisions=True,
@@ -189,7 +192,8 @@ def _applied_parts(comparison: Comparison, base: Cluster, head: Cluster) -> Clus
         dropped.update(deployment.undeployed_files)
     has_unit = head.unit is not None or _is_unlisted(head, base)
     unlisted = _unlisted_files(base, head) if has_unit else set()
-    if not dropped and not unlisted:
+    pruned = departures(base, head).pruned
+    if not dropped and not unlisted and not pruned:
         return head
     # What such a file already had is treated as in the base.
     loose_paths = {manifest.root.path for manifest in _manifests(base) if not manifest.unit}
@@ -198,7 +202,9 @@ def _applied_parts(comparison: Comparison, base: Cluster, head: Cluster) -> Clus
 
     def is_applied(part: Part | DeclaredResource) -> bool:
         path = part.anchor.path
-        return path not in dropped and (path not in unlisted or (path, part.name) in loose)
+        if path in dropped or part in pruned:
+            return False
+        return path not in unlisted or (path, part.name) in loose
 
     return _with_parts(head, is_kept=is_applied)
 
@@ -313,24 +319,26 @@ def _is_unlisted(other: Cluster, base: Cluster) -> bool:
     return False
 
 
-def _adopted_topics(comparison: Comparison, adopters: Sequence[Cluster]) -> Iterator[Topic]:
+def _adopted_topics(
+    comparison: Comparison, base: Cluster, adopters: Sequence[Cluster]
+) -> Iterator[Topic]:
     for other in adopters:
         former = comparison.base_of(other)
         deployed = former.declared_topics if former else ()
         existing = {(topic.name, topic.declared_as) for topic in deployed}
-        missing = comparison.deployment(other).missing_parts
+        missing = comparison.deployment(other).missing_parts | departures(base, other).pruned
         for topic in other.declared_topics:
             if (topic.name, topic.declared_as) not in existing and topic not in missing:
                 yield topic
 
 
 def _adopted_resources(
-    comparison: Comparison, adopters: Sequence[Cluster]
+    comparison: Comparison, base: Cluster, adopters: Sequence[Cluster]
 ) -> Iterator[DeclaredResource]:
     for other in adopters:
         former = comparison.base_of(other)
         existing = {resource.name for resource in former.resources} if former else set()
-        missing = comparison.deployment(other).missing_parts
+        missing = comparison.deployment(other).missing_parts | departures(base, other).pruned
         for resource in other.resources:
             if resource.name not in existing and resource not in missing:
                 yield resource

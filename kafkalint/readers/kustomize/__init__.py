@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from kafkalint.core import paths
 from kafkalint.core.notices import Notice
+from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.model import Cluster, Unit, platform_of
 from kafkalint.model.inputs import Inventory
 from kafkalint.readers.interface import Rendering
@@ -61,6 +62,13 @@ class Overlays(Rendering):
         """Return the namespace to which Argo CD applies an overlay or a plain manifest, or ""."""
         namespaces = {source.default_namespace for source in self._sources(path, unit)}
         return namespaces.pop() if len(namespaces) == 1 else ""
+
+    def omission_reason(self, path: str, unit: Unit | None) -> Reason:
+        """Return why the source around an overlay or a plain manifest does not apply it, if so."""
+        is_rendered = unit is not None and unit not in self.builds
+        if self.applications is None or is_rendered or "/templates/" in f"/{path}":
+            return NO_REASON
+        return self.applications.omission_reason(path, unit)
 
     def _sources(self, path: str, unit: Unit | None) -> Sequence[Source]:
         """Return the sources that apply an overlay or a plain manifest."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from fnmatch import fnmatchcase
@@ -12,6 +12,8 @@ from functools import cache
 from kafkalint.core import paths as local_paths
 from kafkalint.core.limits import Budget, BudgetExceeded
 from kafkalint.core.paths import directory_of
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Cluster, Unit
 from kafkalint.model.inputs import Caveat, Destination, GitOps
@@ -23,8 +25,11 @@ from kafkalint.readers.kustomize.sources import Source, argo_sources, has_parame
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, has_source_path, is_kustomization
 from kafkalint.syntax.placeholders import placeholder
+from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.discovery import ClaimedFile
+
+_KIND = regex(r"(?m)^kind:")
 
 
 def may_have_source(file: ClaimedFile) -> bool:
@@ -51,7 +56,9 @@ class Applications:
         """Take the sources from which units were built, and those that builds produced."""
         self._workspace = workspace
         self._files = list(filter(may_have_source, files))
+        self._candidates = cache(lambda directory: list(self._sources_near(directory)))
         self._omissions = Omissions(files, selection, workspace, self._candidates)
+        self.ignores = self._omissions.ignores
         self._is_omitted = cache(self._omits)
         self._built = built
         self._rendered = rendered
@@ -126,6 +133,25 @@ class Applications:
             return [self._built[entry]]
         return self._omissions.owners(entry.path)
 
+    def sources_around(self, files: Iterable[str]) -> Iterator[Source]:
+        """Yield the deployed sources with a known path that may be that of a parent of a file."""
+        if not self._files:
+            return
+        for directory in dict.fromkeys(map(directory_of, files)):
+            for source in self._candidates(directory):
+                is_known = not has_parameter(source.path) and not source.is_conditional
+                if is_known and not self._omissions.is_omitted(source.spec.path):
+                    yield source
+
+    def omission_reason(self, path: str, unit: Unit | None) -> Reason:
+        """Return why the source around a manifest or its overlay does not apply it, if so."""
+        if not self._files or unit in self._built:
+            return NO_REASON
+        source = self._omissions.skipping_source(unit.path if unit else path)
+        if source is None or not file_search.mentions(path, _is_manifest, self._workspace):
+            return NO_REASON
+        return phrase("monitoring.not-applied", source=source.identity.label, path=path)
+
     def destinations(self, sources: Sequence[Source]) -> Iterator[Destination]:
         """Yield the destinations of the sources that are deployed in this form."""
         rendered_origins = {source.spec.origin for source in self._rendered}
@@ -154,7 +180,7 @@ class Applications:
             path = local_paths.parent(path)
         return local_paths.normalize(path)
 
-    def _candidates(self, directory: str) -> Iterator[Source]:
+    def _sources_near(self, directory: str) -> Iterator[Source]:
         yield from self._rendered
         is_root = self._is_root(directory)
         ancestors = [
@@ -263,6 +289,10 @@ class Applications:
         """Return the resources of a file, or the literal parts of those in a template."""
         text = read_or_none(self._workspace, file.path)
         return objects.read(text) if text else objects.Manifest([], [])
+
+
+def _is_manifest(text: str) -> bool:
+    return _KIND.search(text) is not None
 
 
 def _mentions(file: ClaimedFile, path: str) -> bool:

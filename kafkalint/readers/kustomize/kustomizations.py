@@ -13,6 +13,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.readers.kustomize import transformers
+from kafkalint.readers.kustomize.ignored_files import IgnoredFiles
 from kafkalint.readers.kustomize.resources import items, mapping, sequence, string, with_field
 from kafkalint.readers.kustomize.sources import Source
 from kafkalint.syntax import yaml
@@ -74,6 +75,7 @@ class Loader:
         self.kustomization = cache(self._kustomization)
         self.documents = cache(self._documents)
         self.bases = cache(self._bases)
+        self.ignores = IgnoredFiles(workspace).ignores
         self._files = cache(lambda directory: frozenset(workspace.list(directory)))
 
     def is_file(self, path: str) -> bool:
@@ -143,9 +145,8 @@ def of_source(source: Source, loader: Loader) -> Kustomization | None:
         if local_paths.is_absolute(parent) and not local_paths.is_within(parent, repository):
             continue
         directory = posixpath.normpath(posixpath.join(parent, path))
-        if names := [
-            local_paths.relative(name, directory) for name in _contents(directory, loader)
-        ]:
+        contents = _contents(directory, source, loader)
+        if names := [local_paths.relative(name, directory) for name in contents]:
             root = mapping(spec, source.changes)
             root = with_field(root, "namespace", spec.get("targetNamespace"))
             resources = sequence(spec, (string(name, spec) for name in names))
@@ -153,14 +154,16 @@ def of_source(source: Source, loader: Loader) -> Kustomization | None:
     return None
 
 
-def _contents(top: str, loader: Loader) -> Iterator[str]:
+def _contents(top: str, source: Source, loader: Loader) -> Iterator[str]:
     """Yield the manifests below a directory, and the directories that have a kustomization."""
     directories = [top]
     workspace = loader.workspace
     for directory in directories:
-        if loader.kustomization(directory):
-            yield directory
+        if kustomization := loader.kustomization(directory):
+            if not loader.ignores(source, kustomization.root.path):
+                yield directory
             continue
-        yield from (path for path in workspace.list(directory) if path.endswith((".yaml", ".yml")))
+        manifests = (path for path in workspace.list(directory) if path.endswith((".yaml", ".yml")))
+        yield from (path for path in manifests if not loader.ignores(source, path))
         if len(directories) < _MAX_DIRECTORIES:
             directories += workspace.directories(directory)

@@ -16,7 +16,8 @@ from kafkalint.core import paths
 from kafkalint.core.paths import directory_of
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Selection
-from kafkalint.readers.kustomize.sources import Source
+from kafkalint.readers.kustomize.ignored_files import IgnoredFiles
+from kafkalint.readers.kustomize.sources import Source, has_parameter
 from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.manifest_files import ARGO_API, FLUX_API, is_kustomization
 from kafkalint.workspace.access import Workspace, read_or_none
@@ -44,6 +45,7 @@ class Omissions:
         self._selection = selection
         self._workspace = workspace
         self._sources_near = sources_near
+        self.ignores = IgnoredFiles(workspace).ignores
         self._documents = cache(self._parse)
         self._users = cache(self._find_users)
         self._direct_sources = cache(self._find_direct_sources)
@@ -73,6 +75,18 @@ class Omissions:
             entries += [lister for lister in listers if lister not in entries]
             sources += self._direct_sources(current)
         return [source for source in sources if not self.is_omitted(source.spec.path)]
+
+    def skipping_source(self, entry: str) -> Source | None:
+        """Return a source with a manifest or an overlay below its path, if none applies that."""
+        for parent in paths.parents(entry):
+            if parent in self._kustomizations:
+                return None  # That decides what is applied.
+            for source in self._sources_near(parent):
+                # The root, or a path with a parameter, may be that of another repository.
+                is_literal = source.path != "." and not has_parameter(source.path)
+                if is_literal and source.names(parent) and not self._users(entry):
+                    return None if self.is_omitted(source.spec.path) else source
+        return None
 
     def _deployers(self, path: str, unit: Unit | None) -> list[str]:
         if unit is None:
@@ -112,7 +126,15 @@ class Omissions:
         if not is_directory and directory in self._kustomizations:
             return []  # A source applies only what that kustomization lists.
         others = (source for source in self._sources_near(directory) if source.spec.path != entry)
-        return [source for source in others if self._applies(source, directory)]
+        sources = [source for source in others if self._applies(source, directory)]
+        if not is_directory:
+            return [source for source in sources if not self._leaves_out(source, entry)]
+        if file := self._kustomizations.get(entry):
+            return [source for source in sources if not self.ignores(source, file.path)]
+        return sources
+
+    def _leaves_out(self, source: Source, path: str) -> bool:
+        return source.filters_out(path) or self.ignores(source, path)
 
     def _applies(self, source: Source, directory: str) -> bool:
         if self._names(source, directory) or source.has_component(directory):

@@ -141,11 +141,21 @@ class Source:
             yield Caveat("kustomize", options.origin)
 
     def rejecting_filter(self, path: str) -> Caveat | None:
-        """Return the `directory.include` or `exclude` that may leave out a file below its path.
+        """Return the `directory.include` or `exclude` that may leave out a file below its path."""
+        return next((caveat for caveat, _ in self._rejections(path)), None)
+
+    def filters_out(self, path: str) -> bool:
+        """Return whether `directory.include` or `exclude` is known to leave out a file."""
+        return any(is_certain for _, is_certain in self._rejections(path))
+
+    def _rejections(self, path: str) -> Iterator[tuple[Caveat, bool]]:
+        """Yield the filters that may leave out a file, and whether each certainly does.
 
         A pattern matches the relative path, and its `*` also matches slashes
         (`getPotentiallyValidManifestFile` in Argo CD's repository server).
         """
+        if "directory" not in self.spec:
+            return
         directory = next(filter(self.names, paths.parents(path)), ".")
         name = paths.relative(path, directory)
         for key, must_match in (("exclude", False), ("include", True)):
@@ -155,8 +165,7 @@ class Source:
             text = self.spec.word("directory", key)
             patterns = alternatives(text) if text and not has_parameter(text) else None
             if patterns is None or any(fnmatchcase(name, item) for item in patterns) != must_match:
-                return Caveat(f"directory.{key}", entry.origin)
-        return None
+                yield Caveat(f"directory.{key}", entry.origin), patterns is not None
 
 
 def _may_be(path: str, directory: str) -> bool:
