@@ -60,7 +60,7 @@ problems:
     message: The number of users changes, so the chart generates a new password for every user.
     outcome: replaces the passwords of all clients
     fix: >-
-      First copy the current passwords to a Secret that you manage, and refer to it in
+      First copy the current passwords to your own Secret, and name it in
       `sasl.existingSecret` (`auth.sasl.jaas.existingSecret` before chart 24).
   authentication-changed:
     title: Authentication type of a user changes
