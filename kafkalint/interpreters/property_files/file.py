@@ -58,6 +58,7 @@ class PropertyFile:
     installed_scripts: dict[str, Script] = field(default_factory=dict)  # by file name
     container_node: Node | None = None  # that of the container which reads it on its host
     target: str = ""  # where a task installs it
+    is_loose: bool = False  # that task takes it from outside `files` and `templates`
     notifies: tuple[str, ...] = ()  # the handlers of that task
     included: tuple[str, ...] = ()  # the templates that it includes
     notices: tuple[Notice, ...] = ()  # on the settings that rendering loses
@@ -82,7 +83,8 @@ class PropertyFile:
     @property
     def is_deployed_by_tool(self) -> bool:
         """Whether a tool renders or copies it, and so deploys no file that is added beside it."""
-        is_installed = bool(self.target) or _IN_ROLE.search(self.path) is not None
+        has_target = bool(self.target) and not self.is_loose  # `find_playbook` covers those.
+        is_installed = has_target or _IN_ROLE.search(self.path) is not None
         return is_installed or self.is_rendered or bool(self.passed_variables)
 
     def text(self, key: str) -> str:

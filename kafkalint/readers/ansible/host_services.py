@@ -134,10 +134,8 @@ class RoleServices:
             if installation is None:
                 continue
             services += _attach(file, installation, self._host_files)
-            if (
-                not _is_in_project(file)
-                and not unit_of(installation.files, file.installed_path).lines
-            ):
+            file.is_loose = not _is_in_project(file)
+            if file.is_loose and not unit_of(installation.files, file.installed_path).lines:
                 file.service_files = None  # The play may only update what is set up elsewhere.
             if not _is_broker(file):
                 continue

@@ -416,8 +416,9 @@ def test_zookeeper_with_an_unknown_image_needs_a_volume(
         ("copy: {src: nginx.conf, dest: /etc/nginx}  # not server.properties", True),
     ],
 )
+@pytest.mark.parametrize("path", ["ops/site.yml", "kafka/site.yml"])
 def test_file_that_a_playbook_installs_is_not_secured(
-    cli: Cli, task: str, is_secured: bool
+    cli: Cli, task: str, is_secured: bool, path: str
 ) -> None:
     settings = (
         "process.roles=broker,controller\nnode.id=1\ncontroller.listener.names=CONTROLLER\n"
@@ -426,13 +427,13 @@ def test_file_that_a_playbook_installs_is_not_secured(
     )
     playbook = f"- hosts: kafka\n  tasks:\n    - {task}\n"
 
-    write(Path(), {"kafka/server.properties": settings, "ops/site.yml": playbook})
+    write(Path(), {"kafka/server.properties": settings, path: playbook})
     commit()
 
     result = cli(*FIX, "kafka")
 
     assert ("ssl.keystore.location" in Path("kafka/server.properties").read_text()) == is_secured
-    assert ("ops/site.yml" in result.stderr) != is_secured
+    assert (path in result.stderr) != is_secured
 
 
 @pytest.mark.parametrize("options", ["--select=monitoring", "--new"])
