@@ -137,6 +137,7 @@ class Platform(NamedTuple):
     not_emitted: frozenset[str] = frozenset()  # metrics of a sister platform that it lacks
     own_metrics: frozenset[str] = frozenset()
     topic_keys: frozenset[str] = frozenset()  # that a topic may set; () where all
+    topic_defaults: Mapping[str, str] = _NOTHING  # those that no setting of a cluster changes
     topic_ranges: Mapping[str, tuple[int | None, int | None]] = _NOTHING  # least, greatest
 
     @property
@@ -217,6 +218,11 @@ def settings(
         values[key] = _by_zones(known, key, by_number, zones, *origins)
     values.update(fixed_settings(known, *origins))
     return values
+
+
+def topic_defaults(known: Platform, *origins: Origin) -> dict[str, Value[str]]:
+    """Return the platform's defaults for the settings of a topic, each at `origins`."""
+    return {key: _default(known, key, text, *origins) for key, text in known.topic_defaults.items()}
 
 
 def fixed_settings(known: Platform, *origins: Origin) -> dict[str, Value[str]]:

@@ -55,7 +55,7 @@ class Topic(Part):
     kind: TopicKind = "declared"
     placement: Value[tuple[Partition, ...]] = absent()  # live clusters only
     newest: Value[float] = absent()
-    defaults: Mapping[str, Value[str]] | None = None  # reported by a live broker for unset keys
+    defaults: Mapping[str, Value[str]] | None = None  # of a live broker or a managed service
     provisioned: Provisioned | None = None
     unnamed: Reason = (
         NO_REASON  # why its name is not known; `name` is then what its source calls it

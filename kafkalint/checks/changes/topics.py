@@ -406,7 +406,8 @@ def _topic_change(inherited: _Change, old: Topic, new: Topic) -> _Change:
 
 
 def _topic_value(topic: Topic, key: str, inherited: Value[object]) -> Value[object]:
-    if key in topic.settings or topic.incomplete_reason:
+    has_service_default = topic.provisioned is not None and key in (topic.defaults or {})
+    if key in topic.settings or topic.incomplete_reason or has_service_default:
         return topic_setting(topic, key)
     return inherited
 

@@ -351,7 +351,8 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
             phrase("unknown.not-set-here", key=key, reason=topic.incomplete_reason), topic.anchor
         )
     inherited = _inherited_setting(topic.cluster, key)
-    is_observed = inherited.is_known and not _has_brokers_from_files(topic.cluster)
+    is_declared = topic.provisioned is not None or _has_brokers_from_files(topic.cluster)
+    is_observed = inherited.is_known and not is_declared
     if not is_observed and topic.defaults is not None and key in topic.defaults:
         return kafka_settings.parse(key, topic.defaults[key], "topic")
     return inherited

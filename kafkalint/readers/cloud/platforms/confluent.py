@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from kafkalint.core.phrases import phrase
+from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, of_type
 from kafkalint.interpreters.stacks.typed_arguments import belongs_to, integer, name, paths, text
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import PlatformName
-from kafkalint.model import Cluster, Gaps, RelatedService
+from kafkalint.model import Cluster, Gaps, RelatedService, Topic
 from kafkalint.model.managed import Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 
@@ -42,6 +44,8 @@ _SECRET_ARGUMENTS: dict[str, list[tuple[str, ...]]] = {
 _SERVICE: PlatformName = "confluent-cloud"
 _CLUSTERS = platforms.platform(_SERVICE).cluster_types
 TYPES = frozenset({*_CLUSTERS, "provider.confluent", *_NAMED_BY, *_SECRET_ARGUMENTS})
+_DEFAULT_PARTITIONS = 6
+"""The provider plans this count for an existing topic too (resource_kafka_topic.go)."""
 _TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")
 _ZONES = {"SINGLE_ZONE": 1, "LOW": 1, "MULTI_ZONE": 3, "HIGH": 3}
 _ALWAYS_PUBLIC = ("basic", "standard")
@@ -159,18 +163,25 @@ def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
 
 def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
     """Return the topics and ACLs among the parts of a cluster."""
-    topics = (
-        _kafka.topic(
-            topic,
-            topic.value("topic_name"),
-            topic.value("partitions_count"),
-            known(3, topic.anchor),
-            topic.value("config"),
-        )
-        for topic in of_type(parts, "confluent_kafka_topic")
-    )
+    topics = map(_topic, of_type(parts, "confluent_kafka_topic"))
     acls = (_kafka.acl(acl, *map(acl.value, _ACL)) for acl in of_type(parts, "confluent_kafka_acl"))
     return {"declared_topics": tuple(topics), "acls": tuple(acls)}
+
+
+def _topic(resource: Resource) -> Topic:
+    platform = platforms.platform(_SERVICE)
+    partitions = resource.value("partitions_count")
+    if partitions.is_absent:
+        reason = defaults_to(platform.title, f"partitions_count={_DEFAULT_PARTITIONS}")
+        partitions = _kafka.by_platform(_DEFAULT_PARTITIONS, reason, resource.anchor)
+    topic = _kafka.topic(
+        resource,
+        resource.value("topic_name"),
+        partitions,
+        known(3, resource.anchor),
+        resource.value("config"),
+    )
+    return replace(topic, defaults=platforms.topic_defaults(platform, resource.anchor))
 
 
 def _secret_holders(parts: list[Resource]) -> Iterator[RelatedService]:
