@@ -49,6 +49,9 @@ aws_msk_serverless_cluster:
     cluster_name: *names
     vpc_config.subnet_ids: *subnet_lists
     vpc_config.security_group_ids: *group_lists
+aws_msk_configuration:
+  arguments: {name: orders, server_properties: num.partitions=6}
+  values: {name: *names, kafka_versions: [[3.8.x], [3.9.x]]}
 aws_instance:
   arguments: {ami: ami-1, instance_type: m7i.large}
   blocks:

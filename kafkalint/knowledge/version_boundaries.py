@@ -55,6 +55,11 @@ class VersionRange:
                 newest = min(newest, (*numbers, *cls.newest)[:3])
         return cls(oldest, newest)
 
+    @property
+    def majors(self) -> tuple[int, int]:
+        """The oldest and the newest major version."""
+        return self.oldest[0], self.newest[0]
+
     def meets(self, constraint: str) -> bool:
         """Return whether every version in the range meets a constraint."""
         allowed = self.parse(constraint)

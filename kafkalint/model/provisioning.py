@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import field
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
@@ -29,6 +29,8 @@ REFERENCE = "ref:"
 """The prefix of an item that is the address of another resource."""
 VOLUME_ATTACHMENTS = "volume_attachments"
 """The path under which a machine has its attachments, although they are separate resources."""
+TRIGGERS = "replace_triggered_by"
+"""The path under which a resource has the arguments of others that replace it."""
 _INSTANCE_KEY = regex(r'\[(?:"[^"]*"|[^\[\]]*)\]')
 
 
@@ -45,6 +47,25 @@ def is_within(address: str, parent: str) -> bool:
 def is_ignored(path: str, ignored: Iterable[str]) -> bool:
     """Return whether the entries of `ignore_changes`, which may be "all", cover an argument."""
     return any(parent == "all" or is_within(path, parent) for parent in ignored)
+
+
+class Lifecycle(NamedTuple):
+    """How Terraform deletes the instances of a resource block.
+
+    Attributes:
+        forgets: Whether it only removes them from the state, as `destroy = false` asks.
+        creates_first: Whether it deletes them last, as `create_before_destroy` asks.
+    """
+
+    forgets: bool = False
+    creates_first: bool = False
+
+
+class Trigger(NamedTuple):
+    """An item of `replace_triggered_by`. The attribute is "" for the whole resource."""
+
+    address: str
+    attribute: str
 
 
 class StackState(Record):
@@ -69,6 +90,9 @@ class StackState(Record):
             patterns in which `*` stands for any text.
         files: All files that its tool loads, including those without a part of the cluster.
         backend: Where its state is stored; None unless the files show the whole location.
+        lifecycles: Those of all resource blocks of Terraform, by address without instance keys.
+        required_providers: The constraints on the version of each Terraform provider, by name.
+        locked_providers: The version of each in the lock file.
     """
 
     tool: Literal[ProvisioningTool, ""] = ""
@@ -86,6 +110,9 @@ class StackState(Record):
     computed_paths: frozenset[str] = frozenset()
     files: frozenset[str] = frozenset()
     backend: DeploymentTarget | None = None
+    lifecycles: Mapping[str, Lifecycle] = field(default_factory=dict)
+    required_providers: Mapping[str, tuple[Value[str], ...]] = field(default_factory=dict)
+    locked_providers: Mapping[str, Value[str]] = field(default_factory=dict)
 
     @property
     def id(self) -> str:
@@ -112,13 +139,19 @@ class StackState(Record):
         # An unknown directory may be the current one.
         return any(fnmatchcase(path, pattern.replace("*/", "*")) for pattern in self.computed_paths)
 
+    def lifecycle(self, address: str) -> Lifecycle:
+        """Return the lifecycle of the block of a resource."""
+        return self.lifecycles.get(without_keys(address), Lifecycle())
+
     def releases(self, address: str) -> bool:
         """Return whether a deployed resource outlives the removal of its declaration."""
         resource = without_keys(address)
         for parent in self.released:
             if is_within(address, parent) or is_within(resource, parent):
                 return True
-        return False
+        destination = self.destination(address)
+        is_declared = destination in self.anchors or f"{destination}[0]" in self.anchors
+        return self.lifecycle(destination).forgets and not is_declared
 
 
 def _first_applicable_move(address: str, moves: list[tuple[str, str]]) -> tuple[str, str] | None:
@@ -147,6 +180,7 @@ class Provisioned(Record):
         fingerprints: All arguments by path, for the resources of an `Infrastructure`.
         dependencies: The addresses to which those arguments refer that can replace it, by path.
         is_uncertain: Whether an unknown condition, `count` or `for_each` decides if it exists.
+        triggers: The resources whose changes replace it.
     """
 
     stack: StackState
@@ -160,6 +194,7 @@ class Provisioned(Record):
     dependencies: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     region: Value[str] = absent()
     is_uncertain: bool = False
+    triggers: tuple[Trigger, ...] = ()
 
     @property
     def behaviours(self) -> list[UpdateBehaviour]:

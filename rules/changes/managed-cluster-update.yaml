@@ -34,11 +34,13 @@ problems:
     fix: Raise the revision in the same change, or refer to the configuration's latest revision.
   configuration-replaced:
     title: MSK configuration in use cannot be replaced
-    message: The new kafka_versions replaces the MSK configuration, but its name stays the same.
+    possible: is_possible
+    message: The new value of {argument} replaces the MSK configuration while the cluster uses it.
     why: MSK neither deletes a configuration that a cluster uses, nor creates a second one with its name.
     outcome: fails to replace the configuration
     fix: >-
-      Give the configuration a new name, and set `create_before_destroy` in its `lifecycle` block.
+      Add a configuration with a new name, and delete the old one in a later change. Or rename it
+      with Terraform's `create_before_destroy`.
   access-closed:
     title: Change closes an endpoint that clients use
     effect: stops-clients
@@ -101,10 +103,10 @@ ko:
       fix: 같은 변경에서 리비전을 올리거나 구성의 최신 리비전을 참조합니다.
     configuration-replaced:
       title: 사용 중인 MSK 구성은 교체할 수 없습니다
-      message: kafka_versions 변경으로 MSK 구성이 교체되지만 이름은 그대로입니다.
+      message: "{argument} 변경으로 클러스터가 사용 중인 MSK 구성이 교체됩니다."
       why: MSK는 클러스터가 사용 중인 구성을 삭제하지 않고, 같은 이름의 구성도 만들지 않습니다.
       outcome: 구성 교체 실패
-      fix: 구성에 새 이름을 붙이고 `lifecycle` 블록에 `create_before_destroy`를 설정합니다.
+      fix: 새 이름의 구성을 추가하고 이전 구성은 이후 변경에서 삭제합니다. 또는 Terraform의 `create_before_destroy`를 설정하고 이름을 바꿉니다.
     access-closed:
       title: 클라이언트가 쓰는 엔드포인트가 닫힙니다
       message: "{item} 값이 기존 값({before})에서 새 값({after})으로 바뀝니다."
@@ -271,6 +273,7 @@ examples:
         }
         resource "aws_msk_configuration" "orders" {
           name = "orders-38"
+          lifecycle { create_before_destroy = true }
           kafka_versions = ["3.8.x"]
         }
   - bad: main.tf

@@ -66,13 +66,13 @@ problems:
     outcome: fails to replace {kind + ' ' + item}
     fix: *move
   argument:
-    title: Changed argument replaces the cluster
-    message: The change to {arguments} replaces cluster {item}.
+    title: Changed argument replaces a cluster or topic
+    message: The change to {arguments} replaces {kind + ' ' + item}.
   may-replace:
-    title: Changed argument can replace the cluster
+    title: Changed argument can replace a cluster or topic
     possible: "true"
-    message: The change to {arguments} can replace cluster {item}, depending on the resulting value.
-    outcome: can replace cluster {item} by changing {arguments}
+    message: The change to {located_arguments} can replace {kind + ' ' + item}, depending on the resulting value.
+    outcome: can replace {kind + ' ' + item} by changing {located_arguments}
     fix: &check-plan Run `{command}`, and check that it replaces nothing.
   may-be-refused:
     title: Changed argument can replace a protected resource
@@ -80,9 +80,9 @@ problems:
     severity: {production: high, test: medium, development: "off"}
     effect: refused
     possible: "true"
-    message: The change to {arguments} can require replacing {address}, which is protected from deletion.
+    message: The change to {located_arguments} can require replacing {address}, which is protected from deletion.
     why: The deployment fails, which also blocks later changes to the stack.
-    outcome: fails to replace cluster {item} if the value of {arguments} changes
+    outcome: fails to replace {kind + ' ' + item} if the value of {located_arguments} changes
     fix: *check-plan
   argument-unchecked:
     title: Changed argument is not checked
@@ -236,18 +236,18 @@ ko:
       outcome: "{kind + ' ' + item} 교체 실패"
       fix: *move-ko
     argument:
-      title: 인수 변경으로 클러스터가 교체됩니다
-      message: "{arguments} 변경으로 {item} 클러스터가 교체됩니다."
+      title: 인수 변경으로 클러스터나 토픽이 교체됩니다
+      message: "{arguments} 변경으로 {kind + ' ' + item} 리소스가 교체됩니다."
     may-replace:
-      title: 인수 변경으로 클러스터가 교체될 수 있습니다
-      message: "{arguments} 변경의 결과 값에 따라 {item} 클러스터가 교체될 수 있습니다."
-      outcome: "{arguments} 변경으로 {item} 클러스터 교체 가능"
+      title: 인수 변경으로 클러스터나 토픽이 교체될 수 있습니다
+      message: "{located_arguments} 변경의 결과 값에 따라 {kind + ' ' + item} 리소스가 교체될 수 있습니다."
+      outcome: "{located_arguments} 변경으로 {kind + ' ' + item} 교체 가능"
       fix: &check-plan-ko "`{command}` 명령을 실행하여 교체되는 리소스가 없는지 확인합니다."
     may-be-refused:
       title: 인수 변경으로 보호된 리소스의 교체가 필요할 수 있습니다
-      message: "{arguments} 변경으로 삭제가 방지된 {address} 리소스를 교체해야 할 수 있습니다."
+      message: "{located_arguments} 변경으로 삭제가 방지된 {address} 리소스를 교체해야 할 수 있습니다."
       why: 배포가 실패하고 스택의 이후 변경도 막힙니다.
-      outcome: "{arguments} 값이 바뀌면 {item} 클러스터 교체 실패"
+      outcome: "{located_arguments} 값이 바뀌면 {kind + ' ' + item} 교체 실패"
       fix: *check-plan-ko
     argument-unchecked:
       title: 변경된 인수를 검사하지 못했습니다

@@ -9,7 +9,13 @@ from kafkalint.knowledge.resource_updates import UpdateBehaviour
 from kafkalint.model import Acl, Cluster, Topic, Transition
 from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import is_kraft, kafka_version
-from kafkalint.model.provisioning import REFERENCE, UNRESOLVED, Provisioned, StackState
+from kafkalint.model.provisioning import (
+    REFERENCE,
+    UNRESOLVED,
+    Provisioned,
+    StackState,
+    without_keys,
+)
 
 
 class Update(NamedTuple):
@@ -37,6 +43,20 @@ def is_released(transition: Transition, part: Cluster | Topic | Acl) -> bool:
         return False
     stack = new_stack(transition, deployed)
     return "retain" in deployed.guards or (stack is not None and stack.releases(deployed.address))
+
+
+def is_deletion_uncertain(transition: Transition, part: Cluster | Topic) -> bool:
+    """Return whether a removed part may never have existed, or may outlive its block.
+
+    OpenTofu stores `destroy = false` in the state ("Resource Behavior" in its documentation),
+    whereas Terraform reads it only from a block that remains (node_resource_plan_orphan.go).
+    """
+    if (deployed := part.provisioned) is None:
+        return False
+    stack = new_stack(transition, deployed)
+    has_block = stack is not None and without_keys(deployed.address) in stack.lifecycles
+    may_be_forgotten = deployed.stack.lifecycle(deployed.address).forgets and not has_block
+    return deployed.is_uncertain or may_be_forgotten
 
 
 @once

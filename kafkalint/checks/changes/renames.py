@@ -15,7 +15,13 @@ from kafkalint.checks.changes.provisioning import updates
 from kafkalint.checks.changes.replacing_inputs import LOOKUP_TYPES
 from kafkalint.model import Transition
 from kafkalint.model.facts import once
-from kafkalint.model.provisioning import Infrastructure, Provisioned, StackState, is_within
+from kafkalint.model.provisioning import (
+    TRIGGERS,
+    Infrastructure,
+    Provisioned,
+    StackState,
+    is_within,
+)
 
 
 @once
@@ -88,6 +94,8 @@ def _can_move(versions: Versions, stack: StackState) -> bool:
 
 
 def _is_unchanged(versions: Versions, path: str, stack: StackState) -> bool:
+    if path == TRIGGERS:
+        return False
     old, new = versions
     row = new.behaviour(path)
     return comparable(old, path, row, stack) == comparable(new, path, row, stack)

@@ -17,7 +17,7 @@ from kafkalint.checks.changes.arguments import (
     storage_addresses,
 )
 from kafkalint.model import Transition
-from kafkalint.model.provisioning import Provisioned, is_within
+from kafkalint.model.provisioning import TRIGGERS, Provisioned, is_within
 
 LOOKUP_TYPES = frozenset({"data", "dependency", "pulumi:pulumi:StackReference"})
 """Terraform's data sources, and the remote state of Terragrunt and Pulumi."""
@@ -62,7 +62,8 @@ def replacing_inputs(transition: Transition) -> dict[tuple[str, str], str]:
 def _used_paths(versions: Versions, argument: str) -> list[str]:
     if argument:
         return [argument]
-    return [path for path in versions.paths if _determines_identity(versions.new, path)]
+    paths = [path for path in versions.paths if _determines_identity(versions.new, path)]
+    return [*paths, TRIGGERS]
 
 
 def _determines_identity(resource: Provisioned, path: str) -> bool:

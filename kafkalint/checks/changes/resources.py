@@ -12,15 +12,17 @@ from kafkalint.checks.changes.arguments import (
     unreported_arguments,
 )
 from kafkalint.checks.changes.branches import edited_branches
+from kafkalint.checks.changes.configurations import refused_configuration
 from kafkalint.checks.changes.provisioning import Update, new_stack, updates
 from kafkalint.checks.changes.renames import missing_moves
 from kafkalint.checks.changes.replacing_inputs import replacing_inputs
 from kafkalint.checks.changes.targets import acl_pairs, topic_pairs
+from kafkalint.checks.changes.triggers import TriggeringEdit, triggering_edits
 from kafkalint.checks.changes.version_steps import blocking_problem
 from kafkalint.core.values import Origin, Value
 from kafkalint.model import Topic, Transition
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.provisioning import UNRESOLVED, Provisioned, is_within, without_keys
+from kafkalint.model.provisioning import Provisioned, StackState, is_within, without_keys
 
 _REJECTIONS = frozenset({"rejected", "volume-shrunk"})
 _REVISION = "configuration_info.revision"
@@ -109,15 +111,8 @@ def _uncertain_effects(transition: Transition) -> Iterator[Problem]:
         group.setdefault(change.name, change.origins)
 
     def problem(code: str, causes: _Causes, protected: str = "") -> Problem:
-        return Problem(
-            code,
-            next(filter(None, causes.values()), ()),
-            transition.base.name,
-            kind="cluster",
-            arguments=list(causes),
-            address=protected,
-            command=_PREVIEW_COMMANDS[source.stack.tool],
-        )
+        name = transition.base.name
+        return _caused_by(code, causes, source.stack, name, kind="cluster", address=protected)
 
     for protected, causes in suspects.items():
         yield problem("may-be-refused" if protected else "may-replace", causes, protected)
@@ -125,6 +120,31 @@ def _uncertain_effects(transition: Transition) -> Iterator[Problem]:
         yield problem("argument-unchecked", unchecked)
     if branches := edited_branches(transition):
         yield problem("branch-unchecked", branches)
+
+
+def _caused_by(
+    code: str, causes: _Causes, stack: StackState, name: str, *, kind: str, address: str
+) -> Problem:
+    """Return a problem at the first of some changed arguments, which also shows the others."""
+    locations = [origin for origins in causes.values() for origin in origins]
+    if code in ("may-replace", "may-be-refused") and locations:
+        locations.insert(0, locations[0].plain)  # its own line, rather than that of a variable
+    return Problem(
+        code,
+        locations,
+        name,
+        kind=kind,
+        arguments=list(causes),
+        located_arguments=[_with_line(*cause) for cause in causes.items()],
+        address=address,
+        command=_PREVIEW_COMMANDS[stack.tool],
+    )
+
+
+def _with_line(name: str, origins: tuple[Origin, ...]) -> str:
+    if not origins or not origins[0].line:
+        return name
+    return f"{name} ({origins[0].path}:{origins[0].line})"
 
 
 def _unresolved_updates(transition: Transition) -> dict[str, _Causes]:
@@ -243,6 +263,18 @@ def _topic_replacement(transition: Transition, before: Topic, topic: Topic) -> I
             )
     elif (new.type, new.address) in new.stack.replaced and not shrinks:
         yield Problem("planned", origins, topic.name, kind="topic", address=new.address)
+    elif edits := list(triggering_edits(old, new)):
+        yield _triggered_topic(topic.name, new, edits, _obstacle(transition, old, new))
+
+
+def _triggered_topic(
+    name: str, resource: Provisioned, edits: list[TriggeringEdit], obstacle: str
+) -> Problem:
+    certain = [edit for edit in edits if edit.is_certain]
+    causes = {edit.name: edit.origins for edit in certain or edits}
+    possible_code = "may-be-refused" if obstacle else "may-replace"
+    code = (obstacle or "argument") if certain else possible_code
+    return _caused_by(code, causes, resource.stack, name, kind="topic", address=resource.address)
 
 
 def _is_readdressed(transition: Transition, old: Provisioned, new: Provisioned) -> bool:
@@ -269,28 +301,11 @@ def _obstacle(
     if is_protected or (has_block and "prevent_destroy" in new.guards):
         return "protected"
     is_retained = "retain" in old.guards or new.stack.releases(old.address)
-    if tool == "cloudformation" and not is_readdressed:
+    if tool != "pulumi" and not is_readdressed:
         is_retained = "retain_replaced" in new.guards
     if keeps_name and (is_retained or tool == "cloudformation"):
         return "name-taken"
     return "retained" if is_retained else ""
-
-
-def _replaces_configuration(transition: Transition) -> bool:
-    """Return whether Terraform must replace the MSK configuration by one with the same name.
-
-    The table of version boundaries covers the public modules, whose releases differ in this.
-    """
-    old = transition.base.managed
-    new = transition.head.managed
-    resource = transition.head.provisioned
-    if not (old and new and resource) or resource.module or resource.stack.tool != "terraform":
-        return False
-    old_versions = old.configuration_versions.or_else((UNRESOLVED,))
-    new_versions = new.configuration_versions.or_else((UNRESOLVED,))
-    is_changed = old_versions != new_versions and UNRESOLVED not in (*old_versions, *new_versions)
-    name = new.configuration_name
-    return is_changed and name.is_known and name.data == old.configuration_name.known_part
 
 
 @check
@@ -303,9 +318,10 @@ def managed_update(transition: Transition) -> Problems:
     rejected = [update for update in in_place if _is_rejected(update)]
     if not rejected and blocking_problem(transition):
         return
-    if _replaces_configuration(transition):
-        yield Problem("configuration-replaced", head.managed.configuration_versions.origins)
-    else:
+    refusal = refused_configuration(transition)
+    if refusal:
+        yield refusal
+    if refusal is None or refusal.values.get("is_possible"):
         yield from _in_place_effects(transition, head.provisioned, rejected or in_place)
 
 

@@ -8,7 +8,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.destinations import relocations
 from kafkalint.checks.changes.machines import lost_disks
 from kafkalint.checks.changes.nodes import Update, node_updates
-from kafkalint.checks.changes.provisioning import is_released
+from kafkalint.checks.changes.provisioning import is_deletion_uncertain, is_released
 from kafkalint.checks.changes.transitions import can_start, node_pairs
 from kafkalint.checks.quorum.ids import (
     canonical_id,
@@ -118,7 +118,7 @@ def deletion(removal: Transition) -> Problems:
     is_unused = is_sample(base) or (is_reusable and not removal.is_disabled)
     is_retained = is_released(removal, base)
     if holds_data(base) and removal.must_keep_storage and not (is_unused or is_retained):
-        is_possible = base.provisioned is not None and base.provisioned.is_uncertain
+        is_possible = is_deletion_uncertain(removal, base)
         yield Problem("removed", (removal.former_location(base),), is_possible=is_possible)
 
 

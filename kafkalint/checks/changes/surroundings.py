@@ -4,16 +4,25 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 from typing import NamedTuple
 
-from kafkalint.checks.changes.keys import Difference, Fields, changed_keys, without_indexes
-from kafkalint.checks.changes.operations import is_narrow_grant
+from kafkalint.checks.changes.keys import (
+    Difference,
+    Fields,
+    changed_keys,
+    difference_of,
+    texts_of,
+    without_indexes,
+)
+from kafkalint.checks.changes.operations import KeyEdit, is_narrow_grant
 from kafkalint.checks.changes.related_objects import related_objects
 from kafkalint.checks.changes.related_resources import related_resources
 from kafkalint.checks.changes.transitions import adds_nodes, chart_values
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_origins, known
 from kafkalint.knowledge.safe_operations import is_in_group, operations_of
+from kafkalint.knowledge.version_boundaries import VersionRange
 from kafkalint.model import Cluster, Transition
 from kafkalint.model.facts.nodes import shown_broker_count
 from kafkalint.model.facts.orchestrators import namespaces_of
@@ -21,7 +30,10 @@ from kafkalint.model.fingerprint import Block
 from kafkalint.model.provisioning import StackState, is_ignored, without_keys
 from kafkalint.syntax.scalar import whole_number
 
-_META_ARGUMENTS = ("count", "for_each", "enabled", "module", "prevent_destroy", "protect", "retain")
+META_ARGUMENTS = frozenset(
+    "count for_each enabled module prevent_destroy protect retain retain_replaced".split()
+)
+"""The fields of a block that the tool handles itself, and does not pass to the provider."""
 _ANY_RESOURCE = "any_resource"
 """A type to which only the operations for all resources apply."""
 _STATEMENT = regex(r"(?i)(?:.*\.)?statement(?:\.\d++)?(?=\.)")
@@ -97,12 +109,13 @@ def changed_resources(transition: Transition) -> Iterator[Difference]:
 def _changed_stack(
     transition: Transition, old: StackState, new: StackState
 ) -> Iterator[Difference]:
-    blocks = _Revisions(_after_moves(old.blocks(), new), _after_moves(new.blocks(), _UNMOVED))
+    blocks = paired_blocks(old, new)
     around = related_resources(transition.base, blocks.before, new.destination)
     around |= related_resources(transition.head, blocks.after, _UNMOVED.destination)
     compared = set(map(new.destination, _infrastructure(transition.base)))
     compared.update(map(_UNMOVED.destination, _infrastructure(transition.head)))
 
+    yield from _changed_providers(old, new, around | compared)
     for address in sorted(around | compared):
         before = blocks.before.get(address)
         after = blocks.after.get(address)
@@ -115,6 +128,31 @@ def _changed_stack(
         is_added = after is not None and address not in compared
         if is_deleted or is_added:
             yield from _added_or_removed(transition, blocks, address)
+
+
+def _changed_providers(
+    old: StackState, new: StackState, addresses: set[str]
+) -> Iterator[Difference]:
+    """Yield the providers of some resources that may get another major or an earlier version."""
+    types = {without_keys(address).split(".")[-2:][0] for address in addresses}
+    for name in sorted({resource_type.partition("_")[0] for resource_type in types}):
+        before = old.required_providers.get(name, ())
+        after = new.required_providers.get(name, ())
+        # A lock file that only one revision has may be untracked.
+        if name in old.locked_providers and name in new.locked_providers:
+            before += (old.locked_providers[name],)
+            after += (new.locked_providers[name],)
+        edit = KeyEdit("provider", "version", texts_of(*before), texts_of(*after))
+        deployed = VersionRange.parse(",".join(edit.before))
+        planned = VersionRange.parse(",".join(edit.after))
+        if deployed.majors != planned.majors or planned.newest < deployed.oldest:
+            yield difference_of(edit, before, after)._replace(owner=f"provider {name}")
+
+
+@lru_cache(maxsize=1)  # Each topic of a stack may ask for them.
+def paired_blocks(old: StackState, new: StackState) -> _Revisions:
+    """Return the blocks of two revisions of a stack, without a final `[0]` in their addresses."""
+    return _Revisions(_after_moves(old.blocks(), new), _after_moves(new.blocks(), _UNMOVED))
 
 
 def _after_moves(blocks: Mapping[str, Block], successor: StackState) -> dict[str, Block]:
@@ -166,7 +204,7 @@ def _without_arguments(block: Block, arguments: tuple[str, ...]) -> Fields:
     fields = {}
     for path, value in block.fields.items():
         key = without_indexes(path)
-        if not is_ignored(key, arguments) or key.partition(".")[0] in _META_ARGUMENTS:
+        if not is_ignored(key, arguments) or key.partition(".")[0] in META_ARGUMENTS:
             fields[path] = value
     return fields
 

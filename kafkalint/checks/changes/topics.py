@@ -10,7 +10,7 @@ from typing import Any, Final, Literal, NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.changes.commands import added_operations, altered_topics
-from kafkalint.checks.changes.provisioning import is_released
+from kafkalint.checks.changes.provisioning import is_deletion_uncertain, is_released
 from kafkalint.checks.changes.targets import Succession, topic_successions
 from kafkalint.checks.changes.transitions import broker_pairs
 from kafkalint.core.comparison import differs
@@ -164,8 +164,8 @@ def _removal(transition: Transition, old: Topic) -> Iterator[Problem]:
     is_possible = any(
         old.unnamed or new.unnamed for new in head.declared_topics if new.name not in names
     )
-    if old.provisioned and old.provisioned.is_uncertain:
-        is_possible = True  # It may never have existed.
+    if is_deletion_uncertain(transition, old):
+        is_possible = True
     code = "deletion-blocked" if _is_blocked(transition, old) else "deleted"
     yield Problem(code, [transition.former_location(old)], old.name, is_possible=is_possible)
 

@@ -21,7 +21,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import lacking, not_set_here
 from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.model.kinds import Guard
-from kafkalint.model.provisioning import ModuleRelease, StackState, without_keys
+from kafkalint.model.provisioning import ModuleRelease, StackState, Trigger, without_keys
 
 MAX_ORIGINS = 12
 _BREAK = regex(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
@@ -76,6 +76,7 @@ class Resource(Record):
     """Protections against accidental deletion: "prevent_destroy", "retain"."""
     ignored_changes: str | None = None
     """The paths in `ignore_changes`, as text; None if the tool has no such list."""
+    triggers: tuple[Trigger, ...] = ()
     uncertain: Reason = NO_REASON
     """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
     repetitions: dict[str, Value[object]] = field(default_factory=dict)

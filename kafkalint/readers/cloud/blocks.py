@@ -48,7 +48,7 @@ def block_of(
     kind = _kind(resource)
     is_iam = kind.startswith("aws_iam_")
     fields = {}
-    uses: set[str] = set()
+    uses = {trigger.address for trigger in resource.triggers}
     is_policy = False
     for path, value in _scalars(resource, is_iam):
         scalar = fingerprints.scalar_of(value, resource, stack)
@@ -69,7 +69,15 @@ def block_of(
         is_repeated=bool(resource.repetitions),
         is_data_source=is_data_source(resource.address),
         is_policy=is_policy,
+        tags=dict(_tags(resource, stack)),
     )
+
+
+def _tags(resource: Resource, stack: Stack) -> Iterator[tuple[str, Value[str]]]:
+    compared = fingerprints.compared_names(resource.arguments, resource)
+    for name, value in resource.arguments.items():
+        if name not in compared:
+            yield name, Value(fingerprints.scalar_of(value, resource, stack).text, value.origins)
 
 
 def _kind(resource: Resource) -> str:

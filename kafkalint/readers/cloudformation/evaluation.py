@@ -76,8 +76,9 @@ class StackContext:
 
     `prefix` is its address in the root stack ("Network."), or "" for the root. `supplied`
     returns a parameter's value, or None if unset. `stacks` maps logical ids to nested stacks,
-    or to None if the template is missing. Secrets in `concealed` are never split or encoded,
-    since the result could not be redacted.
+    or to None if the template is missing. `caller` is the parent of a nested stack, with the
+    resource that declares it. Secrets in `concealed` are never split or encoded, since the result
+    could not be redacted.
     """
 
     def __init__(
@@ -96,6 +97,7 @@ class StackContext:
         self.budget = budget
         self.notices = notices
         self.stacks: dict[str, StackContext | None] = {}
+        self.caller: tuple[StackContext, Mapping] | None = None
         self.resources: set[str] = set()
         self._values: dict[tuple[str, str], Value[Any]] = {}
 
@@ -176,6 +178,7 @@ class StackLoader:
                 nested = StackContext(
                     nested_template, prefix, supplied, budget, self.notices, concealed
                 )
+                nested.caller = scope, body
                 scope.stacks[name] = nested
                 opened.append(nested)
         return opened
@@ -226,7 +229,7 @@ class Location(NamedTuple):
         return Location(origins, self.logical, self.depth + 1)
 
 
-def _call_of(node: Node) -> tuple[str, Node] | None:
+def call_of(node: Node) -> tuple[str, Node] | None:
     """Return the function name and argument of a short- or long-form call, or None."""
     if node.tag.startswith("!") and not node.tag.startswith("!!"):
         argument = copy(node)
@@ -244,7 +247,7 @@ def evaluate(node: Node, scope: StackContext, location: Location) -> Value[Any]:
     scope.budget.spend()
     if location.depth > _MAX_DEPTH:
         return unknown(phrase("limit.levels", limit=_MAX_DEPTH), *location.origins)
-    call = _call_of(node)
+    call = call_of(node)
     if call is not None:
         return _call_intrinsic(*call, scope, location.inner(node, *location.origins))
     if not location.origins:
@@ -586,7 +589,7 @@ def _evaluate_condition(node: Node, scope: StackContext, location: Location) -> 
     scope.budget.spend()
     if reference := node.scalar("Condition"):
         return condition(reference.text, scope)
-    name, argument = _call_of(node) or ("", node)
+    name, argument = call_of(node) or ("", node)
     if name == "Condition" and isinstance(argument, Scalar):
         return condition(argument.text, scope)
     if isinstance(argument, Sequence) and location.depth < _MAX_CONDITION_DEPTH:

@@ -22,7 +22,7 @@ from kafkalint.model.kinds import Guard
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.cloud import alerts, aws_shapes, cloudwatch_alarms, platforms
 from kafkalint.readers.cloud.yaml_expressions import YamlExpressions
-from kafkalint.readers.cloudformation import passed_parameters
+from kafkalint.readers.cloudformation import branches, passed_parameters
 from kafkalint.readers.cloudformation.evaluation import (
     Location,
     StackContext,
@@ -168,6 +168,7 @@ def _build_stack(scopes: list[StackContext]) -> Stack:
         ),
         other_blocks=dict(pair for scope in scopes for pair in _other_resources(scope)),
         expressions_at=_expressions(scopes).at,
+        alternatives=partial(branches.alternatives, scopes),
     )
 
 

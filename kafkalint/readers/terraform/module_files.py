@@ -53,6 +53,7 @@ class Configuration:
         self.notices: list[Notice] = []
         self.incomplete_reason = NO_REASON
         self.backends: list[Block] = []
+        self.required_providers: dict[str, Attribute] = {}
 
     @property
     def is_reusable(self) -> bool:
@@ -76,7 +77,7 @@ class Configuration:
                 if address in typed or not (is_override and self.incomplete_reason):
                     _declare(typed, address, block, is_override)
             elif block.type == "terraform":
-                self.backends += block.body.of_type("backend", "cloud")
+                self._declare_settings(block.body)
             elif block.type == "provider" and len(labels) == 1:
                 self.providers.append(block)
             elif len(labels) == 1 and block.type in ("variable", "output", "module"):
@@ -86,6 +87,11 @@ class Configuration:
                     "module": self.calls,
                 }[block.type]
                 _declare(named, labels[0], block, is_override)
+
+    def _declare_settings(self, settings: Body) -> None:
+        self.backends += settings.of_type("backend", "cloud")
+        for required in settings.of_type("required_providers"):
+            self.required_providers |= required.body.attributes
 
 
 def load(directory: str, paths: Sequence[str], workspace: Workspace) -> Configuration:

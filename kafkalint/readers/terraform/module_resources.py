@@ -18,7 +18,6 @@ from kafkalint.core.values import Origin, Span, Value
 from kafkalint.interpreters.stacks.assembled_text import map_locations
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
-from kafkalint.model.kinds import Guard
 from kafkalint.model.provisioning import StackState, without_keys
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
 from kafkalint.readers.machines import MACHINE_TYPES
@@ -26,19 +25,19 @@ from kafkalint.readers.terraform import (
     bodies,
     branches,
     comparison_inputs,
+    lifecycle,
     provisioners,
     remote_modules,
 )
 from kafkalint.readers.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.terraform.evaluation.scope import Scope
-from kafkalint.readers.terraform.evaluation.values import unknown_from
 from kafkalint.readers.terraform.module import (
     Module,
     RootModule,
     call_instances,
     called_resource_types,
 )
-from kafkalint.syntax.hcl.tree import Block, List
+from kafkalint.syntax.hcl.tree import Block
 
 CLUSTERS = cluster_types().union(OTHER_SERVICES)
 """The resource types that create a Kafka cluster."""
@@ -88,11 +87,19 @@ def build_stack(root: RootModule) -> Stack:
     name = (root.unit.directory if root.unit else root.directory) or "."
     anchor = Origin(main, Span(1, 1, 1, 1))
     var_file = root.supplied.files[-1] if root.supplied.files else ""
+    calls = {module.key: module for module in modules}.values()  # one instance of each
     state = replace(
         _state(name, var_file, modules),
         computed_paths=frozenset(root.computed_paths),
         files=frozenset(files),
         backend=comparison_inputs.state_location(top),
+        lifecycles={
+            without_keys(module.address(block)): lifecycle.lifecycle_of(block)
+            for module in calls
+            for block in module.configuration.resources.values()
+        },
+        required_providers=comparison_inputs.required_providers(calls),
+        locked_providers=comparison_inputs.locked_providers(root),
     )
     defaults = dict(root.defaults)
     has_machines = any(resource.type in MACHINE_TYPES for resource in resources)
@@ -239,9 +246,10 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         identities=identities(arguments),
         destination=comparison_inputs.destination(module, block),
         provider=comparison_inputs.provider_selectors(module, block),
-        guards=_guards(module, block, scope),
+        guards=lifecycle.guards(module, block, scope),
         module=module.release,
-        ignored_changes=_ignored_changes(block),
+        ignored_changes=lifecycle.ignored_changes(block),
+        triggers=tuple(lifecycle.triggers(block, scope)),
         uncertain=uncertain.reason if uncertain is not None else NO_REASON,
         repetitions=_repetitions(module, expansion),
         is_counted=_is_counted(module, block),
@@ -280,31 +288,6 @@ def _is_shared_unknown(value: Value[object], source: str) -> bool:
 
 def _with_calls(value: Value[object], calls: tuple[Origin, ...]) -> Value[object]:
     return map_locations(value, lambda origin: origin._replace(calls=calls))
-
-
-def _ignored_changes(block: Block) -> str:
-    paths: list[str] = []
-    for lifecycle in block.body.of_type("lifecycle"):
-        ignored = lifecycle.body.expression("ignore_changes")
-        if isinstance(ignored, List):
-            paths += [path.source for path in ignored.items]
-        elif ignored:
-            paths.append(ignored.source)
-    return " ".join(paths)
-
-
-def _guards(module: Module, block: Block, scope: Scope) -> dict[Guard, Value[bool]]:
-    """Return `prevent_destroy` from the lifecycle block; unknown if Terragrunt may set it."""
-    for inner in block.body.of_type("lifecycle"):
-        attribute = inner.body.attributes.get("prevent_destroy")
-        if attribute is not None:
-            value = evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
-            return {"prevent_destroy": value}
-    return (
-        {"prevent_destroy": unknown_from(module.root.incomplete_reason)}
-        if module.root.in_units
-        else {}
-    )
 
 
 def resolve_optional(deployments: Sequence[Deployment]) -> Iterator[Deployment]:

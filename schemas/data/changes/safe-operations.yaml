@@ -25,7 +25,8 @@
 #   appended         a list that only gains items, which grant nothing wide
 #   except           none of the above
 #
-# Nor is any of them safe if it adds a value that `unsafe` lists, or drops the password of JMX.
+# An argument that replaces its resource is never safe; `resources.json` lists those of a cluster.
+# Nor is any operation safe if it adds a value that `unsafe` lists, or drops the password of JMX.
 #
 # A grant is narrow if its `granted` keys have `narrow` values, and its `scoped` keys have either
 # such a value or one that does not end in a wildcard for a whole name.
@@ -285,7 +286,17 @@ operations:
   # Resources of a stack
   - kinds: ["[a-z]*_*"]
     any: ["*.description", comment, timeouts]
-    switched-on: [prevent_destroy, protect, retain, deletion_protection, termination_protection]
+    switched-on: [
+      prevent_destroy, protect, retain, retain_replaced, deletion_protection, termination_protection,
+    ]
+
+  # The provider replaces these for another description (`ForceNew`).
+  - kinds: [
+      aws_security_group, aws_iam_policy, aws_mskconnect_*, aws_ebs_snapshot*,
+      aws_ec2_managed_prefix_list_entry, aws_ec2_client_vpn_route, confluent_*_artifact,
+      google_compute_*disk, google_compute_*network, google_compute_*address,
+    ]
+    except: [description]
 
   - kinds: [aws_msk_cluster]
     any: [enhanced_monitoring, open_monitoring, logging_info]
@@ -295,6 +306,7 @@ operations:
 
   - kinds: [aws_msk_configuration]
     decided: ["*"]
+    except: [name, kafka_versions]
 
   - kinds: [aws_msk_scram_secret_association]
     appended: [secret_arn_list]
@@ -303,7 +315,6 @@ operations:
     raised-number: [max_capacity]
 
   - kinds: [aws_mskconnect_connector]
-    any: [log_delivery]
     raised-number: ["capacity.*_count", connector_configuration.tasks.max]
 
   - kinds: [confluent_connector]
@@ -332,6 +343,9 @@ operations:
 
   - kinds: [kafka_acl, aiven_kafka_acl, confluent_kafka_acl]
     decided: ["*"]
+
+  - kinds: [confluent_kafka_acl]
+    except: [rest_endpoint]  # The provider deletes the ACL, and creates it again.
 
   # The pairing of topics and ACLs compares their target, even if it is unresolved.
   - kinds: [aws_msk_topic, aiven_kafka_topic, aiven_kafka_acl, confluent_kafka_topic, confluent_kafka_acl]

@@ -1,4 +1,4 @@
-"""Editing a Terraform branch that the known variables do not select is reported as unchecked."""
+"""Editing a branch that the known variables do not select is reported as unchecked."""
 
 from __future__ import annotations
 
@@ -101,3 +101,65 @@ def test_production_gets_the_value_of_the_other_environments(
     base |= {"bus/main.tf": MODULE, "main.tf": ROOT.replace("SIZE", CONDITIONAL)}
 
     assert is_unchecked(check_change(base, {"main.tf": ROOT.replace("SIZE", edited)}))
+
+
+TEMPLATE = """\
+Parameters:
+  Stage: {Type: String, Default: dev}
+Conditions:
+  IsLarge: !Equals [!Ref Stage, large]
+Mappings:
+  Sizes:
+    dev: {Bus: 100, Database: 20}
+    large: {Bus: 3000, Database: 500}
+Resources:
+"""
+CLUSTER = """\
+  Bus:
+    Type: AWS::MSK::Cluster
+    Properties:
+      ClusterName: bus
+      NumberOfBrokerNodes: 3
+      Tags: {Tier: !If [IsLarge, gold, bronze]}
+      BrokerNodeGroupInfo:
+        StorageInfo:
+          EBSStorageInfo:
+            VolumeSize: SIZE
+"""
+LOOKUP = "!FindInMap [Sizes, !Ref Stage, Bus]"
+
+
+@pytest.mark.parametrize(
+    ("size", "old", "new", "expected"),
+    [
+        (LOOKUP, "3000", "2000", True),
+        (LOOKUP, "large: {Bus", "huge: {Bus", True),
+        (LOOKUP, "Bus: 100", "Bus: 200", False),
+        (LOOKUP, "500", "400", False),
+        (LOOKUP, "gold", "silver", False),
+        ("{Fn::FindInMap: [Sizes, {Ref: Stage}, Bus]}", "3000", "2000", True),
+        ("!FindInMap [Sizes, dev, Bus]", "3000", "2000", False),
+        ("!If [IsLarge, 4000, 100]", "4000", "2000", True),
+        ("!If [IsLarge, !FindInMap [Sizes, large, Bus], 100]", "3000", "2000", True),
+        ("!If [IsLarge, 4000, 100]", "IsLarge", "IsBig", False),
+    ],
+)
+def test_cloudformation(
+    check_change: CheckChange, size: str, old: str, new: str, expected: bool
+) -> None:
+    template = TEMPLATE + CLUSTER.replace("SIZE", size)
+
+    result = check_change({"bus.yaml": template}, {"bus.yaml": template.replace(old, new)})
+
+    assert is_unchecked(result) is expected
+
+
+def test_entry_that_a_parent_stack_passes(check_change: CheckChange) -> None:
+    parent = TEMPLATE + (
+        "  Kafka:\n    Type: AWS::CloudFormation::Stack\n    Properties:\n"
+        f"      TemplateURL: bus.yaml\n      Parameters:\n        Size: {LOOKUP}\n"
+    )
+    nested = "Parameters:\n  Size: {Type: Number}\nResources:\n" + CLUSTER
+    base = {"main.yaml": parent, "bus.yaml": nested.replace("SIZE", "!Ref Size")}
+
+    assert is_unchecked(check_change(base, {"main.yaml": parent.replace("3000", "2000")}))

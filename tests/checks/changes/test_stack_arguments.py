@@ -170,7 +170,8 @@ def test_ignored_argument_passes_on_no_replacement(check_change: CheckChange) ->
     ignored = "  lifecycle { ignore_changes = [broker_node_group_info] }\n  cluster_name"
     files = {"main.tf": MSK.replace("  cluster_name", ignored)}
 
-    assert effects(edit(check_change, files, "Brokers", "Kafka")) == ""
+    # The group itself is still replaced, while the brokers use it.
+    assert effects(edit(check_change, files, "Brokers", "Kafka")) == "unchecked"
 
 
 def test_moved_dependency_is_the_same_resource(check_change: CheckChange) -> None:

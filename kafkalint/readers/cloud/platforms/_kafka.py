@@ -259,6 +259,7 @@ def provisioned(resource: Resource) -> Provisioned:
         resource.module,
         region=region(resource),
         is_uncertain=bool(resource.uncertain),
+        triggers=resource.triggers,
     )
 
 
