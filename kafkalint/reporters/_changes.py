@@ -72,7 +72,8 @@ def _outcome(change: Finding) -> str:
     needs_review = change.effect is Effect.UNCHECKED or (change.effect and change.is_possible)
     if not needs_review or not change.locations[0].path:
         return outcome
-    return f"{location(change.locations[0], with_column=False)}: {outcome}"
+    place = location(change.locations[0], with_column=False)
+    return outcome if f"({place})" in outcome else f"{place}: {outcome}"
 
 
 def _by_state(changes: Iterable[Finding]) -> dict[tuple[str, str, bool], list[Finding]]:

@@ -85,7 +85,9 @@ def _may_get_environment(report: Report, cluster: Cluster) -> bool:
     environment = report.environment_of(cluster)
     if not environment.is_production:
         return True
-    return environment.is_fallback and not report.register.policy and not _is_added(report, cluster)
+    if environment.is_compose_default and _is_added(report, cluster):
+        return False  # Its declaration is offered, which needs no earlier merge.
+    return environment.is_fallback and not report.register.policy
 
 
 def _assumption_lines(
