@@ -234,6 +234,10 @@ def notes(report: Report) -> Iterator[Note]:
         yield Note.ADDED_SUPPRESSION
     if any(notice.is_changed_statement for notice in report.notices):
         yield Note.CHANGED_STATEMENT
+    yield from _notes_on_problems(report)
+
+
+def _notes_on_problems(report: Report) -> Iterator[Note]:
     if medium_findings_in_production(report):
         yield Note.MEDIUM_FINDINGS
     if _loses_requirement(report):

@@ -53,14 +53,8 @@ def cluster_changes(
             head = None
         if not _has_transition(comparison, base, head):
             continue
-        environment = comparison.base.environment_of(base)
-        if head and comparison.is_promoted(head):
-            environment = comparison.head.environment_of(head)
-        unread_edits: tuple[Origin, ...] = ()
-        if head and environment.is_production:
-            departed = map(Origin, departures(base, head).other_files)
-            edits = {*unaccounted(base), *unaccounted(head), *departed}
-            unread_edits = tuple(sorted(edits, key=str))
+        environment = _stricter_environment(comparison, base, head)
+        unread_edits = _unread_edits(base, head, unaccounted) if environment.is_production else ()
         is_reached = bool(unread_edits) or base in takeovers
         if head and not is_reached and not _may_differ(comparison, base, head):
             continue
@@ -86,6 +80,23 @@ def cluster_changes(
             takeovers=tuple(takeovers.get(base, ())),
         )
         yield ClusterChange(transition, environment)
+
+
+def _stricter_environment(
+    comparison: Comparison, base: Cluster, head: Cluster | None
+) -> Environment:
+    if head and comparison.is_promoted(head):
+        return comparison.head.environment_of(head)
+    return comparison.base.environment_of(base)
+
+
+def _unread_edits(
+    base: Cluster, head: Cluster | None, unaccounted: Callable[[Cluster], Iterable[Origin]]
+) -> tuple[Origin, ...]:
+    if head is None:
+        return ()
+    departed = map(Origin, departures(base, head).other_files)
+    return tuple(sorted({*unaccounted(base), *unaccounted(head), *departed}, key=str))
 
 
 def _is_disabled(comparison: Comparison, base: Cluster, successor: Cluster | None) -> bool:
