@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
@@ -15,7 +16,7 @@ from kafkalint.interpreters.commands import ADMIN_TOOLS, files, jobs, tools
 from kafkalint.interpreters.commands.calls import MESSAGE, Call, as_pattern
 from kafkalint.interpreters.commands.index import Tool, resolved
 from kafkalint.syntax import failures
-from kafkalint.syntax.text import Text
+from kafkalint.syntax.text import Lines, Text
 from kafkalint.workspace.changed_files import ChangedFiles, Versions
 from kafkalint.workspace.exclusion import is_script_program, skips_file
 
@@ -23,19 +24,24 @@ _PATH = regex(r"(?<![\w.@-])[\w./-]+")
 _CUE = regex(r"(?i)(?:\bcd |-[kf] |(?:dir|directory|path|folder)[\"']?(?: ?[:=] ?| ))[\"']?\Z")
 """What makes a path of the word after it."""
 _MAX_CUE = 20
-_WORD = regex(r"[\w.-]+")
 _START = regex(r"\A(?:\.{0,2}/)+")
 _PASSES_INPUT = regex(
     r"(?<![\w-])(?:-var-file|-replace|--extra-vars|--env-file|--parameter-overrides"
     r"|-backend-config|TF_WORKSPACE|TF_CLI_ARGS\w*|workspace select)\b"
 )
+_SELECTS_STATE = regex(r"\bTF_(?:WORKSPACE|CLI_ARGS)")
+"""The part of those for which no model accounts."""
 _READING = frozenset(
     "fmt validate lint show output version template diff dependency dep repo list ls status get "
-    "history search package push pull".split()
+    "history search package pull describe logs wait ps build config".split()
 )
 """The subcommands of deployment tools that change no deployment."""
-_ASSIGNING = regex(r"--?(?:var|e|extra-vars|set(?:-\w+)?)\Z|.*\w=")
-"""The words that give an input its value."""
+_INPUT_OPTION = regex(r"--?(?:var|e|extra-vars|set(?:-\w+)?|parameter-overrides)(?:=|\Z)")
+_LINE = regex(r"(?:\\\n|[^\n])+")
+_WINDOWS_SCRIPTS = (".ps1", ".psm1", ".bat", ".cmd")
+
+_COMPOSE = Tool(regex(r"(?:docker-)?compose"), (regex("docker[ -]compose "),))
+_KUBECTL = Tool(regex("kubectl|oc"), (regex("kubectl "), regex(r"oc (?:-n|apply|delete) ")))
 
 
 class Statement(NamedTuple):
@@ -45,7 +51,7 @@ class Statement(NamedTuple):
         text: Its words.
         line: Its number; 0 if the edit removes it.
         paths: Patterns for the report paths that it names.
-        releases: For a call of Helm, the words that may be the name of its release.
+        releases: For a call of Helm or kubectl, the words that may name a release or a cluster.
     """
 
     text: str
@@ -77,6 +83,8 @@ class FileEdit:
         self._starts = (posixpath.dirname(self._path), top)
         self._is_modelled = is_modelled
         self._has_operations = has_operations
+        is_program = files.language(self._path) == "program"
+        self._is_source_code = is_program and not self._path.endswith(_WINDOWS_SCRIPTS)
 
     @cached_property
     def lines(self) -> tuple[list[Statement], list[Statement]]:
@@ -94,7 +102,7 @@ class FileEdit:
         before, after = self.lines
         if self._is_modelled and files.is_script(self._path):
             before, after = map(self._other_commands, self._versions)
-        elif self._is_modelled or files.language(self._path) == "program":
+        elif self._is_modelled or self._is_source_code:
             return None  # Only its calls of deployment tools count.
         if [item.text for item in before] == [item.text for item in after]:
             return None
@@ -104,10 +112,12 @@ class FileEdit:
     def references(self) -> list[Statement]:
         """The changed calls of deployment tools and the changed lines, with what they name."""
         found = _changed(*map(self._deploy_commands, self._versions))
-        if self._is_modelled or files.language(self._path) == "program":
+        if self._is_source_code:
             return found
-        found += (line._replace(paths=self._named_by([line])) for line in self.changed_lines)
-        passing = [line for line in self.changed_lines if _PASSES_INPUT.search(line.text)]
+        if not self._is_modelled:
+            found += (line._replace(paths=self._named_by([line])) for line in self.changed_lines)
+        passes = _SELECTS_STATE if self._is_modelled else _PASSES_INPUT
+        passing = [line for line in self.changed_lines if passes.search(line.text)]
         if passing:
             before, after = self.lines
             found.append(passing[0]._replace(paths=self._named_by([*before, *after])))
@@ -140,11 +150,11 @@ class FileEdit:
 
     def _deploy_commands(self, text: Text) -> list[Statement]:
         commands = []
-        for tool in tools.DEPLOYING:
+        for tool in (*tools.DEPLOYING, _COMPOSE, _KUBECTL):
             calls = _calls(text, tool.is_mentioned) if tool.is_mentioned(text.content) else ()
             for call in filter(None, map(tool.call_in, calls)):
                 operands = [word for word in call.arguments if not word.startswith("-")]
-                if not _READING.intersection(operands[:1]):
+                if not _READING.intersection(operands[:3]):
                     commands.append(self._deploy_command(call, tool))
         return commands
 
@@ -156,41 +166,55 @@ class FileEdit:
         named = {resolved(directory, word) for directory in directories for word in words}
         if tool in (tools.TERRAFORM, tools.HELMFILE) and not call.value("-chdir"):
             named.update(directories)  # These deploy their working directory.
+        elif tool is _COMPOSE and not call.value("-f", "--file"):
+            # In the root, it more often starts an application's tests.
+            named.update(set(directories).difference(self._starts[1:]))
         text = " ".join((*entered, *_words(call, with_values=not self._is_modelled)))
-        releases = list(words) if tool is tools.HELM else []
+        releases = list(words) if tool in (tools.HELM, _KUBECTL) else []
         if (namespace := call.value("-n", "--namespace")) in releases:
             releases.remove(namespace)
         return Statement(text, call.origin.line, frozenset(named), frozenset(releases))
 
 
 def passed_inputs(configuration: Configuration, changed: ChangedFiles) -> set[str]:
-    """Return the declared variables, workspaces and input files that a changed line passes."""
-    entries = [entry for entry in configuration.clusters.values() if entry.has_inputs]
+    """Return the declared variables, workspaces and input files that a change passes anew."""
+    entries = configuration.clusters.values()
+    patterns = dict(item for entry in entries for item in _input_patterns(entry))
     passed: set[str] = set()
-    for path in (changed.paths() or ()) if entries else ():
-        is_read = not skips_file(path) or is_script_program(path)
+    for path in (changed.paths() or ()) if patterns else ():
+        is_read = is_script_program(path) or not (skips_file(path) or path.endswith(".tf"))
         if not is_read or path == configuration.file.path or changed.is_identical(path, path):
             continue
         versions = changed.versions(path, path)
-        for line in FileEdit(versions, top="").changed_lines if versions else ():
-            passed.update(*(_passed_by(line.text, path, entry) for entry in entries))
+        if versions is None:
+            continue
+        before, after = (text.code for text in versions)
+        for name, pattern in patterns.items():
+            if Counter(pattern.findall(before)) != Counter(pattern.findall(after)):
+                passed.add(name)
     return passed
 
 
-def _passed_by(line: str, path: str, entry: Declaration) -> Iterator[str]:
-    words = set(_WORD.findall(line))
-    yield from (file for file in entry.input_files if posixpath.basename(file) in words)
-    if entry.workspace in words and "workspace" in line.lower():
-        yield entry.workspace
-    for name, value in entry.variables.items() if not path.endswith(".tf") else ():
-        is_assigned = name in words and (f"{name}=" in line or str(value).lower() in line.lower())
-        if is_assigned or f"TF_VAR_{name}" in words:
-            yield name
+def _input_patterns(entry: Declaration) -> Iterator[tuple[str, re.Pattern[str]]]:
+    """Yield each input of a declared cluster, with a pattern for the words that pass it."""
+    for path in entry.input_files:
+        yield path, regex(rf"(?<![\w.-]){re.escape(posixpath.basename(path))}(?![\w.-])")
+    if entry.workspace:
+        selection = r"(?:workspace select|TF_WORKSPACE)\W+"
+        yield entry.workspace, regex(rf"{selection}{re.escape(entry.workspace)}\b")
+    for name in entry.variables:
+        key = re.escape(name)
+        forms = [rf"\b{key}(?:=|,ParameterValue=)", rf"\bTF_VAR_{key}\W+", rf"^{key} += *"]
+        if name.isupper():
+            forms.append(rf"\b{key}: *")
+        yield name, regex(rf"(?m)(?:{'|'.join(forms)})\S*")
 
 
 def _lines(text: Text) -> list[Statement]:
-    lines = jobs.logical_lines(text._replace(content=text.code.replace("\r\n", "\n")))
-    return [Statement(line.content.rstrip(), line.line) for line in lines if line.content.strip()]
+    content = text.code.replace("\r\n", "\n")
+    locate = Lines(text._replace(content=content)).origin
+    matches = (match for match in _LINE.finditer(content) if match[0].strip())
+    return [Statement(match[0].rstrip(), locate(*match.span()).line) for match in matches]
 
 
 def _changed(before: Sequence[Statement], after: Sequence[Statement]) -> list[Statement]:
@@ -215,6 +239,14 @@ def _calls(text: Text, is_relevant: jobs.ScriptFilter) -> list[Call]:
 
 
 def _words(call: Call, *, with_values: bool) -> list[str]:
-    words = [word.guess(0) for word in call.words]
-    kept = [word for word in words if with_values or not _ASSIGNING.match(word)]
-    return [call.program, *kept]
+    """Return the words of a call, optionally without those that give an input its value."""
+    words = [call.program]
+    is_input = False
+    for word in (word.guess(0) for word in call.words):
+        if word.startswith("-"):
+            is_input = _INPUT_OPTION.match(word) is not None
+        elif "=" not in word:
+            is_input = False
+        if with_values or not is_input:
+            words.append(word)
+    return words

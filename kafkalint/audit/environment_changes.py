@@ -49,16 +49,63 @@ class EnvironmentChanges:
     leaving: dict[Cluster, Environment] = field(default_factory=dict)
 
 
-def find(comparison: Comparison, paths: Sequence[str], options: Options) -> EnvironmentChanges:
+class AfterMerge:
+    """The clusters that checks find once the head's own settings apply, with their environments.
+
+    Args:
+        head: The first report of the head, which has the settings of the base.
+        paths: The paths of that audit.
+        options: The options of that audit.
+    """
+
+    def __init__(self, head: Report, paths: Sequence[str], options: Options) -> None:
+        self._options = options
+        self._environments = {cluster: head.environment_of(cluster) for cluster in head.clusters}
+        own = options.configuration.head
+        if own is not None and _selection(own) != _selection(options.configuration):
+            with log.muted():
+                linked = read_clusters(paths, replace(options, configuration=own, cluster=()))
+            choice = environments.choose(linked.clusters, own.environment, options.inputs.env_files)
+            for_all = options.environment != AUTO
+            self._environments = {
+                cluster: head.environment_of(cluster) if for_all else environment
+                for cluster, environment in choice.by_cluster.items()
+            }
+        self._by_id = {cluster.source_id: value for cluster, value in self._environments.items()}
+        self._by_id |= {cluster.id: value for cluster, value in self._environments.items()}
+
+    def environment_of(self, cluster: Cluster) -> Environment | None:
+        """Return the environment of a cluster of the head; None if later checks leave it out."""
+        return self._by_id.get(cluster.id) or self._by_id.get(cluster.source_id)
+
+    def widened(self, head: Report) -> Options:
+        """Return options that also check the production which the change brings into the check."""
+        trusted = self._options.configuration
+        own = trusted.head
+        known = {name for cluster in head.clusters for name in (cluster.id, cluster.source_id)}
+        production = (item for item, value in self._environments.items() if value.is_production)
+        if own is None or all({item.id, item.source_id} & known for item in production):
+            return self._options
+        old = trusted.values.exclude
+        exclude = [line for line in own.values.exclude if line in old or line.startswith("!")]
+        discover = "true" if own.discovers else trusted.values.discover
+        values = replace(trusted.values, exclude=exclude, discover=discover)
+        return replace(self._options, configuration=replace(trusted, values=values))
+
+
+def find(comparison: Comparison, merged: AfterMerge) -> EnvironmentChanges:
     """Compare each cluster's environment in the base, in the head's audit and after the merge."""
     changes = EnvironmentChanges()
-    for cluster, after in _after_merge(comparison.head, paths, options).items():
+    for cluster in comparison.head.clusters:
         if cluster in comparison.pairing.leftovers:
             continue
         current = comparison.head.environment_of(cluster)
-        bases = comparison.pairing.bases.get(cluster, ())
-        before = map(comparison.base.environment_of, bases)
-        strictest = max((current, *before, after or current), key=_strictness)
+        after = merged.environment_of(cluster)
+        candidates = [current]
+        candidates += map(comparison.base.environment_of, comparison.pairing.bases.get(cluster, ()))
+        if after and not after.is_compose_default:  # That follows from other clusters.
+            candidates.append(after)
+        strictest = max(candidates, key=_strictness)
         if strictest is not current:
             changes.stricter[cluster.id] = strictest
         if not comparison.production_bases(cluster):
@@ -105,29 +152,6 @@ def _is_released(cluster: Cluster, environment: Environment, options: Options) -
 
 def _strictness(environment: Environment) -> int:
     return _STRICTEST_LAST.index(environment.name)
-
-
-def _after_merge(
-    head: Report, paths: Sequence[str], options: Options
-) -> dict[Cluster, Environment | None]:
-    """Return each cluster's environment under the head's own settings; None if it is left out."""
-    own = options.configuration.head
-    if own is None or _selection(own) == _selection(options.configuration):
-        return {cluster: head.environment_of(cluster) for cluster in head.clusters}
-    with log.muted():
-        clusters = read_clusters(paths, replace(options, configuration=own, cluster=())).clusters
-    choice = environments.choose(
-        clusters, own.environment, options.inputs.env_files, head.compose_default
-    )
-    by_source = {cluster.source_id: choice.by_cluster[cluster] for cluster in clusters}
-    by_id = {cluster.id: choice.by_cluster[cluster] for cluster in clusters}
-
-    merged: dict[Cluster, Environment | None] = {}
-    for cluster in head.clusters:
-        environment = by_id.get(cluster.id) or by_source.get(cluster.source_id)
-        is_chosen = environment is not None and options.environment != AUTO
-        merged[cluster] = head.environment_of(cluster) if is_chosen else environment
-    return merged
 
 
 def _selection(configuration: Configuration) -> list[str]:

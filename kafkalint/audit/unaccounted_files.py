@@ -22,11 +22,12 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible
 from kafkalint.engine.comparison import Comparison, input_paths
 from kafkalint.engine.environments import may_be_for_production
-from kafkalint.interpreters.commands import is_illustration, shared_depth
+from kafkalint.interpreters.commands import shared_depth
+from kafkalint.interpreters.commands.calls import environment_of_names
 from kafkalint.interpreters.commands.index import matches
 from kafkalint.model import Cluster
 from kafkalint.workspace import disk, git
-from kafkalint.workspace.changed_files import ChangedFiles
+from kafkalint.workspace.changed_files import ChangedFiles, is_outdated
 from kafkalint.workspace.exclusion import is_packed_chart, is_script_program, skips_file
 from kafkalint.workspace.file_search import resolve
 
@@ -36,11 +37,12 @@ _NEVER_DEPLOYED = regex(
     r"(?:\.txt)?\Z|(?:^|/)\.(?:git(?:ignore|attributes|keep|modules)|editorconfig)\Z"
     r"|(?:^|/)\.?(?:dependabot|renovate|labeler)\.|\.tftest\.|\.dockerignore\Z|\.lock\.hcl\Z"
 )
-_APPLICATION_DIRECTORY = regex(r"(?:^|/)(?:src|spec)/")
+_APPLICATION_DIRECTORIES = frozenset({"src", "spec"})
+_LIBRARY = regex(r"(?i)(?:^|/)(?:themes?|third[-_]?party|vendor|extern(?:al)?|deps|libs?)/")
 _APPLICATION_FILES = (
     "src pom.xml build.gradle build.gradle.kts package.json go.mod Cargo.toml pyproject.toml"
 ).split()
-_DEPLOYED_BINARIES = (".pem", ".crt", ".key", ".p12", ".jks", ".keystore", ".truststore", ".jar")
+_DEPLOYED_DATA = regex(r"\.(?:pem|crt|key|p12|jks|keystore|truststore|jar|csv|tsv)\Z")
 _INHERITED = regex(
     r"(?i)\A(?:\.sourceignore|\.argocd-source.*|\.env(?:rc|\..*)?|[^.].*\.(?:hcl|tfvars|env)"
     r"|ansible\.cfg|helmfile.*|Pulumi\..*)\Z"
@@ -176,10 +178,10 @@ class _Footprint:
 
     @cached_property
     def _releases(self) -> set[str]:
-        """The likely names of its Helm release."""
+        """Its name, and the likely names of its Helm release."""
         entry = self._cluster.entry_point
         if self._cluster.source.reader != "helm" and not disk.exists(f"{entry}/Chart.yaml"):
-            return set()
+            return {self._cluster.name} if self._cluster.resources else set()
         return {"kafka", self._cluster.name, posixpath.basename(entry)}
 
     @cached_property
@@ -192,11 +194,10 @@ class _Footprint:
 
         The directories that it shares with the cluster do not count.
         """
-        anchor = self._cluster.anchor.path
-        own_path = "/".join(path.split("/")[shared_depth(path, anchor) :])
-        if _APPLICATION_DIRECTORY.search(own_path) or is_illustration(path, anchor):
+        names = path.split("/")[shared_depth(path, self._cluster.anchor.path) :]
+        if not _APPLICATION_DIRECTORIES.isdisjoint(names[:-1]):
             return True
-        return not may_be_for_production(own_path.lstrip("./"))
+        return environment_of_names(names) not in ("", "production")
 
     def holds(self, path: str) -> bool:
         """Return whether a file is in its own directories, or is inherited from above."""
@@ -253,12 +254,13 @@ def submodule_notices(
     for path, edit in changed.uncompared_submodules.items():
         is_checked = is_within(path, checked) and not options.excluded().ignores(f"{path}/")
         is_used = any(is_within(other, [path]) for other in (*used, *checked))
-        if not is_used and not (is_checked and may_be_for_production(path)):
+        may_deploy = may_be_for_production(path) and not _LIBRARY.search(path)
+        if not is_used and not (is_checked and may_deploy):
             continue
         cause = phrase("comparison.removed-submodule")
         if edit.mode == git.SUBMODULE:
             words = ["submodule", "update", "--init", path]
-            if edit.before and git.is_checked_out(path):
+            if edit.before and not is_outdated(path, edit):
                 words = ["-C", path, "fetch", "origin", edit.before.object_id]
             cause = phrase("comparison.submodule", command=shell_words.join(["git", *words]))
         yield Notice("compared", path, 0, joined(": ", (UNCHECKED_EDIT, cause)).sanitized(visible))
@@ -266,7 +268,7 @@ def submodule_notices(
 
 def _may_be_deployed(path: str) -> bool:
     """Return False for documentation, source code and the settings of a repository's tools."""
-    if is_packed_chart(path) or path.endswith(_DEPLOYED_BINARIES) or is_script_program(path):
+    if is_packed_chart(path) or _DEPLOYED_DATA.search(path) or is_script_program(path):
         return True
     return not skips_file(path) and not _NEVER_DEPLOYED.search(path)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import os
 from collections.abc import Mapping
 from functools import cached_property
 from typing import NamedTuple
@@ -64,10 +66,38 @@ class ChangedFiles:
         if former.has_mode(git.LINK):
             return None
         try:
-            before = decode_file(path, _committed_content(former))
+            before = decode_file(path, self.former_content(former_path))
             return Versions(before, decode_file(path, self._content(path)))
         except InputError, OSError:
             return None
+
+    def former_content(self, path: str) -> bytes:
+        """Return a changed file of the commit; b"" for a new one.
+
+        Raises:
+            OSError: The clone lacks it, or it is too large.
+        """
+        edit = self._former(path)
+        if edit.before is None:
+            return b""
+        content = self._small_blobs.get(edit.before.object_id)
+        if content is None:
+            with commits.open_blob(edit.repository, edit.before.object_id) as file:
+                content = file.read(MAX_BYTES + 1)
+        if len(content) > MAX_BYTES:
+            raise OSError(errno.EFBIG, os.strerror(errno.EFBIG))
+        return content
+
+    @cached_property
+    def _small_blobs(self) -> dict[str, bytes]:
+        by_repository: dict[str, set[str]] = {}
+        for edit in (self.edits or {}).values():
+            if edit.before and edit.before.mode != git.SUBMODULE:
+                by_repository.setdefault(edit.repository, set()).add(edit.before.object_id)
+        blobs: dict[str, bytes] = {}
+        for repository, object_ids in by_repository.items():
+            blobs |= git.small_blobs(repository, object_ids)
+        return blobs
 
     def _former(self, path: str) -> git.Edit:
         assert self.edits is not None
@@ -93,13 +123,15 @@ def _edits(commit: str, repository: str) -> dict[str, git.Edit] | None:
 
 
 def _has_both_commits(path: str, edit: git.Edit) -> bool:
-    if edit.before and edit.before.mode == git.SUBMODULE:
-        return git.submodule_has(path, edit.before.object_id)
-    return git.is_checked_out(path)
+    if not edit.before or edit.before.mode != git.SUBMODULE:
+        return git.is_checked_out(path)
+    return git.submodule_has(path, edit.before.object_id) and not is_outdated(path, edit)
 
 
-def _committed_content(edit: git.Edit) -> bytes:
-    if edit.before is None:
-        return b""
-    with commits.open_blob(edit.repository, edit.before.object_id) as file:
-        return file.read(MAX_BYTES + 1)  # Decoding refuses more.
+def is_outdated(submodule: str, edit: git.Edit) -> bool:
+    """Return whether the change records a commit for a submodule that is not checked out."""
+    name = paths.relative(submodule, edit.repository)
+    recorded = (git.index(edit.repository) or {}).get(name)
+    if recorded is None or (edit.before and recorded.object_id == edit.before.object_id):
+        return False
+    return not git.is_checked_out(submodule) or git.commit("HEAD", submodule) != recorded.object_id

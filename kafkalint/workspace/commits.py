@@ -12,7 +12,7 @@ import os
 import tempfile
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, suppress
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import IO
 
 from kafkalint.core import paths
@@ -25,7 +25,6 @@ from kafkalint.workspace.sparse_checkout import OmittedPaths, SparseCheckout
 _MAX_LINKS = 40
 """The number of links that Linux follows in one path (path_resolution(7))."""
 _DIRECTORY_MODES = (git.DIRECTORY, git.SUBMODULE)
-_MAX_CACHED_BYTES = 64_000
 
 
 class CommitFiles:
@@ -333,19 +332,6 @@ def _submodules(tree: git.Tree) -> Iterator[tuple[str, str]]:
 
 def open_blob(repository: str, object_id: str) -> IO[bytes]:
     """Open a blob. Raises FileNotFoundError if the clone lacks it."""
-    content = _small_blob(paths.normalize(repository), object_id)
-    return _copied_blob(repository, object_id) if content is None else io.BytesIO(content)
-
-
-@lru_cache(maxsize=2048)
-def _small_blob(repository: str, object_id: str) -> bytes | None:
-    """Return a blob unless it is large. A comparison reads it again, and each read is a process."""
-    with _copied_blob(repository, object_id) as file:
-        content = file.read(_MAX_CACHED_BYTES + 1)
-    return content if len(content) <= _MAX_CACHED_BYTES else None
-
-
-def _copied_blob(repository: str, object_id: str) -> IO[bytes]:
     with ExitStack() as on_failure:
         # Not in memory, because its size is unknown.
         file = on_failure.enter_context(tempfile.TemporaryFile())

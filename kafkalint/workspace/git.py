@@ -8,10 +8,11 @@ Every query raises UnavailableError if Git does not answer in time.
 from __future__ import annotations
 
 import hashlib
+import io
 import os
 import shutil
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import IO, NamedTuple
 
@@ -28,6 +29,8 @@ SUBMODULE = "160000"
 # Our timeout per command, so that a stuck Git process cannot hang a CI job.
 _TIMEOUT_SECONDS = 30
 _SHA1_LENGTH = 40
+_MAX_SMALL_BYTES = 1_000_000
+_MAX_BATCH_BYTES = 50_000_000
 _SETTINGS = (
     *("core.fsmonitor=false", f"core.hooksPath={os.devnull}"),
     "safe.bareRepository=explicit",  # a checkout can contain another repository as plain files
@@ -144,6 +147,23 @@ def copy_blob(repository: str, object_id: str, file: IO[bytes]) -> bool:
 def blob(repository: str, object_id: str) -> bytes | None:
     """Return the content of a small blob, or None if the clone lacks it."""
     return _run(repository, "cat-file", "blob", object_id)
+
+
+def small_blobs(repository: str, object_ids: Iterable[str]) -> dict[str, bytes]:
+    """Return the small ones of some blobs with two processes, as far as the clone has them."""
+    sizes = _run(repository, "cat-file", "--batch-check", lines=object_ids) or b""
+    wanted = {}
+    room = _MAX_BATCH_BYTES
+    for object_id, kind, *size in map(str.split, sizes.decode().splitlines()):
+        if kind == "blob" and int(size[0]) <= min(room, _MAX_SMALL_BYTES):
+            wanted[object_id] = int(size[0])
+            room -= wanted[object_id]
+
+    output = _run(repository, "cat-file", "--batch=", lines=wanted) if wanted else None
+    if output is None:
+        return {}
+    stream = io.BytesIO(output)  # Each blob stands between two line ends.
+    return {object_id: stream.read(size + 2)[1:-1] for object_id, size in wanted.items()}
 
 
 def is_blob(content: bytes, object_id: str) -> bool:
@@ -349,8 +369,10 @@ def _records(output: bytes) -> list[str]:
     return os.fsdecode(output).split("\0")[:-1]
 
 
-def _run(directory: str, *arguments: str, output: IO[bytes] | None = None) -> bytes | None:
-    """Run Git and return what it prints, unless that goes to `output`.
+def _run(
+    directory: str, *arguments: str, output: IO[bytes] | None = None, lines: Iterable[str] = ()
+) -> bytes | None:
+    """Run Git with `lines` as its input, and return what it prints, unless that goes to `output`.
 
     Returns None if Git fails or is not installed.
     """
@@ -364,7 +386,7 @@ def _run(directory: str, *arguments: str, output: IO[bytes] | None = None) -> by
             [program, *options, *arguments],
             cwd=directory or ".",
             env={**environment, **_ENVIRONMENT},
-            stdin=subprocess.DEVNULL,
+            input="".join(f"{line}\n" for line in lines).encode(),
             stdout=output or subprocess.PIPE,
             stderr=subprocess.DEVNULL,
             timeout=_TIMEOUT_SECONDS,

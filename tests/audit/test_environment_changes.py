@@ -107,6 +107,29 @@ def test_first_declaration_does_not_make_an_override_old(check, path, before, af
     assert check(STACK | {path: before}, {path: after, CONFIGURATION: declaration}).status == 1
 
 
+@pytest.mark.parametrize(
+    ("path", "before", "after"),
+    [
+        ("Makefile", f"a:\n\t{APPLY} -var copies=1\n", f"a:\n\t{APPLY} -lock -var copies=1\n"),
+        ("ci.yml", "name: a\n", "name: Check for copies below 1\n"),
+    ],
+)
+def test_first_declaration_describes_what_the_base_passed(check, path, before, after):
+    declaration = "clusters: {bus: {path: infra/bus, variables: {copies: 1}}}\n"
+    assert check(STACK | {path: before}, {path: after, CONFIGURATION: declaration}).status == 0
+
+
+@pytest.mark.parametrize("key", ["exclude", "discover"])
+def test_cluster_that_comes_into_the_check_is_checked(check, key):
+    base = TestDemotion.BASE | {"prod/kafka.yaml": LOW_MIN_ISR, CONFIGURATION: DEMOTIONS[key]}
+    assert check(base, {CONFIGURATION: "clusters: {other: {path: other}}\n"}).status == 1
+
+
+def test_another_cluster_does_not_take_compose_out_of_the_policy(check):
+    base = POLICY | {"compose.yml": LAPTOP}
+    assert check(base, example("msk", "infra"), "--policy=policy.yaml").status == 3
+
+
 def test_old_entry_for_staging_does_not_reach_a_chosen_cluster(check):
     topic = (
         "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: {partitions: 1, replicas: 1}\n"

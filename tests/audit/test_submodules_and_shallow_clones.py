@@ -80,6 +80,14 @@ class TestSubmodule:
         run_advice(text)
         assert "✅" in comment()[1]
 
+    def test_outdated_checkout_is_not_compared(self, bump):
+        bump({"kafka.yaml": LOW_MIN_ISR})
+        git("-C", "prod", "checkout", "HEAD~1")
+        text = comment()[1]
+        assert "not fully checked" in text
+        run_advice(text)
+        assert comment()[0] == 1
+
 
 class TestShallowClone:
     @pytest.fixture

@@ -50,6 +50,22 @@ REVIEWED = {
         f"{INSTALL} --set threads=8\n",
         f"kubectl delete pvc --all\n{INSTALL} --set threads=8\n",
     ),
+    "option beside an evaluated value": (
+        STACK,
+        "ops/x.sh",
+        f"{APPLY} -var copies=3\n",
+        f"{APPLY} -var copies=3 -replace=aws_msk_cluster.orders\n",
+    ),
+    "workflow that also tests": (
+        STACK,
+        ".github/workflows/build-test-deploy.yml",
+        job("terraform apply"),
+        job("terraform destroy"),
+    ),
+    "compose": (MANIFESTS, WORKFLOW, job("ls", "kafka"), job("docker compose down -v", "kafka")),
+    "names the cluster": (MANIFESTS, "ops/x.sh", "a\n", "kubectl -n kafka delete kafka events\n"),
+    "windows script": (MANIFESTS, "kafka/up.ps1", "a\n", "b\n"),
+    "list of what is applied": (MANIFESTS, ".sourceignore", "/*\n!/kafka/\n", "/*\n!/web/\n"),
     "variable file": (STACK, "settings/live.tfvars", "copies = 3\n", "copies = 1\n"),
 }
 PASSED = {
@@ -64,6 +80,7 @@ PASSED = {
     "another directory": (MANIFESTS, "web/apply.sh", "a\n", "kubectl delete -f web/\n"),
     "a word, not a path": (MANIFESTS, "ops/x.sh", "a\n", "echo kafka is up\n"),
     "a namespace": (CHART, "ops/x.sh", "a\n", "helm uninstall web -n kafka\n"),
+    "reads the cluster": (MANIFESTS, "ops/x.sh", "a\n", "kubectl -n kafka get kafka events\n"),
     "tool version": (STACK, WORKFLOW, job("terraform apply"), job("terraform apply", action="v4")),
     "reading command": (STACK, WORKFLOW, job("terraform fmt"), job("terraform fmt -check")),
     "job for staging": (

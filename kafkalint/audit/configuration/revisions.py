@@ -46,7 +46,8 @@ def first_entries(
 
     entries = {}
     for name, entry in head.clusters.items():
-        if name in base.clusters or entry.patterns or not entry.has_inputs:
+        has_inputs = bool(entry.variables or entry.input_files or entry.workspace)
+        if name in base.clusters or entry.patterns or not has_inputs:
             continue
         if any(is_within(path, declared_in_base) for path in entry.paths):
             continue
