@@ -35,7 +35,8 @@ from kafkalint.workspace.file_search import resolve
 _NEVER_DEPLOYED = regex(
     r"(?i)(?:^|/)(?:readme|changelog|contributing|licen[cs]e|notice|notes|codeowners|owners)"
     r"(?:\.txt)?\Z|(?:^|/)\.(?:git(?:ignore|attributes|keep|modules)|editorconfig)\Z"
-    r"|(?:^|/)\.?(?:dependabot|renovate|labeler)\.|\.tftest\.|\.dockerignore\Z|\.lock\.hcl\Z"
+    r"|(?:^|/)\.?(?:dependabot|renovate|labeler|kafkalint)[.-]|baseline\.json\Z"
+    r"|\.tftest\.|\.dockerignore\Z|\.lock\.hcl\Z"
 )
 _APPLICATION_DIRECTORIES = frozenset({"src", "spec"})
 _LIBRARY = regex(r"(?i)(?:^|/)(?:themes?|third[-_]?party|vendor|extern(?:al)?|deps|libs?)/")
@@ -97,14 +98,15 @@ class UnaccountedFiles:
     def _candidates(self) -> list[str]:
         """The changed files that may be deployed, each under its latest path."""
         excluded = self._options.excluded()
-        settings = {file.path for file in policy.files(self._options.configuration)}
-        settings.add(self._options.configuration.file.path)
+        configuration = self._options.configuration
+        settings = [file.path for file in policy.files(configuration) if file.path]
+        settings += policy.rule_directories(configuration, configuration.rule_directories)
         moved = {old for new, old in self._former_paths.items() if old != new}
         candidates = []
         for path, edit in (self._changed.edits or {}).items():
             if not _may_be_deployed(path) or edit.has_mode(git.SUBMODULE):
                 continue
-            if path in settings or path in moved or excluded.ignores(path):
+            if path in moved or is_within(path, settings) or excluded.ignores(path):
                 continue
             if not self._changed.is_identical(path, self._former_paths[path]):
                 candidates.append(path)

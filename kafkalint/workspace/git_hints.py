@@ -23,8 +23,10 @@ _ABBREVIATED_ID = regex(r"[0-9a-f]{7,}")
 def missing_revision_reason(revision: str) -> Reason:
     """Return the reason that explains how to get a missing revision, or its merge base."""
     remotes = sorted(git.remotes(), key=lambda remote: remote != "origin")
-    key = "git.no-merge-base" if git.commit(revision) else "git.missing-commit"
-    return phrase(key, revision=revision, advice=_advice(revision, remotes))
+    advice = _advice(revision, remotes)
+    if git.commit(revision):
+        return phrase("git.no-merge-base", revision=revision, advice=advice)
+    return phrase("git.missing-commit", revision=revision, advice=advice)
 
 
 def _advice(revision: str, remotes: Sequence[str]) -> Reason:

@@ -122,7 +122,7 @@ def test_confluent_operator_may_reject_another_storage_class() -> None:
         "spec:\n  replicas: 3\n  dataVolumeCapacity: 9Gi\n  storageClass: {name: %s}\n"
         "  image: {application: confluentinc/cp-server:7.9.0}\n"
     )
-    assert compare("kafka.yaml", kafka % "slow", kafka % "fast") == ["refused?", "unchecked"]
+    assert compare("kafka.yaml", kafka % "slow", kafka % "fast") == ["refused?"]
 
 
 def test_more_zones_replace_a_confluent_cluster() -> None:

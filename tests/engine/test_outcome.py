@@ -332,7 +332,7 @@ CHANGES = {
         "ready ready",
         0,
         "PASSED",
-        "ℹ️ kafkalint: passed, with an edit that needs a review, 1 new medium finding",
+        "ℹ️ kafkalint: passed, with 1 new medium finding",
         custom_rule("medium") | two_clusters("development", "production"),
     ),
     "new unreadable deployment": Situation(

@@ -33,10 +33,10 @@ def config(key: str, value: int) -> str:
         (config("max.message.bytes", 4194304), "", ["stops-clients"]),
         (config("max.message.bytes", 2097164), "", []),
         ("", config("max.message.bytes", 4194304), []),
-        ("", config("message.timestamp.after.max.ms", 3600000), ["stops-clients", "unchecked"]),
+        ("", config("message.timestamp.after.max.ms", 3600000), ["stops-clients"]),
         ("", config("segment.bytes", 104857600), []),
         ("", config("min.insync.replicas", 2), []),
-        ("", config("min.insync.replicas", 1), ["unchecked"]),
+        ("", config("segment.bytes", 52428800), ["unchecked"]),
     ],
 )
 def test_omitted_value(

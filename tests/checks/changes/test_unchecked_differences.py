@@ -372,7 +372,7 @@ class TestStacks:
         ],
     )
     def test_file_with_a_computed_path(self, check_change: CheckChange, expression: str) -> None:
-        paths = ["infra/sites/east.yaml", "infra/owners.yaml"]
+        paths = ["infra/sites/east.yaml", "owners.yaml"]
         base = {"infra/main.tf": TOPIC.replace("{}", expression)} | dict.fromkeys(paths, "a: 1\n")
         assert (
             unchecked(check_change(base, dict.fromkeys(paths, "a: 2\n")))

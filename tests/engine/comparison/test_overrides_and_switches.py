@@ -23,9 +23,9 @@ MSK = example("msk")["main.tf"]
 
 
 def with_lifecycle(enabled: str) -> dict[str, str]:
-    header = 'resource "aws_msk_cluster" "orders" {\n'
+    header = "  lifecycle {\n"
     assert header in MSK
-    return {"main.tf": MSK.replace(header, f"{header}  lifecycle {{ enabled = {enabled} }}\n")}
+    return {"main.tf": MSK.replace(header, f"{header}    enabled = {enabled}\n")}
 
 
 def test_added_override_makes_the_check_incomplete(check_change: CheckChange) -> None:
