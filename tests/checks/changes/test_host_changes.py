@@ -144,7 +144,7 @@ HARMFUL = {
     "adding `ExecStartPre`": appended(MACHINE, SERVICE, "ExecStartPre=/bin/rm -r /data/kafka\n"),
     "changing `After`": replaced(MACHINE, " data.mount", ""),
     "changing `JAVA_HOME`": replaced(MACHINE, "/opt/java", "/opt/jre8"),
-    "changing `ExecStart`": replaced(MACHINE, "start.sh ", "start.sh --verbose "),
+    "changing `ExecStart`": replaced(MACHINE, "ExecStart=", "ExecStart=/usr/bin/nice "),
     "changing `prod/nginx.service`": replaced(MACHINE, "User=www", "User=root"),
     "removing `Restart`": replaced(MACHINE, "Restart=on-failure\n", ""),
     "changing `User`": replaced(ENSEMBLE, "User=zk", "User=nobody"),
