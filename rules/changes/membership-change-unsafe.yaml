@@ -420,6 +420,7 @@ examples:
               KAFKA_LISTENERS: PLAINTEXT://k1:9092,CONTROLLER://k1:9093
           k2:
             image: apache/kafka:4.1.0
+            volumes: [/srv/k2:/tmp/kafka-logs]
             environment:
               KAFKA_NODE_ID: 2
               KAFKA_PROCESS_ROLES: broker,controller
@@ -440,6 +441,7 @@ examples:
         services:
           k2:
             image: apache/kafka:4.1.0
+            volumes: [/srv/k2:/tmp/kafka-logs]
             environment:
               KAFKA_NODE_ID: 2
               KAFKA_PROCESS_ROLES: broker,controller
