@@ -18,7 +18,7 @@ from kafkalint.syntax.placeholders import partition
 from kafkalint.syntax.text import Lines
 from kafkalint.syntax.tree_node import MappingEntry, Node, Scalar
 
-_MOUNT = regex(r"([^\s:=\"']{1,300}+):(/[^\s:\"']*)")
+_MOUNT = regex(r"(?<![^\s:=\"'])([^\s:=\"']++):(/[^\s:\"']*)")
 _LONG_MOUNT = regex(r"(?:source|src)=([^\s,\"']++)\S*?,(?:target|destination|dst)=([^\s,\"']++)")
 _RUN = regex(r"\b(?:docker|podman) (?:container )?(?:run|create)\s(?:\\\n|.)*+")
 _NAME = regex(r"--name[= ][\"']?([\w.-]+)")
