@@ -145,7 +145,9 @@ class FileEdit:
                 word = match[0].rstrip(".")
                 before = text[max(0, match.start() - _MAX_CUE) : match.start()]
                 if "/" in word or "." in word or _CUE.search(before):
-                    named.update((resolved(own, word), resolved(top, _START.sub("", word))))
+                    # A leading slash may follow a variable for either directory.
+                    named.add(resolved(own, word.lstrip("/")))
+                    named.add(resolved(top, _START.sub("", word)))
         return frozenset(named.difference(self._starts))
 
     def _deploy_commands(self, text: Text) -> list[Statement]:
@@ -170,9 +172,7 @@ class FileEdit:
             # In the root, it more often starts an application's tests.
             named.update(set(directories).difference(self._starts[1:]))
         text = " ".join((*entered, *_words(call, with_values=not self._is_modelled)))
-        releases = list(words) if tool in (tools.HELM, _KUBECTL) else []
-        if (namespace := call.value("-n", "--namespace")) in releases:
-            releases.remove(namespace)
+        releases = _without_namespace(words, call) if tool in (tools.HELM, _KUBECTL) else []
         return Statement(text, call.origin.line, frozenset(named), frozenset(releases))
 
 
@@ -208,6 +208,13 @@ def _input_patterns(entry: Declaration) -> Iterator[tuple[str, re.Pattern[str]]]
         if name.isupper():
             forms.append(rf"\b{key}: *")
         yield name, regex(rf"(?m)(?:{'|'.join(forms)})\S*")
+
+
+def _without_namespace(words: Sequence[str], call: Call) -> list[str]:
+    others = list(words)
+    if (namespace := call.value("-n", "--namespace")) in others:
+        others.remove(namespace)
+    return others
 
 
 def _lines(text: Text) -> list[Statement]:

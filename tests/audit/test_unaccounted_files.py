@@ -81,6 +81,7 @@ PASSED = {
     "a word, not a path": (MANIFESTS, "ops/x.sh", "a\n", "echo kafka is up\n"),
     "a namespace": (CHART, "ops/x.sh", "a\n", "helm uninstall web -n kafka\n"),
     "reads the cluster": (MANIFESTS, "ops/x.sh", "a\n", "kubectl -n kafka get kafka events\n"),
+    "a path elsewhere": (MANIFESTS, "ops/x.sh", "a\n", "ls /etc/kafka\n"),
     "tool version": (STACK, WORKFLOW, job("terraform apply"), job("terraform apply", action="v4")),
     "reading command": (STACK, WORKFLOW, job("terraform fmt"), job("terraform fmt -check")),
     "job for staging": (
