@@ -22,7 +22,7 @@ from kafkalint.workspace.exclusion import is_script_program, skips_file
 
 _PATH = regex(r"(?<![\w.@-])[\w./-]+")
 _CUE = regex(r"(?i)(?:\bcd |-[kf] |(?:dir|directory|path|folder)[\"']?(?: ?[:=] ?| ))[\"']?\Z")
-"""What makes a path of the word after it."""
+"""The text before a word that shows it to be a path, such as `cd `."""
 _MAX_CUE = 20
 _START = regex(r"\A(?:\.{0,2}/)+")
 _PASSES_INPUT = regex(
@@ -30,12 +30,14 @@ _PASSES_INPUT = regex(
     r"|-backend-config|TF_WORKSPACE|TF_CLI_ARGS\w*|workspace select)\b"
 )
 _SELECTS_STATE = regex(r"\bTF_(?:WORKSPACE|CLI_ARGS)")
-"""The part of those for which no model accounts."""
+"""The variables that select another state or add options, which no model compares."""
 _READING = frozenset(
     "fmt validate lint show output version template diff dependency dep repo list ls status get "
     "history search package pull describe logs wait ps build config".split()
 )
 """The subcommands of deployment tools that change no deployment."""
+_CHANGING = frozenset("apply delete destroy down install replace uninstall up upgrade".split())
+"""The usual other ones. After one of them, a word such as `config` is an operand."""
 _INPUT_OPTION = regex(r"--?(?:var|e|extra-vars|set(?:-\w+)?|parameter-overrides)(?:=|\Z)")
 _LINE = regex(r"(?:\\\n|[^\n])+")
 _WINDOWS_SCRIPTS = (".ps1", ".psm1", ".bat", ".cmd")
@@ -156,7 +158,7 @@ class FileEdit:
             calls = _calls(text, tool.is_mentioned) if tool.is_mentioned(text.content) else ()
             for call in filter(None, map(tool.call_in, calls)):
                 operands = [word for word in call.arguments if not word.startswith("-")]
-                if not _READING.intersection(operands[:3]):
+                if _CHANGING.intersection(operands[:3]) or _READING.isdisjoint(operands[:3]):
                     commands.append(self._deploy_command(call, tool))
         return commands
 

@@ -30,8 +30,9 @@ def missing_revision_reason(revision: str) -> Reason:
 
 
 def _advice(revision: str, remotes: Sequence[str]) -> Reason:
-    for remote in remotes if not git.commit(revision) else ():
-        if git.commit(f"{remote}/{revision}"):
+    is_missing = not git.commit(revision)
+    for remote in remotes:
+        if is_missing and git.commit(f"{remote}/{revision}"):
             return phrase("git.use-remote-branch", branch=f"{remote}/{revision}")
 
     match = _REVISION.fullmatch(revision)

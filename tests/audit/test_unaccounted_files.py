@@ -64,6 +64,12 @@ REVIEWED = {
     ),
     "compose": (MANIFESTS, WORKFLOW, job("ls", "kafka"), job("docker compose down -v", "kafka")),
     "names the cluster": (MANIFESTS, "ops/x.sh", "a\n", "kubectl -n kafka delete kafka events\n"),
+    "operand named like a subcommand": (
+        example("strimzi", "config"),
+        "ops/x.sh",
+        "a\n",
+        "kubectl delete --filename config\n",
+    ),
     "windows script": (MANIFESTS, "kafka/up.ps1", "a\n", "b\n"),
     "list of what is applied": (MANIFESTS, ".sourceignore", "/*\n!/kafka/\n", "/*\n!/web/\n"),
     "variable file": (STACK, "settings/live.tfvars", "copies = 3\n", "copies = 1\n"),
