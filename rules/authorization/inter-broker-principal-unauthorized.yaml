@@ -89,6 +89,17 @@ problems:
     fix:
       summary: Add `{item}` to `super.users` on every node, unless an ACL allows it `ClusterAction`
       effect: rolling-restart
+  broker-needs-acl:
+    title: Controllers reject the brokers
+    severity: {production: high, test: high, development: medium}
+    message: super.users on {node.name} does not include {item}, which brokers log in as.
+    why: >-
+      A broker registers at the controllers, and exits unless they allow its user ClusterAction. A
+      new cluster has no ACLs, and these files declare none.
+    fix:
+      summary: >-
+        Add `{item}` to `super.users` on every controller, unless an ACL allows it `ClusterAction`
+      effect: rolling-restart
   subject-malformed:
     title: Subject in super.users matches no certificate
     severity: {production: medium, test: medium, development: low}
@@ -157,6 +168,13 @@ ko:
       message: "{node.name}의 super.users에 브로커 간 사용자({item})가 없습니다."
       why: 이 사용자에게 ClusterAction을 허용하는 ACL이 있어야만 복제할 수 있습니다. 새 클러스터에는 ACL이 없어 acks=all 쓰기가 실패합니다.
       fix: "`ClusterAction` ACL이 없다면 모든 노드의 `super.users`에 `{item}` 주체를 추가합니다"
+    broker-needs-acl:
+      title: 컨트롤러가 브로커를 거부합니다
+      message: "{node.name}의 super.users에 브로커가 로그인하는 주체({item})가 없습니다."
+      why: >-
+        브로커는 컨트롤러에 등록하며, 그 사용자에게 ClusterAction이 허용되지 않으면 종료됩니다. 새
+        클러스터에는 ACL이 없고 이 파일들에도 선언되어 있지 않습니다.
+      fix: "`ClusterAction` ACL이 없다면 모든 컨트롤러의 `super.users`에 `{item}` 주체를 추가합니다"
     subject-malformed:
       title: super.users의 subject가 어떤 인증서와도 일치하지 않습니다
       message: "{node.name}의 super.users에 어떤 인증서와도 일치하지 않는 형식의 subject가 있습니다."
@@ -202,6 +220,32 @@ examples:
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
       # finding: not-listed
       super.users=User:broker
+  - bad: controller.properties
+    name: only the controllers are super users on the controller
+    by-hand: an ACL may allow the brokers
+    files:
+      controller.properties: |
+        process.roles=controller
+        node.id=1
+        controller.quorum.voters=1@c1:9093
+        listeners=CONTROLLER://:9093
+        listener.security.protocol.map=CONTROLLER:SASL_SSL
+        controller.listener.names=CONTROLLER
+        sasl.enabled.mechanisms=PLAIN
+        sasl.mechanism.controller.protocol=PLAIN
+        listener.name.controller.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="controller" password="${file:/run/secrets/kafka:controller}";
+        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        # finding: broker-needs-acl
+        super.users=User:controller
+      broker.properties: |
+        process.roles=broker
+        node.id=2
+        controller.quorum.voters=1@c1:9093
+        listeners=SASL_SSL://:9092
+        listener.security.protocol.map=SASL_SSL:SASL_SSL,CONTROLLER:SASL_SSL
+        controller.listener.names=CONTROLLER
+        sasl.mechanism.controller.protocol=PLAIN
+        listener.name.controller.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="broker" password="${file:/run/secrets/kafka:broker}";
   - undecided: compose
     name: an ACL may allow User:ANONYMOUS
     text: |

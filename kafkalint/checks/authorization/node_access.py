@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.authorization.acls import may_allow
@@ -19,6 +19,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (
     Origin,
     Value,
+    absent,
     all_origins,
     unknown,
 )
@@ -42,6 +43,7 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners,
 )
 from kafkalint.model.facts.nodes import (
+    brokers,
     connects_to_brokers,
     controllers,
     is_broker,
@@ -76,8 +78,9 @@ def broker_access(node: Node) -> Problems:
     """
     if node.cluster.platform != "helm" and runs(node):
         return  # It could not have registered otherwise.
+    yield from _rejected_brokers(node)
     if is_broker(node).is_false and not _has_several_voters(node.cluster):
-        return  # It elects itself, and an ACL may allow the brokers.
+        return  # It elects itself.
     if not enforces_acls(node).is_true:
         yield from _quorum_access(node)
         return
@@ -90,6 +93,49 @@ def broker_access(node: Node) -> Problems:
         yield from _rejected_connections(node, rejected)
     if not any(connection.listener.is_controller.is_true for connection in rejected):
         yield from _unusable_super_users(node, users)
+
+
+def _rejected_brokers(node: Node) -> Problems:
+    """Yield the logins of separate brokers that are not super users on this controller.
+
+    A broker registers at the controllers, whose authorizer asks for ClusterAction
+    (ControllerApis.handleBrokerRegistration, Kafka 4.1).
+    """
+    listener = _quorum_listener(node)
+    if listener is None or not is_controller(node).is_true or not enforces_acls(node).is_true:
+        return
+    if not listener.protocol.is_known or may_override(listener, BUILDER_KEY):
+        return
+    users = super_users(node)
+    own_principal = controller_principal(listener).or_else(None)
+    for name in _broker_logins(listener):
+        # The controller's own principal is reported as a voter's.
+        if name in users.need() or name in (own_principal, ANONYMOUS):
+            continue
+        origins = _access_origins(node, absent())
+        if _may_have_cluster_action(node.cluster, name):
+            yield unknown(phrase("security.cluster-action", principal=name), *origins)
+        else:
+            yield Problem("broker-needs-acl", origins, name)
+
+
+def _broker_logins(listener: Listener) -> list[str]:
+    """Return the known principals that separate brokers have on a controller listener."""
+    logins = set()
+    uses_subjects = _listener_with_subjects(listener.node) is not None
+    for broker in brokers(listener.node.cluster):
+        if not is_controller(broker).is_false:
+            continue
+        if uses_subjects:
+            # Only the broker's own list shows the name in its certificate.
+            listed = super_users(broker).or_else(())
+            names = [user for user in listed if _is_named_after(user, broker)]
+        else:
+            principal = controller_principal(replace(listener, node=broker))
+            names = [principal.data] if principal.is_known else []
+        if len(names) == 1:
+            logins.update(names)
+    return sorted(logins)
 
 
 @fact

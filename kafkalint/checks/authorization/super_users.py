@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Sequence
+
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.authorization.authorizers import brokers_are_anonymous
 from kafkalint.checks.authorization.certificate_subjects import may_map_subjects, rewritten_subjects
+from kafkalint.core.regex import regex
 from kafkalint.core.values import (
     Value,
     absent,
@@ -26,12 +30,16 @@ from kafkalint.model.facts.listeners.resolution import (
 )
 from kafkalint.model.facts.nodes import (
     brokers,
+    is_fully_described,
     kafka_nodes,
+    process_count,
 )
 from kafkalint.model.facts.super_user_logins import mapping_rules, unrestricted_listeners
 
-# Our choice: super users bypass all ACLs, and five allow for three brokers and two administrators.
-_MAX_SUPER_USERS = 5
+# Our choice: super users bypass all ACLs, so allow one for each node and two administrators.
+_ADMINISTRATORS = 2
+_MIN_NODES = 3
+_NUMBER = regex(r"\d+")
 
 
 @check
@@ -53,10 +61,31 @@ def super_user_list(node: Node) -> Problems:
 
     for code, entries in entries_by_code.items():
         yield Problem(code, setting.origins, entries=tuple(entries))
-    if len(users) > _MAX_SUPER_USERS:
-        yield Problem("too-many", setting.origins, count=len(users), limit=_MAX_SUPER_USERS)
+    limit = _limit(node.cluster, users)
+    if len(users) > limit:
+        yield Problem("too-many", setting.origins, count=len(users), limit=limit)
     yield from _every_certificate(node)
     yield from _rewritten_everywhere(node)
+
+
+def _limit(cluster: Cluster, users: Sequence[str]) -> int:
+    """Return how many super users the nodes and the administrators account for.
+
+    If the cluster may have more nodes than the files show, names that differ only in a number
+    are taken for them.
+    """
+    nodes = _node_count(cluster)
+    count = nodes.or_else(0)
+    if not nodes.is_known or not is_fully_described(cluster):
+        series = Counter(_NUMBER.sub("", user) for user in users)
+        numbered = sum(size for size in series.values() if size > 1)
+        count = max(count, numbered)
+    return max(count, _MIN_NODES) + _ADMINISTRATORS
+
+
+@once
+def _node_count(cluster: Cluster) -> Value[int]:
+    return process_count(kafka_nodes(cluster))
 
 
 def _every_certificate(node: Node) -> Problems:
@@ -145,6 +174,6 @@ def corrected_super_users(node: Node) -> Value[str]:
         return absent(node.anchor)
 
     kept = [user for user in dict.fromkeys(users) if user not in (ANONYMOUS, EVERY_CLIENT)]
-    if len(kept) > _MAX_SUPER_USERS:
+    if len(kept) > _limit(node.cluster, kept):
         return absent(node.anchor)
     return known(";".join(kept), node.anchor)

@@ -104,7 +104,7 @@ def _is_rejected_in_files(node: Node) -> bool:
     if not (authorizes_votes(node) or authorization.enforces_acls(node).is_true):
         return False
     codes = {problem.code for problem in broker_access(node).problems}
-    return bool(codes - {"needs-acl", "subject-malformed"})
+    return bool(codes - {"needs-acl", "broker-needs-acl", "subject-malformed"})
 
 
 def _listeners_between_nodes(node: Node) -> Iterator[Listener]:
