@@ -254,3 +254,53 @@ TOOL = "kafka-topics --bootstrap-server localhost:9092 --list"
 )
 def test_majority_must_not_wait_for_a_broker(files: dict[str, str], is_stuck: bool) -> None:
     assert ("voters-wait" in codes_of(files, "health-check-always-fails")) is is_stuck
+
+
+def subjects(*names: str) -> str:
+    return "super.users=" + ";".join(f"User:CN={name}" for name in names)
+
+
+NODES = [f"kafka-{number}" for number in range(1, 7)]
+
+
+def with_separate_brokers(on_voters: list[str], on_brokers: list[str]) -> dict[str, str]:
+    """Return the three voters of examples/vms and three more brokers, with their super users."""
+    files = vms(subjects(*on_voters))
+    template = vms(subjects(*on_brokers), "process.roles=broker")["kafka-1/server.properties"]
+    template = template.replace(",CONTROLLER://:9093", "")
+    for number in (4, 5, 6):
+        text = template.replace("node.id=1", f"node.id={number}")
+        files[f"kafka-{number}/server.properties"] = text.replace("//kafka-1", f"//kafka-{number}")
+    return files
+
+
+@pytest.mark.parametrize(
+    ("others", "expected"), [(("admin", "ops"), set()), (("admin", "ops", "shop"), {"too-many"})]
+)
+def test_each_node_may_be_a_super_user(others, expected) -> None:
+    files = with_separate_brokers([*NODES, *others], NODES)
+
+    assert codes_of(files, "super-users-unsafe") == expected
+
+
+def test_numbered_super_users_may_be_the_nodes_of_other_files() -> None:
+    path = "kafka-1/server.properties"
+
+    assert not codes_of({path: vms(subjects(*NODES))[path]}, "super-users-unsafe")
+
+
+@pytest.mark.parametrize(("listed", "expected"), [(6, set()), (3, {"broker-needs-acl"})])
+def test_controllers_must_list_the_certificates_of_the_brokers(listed, expected) -> None:
+    assert codes_of(with_separate_brokers(NODES[:listed], NODES), ACCESS_RULE) == expected
+
+
+@pytest.mark.parametrize(
+    ("setting", "code"),
+    [
+        ("remote.log.storage.system.enable=true", "setting-required"),
+        ("cordoned.log.dirs=/elsewhere", "not-allowed"),
+        ("early.start.listeners=NONE", "listener-not-opened"),
+    ],
+)
+def test_setting_is_checked_for_the_versions_that_have_it(setting: str, code: str) -> None:
+    assert code in codes_of(vms(setting))

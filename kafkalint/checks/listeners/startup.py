@@ -267,7 +267,7 @@ def _early_listeners(node: Node) -> Problems:
         value is None
         or not bound.is_known
         or placeholder(bound.data)
-        or not _is_at_least(node, "3.3")
+        or versions.at_least(node.version, "3.3").is_false
     ):
         return
     opened = {endpoint.name for endpoint in endpoints(bound.data)}

@@ -125,6 +125,13 @@ def is_at_least(version: str, lowest: str) -> bool:
     return (versions.parts(version) or versions.FIRST) >= (versions.parts(lowest) or versions.FIRST)
 
 
+def versions_since_added(key: str, possible: tuple[str, ...]) -> tuple[str, ...]:
+    """Return those of `possible` that are not older than the key; all of them if each is."""
+    since = kafka_settings.since(key)
+    recent = tuple(version for version in possible if not since or is_at_least(version, since))
+    return recent or possible
+
+
 def is_too_new(setting: Setting) -> bool:
     """Return whether the node's version is too old for the key, not too new."""
     return bool(required_version(setting))
@@ -389,7 +396,13 @@ def _violation(constraint: _Constraint, node: Node) -> Value[Conflict]:
 
 
 def _has_all(node: Node, keys: tuple[str, ...]) -> bool:
-    """Return whether every possible version of the node has all of the keys."""
+    """Return whether every possible version of the node has all of the keys.
+
+    A file that sets a key is meant for a version that has it, even if it states none.
+    """
     possible = possible_versions(node)
+    for key in keys:
+        if is_set(node, key):
+            possible = versions_since_added(key, possible)
     ends = {possible[0], possible[-1]}
     return all(settings.definition(key, version) is not None for key in keys for version in ends)

@@ -12,7 +12,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import field
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.checks.settings.validity import address_typo, conflict, is_at_least, version_origins
+from kafkalint.checks.settings.validity import (
+    address_typo,
+    conflict,
+    version_origins,
+    versions_since_added,
+)
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -115,10 +120,7 @@ def _literal_value(setting: Setting, text: str) -> Problems:
     if code:
         yield _rejected(setting, validation.Rejection(code), intended)
         return
-    since = kafka_settings.since(key)
-    recent = [
-        version for version in possible if not since or is_at_least(version, since)
-    ] or possible
+    recent = versions_since_added(key, possible)
     rejections = [validation.rejection_of(key, text, version) for version in recent]
     verdict = combine_version_results(list(map(_rejection_code, rejections)), setting.node)
     if verdict.is_unknown:
