@@ -38,16 +38,18 @@ from kafkalint.model.facts.releases import possible_backport, possible_versions_
 from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.amounts import format_bytes, format_duration
 from kafkalint.model.facts.storage.retention import (
+    DAY_MS,
     LEGAL_NAME,
     cleanup_policy,
-    duration,
     intended_retention_ms,
+    is_retention_in_seconds,
     retention_bytes,
     retention_ms,
 )
 from kafkalint.model.facts.topics import (
     TIERED_STORAGE_KEY,
     common_broker_value,
+    inherited_setting,
     is_tiered,
     partition_count,
     replication_factor,
@@ -383,7 +385,20 @@ def segment_ms(topic: Topic) -> Value[int]:
     """Return segment.ms, or the first of log.roll.ms/hours that is set, in ms."""
     if "segment.ms" in topic.settings or (topic.incomplete_reason and topic.cluster.running):
         return topic_setting(topic, "segment.ms")
-    return duration(topic.cluster, "log.roll")
+    return inherited_setting(topic.cluster, "segment.ms")
+
+
+@check
+def short_retention(topic: Topic) -> Problems:
+    """Yield a problem if records are deleted within a day.
+
+    Raises:
+        Undecided: The retention is unknown.
+    """
+    retention = retention_ms(topic)
+    if retention.need() < DAY_MS:
+        code = "in-seconds" if is_retention_in_seconds(topic) else "below-a-day"
+        yield Problem(code, retention.origins)
 
 
 @fact

@@ -8,6 +8,7 @@ ShareCoordinatorConfig).
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import chain
 from typing import Any, Final, NamedTuple, overload
 
 from kafkalint.core.phrases import phrase
@@ -350,7 +351,7 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
         return unknown(
             phrase("unknown.not-set-here", key=key, reason=topic.incomplete_reason), topic.anchor
         )
-    inherited = _inherited_setting(topic.cluster, key)
+    inherited = inherited_setting(topic.cluster, key)
     is_declared = topic.provisioned is not None or _has_brokers_from_files(topic.cluster)
     is_observed = inherited.is_known and not is_declared
     if not is_observed and topic.defaults is not None and key in topic.defaults:
@@ -364,13 +365,21 @@ def _has_brokers_from_files(cluster: Cluster) -> bool:
 
 
 @once_per_key
-def _inherited_setting(cluster: Cluster, key: str) -> Value[Any]:
-    """Return the value for all topics that do not set the key."""
+def inherited_setting(cluster: Cluster, key: str) -> Value[Any]:
+    """Return the value for all topics that do not set the key, in the unit of that key.
+
+    The order of the brokers' keys is Kafka's own (ServerTopicConfigSynonyms): a finer unit wins.
+    """
     synonyms = kafka_settings.synonyms(key) or (key,)
-    for synonym in synonyms:
-        if is_set_on_any_broker(cluster, synonym):
-            return common_broker_value(cluster, synonym)
-    return common_broker_value(cluster, synonyms[-1])
+    written = (synonym for synonym in synonyms if is_set_on_any_broker(cluster, synonym))
+    with_default = (synonym for synonym in synonyms if _has_value(cluster, synonym))
+    source = next(chain(written, with_default), synonyms[-1])
+    value = common_broker_value(cluster, source)
+    return kafka_settings.scaled(value, kafka_settings.factor(key, source))
+
+
+def _has_value(cluster: Cluster, key: str) -> bool:
+    return not common_broker_value(cluster, key).is_absent
 
 
 @once_per_key

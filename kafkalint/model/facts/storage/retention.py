@@ -15,21 +15,22 @@ from kafkalint.core.values import (
     derive,
     known,
 )
-from kafkalint.model import Cluster, Topic
-from kafkalint.model.facts import fact, once_per_key
+from kafkalint.model import Topic
+from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.settings import effective
 from kafkalint.model.facts.storage.amounts import format_duration
-from kafkalint.model.facts.topics import common_broker_value, is_set_on_any_broker, topic_setting
+from kafkalint.model.facts.topics import (
+    inherited_setting,
+    topic_setting,
+)
 from kafkalint.syntax.placeholders import literal
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
-_DAY = 86_400_000
-_CENTURY = 100 * 365 * _DAY
+DAY_MS = 86_400_000
+_CENTURY = 100 * 365 * DAY_MS
 _POLICY: Final = "cleanup.policy"
 _LIMITS = ("retention.ms", "retention.bytes")
 _UNLIMITED: Value[str] = absent()
-_UNITS = {"ms": 1, "minutes": 60_000, "hours": 3_600_000}
 
 
 @fact
@@ -41,9 +42,12 @@ def retention_ms(topic: Topic) -> Value[int]:
     if "retention.ms" in topic.settings or (topic.incomplete_reason and topic.cluster.running):
         return topic_setting(topic, "retention.ms")
     if brokers(topic.cluster) or topic.incomplete_reason or _POLICY not in topic.settings:
-        return duration(topic.cluster, "log.retention")
+        return inherited_setting(topic.cluster, "retention.ms")
     return Value(
-        7 * _DAY, (topic.anchor,), Provenance.KAFKA, defaults_to("Kafka", "retention.ms=604800000")
+        7 * DAY_MS,
+        (topic.anchor,),
+        Provenance.KAFKA,
+        defaults_to("Kafka", "retention.ms=604800000"),
     )
 
 
@@ -58,13 +62,13 @@ def is_retention_in_seconds(topic: Topic) -> bool:
     """Return whether retention.ms looks like a number of seconds, such as 604800 for a week."""
     age = retention_ms(topic).or_else(0)
     # People choose round durations: this is whole hours in seconds, but not whole minutes in ms.
-    return bool(0 < age < _DAY and age % 3600 == 0 and age % 60_000 != 0)
+    return bool(0 < age < DAY_MS and age % 3600 == 0 and age % 60_000 != 0)
 
 
 @fact
 def intended_retention_ms(topic: Topic) -> int:
     """Return a retention given in seconds converted to milliseconds, or else three days."""
-    return retention_ms(topic).or_else(0) * 1000 if is_retention_in_seconds(topic) else 3 * _DAY
+    return retention_ms(topic).or_else(0) * 1000 if is_retention_in_seconds(topic) else 3 * DAY_MS
 
 
 @fact
@@ -106,27 +110,6 @@ def deletes_by_time(topic: Topic) -> Value[bool]:
 def deletes_in_time(topic: Topic) -> Value[bool]:
     """Return whether the retention time is limited and shorter than a century."""
     return retention_ms(topic).map(lambda age: 0 <= age < _CENTURY)
-
-
-@once_per_key
-def duration(cluster: Cluster, stem: str) -> Value[int]:
-    """Return the first set of `stem`.ms, .minutes and .hours, or the default, in milliseconds.
-
-    The order is Kafka's own (ServerTopicConfigSynonyms): a finer unit wins.
-    """
-    units = ("ms", "minutes", "hours") if stem == "log.retention" else ("ms", "hours")
-    for unit in units:
-        if is_set_on_any_broker(cluster, f"{stem}.{unit}"):
-            return _scaled(common_broker_value(cluster, f"{stem}.{unit}"), unit)
-    for unit in units:
-        values = [effective(node, f"{stem}.{unit}") for node in brokers(cluster)]
-        if values and not values[0].is_absent:
-            return _scaled(common_broker_value(cluster, f"{stem}.{unit}"), unit)
-    return common_broker_value(cluster, f"{stem}.hours")
-
-
-def _scaled(value: Value[int], unit: str) -> Value[int]:
-    return value.map(lambda number: number * _UNITS[unit] if number >= 0 else number)
 
 
 @fact
