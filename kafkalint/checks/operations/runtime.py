@@ -125,16 +125,17 @@ def _problem(code: str, node: Node, *causes: Value[object], **values: Any) -> Pr
     keeps_limit = target != heap and _fits(target + _HEAP_OF_TOOL, memory_limit(node))
     if any(tool_probes(node)) and memory_limit(node).or_else(2 * target) < 2 * target:
         keeps_limit = False  # The health check inherits the new heap.
+    units = platform_of(node.cluster).memory_units
     limit = ""
     if node.container is not None and heap_bytes(node).is_known and not keeps_limit:
-        limit = _quantity(2 * target, *platform_of(node.cluster).memory_units)
+        limit = _quantity(2 * target, *units)
     xmx = _quantity(target, "m", "g")
     return Problem(
         code,
         all_origins(causes),
         heap=heap_bytes(node).map(_size) if heap_bytes(node) in causes else None,
         xmx=xmx,
-        memory=_quantity(max(2 * target, memory_limit(node).or_else(0)), "Mi", "Gi"),
+        memory=_quantity(max(2 * target, memory_limit(node).or_else(0)), *units),
         new_heap_options="" if target == heap else f"-Xms{xmx} -Xmx{xmx}",
         new_limit=limit,
         **values,

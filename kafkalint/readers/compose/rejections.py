@@ -76,7 +76,7 @@ def _rejections(project: Project, services: Sequence[MappingEntry]) -> Iterator[
 
 def _with_profile(rejection: Rejection, project: Project, service: MappingEntry) -> Rejection:
     """Add the profile without which Compose does not check a service."""
-    profiles = _profiles(project, service)
+    profiles = needed_profiles(project, service)
     if not profiles:
         return rejection
     problem = phrase("compose.with-profile", problem=rejection.problem, profile=min(profiles))
@@ -88,18 +88,19 @@ def _started_services(project: Project, containers: Sequence[Container]) -> list
     profile_sets = {frozenset(container.profiles) for container in containers if container.profiles}
     started = []
     for service in project.services.values():
-        profiles = _profiles(project, service)
+        profiles = needed_profiles(project, service)
         if not profiles or any(map(profiles.issuperset, profile_sets)):
             started.append(service)
     return started
 
 
-def _profiles(project: Project, service: MappingEntry) -> frozenset[str]:
+def needed_profiles(project: Project, service: MappingEntry) -> frozenset[str]:
     """Return the profiles of which a service needs one; none if `.env` enables it."""
     variable = project.scopes[project.files[0]].variables.get("COMPOSE_PROFILES")
     active = variable.text.split(",") if variable and not variable.is_doubtful else []
     profiles = frozenset(map(project.plain, scalars(service.value.get("profiles"))))
-    return profiles if profiles.isdisjoint(active) else frozenset()
+    is_off = profiles.isdisjoint(active) and "*" not in active
+    return profiles if is_off else frozenset()
 
 
 def _duplicate_keys(project: Project) -> Iterator[Rejection]:
@@ -121,7 +122,7 @@ def _repeated_container_names(
         name = project.plain(node)
         if node is None or not name or placeholder(name):
             continue
-        scope = (_profiles(project, service), project.options_of(service.key.path))
+        scope = (needed_profiles(project, service), project.options_of(service.key.path))
         owner = owners.setdefault((name, *scope), service.key.text)
         if owner != service.key.text:
             problem = phrase(
