@@ -13,6 +13,7 @@ from kafkalint.core.values import Value, absent, all_origins, any_of, derive, kn
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.definitions import unknown_keys
+from kafkalint.knowledge.module_inputs import ModuleInputs, module_inputs
 from kafkalint.knowledge.platforms import ENCODED, MAX_MSK_SUBNETS
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster, Setting, platform_of
@@ -179,8 +180,9 @@ def express_arguments(cluster: Cluster) -> Problems:
         minimum = platform.versions[0]
         if not versions.at_least(version, minimum).or_else(True):
             yield Problem("version-too-old", version.origins, version=version, minimum=minimum)
+    inputs = module_inputs(cluster.module.address) if cluster.module else ModuleInputs()
     for argument, origins in managed.storage_arguments.items():
-        yield Problem("storage-configured", origins, argument)
+        yield Problem("storage-configured", origins, argument, is_forced=argument in inputs.forced)
     for key, value in managed.overridden_settings.items():
         fixed = platform.fixed[key]
         if literal(value).or_else(fixed).strip().lower() != fixed.lower():
@@ -375,8 +377,9 @@ def _connect_permission(cluster: Cluster) -> Problems:
     statements = [policy.actions for policy in _iam_policies(cluster)]
     actions = tuple(dict.fromkeys(name for names in statements for name in names.or_else(())))
     is_complete = not any(names.is_unknown for names in statements)
-    if actions and is_complete and not _allows(actions, "kafka-cluster:Connect"):
-        yield Problem("connect-missing", all_origins(statements), action=actions[0])
+    of_brokers = [name for name in actions if name.lower().startswith("kafka-cluster:")]
+    if of_brokers and is_complete and not _allows(actions, "kafka-cluster:Connect"):
+        yield Problem("connect-missing", all_origins(statements), action=of_brokers[0])
 
 
 @check

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from kafkalint.core.package_data import json_table
@@ -15,10 +15,12 @@ class ModuleInputs:
     Attributes:
         settings: The input with the map of broker settings.
         arguments: The dotted path of the input that sets each resource argument, by its path.
+        forced: The blocks that the module writes whatever its inputs are.
     """
 
     settings: str = ""
     arguments: Mapping[str, str] = field(default_factory=dict)
+    forced: Sequence[str] = ()
 
 
 def module_inputs(address: str) -> ModuleInputs:

@@ -26,7 +26,13 @@ problems:
   storage-configured:
     title: Storage of MSK Express cannot be configured
     message: Express cluster {cluster.name} sets {item}, although AWS manages its storage.
-    fix: Remove the storage settings from the cluster.
+    fix:
+      summary:
+        - when: is_forced
+          text: >-
+            Set `broker_instance_type` to a Standard type such as `kafka.m7g.large`, or use another
+            module, because this one always sets storage
+        - Remove the storage settings from the cluster
   setting-fixed:
     title: Setting is read-only on MSK Express
     message: Cluster {cluster.name} sets {item}={value}, but Express brokers always use {fixed}.
@@ -48,7 +54,12 @@ ko:
     storage-configured:
       title: MSK Express의 스토리지는 설정할 수 없습니다
       message: 스토리지를 AWS가 관리하는 Express 클러스터 {cluster.name}에 {item} 설정이 있습니다.
-      fix: 클러스터에서 스토리지 설정을 삭제합니다.
+      fix:
+        summary:
+          - >-
+            이 모듈은 항상 스토리지를 설정하므로 `broker_instance_type`을 `kafka.m7g.large` 같은
+            Standard 유형으로 바꾸거나 다른 모듈을 사용합니다
+          - 클러스터에서 스토리지 설정을 삭제합니다
     setting-fixed:
       title: MSK Express에서 읽기 전용인 설정입니다
       message: 클러스터 {cluster.name}에 {item}={value} 설정이 있지만 Express 브로커의 값은 항상 {fixed}입니다.

@@ -44,6 +44,7 @@ from kafkalint.model.facts.nodes import (
     process_of,
 )
 from kafkalint.model.facts.orchestrators import lacks_node_pools
+from kafkalint.model.facts.topics import topic_setting
 from kafkalint.syntax import checked_yaml
 
 FixTarget = Literal[
@@ -409,7 +410,7 @@ class FixTemplate:
             return self.effect
         if platform_of(cluster).hides_settings:
             return ""  # Its users see no brokers.
-        if cluster.managed is not None and all(map(self._changes_only_topic, scopes)):
+        if cluster.platform != "compose" and all(map(self._changes_only_topic, scopes)):
             return ""
         if self.effect == "restart" and _is_about_related_service(cluster, scopes):
             return "compose-restart" if cluster.platform == "compose" else "restart"
@@ -429,12 +430,17 @@ class FixTemplate:
         return effect
 
     def _changes_only_topic(self, scope: Environment) -> bool:
-        """Return whether the subject is a declared topic that sets all the keys of the fix."""
+        """Return whether the subject is a declared topic that sets all the keys that change."""
         topic = scope.get("topic")
         if not isinstance(topic, Topic) or topic.kind != "declared":
             return False
         topic_keys = {"replication.factor", *topic.settings}
-        return all(entry.key.text in topic_keys for entry in self.entries)
+        for change in self.changes(scope):
+            if change.key in topic_keys:
+                continue
+            if str(topic_setting(topic, change.key).or_else("")) != change.new:
+                return False
+        return True
 
     def changes(self, environment: Environment) -> tuple[RequestedChange, ...]:
         """Return the changes for one subject, omitting those with an empty or unknown value."""

@@ -84,10 +84,13 @@ def _without_msk_uploads(
     for member in members:
         if uploader := uploads.uploader(member.file):
             cause = phrase("input.uploaded-to-msk", path=uploader)
-            message = phrase("input.not-checked-as-broker", cause=cause)
-            notices.append(Notice("skipped", member.path, 0, message))
+        elif stack := uploads.stack(member.file):
+            cause = phrase("input.beside-msk", path=stack)
         else:
             yield member
+            continue
+        message = phrase("input.not-checked-as-broker", cause=cause)
+        notices.append(Notice("skipped", member.path, 0, message))
 
 
 def _with_templates_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:

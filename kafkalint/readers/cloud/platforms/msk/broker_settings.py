@@ -141,6 +141,8 @@ def revision_caveats(
     cluster: Resource, configuration: Configuration, access: Access
 ) -> Iterator[Caveat]:
     """Yield the revision in use if it may lack the settings in the files, which are the latest."""
+    if configuration.resource is None:
+        return
     revision = cluster.value("configuration_info", "revision")
     number = integer(revision)
     latest = integer(configuration.argument("latest_revision"))
@@ -149,8 +151,8 @@ def revision_caveats(
     elif number.is_known:
         may_differ = number.data != 1
     else:
-        may_differ = bool(revision.reason.inputs)
-    if not may_differ or configuration.resource is None:
+        may_differ = not _is_latest(revision, configuration.resource)
+    if not may_differ:
         return
 
     requirements: tuple[RequirementId, ...] = ("replication", "min-isr")
@@ -159,6 +161,12 @@ def revision_caveats(
         requirements += ("acls",)
     origin = next(iter(revision.origins), cluster.anchor)
     yield Caveat("revision", origin, requirements, blocks_pull_request=False)
+
+
+def _is_latest(revision: Value[object], configuration: Resource) -> bool:
+    """Return whether a revision that is no number is an attribute of the configuration itself."""
+    source = revision.known_part
+    return isinstance(source, Reference) and source.address == configuration.address
 
 
 def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator[Node]:

@@ -111,11 +111,17 @@ def _label(secret: Resource) -> Value[str]:
     return label
 
 
+def _secret_string(resource: Resource) -> Value[object]:
+    """Return the text of a secret. Its write-only form stays out of the state, not out of Git."""
+    write_only = resource.value("secret_string_wo")
+    return write_only if write_only.is_known else resource.value("secret_string")
+
+
 def _json_keys(stack: Stack, secret: Resource) -> Value[tuple[str, ...]]:
     for version in stack.of_type(_SECRET_VERSION):
         if stack.find(version.value("secret_id"), secret.type) is not secret:
             continue
-        secret_string = version.value("secret_string")
+        secret_string = _secret_string(version)
         members = read_json(secret_string).known_part
         if isinstance(members, dict):
             return known(tuple(members), *(secret_string.origins or (version.anchor,)))
@@ -145,7 +151,7 @@ def _has_required_prefix(secret: Resource) -> bool:
 
 def _user_service(resource: Resource) -> RelatedService | None:
     """Return the user in the `secret_string` of a resource, or None if it has no password."""
-    members = read_json(resource.value("secret_string")).known_part
+    members = read_json(_secret_string(resource)).known_part
     if not isinstance(members, dict):
         return None
     password = text(members.get("password", absent()))
