@@ -237,6 +237,16 @@ def test_large_block_beyond_the_limit_leaves_the_others_checked(audit: Audit) ->
     report = check(audit, {"main.tf": CLUSTER + unrelated + topic("", '"unsafe"', "1")})
 
     assert reports_last_topic(report)
+    assert not report.notices
+
+
+def test_topics_beyond_the_limit_of_instances_leave_the_audit_incomplete(cli) -> None:
+    files = {"main.tf": CLUSTER + topic("count = 70000", '"t${count.index}"', "3")}
+
+    result = cli("check", "--select", "replication", files=files)
+
+    assert result.status == 3
+    assert "instances" in result.stdout
 
 
 def test_each_module_instance_may_get_all_topics(audit: Audit) -> None:

@@ -11,7 +11,7 @@ from itertools import islice
 
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.notices import NO_CLUSTER, Notice
-from kafkalint.core.phrases import NO_REASON, phrase
+from kafkalint.core.phrases import NO_REASON, phrase, verbatim
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Span, Value
@@ -163,14 +163,30 @@ def _resources(modules: list[Module]) -> Iterator[Resource]:
             instances = module.declared(block)
             for address, instance in instances.items():
                 yield _resource(module, block, address, instance.scope)
+            _report_too_many_instances(module, block, {block.labels[0]})
             if block.labels[0] in CLUSTERS:
                 module.budget.spend(_STEPS_PER_CLUSTER * len(instances))
                 _report_disabled_cluster(module, block)
         yield from _providers(module)
         for _, block in sorted(module.configuration.calls.items()):
             modules.extend(call_instances(module, block))
-            if called_resource_types(module, block) & CLUSTERS:
+            types = called_resource_types(module, block)
+            _report_too_many_instances(module, block, types)
+            if types & CLUSTERS:
                 _report_disabled_cluster(module, block)
+
+
+def _report_too_many_instances(module: Module, block: Block, types: Set[str]) -> None:
+    """Report a block of Kafka's resource `types` whose instances exceed the limit."""
+    expansion = module.expansion(block)
+    if expansion is None or expansion.uncertain is None:
+        return
+    reason = expansion.uncertain.reason
+    is_for_kafka = any("kafka" in type_ or type_ in CLUSTERS for type_ in types)
+    if is_for_kafka and reason.find("hcl.too-many-instances"):
+        message = because(verbatim(module.address(block)), reason)
+        notice = Notice("unreadable", block.origin.path, block.span.line, message, is_partial=True)
+        module.root.notices[notice] = None
 
 
 def _report_disabled_cluster(module: Module, block: Block) -> None:

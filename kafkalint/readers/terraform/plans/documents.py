@@ -166,17 +166,23 @@ def _parse_show_output(root: dict[str, Any]) -> Document:
         "state" if "values" in root else "plan",
         resources,
         get_path(root, "configuration", "root_module"),
-        phrase("terraform.plan-unfinished") if root.get("errored") is True else NO_REASON,
+        phrase("terraform.plan-unfinished") if _is_unfinished(root) else NO_REASON,
         prior if any(instance.actions != ("no-op",) for instance in prior) else (),
         is_targeted=bool(untouched),
     )
+
+
+def _is_unfinished(root: dict[str, Any]) -> bool:
+    """Return whether a plan failed, or leaves a relevant resource for a later one (plan.go)."""
+    deferred = (get_path(item, "resource_change") for item in as_list(root.get("deferred_changes")))
+    return root.get("errored") is True or any(map(_is_wanted, deferred))
 
 
 def _untouched(
     root: dict[str, Any], omitted: Iterable[ResourceInstance], changed: Container[str]
 ) -> list[ResourceInstance]:
     """Return the deployed resources that stay because `-target` or `-exclude` leaves them out."""
-    if root.get("errored") is True:
+    if _is_unfinished(root):
         return []  # Their changes may be missing.
     return [
         instance._replace(actions=("no-op",))

@@ -324,6 +324,15 @@ def test_a_plan_that_failed_may_leave_things_out(read: Read) -> None:
     assert plain_data(parsed.value("cluster_name")) == "orders"
 
 
+@pytest.mark.parametrize(("type_", "is_open"), [("kafka_topic", True), ("random_pet", False)])
+def test_a_plan_that_defers_a_topic_leaves_it_out(read: Read, type_, is_open) -> None:
+    deferred = {"reason": "provider_config_unknown", "resource_change": {"type": type_}}
+
+    parsed = read(plan(resource(CLUSTER, {}), deferred_changes=[deferred]))
+
+    assert bool(parsed.stack.incomplete_reason) is is_open
+
+
 def test_destroyed_and_deposed_resources_are_omitted(read: Read) -> None:
     document = plan(resource(CLUSTER, {}, deposed_key="abcd"), CONFIGURATION)
 
