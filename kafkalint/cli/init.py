@@ -31,7 +31,7 @@ from kafkalint.workspace import disk, writing
 
 BASELINE = "kafkalint-baseline.json"
 
-_PLAIN = regex(r"(?a)[\w.][\w./+-]*")
+_PLAIN = regex(r"[\w.][\w./+-]*")
 _WORD = regex(r"[a-z0-9]+")
 _GENERIC = frozenset(
     "chart charts config deploy docker env environments envs hosts ini inventories inventory j2 "
@@ -226,4 +226,6 @@ def _keys(entry: _Entry, report: Report) -> Iterator[str]:
 def _yaml(value: str | tuple[str, ...]) -> str:
     if isinstance(value, tuple):
         return f"[{', '.join(map(_yaml, value))}]"
-    return value if _PLAIN.fullmatch(value) and value != "null" else json.dumps(value)
+    if _PLAIN.fullmatch(value) and value.lower() not in ("null", "true", "false"):
+        return value
+    return json.dumps(value, ensure_ascii=not value.isprintable())

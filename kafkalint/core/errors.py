@@ -94,6 +94,19 @@ class FileError(UsageError):
     """A rule or configuration file is invalid; the message shows the location."""
 
 
+class EncodingError(FileError):
+    """One of kafkalint's own files has a value in a legacy encoding, which is never guessed."""
+
+    def __init__(self, path: str, line: int, column: int = 0) -> None:
+        super().__init__(
+            "this text is not Unicode",
+            path=path,
+            line=line,
+            column=column,
+            remedy="Save the file as UTF-8.",
+        )
+
+
 class FileErrors(FileError):
     """Several errors that are reported together.
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import os
 import posixpath
+import unicodedata
 from collections.abc import Iterable
 from functools import cache
 from pathlib import PurePath
@@ -49,6 +50,11 @@ def join(directory: str, *names: str) -> str:
 def normalize(path: str) -> str:
     """Remove ".", ".." and repeated separators, without resolving links."""
     return with_slashes(os.path.normpath(path))
+
+
+def composed(path: str) -> str:
+    """Return a path in Unicode's form NFC, as people type it. macOS may store it decomposed."""
+    return unicodedata.normalize("NFC", path)
 
 
 def absolute(path: str) -> str:

@@ -72,6 +72,8 @@ def _utf16(character: str) -> str:
 
 
 def _escape(character: str) -> str:
+    if "\uf780" <= character <= "\uf7ff":  # It stands for a byte that is not UTF-8.
+        return "\N{REPLACEMENT CHARACTER}"
     return f"\\x{ord(character):02x}" if character in "#:" else ascii(character)[1:-1]
 
 

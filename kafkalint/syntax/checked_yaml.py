@@ -11,21 +11,22 @@ from typing import Any
 
 from yaml import safe_dump
 
-from kafkalint.core.errors import FileError, InputError, did_you_mean
+from kafkalint.core.errors import EncodingError, FileError, InputError, did_you_mean
 from kafkalint.core.package_data import read_data
 from kafkalint.core.visible import visible
 from kafkalint.syntax import tree_node, yaml
-from kafkalint.syntax.text import Text
+from kafkalint.syntax.text import UNDECODED, Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
 Mapping = dict[str, Any]
-"""Plain mappings, lists and texts; every scalar is text, as written."""
+"""Plain mappings, lists and texts. Every scalar is text, as written; booleans in lower case."""
 
 Path = tuple[str | int, ...]
 
 _ORDER = ("additionalProperties", "required", "", "oneOf", "anyOf")
 """Error priority: a misspelt key, then the missing key it causes, then vaguer errors."""
 _KINDS = {"object": "a mapping", "array": "a list", "string": "a text", "number": "a number"}
+_CAPITALISED_BOOLEANS = ("True", "TRUE", "False", "FALSE")  # in every version of YAML
 _EMPTY = "must not be empty"
 _MESSAGES = {
     "minLength": _EMPTY,
@@ -38,11 +39,36 @@ _MESSAGES = {
 
 
 def load_mapping(path: str, content: str) -> Mapping:
-    """Parse a file without validation. Raises FileError unless it is one YAML mapping."""
-    value = tree_node.plain(_root(path, content))
+    """Parse a file without validation.
+
+    Raises:
+        FileError: It is not one YAML mapping, or has a key or a value that is not Unicode.
+    """
+    root = _root(path, content)
+    if UNDECODED.search(content):
+        _check_encoding(root)
+    value = tree_node.plain(root, _text)
     if not isinstance(value, dict):
         raise FileError("must be a YAML mapping", path=path, line=1, column=1)
     return value
+
+
+def _text(scalar: Scalar) -> str:
+    is_boolean = not scalar.style and scalar.text in _CAPITALISED_BOOLEANS
+    return scalar.text.lower() if is_boolean else scalar.text
+
+
+def _check_encoding(node: Node | None) -> None:
+    if isinstance(node, tree_node.Mapping):
+        for entry in node:
+            _check_encoding(entry.key)
+            _check_encoding(entry.value)
+    elif isinstance(node, Sequence):
+        for item in node:
+            _check_encoding(item)
+    elif isinstance(node, Scalar) and UNDECODED.search(node.text):
+        line, column, _, _ = node.span
+        raise EncodingError(node.path, line, column)
 
 
 def schema(name: str) -> Mapping:
@@ -61,8 +87,9 @@ def validate(path: str, content: str, schema_name: str) -> Mapping:
     try:
         values = load_mapping(path, content)
     except FileError as problem:
-        advice = (problem.remedy, example(schema(schema_name), ()))
-        problem.remedy = "\n  ".join(filter(None, advice))
+        if not isinstance(problem, EncodingError):
+            advice = (problem.remedy, example(schema(schema_name), ()))
+            problem.remedy = "\n  ".join(filter(None, advice))
         raise
     for first_error in schema_errors(path, content, schema_name):
         raise first_error

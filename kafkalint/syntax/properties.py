@@ -12,7 +12,7 @@ from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.syntax.text import WIDE_ENCODINGS, Lines, Text, check_size, limit_error
+from kafkalint.syntax.text import WIDE_ENCODINGS, Lines, Text, as_latin_1, check_size, limit_error
 
 # Our limits on the memory and time that an untrusted file can use.
 MAX_CHARACTERS = 1_000_000
@@ -134,8 +134,8 @@ def _located(lines: Lines, key: str, value: str, source: str, offset: int) -> Pr
     if value_origin.uses:  # A template prints the value of another file.
         origin = origin.supplied_by([value_origin])
     return Property(
-        key,
-        value,
+        as_latin_1(key),
+        as_latin_1(value),
         origin,
         value_origin,
         later_lines=tuple(body.splitlines()[1:]) if _CONTINUED.search(body, start) else (),

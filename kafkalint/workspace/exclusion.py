@@ -175,7 +175,7 @@ class PathPatterns:
                 raise UsageError(
                     f"'{line}' is not a valid path pattern", remedy="use .gitignore syntax"
                 )
-        self._spec = _spec(lines)
+        self._spec = _spec(map(paths.composed, lines))
         self._directory = "" if directory == paths.working_directory() else directory
         self._lines = lines
 
@@ -195,7 +195,7 @@ class PathPatterns:
         if self._directory:
             end = "/" if path.endswith("/") else ""
             path = paths.relative(path, self._directory) + end
-        return self._spec.match_file(path)
+        return self._spec.match_file(paths.composed(path))
 
 
 def _own_content(path: str) -> bytes:

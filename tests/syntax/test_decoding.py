@@ -7,8 +7,9 @@ import codecs
 import pytest
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
+from kafkalint.core.visible import visible
 from kafkalint.fixes.editing.source_text import Replacement, SourceText
-from kafkalint.syntax import yaml
+from kafkalint.syntax import properties, yaml
 from kafkalint.syntax.text import MAX_BYTES, Lines, Text, decode
 
 
@@ -52,7 +53,13 @@ def test_ascii_after_utf_16_is_unreadable(line: bytes) -> None:
 
 
 def test_other_bytes_are_the_characters_that_java_reads() -> None:
-    assert decode("a", "# größe\na=1\n".encode("latin-1")).content == "# größe\na=1\n"
+    (entry,) = properties.read(decode("a", "# größe\na=größe\n".encode("latin-1")))
+
+    assert entry.value == "größe"
+
+
+def test_other_bytes_are_shown_as_no_letter() -> None:
+    assert visible(decode("a", "größe".encode("latin-1")).content) == "gr\ufffd\ufffde"
 
 
 def test_control_characters_in_utf_8_are_left_to_the_format() -> None:

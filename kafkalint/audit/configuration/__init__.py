@@ -128,7 +128,7 @@ class Configuration(Record):
     def alerts(self) -> tuple[str, ...]:
         """The paths of alerting rules, relative to the working directory."""
         return tuple(
-            local_paths.relative(local_paths.join(self.directory, path))
+            local_paths.relative(disk.as_stored(local_paths.join(self.directory, path)))
             for path in self.values.alerts
         )
 

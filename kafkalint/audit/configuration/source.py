@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import FileError, UsageError
 from kafkalint.syntax import checked_yaml
+from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.exclusion import PathPatterns
 
@@ -46,6 +47,7 @@ class ConfigurationText(NamedTuple):
     def resolve(self, where: checked_yaml.Path, raw_path: str) -> str:
         """Resolve a configured path, rejecting paths outside the repository."""
         path = local_paths.normalize(local_paths.join(self.directory, raw_path))
+        path = disk.as_stored(path)
         if Boundary([self.directory]).objection(path):
             raise self.error(where, f"'{raw_path}' is outside the repository")
         return local_paths.relative(path)

@@ -8,13 +8,14 @@ from dataclasses import replace
 import msgspec
 
 from kafkalint.core import paths as local_paths
-from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.errors import EncodingError, InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.visible import visible_json
 from kafkalint.engine.baseline.accepting import Baseline
 from kafkalint.engine.baseline.entries import Known
 from kafkalint.engine.rules.problem_type import Severity
+from kafkalint.syntax.text import UNDECODED, Text
 from kafkalint.workspace import commits, disk, locks, writing
 from kafkalint.workspace.text_cache import decode_file
 
@@ -132,9 +133,16 @@ def _content(path: str) -> bytes | None:
         raise UsageError(problem.message, path=path) from None
 
 
+def _check_encoding(text: Text) -> None:
+    if byte := UNDECODED.search(text.content):
+        line = text.content.count("\n", 0, byte.start()) + 1
+        raise EncodingError(text.path, line)
+
+
 def _parsed(content: bytes, empty: Baseline) -> Baseline:
     try:
         text = decode_file(empty.path, content)
+        _check_encoding(text)
         file = msgspec.json.decode(text.content, type=_File)
         severities = {known.severity for known in file.findings}
         if not severities <= {severity.word for severity in Severity}:

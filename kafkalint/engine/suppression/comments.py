@@ -7,9 +7,10 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.engine.suppression.expiry import last_day
-from kafkalint.syntax.text import split_lines
+from kafkalint.syntax.text import UNDECODED, split_lines
 
 _COMMENT = regex(
     r"(?:#|//|;|--|/\*|<!--)\s*kafkalint:\s*ignore(?P<scope>-file|-block|)\[(?P<names>[^\]\n]*)\]"
@@ -92,8 +93,17 @@ def _comments_in_line(number: int, line: str) -> Iterator[Comment]:
         return
     for match in _COMMENT.finditer(line):
         reason = match["reason"].strip().removesuffix("*/").removesuffix("-->").strip()
+        reason = _legible(reason)
         names = frozenset(name.strip() for name in match["names"].split(","))
         yield Comment(number, first=0, last=0, scope=match["scope"], names=names, reason=reason)
+
+
+def _legible(reason: str) -> str:
+    """Replace the words of a reason that is in a legacy encoding, except those in ASCII."""
+    if not UNDECODED.search(reason):
+        return reason
+    words = filter(str.isascii, reason.split())
+    return " ".join((str(phrase("encoding.words-not-utf-8")), *words))
 
 
 def _indent(line: str) -> int:
