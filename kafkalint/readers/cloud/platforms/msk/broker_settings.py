@@ -151,7 +151,7 @@ def revision_caveats(
     elif number.is_known:
         may_differ = number.data != 1
     else:
-        may_differ = not _is_latest(revision, configuration.resource)
+        may_differ = not revision.is_absent and not _is_latest(revision, configuration.resource)
     if not may_differ:
         return
 
