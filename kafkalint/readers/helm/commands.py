@@ -26,6 +26,8 @@ _FILE_OPTIONS = ("-f", "--values", "--values-literal-file")
 _NOT_INSTALLING = ("diff", "plugin")
 """These have subcommands of the same names."""
 _PAIR = regex(r"(?:\{[^{}]*\}|\\.|[^,])+")
+_LATER_NAME = regex(r",([^,=\s\"]++)=")
+"""A further key in `a=1,b=2`. A match inside a JSON string only makes one more value unknown."""
 
 
 class Installation(NamedTuple):
@@ -63,7 +65,8 @@ class Installation(NamedTuple):
         whole = Assignment.of(word, self.call)
         if option.endswith(("-json", "-file")):
             name = "*" if whole.name.lstrip().startswith("{") else whole.name
-            yield whole._replace(name=name, value="*", is_literal=False)
+            for key in (name, *_LATER_NAME.findall(word.pattern)):
+                yield whole._replace(name=key, value="*", is_literal=False)
             return
         for pair in [word.pattern] if option.endswith("-literal") else _PAIR.findall(word.pattern):
             text = pair.replace("*", "${value}")
@@ -80,7 +83,12 @@ def installation(call: Call, *, with_template: bool) -> Installation | None:
     if found is None or found[0] in _NOT_INSTALLING:
         return None
     subcommand, rest = found
-    words = rest.parsed(_TAKES_VALUE, 2)
+
+    def takes_value(option: str) -> object:
+        # `--server-side` is a switch of the other subcommands.
+        return _TAKES_VALUE(option) or (subcommand, option) == ("upgrade", "--server-side")
+
+    words = rest.parsed(takes_value, 2)
     modes = [word.pattern for word in words.values("--dry-run") if not word.is_optional]
     if modes and modes[-1] not in ("none", "false", "*"):
         return None

@@ -155,9 +155,9 @@ class Recorder:
 
     def _caveats(self, release: Release) -> tuple[Caveat, ...]:
         caveats = release.caveats
-        if release.unit.uses_defaults or release.unit.values:
+        if release.is_conventional:
             for installer in self._output.installers:
-                if installer.installs(release, self._files):
+                if installer.may_create(release, self._files):
                     caveats += installer.caveats
         return caveats
 

@@ -41,6 +41,7 @@ from kafkalint.workspace.workspace import Files
 
 _MAX_INSTALLER_CHARACTERS = 2_000_000
 _HELMFILES = ("helmfile.yaml", "helmfile.yaml.gotmpl")
+_HELMFILE_OPTIONS = ("--values", "--state-values-file", "--args", "--sync-args", "--post-renderer")
 _TOO_LONG = phrase("limit.scripts")
 
 
@@ -253,8 +254,7 @@ class ReleaseSearch:
             if not environments and call.environment not in ("", "production"):
                 continue
             inline = installer_search.parameters([item for _, item in found.assignments()])
-            options = ("--values", "--state-values-file", "--args", "--sync-args")
-            adds_values = inline or words.values(*options) or words.open_words
+            adds_values = inline or words.values(*_HELMFILE_OPTIONS) or words.open_words
             if adds_values and index.may_be_about(call, directory, _HELMFILES):
                 advice = offers.for_helmfile(helmfile, release.unit.environment)
                 yield Caveat("helmfile", call.origin, advice=advice)
