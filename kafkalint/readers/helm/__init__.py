@@ -38,7 +38,8 @@ _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 
 def _may_deploy_local_chart(content: bytes) -> bool:
     is_argo = b"argoproj.io/" in content and b"repoURL" in content and b"path:" in content
-    return is_argo or (b"HelmRelease" in content and b"GitRepository" in content)
+    is_flux = b"HelmRelease" in content and b"GitRepository" in content
+    return is_argo or is_flux or b"ArtifactGenerator" in content
 
 
 def claims(path: str, content: bytes) -> bool:

@@ -89,7 +89,7 @@ def _source_lines(document: str) -> Iterator[str]:
     has_source = False
     for line in document.splitlines():
         key = _KEY.match(line)
-        if key and key[2] in ("source", "sources"):
+        if key and key[2] in ("source", "sources", "sourceHydrator"):
             source_indentation = len(key[1])
             has_source = True
         elif key and len(key[1]) <= source_indentation:
@@ -184,7 +184,7 @@ class ApplicationCharts:
     ) -> bool:
         if len(installations) > _MAX_INSTALLATIONS:
             return True
-        if any(release.missing for release in installations):
+        if any(release.missing or release.replaces_defaults for release in installations):
             return True
         for installer in self.installers:
             is_rendered = any(is_template_of(chart, installer.path) for chart in rendered)

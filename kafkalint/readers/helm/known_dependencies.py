@@ -83,12 +83,14 @@ class KnownCharts:
         rendered: RenderedChart,
         budget: Budget,
         depth: int = 0,
+        *,
+        replaces_defaults: bool = False,
     ) -> Iterator[ChartValues | UnknownChart]:
         """Yield the unrendered charts with brokers of one release. Raises BudgetExceeded."""
         description = self._index.description(directory)
         if description is None or depth > _MAX_DEPTH or not self.may_install(directory):
             return
-        values = self.defaults(directory)
+        values = overrides if replaces_defaults else self.defaults(directory)
         if overrides.entries:
             values = merged(values, overrides)
         enabled = self._enabled_dependencies(directory, values, budget)

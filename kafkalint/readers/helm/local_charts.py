@@ -187,16 +187,19 @@ def render(
     values: Mapping,
     name: str = "",
     namespace: str = "",
+    *,
+    replaces_defaults: bool = False,
 ) -> RenderedChart:
     """Render the chart in `directory` with the values of a release.
 
     Output that is computed from the release's `name` or `namespace` is unknown unless it is given.
+    With `replaces_defaults`, the chart's own values.yaml is left out.
     """
     index = chart_index(workspace)
     paths = frozenset(path for path in index.below(directory) if _TEMPLATE.search(f"/{path}"))
     supplied = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
     try:
-        sources = _sources(index, directory)
+        sources = _sources(index, directory, replaces_defaults)
         apis = ApiVersions()
         renderer = _Renderer(sources, supplied, apis)
         texts = renderer.texts(directory, values)
@@ -217,6 +220,18 @@ def render(
         lacking_values=renderer.stopped_by(is_missing_value),
         lacking_definitions=renderer.stopped_by(_is_missing_definition),
     )
+
+
+def chart_values(
+    directory: str, workspace: Files, values: Mapping, *, replaces_defaults: bool
+) -> Iterator[tuple[str, list[str], dict[str, Any]]]:
+    """Yield the directory, the parent keys and the `.Values` of a chart and its enabled subcharts.
+
+    Raises BudgetExceeded.
+    """
+    sources = _sources(chart_index(workspace), directory, replaces_defaults)
+    for chart in _Renderer(sources, {}, ApiVersions()).charts(directory, values):
+        yield chart.directory, chart.name.split("/charts/")[1:], chart.values
 
 
 def is_missing_value(problem: Reason) -> bool:
@@ -304,8 +319,9 @@ def _written_text(text: Text | None, marks: Marks) -> WrittenText:
 class _Sources:
     """The templates, values and files of a chart and its dependencies, shared by its releases."""
 
-    def __init__(self, index: ChartIndex, directory: str) -> None:
+    def __init__(self, index: ChartIndex, directory: str, replaces_defaults: bool) -> None:
         self.index = index
+        self._replaced = posixpath.join(directory, "values.yaml") if replaces_defaults else ""
         paths = sorted(path for path in index.files(directory) if _TEMPLATE.search(f"/{path}"))
         self._templates, marks = _parsed(tuple(filter(None, map(index.read, paths))))
         self.marks = marks.copy()
@@ -330,7 +346,8 @@ class _Sources:
 
     def _values(self, directory: str, name: str = "values.yaml") -> dict[str, Any]:
         path = posixpath.join(directory, name)
-        text = self.index.read(path) if path in self.index.files(directory) else None
+        is_used = path in self.index.files(directory) and path != self._replaced
+        text = self.index.read(path) if is_used else None
         try:
             roots = [document.root for document in yaml.read(text)] if text is not None else []
         except LimitExceeded as problem:  # Helm has no such limit
@@ -367,16 +384,20 @@ class _Renderer:
     def texts(self, directory: str, values: Mapping) -> dict[str, Text]:
         """Return the output of each template that renders."""
         texts = {}
-        for path, marked in self._release(directory, from_node(values, self._marks)).items():
+        for path, marked in self._release(self.charts(directory, values)).items():
             if path not in self.failed:
                 content, places = self._marks.read(marked)
                 texts[path] = Text(path, content, places=places)
         return texts
 
-    def _release(self, directory: str, overrides: dict[str, Any]) -> dict[str, str]:
+    def charts(self, directory: str, values: Mapping) -> list[_Chart]:
+        """Return the enabled subcharts of a release, then its chart."""
+        overrides = from_node(values, self._marks)
         self._tags = merged(self._sources.values(directory), overrides).get("tags")
         name = str(self._sources.values(directory, "Chart.yaml").get("name", ""))
-        charts = list(self._chart((directory,), name, overrides).all())
+        return list(self._chart((directory,), name, overrides).all())
+
+    def _release(self, charts: Sequence[_Chart]) -> dict[str, str]:
         definitions = self._definitions(charts)
         installer = Evaluator(definitions, self._budget)
         upgrader = Evaluator(definitions, Budget(), True)

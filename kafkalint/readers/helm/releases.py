@@ -119,6 +119,7 @@ class Release:
         caveats: The open keys of the object that defines the release.
         helmfile_command: The command that renders it, if a helmfile defines it.
         has_variables: Whether that command needs environment variables, which may supply values.
+        replaces_defaults: Whether the chart is installed without its own values.yaml.
     """
 
     chart: ChartReference
@@ -130,6 +131,7 @@ class Release:
     caveats: tuple[Caveat, ...] = ()
     helmfile_command: str = ""
     has_variables: bool = False
+    replaces_defaults: bool = False
 
     @cached_property
     def values(self) -> Mapping:
@@ -170,6 +172,8 @@ class Release:
     @property
     def values_files(self) -> tuple[str, ...] | None:
         """The files that give Helm its values, apart from switches; None if they are not enough."""
+        if self.replaces_defaults:
+            return None
         layers = self.layers[len(self.unit.enabled_by) :]
         files = [layer.file for layer in layers if layer.values is None or layer.values.entries]
         return None if "" in files else tuple(dict.fromkeys(files))

@@ -3,7 +3,7 @@
 read: [
   chart.spec.chart, chart.spec.version, chart.spec.sourceRef.*, chart.spec.valuesFiles,
   chart.spec.ignoreMissingValuesFiles, chartRef.*, releaseName, targetNamespace, values.*,
-  valuesFrom.kind, valuesFrom.name, valuesFrom.targetPath, valuesFrom.valuesKey,
+  valuesFrom.kind, valuesFrom.literal, valuesFrom.name, valuesFrom.targetPath, valuesFrom.valuesKey,
 ]
 irrelevant: [
   chart.metadata, chart.spec.interval, chart.spec.reconcileStrategy, chart.spec.verify,
@@ -11,7 +11,7 @@ irrelevant: [
   maxHistory, persistentClient, postRenderStrategy, rollback, serviceAccountName, storageNamespace,
   suspend, test, timeout, uninstall, upgrade.chartNameChangeStrategy, upgrade.cleanupOnFail,
   upgrade.crds, upgrade.disable*, upgrade.force, upgrade.remediation, upgrade.serverSideApply,
-  upgrade.strategy, upgrade.timeout, valuesFrom.literal, valuesFrom.optional, waitStrategy,
+  upgrade.strategy, upgrade.timeout, valuesFrom.optional, waitStrategy,
 ]
 open:
   chart.spec.valuesFile: all

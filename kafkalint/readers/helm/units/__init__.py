@@ -138,6 +138,9 @@ class Units:
                 if self._chart_search.is_wanted(ChartReference(directory=directory)):
                     wanted[directory] = len(list(self._index.used_by(directory)))
                 self._report_other_releases(directory)
+        descriptions = filter(None, map(self._index.description, wanted))
+        names = {description.word("name") for description in descriptions} - {""}
+        self._release_search.record_unclaimed(discovered.seen_files, names)
         for directory in sorted(wanted, key=lambda chart: -wanted[chart]):  # parents first
             with crashes.contained(self._notices, "rendering its templates", directory):
                 self._add_chart(directory, declared.get(directory, []))

@@ -82,7 +82,14 @@ class Evaluator:
             rendered = self._render(release, release.values, problems)
         known: list[ChartValues] = []
         unknown: list[UnknownChart] = []
-        for chart in self._known.installed(directory, release.values, rendered, Budget()):
+        installed = self._known.installed(
+            directory,
+            release.values,
+            rendered,
+            Budget(),
+            replaces_defaults=release.replaces_defaults,
+        )
+        for chart in installed:
             if isinstance(chart, UnknownChart):
                 unknown.append(chart)
             else:
@@ -106,6 +113,7 @@ class Evaluator:
             values,
             release.name,
             release.namespace,
+            replaces_defaults=release.replaces_defaults,
         )
 
     def record_removals(self, release: Release, chart: RenderedChart) -> None:

@@ -10,7 +10,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.model.inputs import Caveat, UnreadInput
-from kafkalint.readers.helm import known_dependencies, local_charts, releases
+from kafkalint.readers.helm import known_dependencies, local_charts, releases, value_schemas
 from kafkalint.readers.helm.dependencies import ChartIndex
 from kafkalint.readers.helm.known_dependencies import KnownCharts
 from kafkalint.readers.helm.local_charts import RenderedChart
@@ -54,6 +54,7 @@ class Recorder:
         self._files = files
         self._claims = claims
         self._index = index
+        self._known = known
         self._evaluator = evaluator
         self._offers = local_offers
         self._unknown_values = unknown_values
@@ -84,7 +85,7 @@ class Recorder:
             self._report(unknown.path, joined("; ", (unknown.reason, unknown.hint)))
         if release.unit.values and not result.has_brokers:
             self._output.digests[release.unit] = result.manifests_digest()
-        self._output.caveats[release.unit] = self._caveats(release)
+        self._output.caveats[release.unit] = release.caveats + self._caveats(release)
         if not unknown and result.has_brokers:
             self._record_overrides(result)
         self._output.namespaces[release.unit] = release.namespace
@@ -154,12 +155,14 @@ class Recorder:
         return frozenset(paths)
 
     def _caveats(self, release: Release) -> tuple[Caveat, ...]:
-        caveats = release.caveats
-        if release.is_conventional:
-            for installer in self._output.installers:
-                if installer.may_create(release, self._files):
-                    caveats += installer.caveats
-        return caveats
+        """Return the open keys of a release's installers, and the values that Helm rejects."""
+        candidates = self._output.installers if release.is_conventional else ()
+        installers = [item for item in candidates if item.may_create(release, self._files)]
+        caveats = [caveat for installer in installers for caveat in installer.caveats]
+        if not release.missing:
+            defaults = self._known.defaults(release.chart.directory or "")
+            caveats += value_schemas.caveats(release, defaults, installers, self._files)
+        return tuple(caveats)
 
     def _add_manifests(self, result: Result) -> None:
         release, chart, known, *_ = result

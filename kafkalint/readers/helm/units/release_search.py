@@ -28,13 +28,14 @@ from kafkalint.readers.helm import (
 from kafkalint.readers.helm.deployed_charts import UNRESOLVED
 from kafkalint.readers.helm.helmfiles import Helmfile
 from kafkalint.readers.helm.releases import ChartReference, Release
-from kafkalint.readers.helm.units.chart_search import ChartSearch
+from kafkalint.readers.helm.units.chart_search import ChartSearch, has_word
 from kafkalint.readers.helm.units.output import Output
 from kafkalint.readers.helm.units.value_stacks import ValueStacks
 from kafkalint.readers.interface import Selection, SourceFile
 from kafkalint.readers.kubernetes import helm_files
 from kafkalint.syntax import failures
 from kafkalint.syntax.text import Text
+from kafkalint.workspace import file_search
 from kafkalint.workspace.access import read_or_none
 from kafkalint.workspace.discovery import Discovery
 from kafkalint.workspace.workspace import Files
@@ -92,6 +93,20 @@ class ReleaseSearch:
             if release.chart.directory is not None:
                 declared.setdefault(release.chart.directory, []).append(release)
         return declared
+
+    def record_unclaimed(self, paths: Sequence[str], chart_names: Collection[str]) -> None:
+        """Record as unevaluated the releases in files that name a chart, and no reader claims."""
+
+        def names_chart(content: str) -> bool:
+            is_release = "HelmRelease" in content or "repoURL" in content
+            return is_release and any(has_word(content, name) for name in chart_names)
+
+        for text in file_search.files_with(paths if chart_names else (), names_chart, self._files):
+            if helm.claims(text.path, text.plain.encode(errors="replace")):
+                continue
+            with crashes.contained(self._notices, "reading what it installs", text.path):
+                for release in deployed_charts.read(text, self._files, [], lambda _chart: True):
+                    self.unevaluated[release.chart, text.path] = None
 
     def _declared(self, discovered: Discovery) -> Iterator[Release]:
         # Values that are private to a CI job must not reach untrusted templates.
