@@ -106,7 +106,7 @@ class Chart(NamedTuple):
 
     def ignores(self, key: str) -> bool:
         """Return whether a top-level value is supported only by versions outside this range."""
-        until = _data(self.name)["keys"].get(key, ("", ""))[1]
+        _, until = self._versions_with(key)
         return bool(self.first_with(key) or (until and self.oldest >= parts(until)))
 
     def has_in_newest(self, key: str) -> bool:
@@ -115,12 +115,12 @@ class Chart(NamedTuple):
 
     def first_with(self, key: str) -> str:
         """Return the later chart version that introduces a value, or ""."""
-        since = str(_data(self.name)["keys"].get(key, ("", ""))[0])
+        since, _ = self._versions_with(key)
         return since if since and self.newest < parts(since) else ""
 
     def instead(self, key: str) -> str:
         """Return the replacement for a removed chart value, or ""."""
-        if self.oldest < parts(_data(self.name)["keys"].get(key, ("", ""))[1] or "1000"):
+        if self.oldest < parts(self._versions_with(key)[1] or "1000"):
             return ""
         if key in self.settings:
             parent = "overrideConfiguration" if self.ignores("extraConfig") else "extraConfig"
@@ -130,6 +130,14 @@ class Chart(NamedTuple):
         if parent and (parents := self.instead(parent)):
             return ", ".join(f"{renamed}.{name}" for renamed in parents.split(", "))
         return path
+
+    def _versions_with(self, key: str) -> tuple[str, str]:
+        """Return the versions that add and remove a value; a renamed one goes with its parent."""
+        data = _data(self.name)
+        if key not in data["keys"] and key in data.get("instead", ()):
+            key = key.rpartition(".")[0]
+        since, until = data["keys"].get(key, ("", ""))
+        return since, until
 
     def _values_in_range(self, changes: Mapping[str, Any]) -> list[Any]:
         """Return the values in effect within the range, given the changes by version."""

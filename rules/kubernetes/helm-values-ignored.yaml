@@ -28,6 +28,16 @@ problems:
       note: >-
         The value then takes effect. Compare the output of helm template before you upgrade a
         running release.
+  secret-moved:
+    title: Secret of the cluster ID has another name and keys
+    about-removal: true
+    message: Chart {resource.name} does not read {item}.
+    why: Without the Secret, the chart generates a new cluster ID, with which existing nodes fail to start.
+    fix:
+      summary: Replace `{item}` with `{replacement}`, and copy the Secret's `kraft-cluster-id` to `cluster-id`
+      note: >-
+        The Secret also needs each controller's directory ID, as `controller-0-id` and so on. For a
+        running release, take them from `directory.id` in `meta.properties`.
   value-too-new:
     title: Value needs a newer chart version
     message: Chart {resource.name} does not read {item}, which was added in {version}.
@@ -64,6 +74,13 @@ ko:
       fix:
         summary: "`{item}` 대신 `{replacement}` 값을 사용합니다"
         note: 그러면 이 값이 실제로 적용됩니다. 운영 중인 릴리스를 업그레이드하기 전에 helm template 출력을 비교하십시오.
+    secret-moved:
+      title: 클러스터 ID Secret의 값 이름과 키가 바뀌었습니다
+      message: "{resource.name} 차트는 {item} 값을 읽지 않습니다."
+      why: 이 Secret이 없으면 차트가 새 클러스터 ID를 생성하므로 기존 노드가 시작하지 못합니다.
+      fix:
+        summary: "`{item}` 대신 `{replacement}` 값을 사용하고 Secret의 `kraft-cluster-id`를 `cluster-id`로 복사합니다"
+        note: Secret에는 각 컨트롤러의 디렉터리 ID(`controller-0-id` 등)도 필요합니다. 운영 중인 릴리스라면 `meta.properties`의 `directory.id` 값을 사용하십시오.
     value-too-new:
       title: 더 새로운 차트 버전이 필요한 값입니다
       message: "{resource.name} 차트는 {version}에서 추가된 {item} 값을 읽지 않습니다."
@@ -173,6 +190,25 @@ examples:
         kafka:
           # finding: value-removed
           zookeeper: {enabled: true}
+  - bad: helm
+    name: the KRaft values of chart 31 in chart 32
+    files:
+      Chart.yaml: |
+        apiVersion: v2
+        name: platform
+        version: 1.0.0
+        dependencies:
+          - {name: kafka, version: 32.4.3, repository: "https://charts.bitnami.com/bitnami"}
+      values.yaml: |
+        kafka:
+          kraft:
+            # finding: value-removed
+            enabled: true
+            # finding: secret-moved
+            existingClusterIdSecret: kafka-cluster-id
+            # finding: value-moved
+            clusterId: MkU3OEVBNTcwNTJENDM2Qk
+            controllerQuorumVoters: ""
   - bad: helm
     name: a listener's own sslClientAuth without SASL
     files:

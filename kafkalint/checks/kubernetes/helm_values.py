@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.core.values import Origin
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.resources import HelmRelease
 
@@ -22,9 +23,21 @@ def ignored(release: DeclaredResource) -> Problems:
     for key, field in fields.items():
         if not release.chart.ignores(key):
             continue
+        children = {f"{key}.{name}": child for name, child in field.entries() if child.word}
         if replacement := release.chart.instead(key):
             yield Problem("value-moved", [field.place], key, replacement=replacement)
         elif version := release.chart.first_with(key):
             yield Problem("value-too-new", [field.place], key, version=version)
+        elif any(map(release.chart.instead, children)):
+            for path, child in children.items():
+                yield _outdated(path, child.place, release.chart.instead(path))
         else:
             yield Problem("value-removed", [field.place], key)
+
+
+def _outdated(key: str, origin: Origin, replacement: str) -> Problem:
+    """Return the problem of one value in a section that the chart has dissolved."""
+    if not replacement:
+        return Problem("value-removed", [origin], key)
+    code = "secret-moved" if replacement == "existingKraftSecret" else "value-moved"
+    return Problem(code, [origin], key, replacement=replacement)
