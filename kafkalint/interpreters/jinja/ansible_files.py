@@ -21,7 +21,11 @@ _NO_INVENTORY = regex(
 _HOST = rb"(?:\w|<\w[\w .-]*+>)(?:[\w.:\[\]-]|<[\w .-]++>)*"
 """A host name, range or address, with any placeholders such as `<broker-1>`."""
 _INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+(?>%b)[ \t]*+(?:\r?$|#|\w+=)" % _HOST)
-_YAML_HOST = regex(rb"(?m)^ ++hosts:\s*+(?:#.*\s*+)*+(?:\{ ?)?[\"']?%b[\"']?:\s" % _HOST)
+_GAP = rb"\s*+(?:(?:#.*|&\S++)\s*+)*+(?:\{\s*+)?[\"']?"
+"""What may precede the first key of a mapping: comments, anchors, a brace and a quote."""
+_YAML_HOST = regex(rb"(?m)^ ++hosts:%b(?:%b[\"']?|<<):\s" % (_GAP, _HOST))
+_YAML_ROOT = regex(rb"(?m)^all:%b(?:children|hosts|vars)[\"']?:" % _GAP)
+"""The group `all`, which identifies an inventory however it spells its hosts."""
 
 
 def may_be_inventory(path: str) -> bool:
@@ -32,12 +36,13 @@ def may_be_inventory(path: str) -> bool:
 
 def is_inventory(path: str, content: bytes) -> bool:
     """Return whether a file lists hosts in the syntax of an inventory."""
-    is_yaml = b" hosts:" in content
+    is_yaml = b" hosts:" in content or b"{hosts:" in content
     if not is_yaml and (path.endswith((".yml", ".yaml")) or b"[" not in content):
         return False
     if not may_be_inventory(path) or _is_manifest(path, content):
         return False
-    return bool((_YAML_HOST if is_yaml else _INI_HOST).search(content))
+    patterns = (_YAML_HOST, _YAML_ROOT) if is_yaml else (_INI_HOST,)
+    return any(pattern.search(content) for pattern in patterns)
 
 
 def _is_manifest(path: str, content: bytes) -> bool:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from copy import copy
+from dataclasses import dataclass, field
 from functools import cache, cached_property
 from posixpath import basename, dirname, join, normpath
 
@@ -11,17 +13,21 @@ from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
 from kafkalint.core.paths import directory_of
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.jinja.ansible_files import (
     is_inventory,
     is_server_template,
     may_be_inventory,
 )
 from kafkalint.interpreters.jinja.ansible_tasks import LINE_EDITS, Step, Tasks, elements, words
-from kafkalint.interpreters.jinja.variables import variable_files
+from kafkalint.interpreters.jinja.variables import definitions, variable_files
 from kafkalint.interpreters.property_files.recognition import is_named_properties
 from kafkalint.syntax.tree_node import Node
+from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.exclusion import skips_directory
+
+_Layers = list[dict[str, Node]]
 
 _MAX_LEVELS = 8
 _MAX_DIRECTORIES = 5_000
@@ -36,6 +42,7 @@ _SAMPLE = regex(
 _DYNAMIC_NAME = regex(r"(?:inventor|hosts|ec2|gcp|azure_rm|openstack)[^.]{0,99}\.[\w.]{2,30}\Z")
 _DYNAMIC_CONTENT = regex(rb"(?m)^plugin: |\A#!(?s:.*?)--list\b")
 """The configuration of an inventory plugin, or a script with the option that Ansible passes."""
+_PARENT_PATH = regex(rb"(?<![\w.])(?<![\w.]/)\.\./[\w./-]*+")
 _MERGE = regex(rb"(?m)^hash_behaviour\s*=\s*merge")
 
 
@@ -91,6 +98,8 @@ class Project:
     merges_dictionaries: bool = False
     mentions_confluent: bool = False
     directory: str = ""  # of the outermost playbook
+    inherited: Mapping[str, _Layers] = field(default_factory=dict)
+    """The variables that an importing playbook may set, by the path of the imported one."""
 
 
 class Projects:
@@ -102,6 +111,7 @@ class Projects:
         self._subdirectories = cache(self._list_subdirectories)
         self._dynamic_inventories = cache(self._find_dynamic_inventories)
         self._project = cache(self._load)
+        self._playbook_paths = cache(self._find_playbook_paths)
         self._is_inventory = cache(
             lambda path: may_be_inventory(path) and is_inventory(path, self._content(path))
         )
@@ -110,6 +120,30 @@ class Projects:
         """Return the nearest project around a file. Raises InputError."""
         projects = filter(None, map(self._project, self._ancestors(path)))
         return next(projects, None) or Project(Tasks(self._workspace))
+
+    def that_may_run(self, role: str) -> list[Project]:
+        """Return the project around a role, and those of the repository's playbooks that name it.
+
+        A project that cannot be parsed is left out.
+        """
+        top = file_search.repository_root(join(role, "_"), self._workspace)
+        name = basename(role)
+        paths = [join(role, "_")]
+        for path in self._playbook_paths(top):
+            is_named = file_search.mentions(path, lambda text: name in text, self._workspace)
+            if is_named and not is_illustration(path, paths[0]):
+                paths.append(path)
+        projects = {}
+        for path in paths:
+            with suppress(InputError):
+                project = self.around(path)
+                projects[project.directory] = project
+        return list(projects.values())
+
+    def _find_playbook_paths(self, top: str) -> list[str]:
+        """Return the playbooks of a repository without marking any file as used."""
+        paths = filter(_may_be_playbook, self._workspace.below(top))
+        return [path for path in paths if file_search.mentions(path, _has_play, self._workspace)]
 
     def inventories_near(self, path: str) -> list[str]:
         """Return the inventories below the nearest parent directory that has any."""
@@ -194,11 +228,18 @@ class Projects:
         return text.code.encode(errors="replace") if text else b""
 
     def _playbooks(self, paths: Iterable[str]) -> Iterator[tuple[str, bytes]]:
+        for path in filter(_may_be_playbook, paths):
+            content = self._content(path)
+            if _LIST.match(content) and _PLAY.search(content):
+                yield path, content
+
+    def _outside_roles(self, paths: Iterable[str]) -> Iterator[str]:
+        """Yield the files of the roles that playbooks or `roles_path` reach through `..`."""
         for path in paths:
-            if path.endswith((".yml", ".yaml")) and "/roles/" not in f"/{path}":
-                content = self._content(path)
-                if _LIST.match(content) and _PLAY.search(content):
-                    yield path, content
+            for name in dict.fromkeys(_PARENT_PATH.findall(self._content(path))):
+                directory = normpath(join(dirname(path), name.decode()))
+                if basename(directory) == "roles" or self._workspace.list(join(directory, "tasks")):
+                    yield from self._below(directory)
 
     def _load(self, root: str) -> Project | None:
         paths = self._below(root)
@@ -207,6 +248,8 @@ class Projects:
             return None
         if local_paths.relative(root, self._workspace.repository(join(root, "ansible.cfg"))) != ".":
             paths = [*paths, *self._below(normpath(join(root, "../roles")))]
+            referring = (*playbooks, *(path for path in paths if basename(path) == "ansible.cfg"))
+            paths = [*dict.fromkeys((*paths, *self._outside_roles(referring)))]
 
         candidates = frozenset(self._server_templates(paths))
         tasks = Tasks(self._workspace, _role_directories(paths), paths)
@@ -222,6 +265,7 @@ class Projects:
             merges_dictionaries=self._merges_dictionaries(paths),
             mentions_confluent=any(map(_mentions_confluent, playbooks.values())),
             directory=dirname(next(iter(playbooks))) or ".",
+            inherited=_inherited_variables(playbooks, copy(tasks)),
         )
 
     def _server_templates(self, paths: Iterable[str]) -> Iterator[str]:
@@ -236,6 +280,36 @@ class Projects:
     def _merges_dictionaries(self, paths: Iterable[str]) -> bool:
         config_paths = (path for path in paths if basename(path) == "ansible.cfg")
         return any(_MERGE.search(self._content(path)) for path in config_paths)
+
+
+def _may_be_playbook(path: str) -> bool:
+    return path.endswith((".yml", ".yaml")) and "/roles/" not in f"/{path}"
+
+
+def _has_play(text: str) -> bool:
+    return "hosts:" in text and _PLAY.search(text.encode(errors="replace")) is not None
+
+
+def _inherited_variables(playbooks: Mapping[str, bytes], tasks: Tasks) -> dict[str, _Layers]:
+    """Return the variables that `import_playbook` or the plays before it may set, by playbook."""
+    inherited: dict[str, _Layers] = {}
+
+    def follow(path: str, facts: _Layers, passed: _Layers, visited: set[str]) -> None:
+        inherited.setdefault(path, []).extend((*facts, *passed))
+        visited.add(path)
+        for play in elements(tasks.load(path)):
+            name = play.word("import_playbook") or play.word("ansible.builtin.import_playbook")
+            imported = normpath(join(dirname(path), name))
+            if imported in playbooks and imported not in visited:
+                follow(imported, facts, [*passed, definitions(play.get("vars"))], visited)
+            for step in tasks.of_play(play):
+                facts += tasks.assignments(step)
+
+    for path, content in playbooks.items():
+        if b"import_playbook" in content:
+            with suppress(InputError):
+                follow(path, [], [], set())
+    return inherited
 
 
 def _role_directories(paths: Iterable[str]) -> list[str]:

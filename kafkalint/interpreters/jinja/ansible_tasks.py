@@ -286,6 +286,24 @@ class Tasks:
                 return matches
         return []
 
+    def possible_variables(self, step: Step, name: str) -> Iterator[dict[str, Node]]:
+        """Yield the content of each file that `vars_files` or `include_vars` may mean by `name`."""
+        for path in self.find(step, "vars", name):
+            if path in variable_files(self.workspace, dirname(path)):
+                yield definitions(self.load(path))
+
+    def assignments(self, step: Step) -> Iterator[dict[str, Node]]:
+        """Yield the variables that a task may set for the rest of the run, evaluating nothing."""
+        if step.action == "set_fact":
+            yield step.arguments
+        elif step.action == "register":
+            yield {step.argument(""): step.task}
+        elif step.action == "include_vars" and step.argument("name"):
+            yield {step.argument("name"): step.task}
+        elif step.action == "include_vars":
+            name = step.argument("file", "") or join(step.argument("dir"), "*")
+            yield from self.possible_variables(step, name)
+
     def possible_sources(self, step: Step) -> list[str] | None:
         """Return the files that `src` may mean for any variables, or None if it may mean any."""
         source = step.argument("src")
@@ -353,11 +371,7 @@ class Tasks:
             yield from self._role(name, step)
 
     def _role(self, name: str, step: Step, start: str = "main") -> Iterator[Step]:
-        names = basename(name.rstrip("/")), name.rpartition(".")[2]
-        roles = [role for role in self._roles if basename(role) in names]
-        role = max(
-            roles, key=lambda path: path.startswith(join(step.directories[-1], "")), default=""
-        )
+        role = self._role_directory(name, step.directories[-1])
         self._spend(step)
         if not role:
             argument = Scalar(step.task.path, step.task.span, name)
@@ -371,6 +385,18 @@ class Tasks:
             yield replace(step, action="role")
             for path in variable_files(self.workspace, join(role, "tasks"), start):
                 yield from self._file(path, step)
+
+    def _role_directory(self, name: str, playbook_directory: str) -> str:
+        """Return the role that a name or a path means (RoleDefinition._load_role_path), or ""."""
+        name = name.removeprefix("{{ playbook_dir }}/")
+        for parent in ("roles", "."):
+            path = normpath(join(playbook_directory, parent, name))
+            if path in self._roles:
+                return path
+        names = basename(name.rstrip("/")), name.rpartition(".")[2]
+        roles = [role for role in self._roles if basename(role) in names]
+        prefix = join(playbook_directory, "")
+        return max(roles, key=lambda path: path.startswith(prefix), default="")
 
     def _spend(self, step: Step) -> None:
         self._remaining_tasks -= 1
@@ -407,7 +433,8 @@ class Tasks:
             yield replace(step, action=WHOLE_TASK)
 
     def _include(self, step: Step, action: str) -> Iterator[Step]:
-        step = replace(step, parameters=step.parameters | definitions(step.task.get("vars")))
+        if action.startswith("include"):  # Those of an import are task variables.
+            step = replace(step, parameters=step.parameters | definitions(step.task.get("vars")))
         applied = step.arguments.get("apply")
         if applied is not None and _limits_hosts(applied):
             step = replace(step, is_parallel=False)

@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import cached_property, lru_cache
 from pathlib import PurePosixPath
+from posixpath import dirname
 
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError
@@ -25,10 +26,13 @@ from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.interpreters.jinja.ansible_projects import Play, Projects
 from kafkalint.interpreters.jinja.ansible_tasks import Tasks
 from kafkalint.interpreters.jinja.expressions import UNDEFINED, UnresolvedError
+from kafkalint.interpreters.jinja.role_callers import Callers, callers_of
 from kafkalint.interpreters.jinja.variables import (
     Resolved,
     Variables,
     is_runtime_name,
+    is_same_definition,
+    may_override,
     variable_files,
 )
 from kafkalint.interpreters.jinja.whitespace import UNKNOWN_OPTIONS
@@ -37,7 +41,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.comments import without_comments
 from kafkalint.syntax.placeholders import variables_in
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, Node
 from kafkalint.workspace import environment_files
 from kafkalint.workspace.access import Workspace
 
@@ -122,7 +126,7 @@ class RoleVariables(Variables):
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition that applies to all hosts."""
-        if name in self.facts:
+        if name in self.facts and name not in self._callers.parameters:
             return self.facts[name]
         if is_runtime_name(name):
             raise UnresolvedError(name)
@@ -131,6 +135,17 @@ class RoleVariables(Variables):
 
     def _node(self, name: str) -> Node | None:
         """Return the definition that all hosts share, or None. Raises UnresolvedError."""
+        node = self._from_files(name)
+        if may_override(self._callers.overrides, name, node):
+            raise UnresolvedError(name)
+        return node
+
+    @cached_property
+    def _callers(self) -> Callers:
+        return callers_of(self._role, self.workspace) if self._has_role_files else Callers()
+
+    def _from_files(self, name: str) -> Node | None:
+        """Return the definition in the variable files, or None. Raises UnresolvedError."""
         role_vars, general, specific = self._layers
         # Role parameters and tasks override even role vars. The search for assignments cannot tell
         # them from play vars and inventory variables, which override only the general layers.
@@ -140,8 +155,8 @@ class RoleVariables(Variables):
             return role_vars[name]
         chosen = next((layer[name] for layer in general if name in layer), None)
         # Without an inventory, any specific layer may apply to some hosts and not to others.
-        others = [layer[name] for layer in specific if name in layer]
-        if any(chosen is None or not _is_same_scalar(chosen, other) for other in others):
+        if may_override(specific, name, chosen):
+            others = [layer[name] for layer in specific if name in layer]
             chosen = self._of_played_group(name, others)
         if self._is_partial:
             raise UnresolvedError(name)
@@ -150,7 +165,7 @@ class RoleVariables(Variables):
     def _of_played_group(self, name: str, nodes: list[Node]) -> Node:
         """Return the definition for the role's group. Raises UnresolvedError if another differs."""
         for node in nodes:
-            is_undisputed = all(other is node or _is_same_scalar(node, other) for other in nodes)
+            is_undisputed = all(is_same_definition(node, other) for other in nodes)
             if is_undisputed and node.path in self._played_group_files and self._is_for_all(node):
                 return node
         raise UnresolvedError(name)
@@ -219,14 +234,15 @@ class RoleVariables(Variables):
         return (
             self._read(role_vars),
             [self._read(all_group_files), self._read(defaults), *group_layers],
-            specific,
+            [*specific, *self._callers.play_variables],
         )
 
     @cached_property
     def _other_roots(self) -> list[str]:
-        """Inventories for a part of production (`prod-eu`), and the directory of playbooks."""
+        """Inventories for a part of production (`prod-eu`), and the directories of playbooks."""
         roots = [*self._production_inventories, _join(self._roots[0], "playbooks")]
-        return [root for root in roots if root not in self._roots]
+        roots += (dirname(play.node.path) for play in self._callers.plays)
+        return [root for root in dict.fromkeys(roots) if root not in self._roots]
 
     @cached_property
     def _production_inventories(self) -> list[str]:
@@ -278,7 +294,7 @@ class RoleVariables(Variables):
             defined = {entry.key.text: entry.value for root in roots for entry in root}
             both = defined.keys() & variables.keys()
             self._disputed.update(
-                name for name in both if not _is_same_scalar(defined[name], variables[name])
+                name for name in both if not is_same_definition(defined[name], variables[name])
             )
             variables |= defined
         return variables
@@ -300,10 +316,6 @@ class RoleVariables(Variables):
         except InputError:
             self._is_partial = True
             return None
-
-
-def _is_same_scalar(one: Node, other: Node) -> bool:
-    return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
 
 
 @lru_cache(maxsize=1024)  # Every role of a project searches the same playbooks.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from functools import lru_cache
@@ -59,6 +60,19 @@ def definitions(node: Node | None) -> dict[str, Node]:
     return {entry.key.text: entry.value for entry in node} if isinstance(node, Mapping) else {}
 
 
+def is_same_definition(one: Node, other: Node) -> bool:
+    """Return whether two values are written at one location, or are equal scalars."""
+    if one.origin == other.origin:
+        return True
+    return isinstance(one, Scalar) and isinstance(other, Scalar) and one.text == other.text
+
+
+def may_override(layers: Iterable[dict[str, Node]], name: str, node: Node | None) -> bool:
+    """Return whether a layer defines a variable in another way than `node`."""
+    others = (layer[name] for layer in layers if name in layer)
+    return any(node is None or not is_same_definition(node, other) for other in others)
+
+
 def variable_files(workspace: Workspace, directory: str, name: str = "") -> Iterator[str]:
     """Yield the variable files in `directory`, or only `name`, `name.yml` and those in `name/`."""
     for path in workspace.list(directory):
@@ -93,7 +107,7 @@ class Variables:
         """Return a variable's value, which may be UNDEFINED or a placeholder."""
         supplied = self.workspace.variables().get(name)
         if supplied is not None:
-            return unresolved(name) if supplied == placeholder_for(name) else Resolved(supplied)
+            return self._supplied(name, supplied)
         if name not in self._values:
             self._values[name] = unresolved(name)  # ends circular definitions
             try:
@@ -101,6 +115,14 @@ class Variables:
             except UnresolvedError:
                 return unresolved(name)
         return self._values[name]
+
+    def _supplied(self, name: str, text: str) -> Resolved:
+        """Return the user's value, with the type that it has in the configuration."""
+        declared = self.workspace.declared.variables.get(name, text)
+        if isinstance(declared, str):
+            return unresolved(name) if text == placeholder_for(name) else Resolved(text)
+        is_masked = text != json.dumps(declared)
+        return unresolved(name) if is_masked else Resolved(declared)
 
     def set_fact(self, name: str, value: Resolved) -> None:
         """Record the result of a `set_fact` task."""

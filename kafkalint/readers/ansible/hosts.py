@@ -18,8 +18,8 @@ from kafkalint.interpreters.jinja.variables import (
     Variables,
     definitions,
     is_runtime_name,
+    may_override,
     unresolved,
-    variable_files,
 )
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.readers.ansible.extra_variables import extra_variables
@@ -119,6 +119,10 @@ class Host(Variables):
         if name in self.facts and name not in self._parameters:
             return self.facts[name]
         layers = [layer for layer in (*self._layers, self._parameters) if name in layer]
+        inherited = self.site.project.inherited.get(self._playbook, ())
+        node = layers[-1][name] if layers else None
+        if name not in self._parameters and may_override(inherited, name, node):
+            raise UnresolvedError
         if not layers:
             self.site.undefined.add(name)
             if is_runtime_name(name) or _VAULTED.search(name):
@@ -233,10 +237,8 @@ class Host(Variables):
         if name.startswith(prefix := "{{ inventory_dir }}/"):
             step = Step(step.task, (dirname(self.site.inventory.path),))
         name = name.removeprefix(prefix).removeprefix("{{ playbook_dir }}/")
-        for path in self._tasks.find(step, "vars", name):
-            if path in variable_files(self.workspace, dirname(path)):
-                layer = definitions(self._tasks.load(path))
-                yield layer if is_certain and "{{" not in name else _unknown(layer)
+        for layer in self._tasks.possible_variables(step, name):
+            yield layer if is_certain and "{{" not in name else _unknown(layer)
 
 
 def _unknown(layer: Layer) -> Layer:

@@ -48,7 +48,7 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.access import Workspace, read_or_none
 
 _KAFKA = regex(r"(?i)kafka|broker|zookeeper")
-_KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")
+_KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s++(?:&\S++\s++)?\{?(?:hosts|children|vars):")
 # Only its name shows whether a missing role deploys brokers; "kafka-exporter" does not.
 _KAFKA_ROLE = regex(r"(?i)kafka(?:[-_](?:broker|server|cluster|kraft|role))?\Z")
 _BROKER_SETTING = regex(r"(?m)^(?:broker\.id|log\.dirs|advertised\.listeners|process\.roles)\b")
@@ -82,14 +82,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         if text is None or not (has_kafka_files or _KAFKA.search(text.code)):
             continue
         try:
-            inventory = Inventory(text)
-            if inventory.hosts:
-                extra = _extra_variables(path, projects, workspace)
-                site = Site(inventory, projects.around(path), extra)
-                source = Source(inventory_copy=projects.copy_of_sample(site.project, path))
-                described = _read_site(site, host_files, source)
-                reading.add(described)
-                reading.notices.extend(_unloaded_variables(site, described.clusters, projects))
+            reading.add(_read_inventory(text, projects, host_files, workspace))
         except InputError as problem:
             if _may_hide_kafka(problem, text, has_kafka_files):
                 reading.notices.append(_unreadable_notice(path, problem))
@@ -100,6 +93,23 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             path for path in contents if is_confluent_file(path, contents[path])
         )
     reading.consumed.update(host_files.units())
+    return reading
+
+
+def _read_inventory(
+    text: Text, projects: Projects, host_files: HostFiles, workspace: Workspace
+) -> Reading:
+    """Evaluate an inventory, with a notice if its Kafka group gets no server. Raises InputError."""
+    reading = Reading()
+    inventory = Inventory(text)
+    if inventory.hosts:
+        extra = _extra_variables(text.path, projects, workspace)
+        site = Site(inventory, projects.around(text.path), extra)
+        source = Source(inventory_copy=projects.copy_of_sample(site.project, text.path))
+        reading = _read_site(site, host_files, source)
+        reading.notices.extend(_unloaded_variables(site, reading.clusters, projects))
+    if not reading.clusters and not reading.notices and _KAFKA_GROUP.search(text.code):
+        reading.notices.append(Notice("skipped", text.path, 0, phrase("ansible.no-servers")))
     return reading
 
 
