@@ -114,6 +114,8 @@ def _may_use(cluster: Cluster, ensemble: Cluster) -> bool:
         return False
     if environment_word(_directory(cluster)) != environment_word(_directory(ensemble)):
         return False
+    if ensemble.source.other_products - cluster.source.other_products:
+        return False
     addresses = zookeeper_addresses(cluster)
     if addresses and all(address.is_literal for address in addresses):
         is_remote = any(address.host for address in addresses)
@@ -121,7 +123,7 @@ def _may_use(cluster: Cluster, ensemble: Cluster) -> bool:
             return False
         return _may_serve(ensemble, addresses)
     is_template = all(node.replicas.is_unknown for node in ensemble.nodes)
-    return are_roles or is_template
+    return (are_roles or is_template) and _is_filed_with(cluster, ensemble)
 
 
 def _is_filed_with(cluster: Cluster, ensemble: Cluster) -> bool:

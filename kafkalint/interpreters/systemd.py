@@ -11,16 +11,19 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from itertools import pairwise
-from posixpath import basename, dirname, join
+from posixpath import basename, dirname, join, normpath
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
+from kafkalint.interpreters.commands.effects import MEMORY_FILE_SYSTEM
 from kafkalint.interpreters.commands.overrides import STARTS_KAFKA
+from kafkalint.model.commands import CommandEffect
 from kafkalint.syntax.placeholders import placeholder
 
 UNIT = regex(r"\.service(?:\.j2)?$")
+MOUNT_UNIT = regex(r"\.mount(?:\.j2)?$")
 ENVIRONMENT_FILE = regex(
     r"(?:^|/)(?:(?:default|sysconfig)/kafka(?:[-_](?:server|broker))?|kafka[-_.]env(?:\.sh)?)"
     r"(?:\.j2)?$"
@@ -28,6 +31,7 @@ ENVIRONMENT_FILE = regex(
 """Conventional names, which count only if no unit shows which files it loads."""
 
 PACKAGED_UNITS = ("kafka.service", "confluent-kafka.service", "confluent-server.service")
+_SUFFIXES = (".service", ".mount", ".properties")
 _LOADS_SCRIPT = regex(r"""[\s'";](?:source|\.) """)
 _WORD = regex(r"""(?:\{\{[^{}]{0,300}\}\}|"[^"]*+"|'[^']*+'|\S)++""")
 _QUOTED = regex(r"""(["'])(.*?)\1""")
@@ -108,7 +112,7 @@ def installed_path(source: str, target: str) -> str:
     """Return the path that a file gets from a `dest`, which may be a directory or unknown."""
     if not target:
         return source.removesuffix(".j2")
-    lacks_suffix = source.endswith((".service", ".properties")) and "." not in basename(target)
+    lacks_suffix = source.endswith(_SUFFIXES) and "." not in basename(target)
     if lacks_suffix or target.endswith(("/", "}}", ".d")):
         return join(target, _installed_name(source))
     return target
@@ -193,6 +197,38 @@ def effective_directives(files: ServiceFiles, unit: ServiceUnit) -> dict[str, Va
             for index, value in enumerate(_effective_values(files, unit, key)):
                 fields[f"{key}.{index}"] = value
     return fields
+
+
+def memory_file_systems(files: ServiceFiles, unit: ServiceUnit) -> Iterator[CommandEffect]:
+    """Yield the tmpfs mounts that a unit may see: those of mount units, and its own.
+
+    `BindPaths=` and `StateDirectory=` bring directories of the host back (systemd.exec(5)).
+    """
+    for path in filter(MOUNT_UNIT.search, files):
+        mount = unit_at(files, path)
+        for line in mount.directives("Type") or mount.directives("What"):
+            if MEMORY_FILE_SYSTEM.fullmatch(line.value.data):
+                for where in mount.directives("Where"):
+                    program = f"{line.key}={line.value.data}"
+                    yield CommandEffect(
+                        program, line.value.origins[0], memory_path=where.value.data
+                    )
+
+    bound = [word.split(":")[:2][-1].lstrip("-") for word in _certain_words(unit, "BindPaths")]
+    bound += (join("/var/lib", word) for word in _certain_words(unit, "StateDirectory"))
+    for line in unit.effective_lines("TemporaryFileSystem"):
+        for word in _words(line.value.data):
+            yield CommandEffect(
+                line.key,
+                line.value.origins[0],
+                memory_path=word.partition(":")[0],
+                bound_paths=frozenset(map(normpath, bound)),
+            )
+
+
+def _certain_words(unit: ServiceUnit, key: str) -> list[str]:
+    lines = (line for line in unit.effective_lines(key) if line.is_certain)
+    return [word for line in lines for word in _words(line.value.data)]
 
 
 def zookeeper_directives(files: ServiceFiles) -> dict[str, Value[str]]:

@@ -2,6 +2,8 @@
 
 from typing import Literal, get_args
 
+from kafkalint.core.regex import regex
+
 ServiceRole = Literal[
     "connect",
     "schema-registry",
@@ -27,3 +29,13 @@ ImageRole = Literal[ServerRole, ServiceRole, "redpanda"]
 
 SERVICE_ROLES: tuple[ServiceRole, ...] = get_args(ServiceRole)
 SERVER_ROLES: tuple[ServerRole, ...] = get_args(ServerRole)
+
+_ZOOKEEPER_USERS = regex(
+    r"(?<![a-z])(?:accumulo|bookkeeper|clickhouse|druid|flink|hadoop|hbase|hdfs|mesos|nifi|patroni"
+    r"|pinot|pravega|pulsar|solr|storm)"
+)
+
+
+def other_products(*names: str) -> frozenset[str]:
+    """Return the products in names or paths that commonly have a ZooKeeper of their own."""
+    return frozenset(_ZOOKEEPER_USERS.findall(" ".join(names).lower()))

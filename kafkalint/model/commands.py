@@ -58,6 +58,7 @@ class CommandEffect:
         may_add_host: Whether it appends a line that, in an Ansible inventory, only adds a host.
         edited_resource: The resource that it changes.
         memory_path: The directory on which it mounts a memory file system, as it spells it.
+        bound_paths: The directories below `memory_path` that stay on the host's disks.
         server_file: The file that it passes to the server or to `kafka-storage`, as it spells it.
         is_standalone: Whether it formats a node as the only voter of a quorum.
         starts_quorum: Whether it does so on each node that runs it, instead of a selected one.
@@ -79,6 +80,7 @@ class CommandEffect:
     may_add_host: bool = False
     edited_resource: ResourceName | None = None
     memory_path: str = ""
+    bound_paths: frozenset[str] = frozenset()
     server_file: str = ""
     is_standalone: bool = False
     starts_quorum: bool = False

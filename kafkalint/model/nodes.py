@@ -141,6 +141,7 @@ class Node(Part):
     pod_labels: Mapping[str, str] = field(default_factory=dict)  # as far as they are known
     memory_limit: Value[int] = absent()
     restart: Value[str] = absent()  # when systemd restarts it: "on-failure"
+    starts_at_boot: Value[bool] = absent()  # false if tasks start its unit and never enable it
     reserves_memory: Value[bool] = absent()  # whether Kubernetes keeps memory free for its pod
     settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…

@@ -75,8 +75,9 @@ _VARIABLES = {
         r"\{\{-? {0,9}(?!ansible_|inventory_|item\b)([A-Za-z_]\w{0,99}) {0,9}(?:\||-?\}\})"
     ),
 }
-_COMMA = regex(r"\{[^{}]*\}|(,)")
-_BRACED = regex(r"\{[^{}]*\}")
+_BRACED = regex(r"\{[^{}]*\}|<%(?:(?!<%|%>).)*+%>|\$\([^()]*\)")
+"""A tag within which commas and colons separate nothing."""
+_COMMA = regex(rf"{_BRACED.pattern}|(,)")
 
 _PRIVATE = 0xE000
 _MASK = {code: chr(_PRIVATE + code) for code in range(0x20, 0x7F)}
@@ -223,18 +224,14 @@ def literal(value: Value[str]) -> Value[str]:
 
 
 def split_list(text: str) -> list[str]:
-    """Split text at commas outside braces."""
-    if "{" not in text:
-        return text.split(",")
+    """Split text at commas outside template tags."""
     commas = [match.start() for match in _COMMA.finditer(text) if match[1]]
     starts = [0, *(comma + 1 for comma in commas)]
     return [text[a:b] for a, b in zip(starts, [*commas, len(text)], strict=True)]
 
 
 def partition(text: str, separator: str) -> tuple[str, str, str]:
-    """Partition text at the first separator outside braces."""
-    if "{" not in text:
-        return text.partition(separator)
+    """Partition text at the first separator outside template tags."""
     offset = _BRACED.sub(lambda match: "\0" * len(match[0]), text).find(separator)
     if offset < 0:
         return text, "", ""

@@ -112,3 +112,34 @@ def test_zookeeper_in_the_directory_of_another_product_is_not_attached():
     }
 
     assert clusters_with_zookeeper(files) == []
+
+
+@pytest.mark.parametrize("inventory", [False, True])
+@pytest.mark.parametrize(
+    ("role", "group", "is_attached"),
+    [
+        ("zookeeper", "zookeeper", True),
+        ("pulsar", "pulsar", False),
+        ("hadoop_zookeeper", "zookeeper", False),
+    ],
+)
+def test_role_of_another_product_is_not_attached(role, group, is_attached, inventory):
+    files = roles(role, group)
+    if inventory:
+        files["hosts"] = f"[kafka]\nk1\n[{group}]\nz1\n"
+    assert bool(clusters_with_zookeeper(files)) is is_attached
+
+
+@pytest.mark.parametrize(("role", "group"), [("zookeeper", "solr"), ("atlas", "catalogue")])
+def test_layout_alone_does_not_attach_a_role_that_serves_others(role, group):
+    assert not clusters_with_zookeeper(roles(role, group))
+
+
+def roles(role, group):
+    return {
+        "site.yml": f"- hosts: kafka\n  roles: [kafka]\n- hosts: {group}\n  roles: [{role}]\n",
+        "roles/kafka/tasks/main.yml": "- template: src=server.properties.j2 dest=/a.properties",
+        "roles/kafka/templates/server.properties.j2": broker("{{ id }}", "{{ connect }}"),
+        f"roles/{role}/tasks/main.yml": "- template: src=zoo.cfg.j2 dest=/zoo.cfg",
+        f"roles/{role}/templates/zoo.cfg.j2": STANDALONE + "tickTime={{ tick }}\n",
+    }

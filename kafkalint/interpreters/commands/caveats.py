@@ -52,7 +52,7 @@ def caveats_of(effects: Mapping[CommandEffect, bool], cluster: Cluster) -> Itera
         if (is_split and effect.starts_quorum) or _may_leave_static_quorum(effect, cluster):
             name = f"{effect.program} format --standalone"
             yield Caveat(name, effect.origin, ("quorum",), blocks_pull_request=is_own)
-        if is_own and effect.memory_path and _may_hold_logs(effect.memory_path, cluster):
+        if is_own and effect.memory_path and _may_hold_logs(effect, cluster):
             broken.add("storage")
         if edits(effect, cluster):
             broken.update(_broken_by_edit(effect))
@@ -130,9 +130,9 @@ def _may_leave_static_quorum(effect: CommandEffect, cluster: Cluster) -> bool:
     return bool(effect.runner) or names_own_file
 
 
-def _may_hold_logs(mount_point: str, cluster: Cluster) -> bool:
-    """Return whether a path of a host may be a log directory, or above one."""
-    mount_point = normpath(mount_point)
+def _may_hold_logs(mount: CommandEffect, cluster: Cluster) -> bool:
+    """Return whether a memory file system may be the innermost mount above a log directory."""
+    mount_point = normpath(mount.memory_path)
     for directory in all_directories(cluster):
         path = path_on_machine(directory)
         if directory.node.software != "kafka" or not path:
@@ -140,6 +140,8 @@ def _may_hold_logs(mount_point: str, cluster: Cluster) -> bool:
         for parent in (normpath(path), *parents(path)):
             if parent == mount_point or may_stand_for(mount_point, parent):
                 return True
+            if parent in mount.bound_paths:
+                break
     return False
 
 

@@ -36,6 +36,7 @@ from kafkalint.interpreters.jinja.variables import (
     variable_files,
 )
 from kafkalint.interpreters.jinja.whitespace import UNKNOWN_OPTIONS
+from kafkalint.knowledge.roles import other_products
 from kafkalint.model import Unit
 from kafkalint.syntax import yaml
 from kafkalint.syntax.comments import without_comments
@@ -123,6 +124,12 @@ class RoleVariables(Variables):
         return Unit(
             self._role or "role", self._role or ".", uses_defaults=True, has_defaults=has_defaults
         )
+
+    @property
+    def played_for(self) -> frozenset[str]:
+        """The other users of ZooKeeper that the hosts or the playbooks of all its plays name."""
+        named = [other_products(play.pattern, play.node.path) for play in self._callers.plays]
+        return frozenset.intersection(*named) if named else frozenset()
 
     def definition(self, name: str) -> Resolved:
         """Evaluate the definition that applies to all hosts."""

@@ -10,6 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
 from kafkalint.interpreters.commands.run import Script
 from kafkalint.interpreters.systemd import ServiceFiles, installed_path
+from kafkalint.knowledge.roles import other_products
 from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.knowledge.secrets.key_names import is_sensitive
@@ -17,12 +18,16 @@ from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import Task
 from kafkalint.model.inputs import Unit, UnreadInput
 from kafkalint.model.nodes import KeysUnder, Node
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.properties import Property, trimmed
 
 SED_MARK = "#init#"
 """A marker that init containers replace with sed: `#init#broker.id=#init#`."""
 _KEY_PLACEHOLDER = regex(r"\$?[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
 _VALUE_PLACEHOLDER = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
+_LISTENER_KEYS = ("listeners", "listener.name", "listener.names", "listener.security.protocol.map")
+_TAG_IN_LISTENERS = regex(r"\$[a-z_]\w*+|%\(\w++\)s|\(\([^()]++\)\)|\[\[[^\[\]]++\]\]")
+"""Tags of shells, Python, BOSH and Levant. In other settings, such text may be a password."""
 _IN_ROLE = regex(r"(?:\A|/)roles/[^/]+(?=/(?:files|templates)/)")
 _MAX_ORIGINS = 20
 
@@ -56,6 +61,8 @@ class PropertyFile:
     task_effects: tuple[CommandEffect, ...] = ()  # those of their other modules
     skipped_commands: tuple[Origin, ...] = ()  # those of tasks that do not run
     installed_scripts: dict[str, Script] = field(default_factory=dict)  # by file name
+    starts_at_boot: Value[bool] = field(default_factory=absent)  # as far as those tasks show
+    played_for: frozenset[str] = frozenset()  # the other products that all its plays name
     container_node: Node | None = None  # that of the container which reads it on its host
     target: str = ""  # where a task installs it
     is_loose: bool = False  # that task takes it from outside `files` and `templates`
@@ -86,6 +93,11 @@ class PropertyFile:
         has_target = bool(self.target) and not self.is_loose  # `find_playbook` covers those.
         is_installed = has_target or _IN_ROLE.search(self.path) is not None
         return is_installed or self.is_rendered or bool(self.passed_variables)
+
+    @property
+    def other_products(self) -> frozenset[str]:
+        """The other users of ZooKeeper that its paths or its plays are named after."""
+        return self.played_for | other_products(self.path, self.target, self.text("dataDir"))
 
     def text(self, key: str) -> str:
         """Return the value of `key`, or "" if it is absent or unknown."""
@@ -170,6 +182,8 @@ def explicit(entry: Property) -> Value[str]:
     """Return an entry's value, or unknown if it has a sed or str.format placeholder."""
     data = trimmed(_without_later_secrets(entry))
     unresolved = _VALUE_PLACEHOLDER.search(data) if "{" in data or SED_MARK in data else None
+    if unresolved is None and entry.key.endswith(_LISTENER_KEYS):
+        unresolved = None if placeholder(data) else _TAG_IN_LISTENERS.search(data)
     if unresolved is not None:
         return unknown(
             phrase("unknown.no-value", name=f"{entry.key}: {unresolved.group()}"), origin(entry)

@@ -38,7 +38,7 @@ from kafkalint.interpreters.server_files.terraform_templates import passed_varia
 from kafkalint.interpreters.server_files.zookeeper import Server, read_server
 from kafkalint.interpreters.systemd import effective_directives, zookeeper_directives
 from kafkalint.knowledge import versions
-from kafkalint.model import Cluster, Gaps, Node, RelatedService
+from kafkalint.model import Cluster, Gaps, Node, RelatedService, Source
 from kafkalint.model.addresses import (
     MEMBERSHIP_KEYS,
     QUORUM_KEYS,
@@ -119,6 +119,7 @@ def cluster(
         anchor=nodes[0].anchor,
         id=name,
         unit=members[0].file.unit,
+        source=Source(other_products=members[0].file.other_products),
         nodes=(*nodes, *zookeepers),
         declared_topics=topics,
         related_services=related_services,
@@ -398,6 +399,7 @@ class BrokerFile(Member):
             jaas=host_files.jaas(self.directory, jvm_options),
             memory_limit=memory_limit(unit),
             restart=restart_policy(unit),
+            starts_at_boot=self.file.starts_at_boot,
             directives=effective_directives(host_files.files_of_host(self.file), unit),
             tasks=self.file.tasks,
             certificates=host_files.certificates(self.file.settings, self.directory),

@@ -39,12 +39,14 @@ from kafkalint.interpreters.server_files.host_commands import (
 from kafkalint.interpreters.server_files.settings import read_settings
 from kafkalint.interpreters.systemd import (
     ENVIRONMENT_FILE,
+    MOUNT_UNIT,
     PACKAGED_UNITS,
     UNIT,
     Line,
     ServiceFiles,
     ServiceUnit,
     broker_environment,
+    memory_file_systems,
     starts_kafka,
     unit_at,
     unit_of,
@@ -91,6 +93,7 @@ _CONTEXT = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$|(?:^|/)tasks/[^
 """Files that are not audited, but may limit logs or set JVM options."""
 _LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
 _DESCRIBING = (_HOST, _LOGGING)
+_OF_HOST = (*_DESCRIBING, ENVIRONMENT_FILE, MOUNT_UNIT, _CONTEXT)
 _LOG4J2 = regex(r"log4j2\.ya?ml")
 _PATTERN = regex(r"appender\.([\w-]+)\.filePattern")
 _KEYS = regex(
@@ -214,6 +217,7 @@ class HostFiles:
             runner = "" if broker.text("process.roles") == "broker" else str(number)
             for effect in (*self.commands(broker).effects(), *broker.task_effects):
                 effects.append(effect.run_by(runner))
+            effects += memory_file_systems(self.files_of_host(broker), self.unit(broker))
             unit_lines = [
                 line.value.origins[0]
                 for line in self.unit(broker).lines
@@ -294,7 +298,7 @@ class HostFiles:
         for path in self._paths(directory):
             if self._file(path).is_unit:
                 paths += [path, *self._drop_in_paths(path)]
-            elif ENVIRONMENT_FILE.search(path) or ".service.d/" in path:
+            elif ENVIRONMENT_FILE.search(path) or MOUNT_UNIT.search(path) or ".service.d/" in path:
                 paths.append(path)
         files = dict(self._lines(paths))
         return files | dict(self._lines(self._environment_file_paths(files, directory)))
@@ -375,9 +379,7 @@ class HostFiles:
                     yield path
         for nearby in _host_directories(directory):
             for path in self._workspace.list(nearby):
-                if any(
-                    pattern.search(path) for pattern in (*_DESCRIBING, ENVIRONMENT_FILE, _CONTEXT)
-                ):
+                if any(pattern.search(path) for pattern in _OF_HOST):
                     yield path
 
     def _file(self, path: str) -> _HostFile:

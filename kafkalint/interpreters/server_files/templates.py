@@ -38,6 +38,7 @@ def read_template(
             )
         role.run_tasks()
         file.unit = role.unit
+        file.played_for = role.played_for
     template = render(text, variables, may_be_plain=not is_certainly_template)
     file.included = tuple(dict.fromkeys(template.included))
     file.notices = tuple(template.notices)

@@ -26,7 +26,7 @@ from kafkalint.interpreters.jinja.variables import Variables
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.server_files.file_grouping import Member
 from kafkalint.interpreters.server_files.host_files import ROLE, HostFiles
-from kafkalint.interpreters.systemd import unit_of
+from kafkalint.interpreters.systemd import memory_file_systems, unit_of
 from kafkalint.model import RelatedService
 from kafkalint.model.commands import CommandEffect
 from kafkalint.model.host_setup import HostSetup, Task
@@ -66,10 +66,13 @@ def attach_inventory_services(
 def mount_effects(site: Site, hosts: Iterable[str]) -> Iterator[CommandEffect]:
     """Yield the memory file systems on hosts whose other tasks, like cp-ansible's, are modelled."""
     plays = [play for playbook in site.project.playbooks for play in playbook]
-    if any(step.action == "mount" for play in plays for step in play.steps):
+    steps = (step for play in plays for step in play.steps)
+    if any(step.action == "mount" or ".mount" in step.argument("dest") for step in steps):
         separate_site = site.separate()
         for host in hosts:
-            yield from run_playbooks(separate_site, host).effects
+            installation = run_playbooks(separate_site, host)
+            yield from installation.effects
+            yield from memory_file_systems(installation.files, unit_of(installation.files, ""))
 
 
 def _common_plays(plays_by_host: Iterable[list[Node]]) -> list[Node]:
@@ -241,6 +244,8 @@ def _attach(
     )
     file.skipped_commands = tuple(installation.skipped_commands)
     file.installed_scripts = installation.scripts
+    if start := installation.start_without_enabling(file):
+        file.starts_at_boot = Value(False, (start,))
     if installation.archive is None or host_files.may_limit_logs(file):
         return []
     return [_service(HostSetup(default_log4j=installation.archive))]

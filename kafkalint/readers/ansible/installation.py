@@ -40,6 +40,7 @@ from kafkalint.readers.ansible.containers import (
     compose_container,
     module_containers,
 )
+from kafkalint.readers.ansible.enabling import Enabling, service_name
 from kafkalint.readers.ansible.task_commands import memory_mounts, relevant_command, task_scripts
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
@@ -48,6 +49,7 @@ from kafkalint.workspace.access import read_or_none
 
 _SERVICE_CONTENT = regex(
     r"kafka-server-start|kafka\.Kafka\b|KAFKA_|JMX_PORT|--override|ExecStart=.*(?:kafka|topic|\.sh)"
+    r"|\[Mount\]"
 )
 _NOT_OF_SERVICE = regex(r"\.(?:properties|ya?ml|jar|t?gz|zip|rpm|deb|jks|p12)(?:\.j2)?\Z")
 _OF_ENVIRONMENT = (".env", ".sh", ".j2", ".d")
@@ -100,13 +102,16 @@ class Installation:
         self._playbooks: dict[str, str] = {}  # the first that installs each file
         self._downloads: dict[str, str] = {}
         self._restarts: list[_Restart] = []
+        self._enabling = Enabling(tasks.workspace)
 
     def run(self, play: Node | None, steps: Iterable[tuple[Step, Variables]]) -> None:
         """Record the steps of a play, or those of a role that no play applies."""
         notified: set[str] = set()
         for step, variables in steps:
             triggers = frozenset(map(variables.text, step.triggers or ()))
-            if step.triggers is not None and notified.isdisjoint(triggers):
+            is_run = step.triggers is None or not notified.isdisjoint(triggers)
+            self._enabling.add(step, variables, is_run=is_run)
+            if not is_run:
                 continue
             self.task_files[step.task.path] = None
             if step.notifies and _sends_notification(step, variables):
@@ -150,17 +155,22 @@ class Installation:
         plays = (restart.play for restart in self._restarts if restart.service in names)
         return [play for play in plays if play is not None]
 
+    def start_without_enabling(self, broker: PropertyFile) -> Origin | None:
+        """Return the task that starts a broker's unit, if nothing enables that unit."""
+        unit = unit_of(self.files, broker.installed_path)
+        return self._enabling.lone_start(service_name(basename(unit.path)), self.task_files)
+
     def _service_names(self, broker: PropertyFile) -> set[str]:
         """Return the broker's unit, or else the service that a change of its file restarts."""
         unit = unit_of(self.files, broker.installed_path)
         if unit.path:
-            return {_service_name(basename(unit.path))}
+            return {service_name(basename(unit.path))}
         notified = {
             restart.service
             for restart in self._restarts
             if not restart.triggers.isdisjoint(broker.notifies)
         }
-        return notified if len(notified) == 1 else set(map(_service_name, PACKAGED_UNITS))
+        return notified if len(notified) == 1 else set(map(service_name, PACKAGED_UNITS))
 
     def _install(self, step: Step, variables: Variables, playbook: str) -> None:
         # The loops of unrelated roles would use up the budget.
@@ -336,9 +346,4 @@ def _restarted_services(step: Step, variables: Variables) -> Iterator[tuple[str,
         if variables.text(step.argument("state"), local) == "restarted":
             names.append(variables.text(step.argument("name", "service", "unit"), local))
         for name in names:
-            yield _service_name(name), is_certain
-
-
-def _service_name(unit: str) -> str:
-    """Return the name of a unit without its instance and suffix."""
-    return unit.removesuffix(".service").partition("@")[0]
+            yield service_name(name), is_certain

@@ -228,6 +228,8 @@ def _left_out(
     for path, file in unused.items():
         if _kind(file) != "zookeeper":
             reason = phrase("ansible.only-formatted", inventory=site.inventory.path)
+        elif file.other_products:
+            reason = phrase("input.unmatched-zookeeper")
         elif unread := site.inventory.hosts.keys() - _host_names(site, ()).keys():
             reason = phrase("ansible.unread-address", host=min(unread))
         else:
@@ -364,12 +366,15 @@ def _possible_servers(
     """Return the ZooKeeper servers that the only Kafka cluster may use.
 
     An address that matches no host may be an alias of any server, provided that the addresses of
-    all hosts are read. Even so, a standalone file on a broker's host needs something that starts
-    it: Kafka's distribution has one, which roles copy.
+    all hosts are read and the server is not named after another product. Even so, a standalone file
+    on a broker's host needs something that starts it: Kafka's distribution has one, which roles
+    copy.
     """
     dialled = {address for server in kafka for address in _zookeeper_addresses(server)}
+    products = kafka[0].file.other_products
+    candidates = [server for server in ensemble if server.file.other_products <= products]
     if not ensemble or not all(address.is_literal for address in dialled):
-        return list(ensemble)
+        return candidates
 
     names = _host_names(site, kafka)
     hosts = {host for host in names for address in dialled if _is_among(address, names[host])}
@@ -385,7 +390,7 @@ def _possible_servers(
         is_peer = own_peers & peers or any(_is_among(address, own_peers) for address in dialled)
         if server.host in hosts or is_peer:
             return True
-        if not has_alias:
+        if not has_alias or server not in candidates:
             return False
         is_sample = not own_peers and server.host in kafka_hosts
         return not is_sample or may_start_zookeeper(site, server.host)

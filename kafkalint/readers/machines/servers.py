@@ -164,7 +164,11 @@ def _setup(boot: Boot, script: ScriptSource, name: str, anchor: Origin) -> Setup
         mount_points=_with_links([*_LOCAL_DISKS, *boot.mount_points], boot.files),
         temporary_paths=_with_links(boot.memory_paths, boot.files, _TEMPORARY_DIRECTORIES),
         topics=topics.merged(declared),
-        commands=(*_effects(script, boot.files), *_metric_filters(nodes, boot.files)),
+        commands=(
+            *_effects(script, boot.files),
+            *_metric_filters(nodes, boot.files),
+            *boot.memory_file_systems(),
+        ),
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from posixpath import basename, dirname, join
 
@@ -18,6 +18,7 @@ from kafkalint.interpreters.scripts.programs import SHELLS, Call, parse_argument
 from kafkalint.interpreters.scripts.source import ScriptSource
 from kafkalint.interpreters.systemd import ServiceFiles, ServiceUnit
 from kafkalint.interpreters.words import Variables, Word
+from kafkalint.model.commands import CommandEffect
 from kafkalint.model.kinds import Software
 from kafkalint.readers.machines import docker
 
@@ -92,6 +93,14 @@ class Boot:
         if not self.servers and not self.containers:
             for name, step in list(self._enabled.items()):
                 self._start_service(name, replace(step, is_certain=False))
+
+    def memory_file_systems(self) -> Iterator[CommandEffect]:
+        """Yield the tmpfs mounts of the mount units that it writes, and of its servers' units."""
+        paths = [path for path, _ in self.files.items() if systemd.MOUNT_UNIT.search(path)]
+        mounts = {path: self._unit_lines(path) for path in paths}
+        for start in self.servers.values():
+            lines = [line for file in start.unit.values() for line in file]
+            yield from systemd.memory_file_systems(mounts, ServiceUnit(lines=lines))
 
     def _mount(self, directories: Sequence[str], *, is_in_memory: bool) -> None:
         (self.memory_paths if is_in_memory else self.mount_points).extend(directories)

@@ -155,3 +155,48 @@ def test_loops_of_unrelated_templates_leave_the_budget_to_the_brokers(tree):
 
     heaps = [[option.data for option in node.jvm_options] for node in cluster.nodes]
     assert heaps == [["-Xmx5g"]] * 3
+
+
+START = "- service: {name: mq, state: started}\n"
+STARTED = WRITE + INSTALL + START
+
+
+@pytest.mark.parametrize(
+    "tasks",
+    [
+        STARTED,
+        STARTED + "- service: {name: firewalld, enabled: true}\n",
+        NOTIFY + INSTALL,
+        WRITE + INSTALL + "- command: systemctl start mq.service\n",
+    ],
+)
+def test_unit_that_is_only_started_stays_down_after_a_reboot(read, tasks):
+    assert read({TASKS: tasks}).nodes[0].starts_at_boot.is_false
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {TASKS: WRITE + START},
+        {TASKS: WRITE + INSTALL},
+        {TASKS: STARTED + "- systemd: name={{ mq_service }}.service enabled=yes\n"},
+        {TASKS: STARTED + "- service: {name: '{{ unset }}', enabled: true}\n"},
+        {TASKS: STARTED + "- service: {name: mq, enabled: '{{ unset }}'}\n"},
+        {TASKS: STARTED + "  args: {enabled: true}\n"},
+        {TASKS: STARTED + "- shell: systemctl --now enable mq\n"},
+        {TASKS: STARTED + "- file: {dest: /a/default.target.wants/mq.service, state: link}\n"},
+        {TASKS: STARTED, "boot.yml": "- hosts: all\n  tasks: [service: name=mq enabled=yes]\n"},
+        {TASKS: STARTED, "image/setup.sh": "systemctl enable mq\n"},
+        {TASKS: STARTED, "roles/app/files/app.service": "[Unit]\nWants=mq.service\n"},
+    ],
+)
+def test_unit_may_be_enabled_elsewhere(read, files):
+    assert read(files).nodes[0].starts_at_boot.is_absent
+
+
+def test_installed_mount_unit_is_a_memory_file_system(read):
+    files = {
+        TASKS: WRITE + "- template: {src: disk.j2, dest: /etc/systemd/system/data.mount}\n",
+        "roles/mq/templates/disk.j2": "[Mount]\nWhat=none\nWhere=/data\nType=tmpfs\n",
+    }
+    assert [caveat.name for caveat in read(files).gaps.caveats] == ["Type=tmpfs"]

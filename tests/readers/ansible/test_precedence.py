@@ -12,7 +12,7 @@ ROLE = {
     ".git/HEAD": "ref: refs/heads/main\n",
     "common/roles/kafka/tasks/main.yml": "- template: src=server.properties.j2 dest=/a.properties",
     "common/roles/kafka/defaults/main.yml": "copies: 3\n",
-    TEMPLATE: f"broker.id={{{{ id }}}}\nlog.dirs=/srv\nzookeeper.connect=z\n{KEY}={{{{ copies }}}}\n",
+    TEMPLATE: f"broker.id={{{{ id }}}}\nlog.dirs=/a\nzookeeper.connect=z\n{KEY}={{{{ copies }}}}\n",
 }
 SITE = "ops/app/site.yml"
 HOSTS = {"ops/app/hosts": "[kafka]\nk1 id=1\n"}

@@ -219,3 +219,8 @@ def test_misparsed_test_command_is_an_obstacle():
 def test_file_with_an_unknown_path_is_no_system_file():
     script = f'{WRITE}echo "$(hostname -i) mq" | tee -a /etc/hosts\n{START}'
     assert min_isr(script.replace(FILE, "$SETTINGS")).data == "2"
+
+
+def test_written_mount_unit_is_a_memory_file_system():
+    unit = "cat > /etc/systemd/system/data.mount <<END\n[Mount]\nWhere=/data\nType=tmpfs\nEND\n"
+    assert "/data" in [effect.memory_path for effect in read(unit + WRITE + START).commands]

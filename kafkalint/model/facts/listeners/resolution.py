@@ -453,9 +453,7 @@ def protocol_of(node: Node, name: str, bound: Value[object], names: Sequence[str
     """
     unresolved = placeholder(name)
     if unresolved:
-        return unknown(
-            no_value(unresolved, phrase("part.listener-name", text=unresolved)), *bound.origins
-        )
+        return unknown(no_value(_as_written(unresolved, node)), *bound.origins)
     mapping = protocol_map(node)
     if mapping.is_unknown:
         is_from_image = mapping.origins == (node.anchor,)
@@ -498,16 +496,25 @@ def _mapped(
     if text is None:
         unresolved = next(filter(None, map(placeholder, mapping.data)), None)
         if unresolved:
-            return unknown(
-                no_value(unresolved, phrase("part.in-protocol-map", text=unresolved)), *origins
-            )
+            return unknown(_unresolved_in_map(unresolved, node), *origins)
         return unknown(_unmapped_reason(name), *origins)
     unresolved = placeholder(text)
     if unresolved:
-        return unknown(
-            no_value(unresolved, phrase("part.in-protocol-map", text=unresolved)), *origins
-        )
+        return unknown(_unresolved_in_map(unresolved, node), *origins)
     return Value(text, origins, mapping.provenance, mapping.reason)
+
+
+def _unresolved_in_map(tag: str, node: Node) -> Reason:
+    written = _as_written(tag, node)
+    return no_value(written, phrase("part.in-protocol-map", text=written))
+
+
+def _as_written(tag: str, node: Node) -> str:
+    """Return a placeholder of a name or a protocol as it was before these became upper case."""
+    keys = ("listeners", PROTOCOL_MAP, "controller.listener.names", "inter.broker.listener.name")
+    texts = (node.settings[key].or_else("") for key in keys if key in node.settings)
+    written = re.search(re.escape(tag), " ".join(texts), re.IGNORECASE)
+    return written[0] if written else tag
 
 
 def _named_after_protocol(node: Node, name: str, bound: Value[object]) -> Value[str]:

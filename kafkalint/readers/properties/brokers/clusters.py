@@ -12,6 +12,7 @@ from kafkalint.core.graphs import connected_components
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
+from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.property_files import broker_keys
 from kafkalint.interpreters.server_files import file_grouping
 from kafkalint.interpreters.server_files.brokers import (
@@ -32,9 +33,17 @@ from kafkalint.readers.ansible.playbooks import installing_playbook
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.properties.brokers.msk_uploads import MskUploads
 from kafkalint.readers.properties.clients import services
+from kafkalint.syntax.comments import without_comments
+from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
+from kafkalint.workspace.environment_files import environment_word
 
 _IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
+_MEANINGFUL_ENDING = regex(
+    r"(?i)\.(?:j2|jinja2?|\w{0,2}te?m?pl(?:ate)?|erb|epp|in|mustache|hbs|ftl)\Z"
+    r"|\A\W\d{1,4}\Z|kafka|broker|controller|kraft|node"
+)
+"""The extension of a template, or the number or the role of a node."""
 _SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./-]+)""")
 
 
@@ -54,6 +63,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     included = {path for member in members for path in member.file.included}
     members = [member for member in members if member.path not in included]
     members = list(_without_msk_uploads(members, workspace, reading.notices))
+    copies = [member for member in members if _is_unused_copy(member, members, workspace)]
+    for member in copies:
+        members.remove(member)
+        reading.notices.append(Notice("skipped", member.path, 0, phrase("input.unused-copy")))
     reading.consumed.update(included)
     nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
@@ -75,6 +88,40 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading.consumed.update(program.anchor.path for program in programs)
     reading.consumed.update(host.units())
     return reading
+
+
+def _is_unused_copy(
+    member: BrokerFile, members: Iterable[BrokerFile], workspace: Workspace
+) -> bool:
+    """Return whether a name goes on after its extension, as in server.properties.ref, for no use.
+
+    Kafka starts with any name, so the ending may also be that of a template, an environment or a
+    node.
+    """
+    stem, ending = _split_ending(member.path)
+    if not ending or _MEANINGFUL_ENDING.search(ending) or environment_word(ending):
+        return False
+    named = [other for other in members if other.path.startswith(stem) and other.path != stem]
+    is_series = len({other.id for other in named} - {""}) == len(named) > 1
+    if is_series or member.path in workspace.named_files:
+        return False
+
+    name = basename(member.path)
+    top = file_search.repository_root(member.path, workspace)
+    for path in workspace.below(top):
+        may_use = path != member.path and not is_illustration(path, member.path)
+        if may_use and file_search.mentions(path, partial(_has_in_code, name), workspace):
+            return False
+    return not installing_playbook([member.path], workspace)
+
+
+def _split_ending(path: str) -> tuple[str, str]:
+    ending = basename(path).partition(".properties")[2]
+    return path.removesuffix(ending), ending
+
+
+def _has_in_code(name: str, text: str) -> bool:
+    return name in text and name in without_comments(text)
 
 
 def _without_msk_uploads(

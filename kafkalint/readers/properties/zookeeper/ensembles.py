@@ -14,7 +14,7 @@ from kafkalint.interpreters.server_files import file_grouping
 from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.interpreters.server_files.zookeeper import Server, read_server
 from kafkalint.interpreters.systemd import zookeeper_directives
-from kafkalint.model import Cluster, Gaps
+from kafkalint.model import Cluster, Gaps, Source
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.syntax import failures
 from kafkalint.workspace.access import Workspace
@@ -62,6 +62,7 @@ def _ensemble(servers: Sequence[Server], host_files: HostFiles) -> Cluster:
         anchor=nodes[0].anchor,
         id=name,
         unit=servers[0].file.unit,
+        source=Source(other_products=servers[0].file.other_products),
         nodes=tuple(nodes),
         gaps=Gaps(unknown_nodes_reason=_unknown_nodes_reason(servers)),
         files=tuple(path for server in servers for path in server.files),
