@@ -108,9 +108,15 @@ def _read_inventory(
         source = Source(inventory_copy=projects.copy_of_sample(site.project, text.path))
         reading = _read_site(site, host_files, source)
         reading.notices.extend(_unloaded_variables(site, reading.clusters, projects))
-    if not reading.clusters and not reading.notices and _KAFKA_GROUP.search(text.code):
+    if not reading.clusters and not reading.notices and _has_kafka_hosts(inventory):
         reading.notices.append(Notice("skipped", text.path, 0, phrase("ansible.no-servers")))
     return reading
+
+
+def _has_kafka_hosts(inventory: Inventory) -> bool:
+    """Return whether a group named for Kafka has hosts, or no host at all could be parsed."""
+    groups = [name for name in inventory.groups if name.lower().startswith("kafka")]
+    return any(inventory.members[name] or not inventory.hosts for name in groups)
 
 
 def _may_hide_kafka(problem: InputError, inventory: Text, has_kafka_files: bool) -> bool:
@@ -319,7 +325,7 @@ def _grouped(site: Site, servers: Sequence[_HostedServer]) -> list[list[_HostedS
     clusters = []
     groups = _by_quorum(kafka, ensemble)
     for group in groups:
-        if not any("zookeeper.connect" in server.file.settings for server in group):
+        if not ensemble or not any("zookeeper.connect" in server.file.settings for server in group):
             clusters.append(group)
         elif len(groups) == 1:
             clusters.append(group + _possible_servers(site, group, ensemble))
@@ -371,9 +377,8 @@ def _possible_servers(
     copy.
     """
     dialled = {address for server in kafka for address in _zookeeper_addresses(server)}
-    products = kafka[0].file.other_products
-    candidates = [server for server in ensemble if server.file.other_products <= products]
-    if not ensemble or not all(address.is_literal for address in dialled):
+    candidates = _without_other_products(ensemble, kafka[0].file)
+    if not all(address.is_literal for address in dialled):
         return candidates
 
     names = _host_names(site, kafka)
@@ -383,6 +388,7 @@ def _possible_servers(
     known_names = peers.union(*names.values())
     are_all_read = len(names) == len(site.inventory.hosts)
     has_alias = are_all_read and not _are_among(dialled, known_names)
+    aliased = candidates if has_alias else []
     kafka_hosts = {server.host for server in kafka}
 
     def may_be_used(server: _HostedServer) -> bool:
@@ -390,12 +396,18 @@ def _possible_servers(
         is_peer = own_peers & peers or any(_is_among(address, own_peers) for address in dialled)
         if server.host in hosts or is_peer:
             return True
-        if not has_alias or server not in candidates:
+        if server not in aliased:
             return False
         is_sample = not own_peers and server.host in kafka_hosts
         return not is_sample or may_start_zookeeper(site, server.host)
 
     return list(filter(may_be_used, ensemble))
+
+
+def _without_other_products(
+    ensemble: Iterable[_HostedServer], broker: PropertyFile
+) -> list[_HostedServer]:
+    return [server for server in ensemble if server.file.other_products <= broker.other_products]
 
 
 def _zookeeper_addresses(server: _HostedServer) -> list[Address]:

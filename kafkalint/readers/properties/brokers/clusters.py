@@ -63,10 +63,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     included = {path for member in members for path in member.file.included}
     members = [member for member in members if member.path not in included]
     members = list(_without_msk_uploads(members, workspace, reading.notices))
-    copies = [member for member in members if _is_unused_copy(member, members, workspace)]
-    for member in copies:
-        members.remove(member)
-        reading.notices.append(Notice("skipped", member.path, 0, phrase("input.unused-copy")))
+    members = list(_without_unused_copies(members, workspace, reading.notices))
     reading.consumed.update(included)
     nearby_zookeeper = NearbyZooKeeper(members, workspace)
     host = HostFiles(workspace)
@@ -90,6 +87,16 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     return reading
 
 
+def _without_unused_copies(
+    members: Sequence[BrokerFile], workspace: Workspace, notices: list[Notice]
+) -> Iterator[BrokerFile]:
+    for member in members:
+        if _is_unused_copy(member, members, workspace):
+            notices.append(Notice("skipped", member.path, 0, phrase("input.unused-copy")))
+        else:
+            yield member
+
+
 def _is_unused_copy(
     member: BrokerFile, members: Iterable[BrokerFile], workspace: Workspace
 ) -> bool:
@@ -98,7 +105,8 @@ def _is_unused_copy(
     Kafka starts with any name, so the ending may also be that of a template, an environment or a
     node.
     """
-    stem, ending = _split_ending(member.path)
+    ending = basename(member.path).partition(".properties")[2]
+    stem = member.path.removesuffix(ending)
     if not ending or _MEANINGFUL_ENDING.search(ending) or environment_word(ending):
         return False
     named = [other for other in members if other.path.startswith(stem) and other.path != stem]
@@ -113,11 +121,6 @@ def _is_unused_copy(
         if may_use and file_search.mentions(path, partial(_has_in_code, name), workspace):
             return False
     return not installing_playbook([member.path], workspace)
-
-
-def _split_ending(path: str) -> tuple[str, str]:
-    ending = basename(path).partition(".properties")[2]
-    return path.removesuffix(ending), ending
 
 
 def _has_in_code(name: str, text: str) -> bool:
