@@ -98,8 +98,12 @@ class Project:
     merges_dictionaries: bool = False
     mentions_confluent: bool = False
     directory: str = ""  # of the outermost playbook
-    inherited: Mapping[str, _Layers] = field(default_factory=dict)
-    """The variables that an importing playbook may set, by the path of the imported one."""
+    all_playbooks: Mapping[str, bytes] = field(default_factory=dict)  # the content, by path
+
+    @cached_property
+    def inherited(self) -> Mapping[str, _Layers]:
+        """The variables that an importing playbook may set, by the path of the imported one."""
+        return _inherited_variables(self.all_playbooks, copy(self.tasks))
 
 
 class Projects:
@@ -126,6 +130,8 @@ class Projects:
 
         A project that cannot be parsed is left out.
         """
+        if not set(_SKIPPED).isdisjoint(role.split("/")):
+            return []
         top = file_search.repository_root(join(role, "_"), self._workspace)
         name = basename(role)
         paths = [join(role, "_")]
@@ -265,7 +271,7 @@ class Projects:
             merges_dictionaries=self._merges_dictionaries(paths),
             mentions_confluent=any(map(_mentions_confluent, playbooks.values())),
             directory=dirname(next(iter(playbooks))) or ".",
-            inherited=_inherited_variables(playbooks, copy(tasks)),
+            all_playbooks=playbooks,
         )
 
     def _server_templates(self, paths: Iterable[str]) -> Iterator[str]:

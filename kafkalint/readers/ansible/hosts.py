@@ -119,9 +119,7 @@ class Host(Variables):
         if name in self.facts and name not in self._parameters:
             return self.facts[name]
         layers = [layer for layer in (*self._layers, self._parameters) if name in layer]
-        inherited = self.site.project.inherited.get(self._playbook, ())
-        node = layers[-1][name] if layers else None
-        if name not in self._parameters and may_override(inherited, name, node):
+        if self._may_be_inherited(name, layers):
             raise UnresolvedError
         if not layers:
             self.site.undefined.add(name)
@@ -129,6 +127,13 @@ class Host(Variables):
                 raise UnresolvedError
             return Resolved(UNDEFINED)
         return self._merged(name, layers)
+
+    def _may_be_inherited(self, name: str, layers: Sequence[Layer]) -> bool:
+        """Return whether a playbook that imports the running one may replace a definition."""
+        if not self._playbook or name in self._parameters:
+            return False
+        inherited = self.site.project.inherited.get(self._playbook, ())
+        return may_override(inherited, name, layers[-1][name] if layers else None)
 
     def _merged(self, name: str, layers: Sequence[Layer]) -> Resolved:
         """Evaluate the last definition, or merge dictionaries under `hash_behaviour = merge`."""
