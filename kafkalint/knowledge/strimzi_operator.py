@@ -212,6 +212,9 @@ def ignores(key: str, candidates: Collection[str], listeners: Collection[str]) -
         listeners: The cluster's listeners as name and port, such as "external-9094"
             (ListenersUtils.identifier).
     """
+    for prefix, first in _data()["later_managed_prefixes"].items():
+        if key.lower().startswith(prefix):
+            return _are_at_least(candidates, first)
     if not key.lower().startswith(tuple(_data()["managed_prefixes"])):
         return False
     since = _data()["allowed_keys"].get(key)
@@ -222,8 +225,14 @@ def ignores(key: str, candidates: Collection[str], listeners: Collection[str]) -
     if since is None:
         return True
     # `since` is "" for a key that every release allows.
-    allowed = {(parts(name) or ()) >= (parts(since) or ()) for name in candidates}
-    return None if len(allowed) > 1 else allowed == {False}
+    is_allowed = _are_at_least(candidates, since)
+    return None if is_allowed is None else not is_allowed
+
+
+def _are_at_least(candidates: Collection[str], first: str) -> bool | None:
+    """Return whether the releases are `first` or later; None if only some are."""
+    answers = {(parts(name) or ()) >= (parts(first) or ()) for name in candidates}
+    return None if len(answers) > 1 else answers != {False}
 
 
 def replacement(key: str, *, has_pools: bool) -> str:
@@ -239,7 +248,7 @@ def replacement(key: str, *, has_pools: bool) -> str:
 def names_logger(component: str, logger: str, operator: Operator) -> bool | None:
     """Return whether a component's Log4j 2 defaults name a logger ID; None if releases differ.
 
-    Source: the operator's `default-logging` files, Strimzi 0.22 to 1.2.
+    Source: the operator's `default-logging` files, Strimzi 0.22 to 1.4.
     """
     span = _data()["default_loggers"].get(component, {}).get(logger)
     if span is None:

@@ -277,6 +277,13 @@ problems:
       The metricsConfig of {resource.name} refers to key {key}, which ConfigMap {config_map} does
       not have.
     fix: Set `configMapKeyRef.key` to a key in the `data` of ConfigMap {config_map}.
+  metrics-boolean-invalid:
+    title: JMX exporter option is not true or false
+    message: >-
+      The JMX exporter of {resource.name} gets {item} as a string, because Strimzi 1.4 and later
+      accept only true and false as booleans.
+    why: The JMX exporter fails to start, and with it the container.
+    fix: "Write `{item}: {correct}`."
   connect-cluster-unknown:
     title: connectCluster is not a defined alias
     message: >-
@@ -512,6 +519,13 @@ ko:
       title: 메트릭 ConfigMap에 참조한 키가 없습니다
       message: "{resource.name}의 metricsConfig가 ConfigMap {config_map}에 없는 {key} 키를 참조합니다."
       fix: "`configMapKeyRef.key`를 ConfigMap {config_map}의 `data`에 있는 키로 설정합니다."
+    metrics-boolean-invalid:
+      title: JMX 익스포터 옵션이 true나 false가 아닙니다
+      message: >-
+        Strimzi 1.4부터는 true와 false만 불리언으로 인식하므로 {resource.name}의 JMX 익스포터에
+        {item} 옵션이 문자열로 전달됩니다.
+      why: JMX 익스포터가 시작되지 않아 컨테이너도 시작되지 않습니다.
+      fix: "`{item}: {correct}`로 적습니다."
     connect-cluster-unknown:
       title: connectCluster가 정의된 별칭이 아닙니다
       message: "{resource.name}의 connectCluster({alias})가 spec.clusters의 별칭에 없습니다."
@@ -1219,3 +1233,26 @@ examples:
               logger.authorizer.level: DEBUG
               # finding: logger-unnamed
               logger.network.level: DEBUG
+  - bad: strimzi
+    name: only Strimzi 1.4 and later run Kafka 4.4
+    by-hand: the option is in a file within a ConfigMap
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          version: 4.4.0
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true}
+          metricsConfig:
+            type: jmxPrometheusExporter
+            valueFrom: {configMapKeyRef: {name: metrics, key: config.yaml}}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: metrics}
+      data:
+        config.yaml: |
+          # finding: metrics-boolean-invalid
+          lowercaseOutputName: yes

@@ -45,10 +45,11 @@ fix:
       note: *secured
     strimzi:
       summary: >-
-        Enable broker metrics and Kafka Exporter in the Kafka resource, and scrape them with a
+        Enable broker metrics and the lag exporter in the Kafka resource, and scrape them with a
         PodMonitor
       short: >-
-        Add `spec.kafka.metricsConfig` and `spec.kafkaExporter`, and scrape both with a PodMonitor
+        Add `spec.kafka.metricsConfig` and `spec.{cluster.lag_exporter_field}`, and scrape both with
+        a PodMonitor
       code: "{cluster.strimzi_target.metrics}"
       note: >-
         Strimzi restarts the brokers one at a time. `kafkalint fix --select monitoring` also writes
@@ -114,8 +115,8 @@ ko:
         short: "`kafka-exporter`를 실행하고 Prometheus로 9308 포트를 수집합니다"
         note: *secured-ko
       strimzi:
-        summary: Kafka 리소스에서 브로커 메트릭과 Kafka Exporter를 활성화하고 PodMonitor로 수집합니다
-        short: "`spec.kafka.metricsConfig`와 `spec.kafkaExporter`를 추가하고 PodMonitor로 둘 다 수집합니다"
+        summary: Kafka 리소스에서 브로커 메트릭과 컨슈머 지연 익스포터를 활성화하고 PodMonitor로 수집합니다
+        short: "`spec.kafka.metricsConfig`와 `spec.{cluster.lag_exporter_field}`를 추가하고 PodMonitor로 둘 다 수집합니다"
         note: >-
           Strimzi가 브로커를 한 대씩 재시작합니다. `kafkalint fix --select monitoring`은
           ConfigMap, PodMonitor, 알람도 작성합니다.

@@ -187,6 +187,7 @@ services:
   kafka-exporter: kafka_exporter
   kafka_exporter: kafka_exporter
   kafka exporter: kafka_exporter
+  extra metrics: kafka_exporter  # Strimzi's replacement has the same metric names.
   kminion: kminion
   burrow: burrow
   jmx: jmx

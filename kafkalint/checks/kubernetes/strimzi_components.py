@@ -10,21 +10,28 @@ from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem
 from kafkalint.checks.kubernetes.strimzi_schema import is_complete, is_literal, is_resolved
+from kafkalint.core.errors import InputError
 from kafkalint.knowledge.strimzi_operator import Operator
-from kafkalint.model.kubernetes.objects import Field, amount
+from kafkalint.model.kubernetes.objects import Field, amount, root
 from kafkalint.model.kubernetes.strimzi import (
     CLUSTER_LABEL,
     ENTITY_OPERATORS,
+    EXTRA_METRICS,
     DescribedKafka,
     StrimziKafka,
     StrimziResource,
     volumes,
 )
-from kafkalint.syntax import scalar
+from kafkalint.syntax import scalar, yaml
 from kafkalint.syntax.tree_node import Scalar
 
 _SETTINGS = {
-    "Kafka": ("spec.kafka.config", "spec.zookeeper.config", "spec.cruiseControl.config"),
+    "Kafka": (
+        "spec.kafka.config",
+        "spec.zookeeper.config",
+        "spec.cruiseControl.config",
+        "spec.extraMetrics.config",
+    ),
     "KafkaConnect": ("spec.config",),
     "KafkaMirrorMaker2": ("spec.target.config",),
     "KafkaBridge": ("spec.adminClient.config", "spec.consumer.config", "spec.producer.config"),
@@ -36,6 +43,7 @@ _RESOURCES = {
         "spec.zookeeper.resources",
         "spec.cruiseControl.resources",
         "spec.kafkaExporter.resources",
+        "spec.extraMetrics.resources",
         "spec.entityOperator.topicOperator.resources",
         "spec.entityOperator.userOperator.resources",
     ),
@@ -65,6 +73,7 @@ _PODS = {
         "spec.zookeeper.template.pod",
         "spec.cruiseControl.template.pod",
         "spec.kafkaExporter.template.pod",
+        "spec.extraMetrics.template.pod",
         "spec.entityOperator.template.pod",
     ),
     "KafkaNodePool": ("spec.template.pod",),
@@ -80,6 +89,7 @@ _CONTAINERS = {
         "spec.zookeeper.template.zookeeperContainer",
         "spec.cruiseControl.template.cruiseControlContainer",
         "spec.kafkaExporter.template.container",
+        "spec.extraMetrics.template.container",
         "spec.entityOperator.template.topicOperatorContainer",
         "spec.entityOperator.template.userOperatorContainer",
     ),
@@ -89,6 +99,14 @@ _CONTAINERS = {
     "KafkaBridge": ("spec.template.bridgeContainer", "spec.template.initContainer"),
 }
 """The templates that pass through TemplateUtils.addAdditionalVolumeMounts, since Strimzi 0.43."""
+_EXPORTER_BOOLEANS = (
+    "lowercaseOutputName",
+    "lowercaseOutputLabelNames",
+    "inferCounterTypeFromName",
+    "rules[].attrNameSnakeCase",
+    "rules[].cache",
+)
+"""The options that the JMX exporter casts to Boolean (JmxCollector.loadConfig)."""
 _MOUNT_PREFIX = "/mnt"
 _RESERVED_DOMAIN = "strimzi.io/"
 
@@ -105,6 +123,7 @@ def invalid_components(resource: StrimziResource) -> Iterator[Problem]:
     for path, metrics in _effective_fields(resource, _METRICS):
         if metrics.get("type").word == "jmxPrometheusExporter":
             yield from _missing(path, metrics, "valueFrom")
+            yield from _invalid_exporter_booleans(resource, metrics)
     for path, rack in _effective_fields(resource, _RACKS):
         if rack.get("type").is_absent or rack.get("type").word == "topology-label":
             yield from _missing(path, rack, "topologyKey")
@@ -136,6 +155,8 @@ def _ignored_paths(resource: StrimziResource) -> Iterator[str]:
     cluster = resource.kafka
     if cluster.is_kraft:
         yield "spec.zookeeper"
+    if EXTRA_METRICS not in cluster.lag_exporters:
+        yield "spec.extraMetrics"
     if not cluster.lacks_node_pools:
         yield "spec.kafka.storage"
     is_inherited = any(pool.field.get("resources").is_absent for pool in cluster.pools)
@@ -182,6 +203,38 @@ def _uses_shared_template(cluster: DescribedKafka, key: str) -> bool:
         if override.is_absent:
             return True
     return not cluster.pools
+
+
+def _invalid_exporter_booleans(resource: StrimziResource, metrics: Field) -> Iterator[Problem]:
+    """Yield the booleans of YAML 1.1, which the operator passes on as strings since 1.4.
+
+    Source: JmxPrometheusExporterModel, and Strimzi's CHANGELOG.md for 1.4.0.
+    """
+    reference = metrics.get("valueFrom", "configMapKeyRef")
+    name = reference.get("name").word
+    if not name or not resource.operator.is_at_least("1.4"):
+        return
+    config_maps = resource.index.config_maps(resource.manifest, name)
+    key = reference.get("key").word
+    by_config_map = [list(_old_booleans(root(item).get("data", key))) for item in config_maps]
+    if by_config_map and all(by_config_map):
+        yield from by_config_map[0]
+
+
+def _old_booleans(file: Field) -> Iterator[Problem]:
+    if not isinstance(file.node, Scalar):
+        return
+    try:
+        documents = yaml.read(file.node.embedded_text())
+    except InputError:
+        return
+    for document in documents[:1]:  # The operator ignores the others.
+        for path in _EXPORTER_BOOLEANS:
+            for field in file._replace(node=document.root).find(path):
+                if field.word.lower() in ("yes", "no", "on", "off"):
+                    option = path.rpartition(".")[2]
+                    correct = "true" if field.boolean().is_true else "false"
+                    yield Problem("metrics-boolean-invalid", [field.place], option, correct=correct)
 
 
 def _reserved_metadata(path: str, pod: Field, operator: Operator) -> Iterator[Problem]:

@@ -20,6 +20,7 @@ _COMPONENTS = {
     "Kafka": (
         "spec.kafka",
         "spec.cruiseControl",
+        "spec.extraMetrics",
         "spec.entityOperator.topicOperator",
         "spec.entityOperator.userOperator",
     ),

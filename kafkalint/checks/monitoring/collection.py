@@ -58,7 +58,12 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.settings import text_of
 from kafkalint.model.kubernetes.selectors import selects
-from kafkalint.model.kubernetes.strimzi import described_kafka
+from kafkalint.model.kubernetes.strimzi import (
+    KAFKA_EXPORTER,
+    LAG_EXPORTERS,
+    LagExporter,
+    described_kafka,
+)
 from kafkalint.syntax.placeholders import literal, may_be_same_name, placeholder
 
 REPLICA_SIGNALS = ("under-replicated partitions", "partitions below min.insync.replicas")
@@ -309,14 +314,28 @@ def are_pods_scraped(cluster: Cluster, exporter: str) -> Value[bool]:
 
 
 def strimzi_pods(cluster: Cluster, component: str) -> list[Mapping[str, str]]:
-    """Return the pod labels of each pool of brokers ("kafka"), or of "kafka-exporter"."""
+    """Return the pod labels of each pool of brokers ("kafka"), or of a lag exporter."""
     if component == "kafka":
         return [node.pod_labels for node in brokers(cluster) if node.replicas.or_else(1) > 0]
     kafka = described_kafka(cluster)
     if kafka is None:
         return []
-    template = kafka.spec.get("kafkaExporter", "template", "pod")
-    return [kafka.pod_labels(component, template, pool_labels={})]
+    key = next(exporter.key for exporter in LAG_EXPORTERS if exporter.component == component)
+    return [kafka.pod_labels(component, kafka.spec.get(key, "template", "pod"), pool_labels={})]
+
+
+@once
+def strimzi_lag_exporter(cluster: Cluster) -> LagExporter:
+    """Return the lag exporter that a Strimzi cluster has or needs; of two, the scraped one."""
+    kafka = described_kafka(cluster)
+    if kafka is None:
+        return KAFKA_EXPORTER
+    for exporter in kafka.lag_exporters:
+        (labels,) = strimzi_pods(cluster, exporter.component)
+        for target in cluster.monitoring.scrape_targets:
+            if may_scrape(target, exporter.component) and may_select(target, labels):
+                return exporter
+    return next(iter(kafka.lag_exporters), kafka.recommended_lag_exporter)
 
 
 def may_select(target: ScrapeTarget, pod_labels: Mapping[str, str]) -> bool:
@@ -431,7 +450,7 @@ def _strimzi_component(cluster: Cluster, exporter: str) -> str:
     if exporter == "jmx":
         return "kafka"
     if exporter in map(exporter_of, cluster.related_services):
-        return "kafka-exporter"
+        return strimzi_lag_exporter(cluster).component
     return ""
 
 
@@ -440,7 +459,7 @@ def may_scrape(target: ScrapeTarget, component: str) -> bool:
 
     Args:
         target: A target that is attached to a Strimzi cluster.
-        component: "kafka" or "kafka-exporter".
+        component: "kafka", or that of a lag exporter.
     """
     if _has_service_for(target, component):
         return True
@@ -459,7 +478,8 @@ def _component_labels(cluster: Cluster, component: str) -> dict[str, str]:
 
 
 def _has_custom_service(target: ScrapeTarget) -> bool:
-    return _has_service_for(target, "kafka") or _has_service_for(target, "kafka-exporter")
+    components = ("kafka", *(exporter.component for exporter in LAG_EXPORTERS))
+    return any(_has_service_for(target, component) for component in components)
 
 
 def _has_service_for(target: ScrapeTarget, component: str) -> bool:

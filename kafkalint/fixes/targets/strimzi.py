@@ -16,6 +16,7 @@ from kafkalint.checks.monitoring.collection import (
     has_strimzi_port,
     may_scrape,
     may_select,
+    strimzi_lag_exporter,
     strimzi_pods,
 )
 from kafkalint.checks.monitoring.controllers import unscraped_controllers
@@ -392,7 +393,9 @@ def _monitoring(deployment: _Deployment) -> None:
 def _enable_metrics(deployment: _Deployment) -> dict[str, Any] | None:
     """Add the missing exporters, and return the ConfigMap that a new JMX exporter needs."""
     manifests = deployment.manifests
-    target = deployment.target("metrics")["spec"]
+    lag_exporter = strimzi_lag_exporter(deployment.cluster).key
+    snippet = targets.fragment("strimzi", lag_exporter)
+    target = deployment.target("metrics", lag_exporter=snippet)["spec"]
     reference = target["kafka"]["metricsConfig"]["valueFrom"]["configMapKeyRef"]
     config_map = _resource("v1", "ConfigMap", reference["name"])
     reference["name"] = manifests.deployed_name(reference["name"])
@@ -401,7 +404,7 @@ def _enable_metrics(deployment: _Deployment) -> dict[str, Any] | None:
         if _has_ephemeral_data(deployment.cluster):
             raise EditError("metricsConfig restarts the nodes, which deletes ephemeral data")
         deployment.ask("restart")
-    manifests.complete(deployment.spec, target, "kafkaExporter")
+    manifests.complete(deployment.spec, target, lag_exporter)
 
     if not adds_jmx_exporter:
         return None
@@ -415,7 +418,7 @@ def _has_ephemeral_data(cluster: Cluster) -> bool:
 
 def _pod_monitor(deployment: _Deployment) -> dict[str, Any] | None:
     """Return a PodMonitor for the components that are not scraped, or None if all are."""
-    components = ("kafka", "kafka-exporter")
+    components = ("kafka", strimzi_lag_exporter(deployment.cluster).component)
     unscraped = [name for name in components if not _is_scraped(deployment.cluster, name)]
     if not unscraped:
         return None

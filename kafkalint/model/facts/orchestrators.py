@@ -17,7 +17,7 @@ from kafkalint.model.kubernetes.resources import (
     KubernetesResource,
     client_auth_fields,
 )
-from kafkalint.model.kubernetes.strimzi import StrimziKafka
+from kafkalint.model.kubernetes.strimzi import KAFKA_EXPORTER, StrimziKafka, described_kafka
 from kafkalint.syntax.placeholders import placeholder
 
 _SPACE = regex(r"\s")
@@ -164,7 +164,15 @@ def lacks_node_pools(cluster: Cluster) -> bool:
 @fact
 def strimzi_target(cluster: Cluster) -> dict[str, str]:
     """Return the fragments of Strimzi resources that `fix --new` writes."""
-    return targets.fragments("strimzi", name=cluster.name)
+    lag_exporter = targets.fragment("strimzi", lag_exporter_field(cluster))
+    return targets.fragments("strimzi", name=cluster.name, lag_exporter=lag_exporter)
+
+
+@fact
+def lag_exporter_field(cluster: Cluster) -> str:
+    """Return the field of a Strimzi `Kafka` that is recommended for reporting consumer lag."""
+    kafka = described_kafka(cluster)
+    return (kafka.recommended_lag_exporter if kafka else KAFKA_EXPORTER).key
 
 
 @fact

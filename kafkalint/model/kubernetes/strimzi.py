@@ -372,6 +372,20 @@ class Pool(NamedTuple):
         return replicas if replicas.node is not None else self.field
 
 
+class LagExporter(NamedTuple):
+    """A component that reports consumer lag: its field of `spec`, and the name of its pods."""
+
+    title: str
+    key: str
+    component: str
+
+
+KAFKA_EXPORTER = LagExporter("Kafka Exporter", "kafkaExporter", "kafka-exporter")
+EXTRA_METRICS = LagExporter("Extra Metrics", "extraMetrics", "extra-metrics")
+"""It replaces Kafka Exporter, with the same metric names (Strimzi's CHANGELOG.md, 1.4.0)."""
+LAG_EXPORTERS = (KAFKA_EXPORTER, EXTRA_METRICS)
+
+
 class DescribedKafka(NamedTuple):
     """A `Kafka`, and the releases of the operator that may run it."""
 
@@ -390,6 +404,17 @@ class DescribedKafka(NamedTuple):
     def metrics_reference(self) -> Field:
         """The `name` and `key` of the ConfigMap with the rules of the JMX exporter."""
         return self.kafka.get("metricsConfig", "valueFrom", "configMapKeyRef")
+
+    @property
+    def lag_exporters(self) -> list[LagExporter]:
+        """The lag exporters that it enables, and that its operator may have."""
+        available = [KAFKA_EXPORTER] if self.operator.is_before("1.4") else LAG_EXPORTERS
+        return [exporter for exporter in available if not self.spec.get(exporter.key).is_absent]
+
+    @property
+    def recommended_lag_exporter(self) -> LagExporter:
+        """The newest lag exporter that every possible operator has."""
+        return EXTRA_METRICS if self.operator.is_at_least("1.4") else KAFKA_EXPORTER
 
     @property
     def is_kraft(self) -> bool:
@@ -435,7 +460,7 @@ class DescribedKafka(NamedTuple):
     def pod_labels(
         self, component: str, template: Field, pool_labels: dict[str, str]
     ) -> dict[str, str]:
-        """Return the labels of the pods of "kafka", "zookeeper" or "kafka-exporter".
+        """Return the labels of the pods of "kafka", "zookeeper" or a lag exporter.
 
         `template` is their `template.pod`. The `pool_labels` of a `KafkaNodePool` replace those of
         the `Kafka`. Sources: Labels.generateDefaultLabels and KafkaPool, Strimzi 0.36 to 1.2.

@@ -290,7 +290,6 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
     pools = (*map(read_pool, pool_resources), *map(_possible_pool, possible_pools))
     described = describe_kafka(resource, pools, operator_releases.operator_of(resource, index))
     kafka = described.kafka
-    exporter = described.spec.get("kafkaExporter")
     all_topics = index.members(resource, "KafkaTopic")
     topics = list(filter(_is_managed, all_topics))
     users = index.members(resource, "KafkaUser")
@@ -310,8 +309,9 @@ def _cluster(resource: KubernetesObject, index: StrimziIndex) -> Cluster:
     for client in clients:
         connector_topics += strimzi_clients.created_topics(client, index)
     connector_files = [topic.anchor.path for topic in connector_topics]
-    if exporter.is_known:
-        services.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
+    for exporter in described.lag_exporters:
+        if (field := described.spec.get(exporter.key)).is_known:
+            services.insert(0, RelatedService(exporter.title, field.place, role="exporter"))
     return Cluster(
         name=resource.name,
         anchor=kafka.place,

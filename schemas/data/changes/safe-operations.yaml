@@ -173,7 +173,7 @@ operations:
     switched-off: ["*.deleteClaim"]
 
   - kinds: [node/strimzi, Kafka, KafkaConnect, KafkaMirrorMaker*, KafkaBridge]
-    any: ["*.metricsConfig", enableMetrics, kafkaExporter]
+    any: ["*.metricsConfig", enableMetrics, kafkaExporter, extraMetrics]
     first-set: ["*.jmxOptions"]  # Its only field switches on authentication.
     logs: ["*.logging"]
     raised-size: ["*.jvmOptions.-Xmx", "*.jvmOptions.-Xms"]

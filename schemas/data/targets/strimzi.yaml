@@ -8,6 +8,7 @@ defaults:
   authentication: scram-sha-512
   zone_label: topology.kubernetes.io/zone
   user: my-application
+  lag_exporter: "kafkaExporter: {}"
 
 fragments:
   controllers: |
@@ -128,7 +129,9 @@ fragments:
             configMapKeyRef:
               name: @{name}-metrics
               key: jmx-exporter.yaml
-      kafkaExporter: {}
+      @{lag_exporter}
+  kafkaExporter: "kafkaExporter: {}"
+  extraMetrics: "extraMetrics: {prometheusEndpoint: {}}"
   pod_monitor: |
     apiVersion: monitoring.coreos.com/v1
     kind: PodMonitor
