@@ -43,6 +43,12 @@ SERVERS = regex(
 _SHORTEST = 4  # shorter names are too similar to detect typos
 
 
+def is_host_constraint(constraint: str) -> bool:
+    """Return whether a label that a pod requires, as "key: value", selects one Kubernetes node."""
+    key, _, host = constraint.partition(":")
+    return key == "kubernetes.io/hostname" and bool(host.strip())
+
+
 def is_zone_label(key: str) -> bool:
     """Return whether a label of Kubernetes or Swarm holds the availability zone of a machine."""
     name = key.lower().replace("_", "-").rpartition("/")[2].rpartition(".")[2]

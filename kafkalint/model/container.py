@@ -45,6 +45,7 @@ class Mount(Record):
     Attributes:
         source: The volume name with its project scope and its subpath, the host path, or "".
         shared_storage: Whether all hosts see the same data (NFS, a cluster driver).
+        is_per_host: Whether a claim has other data on each host that its pods may run on.
         file_server: The network file system, such as "nfs".
         has_unknown_kind: Whether a "volume" may be of any kind. `source` then has the reason.
         size: The size of a dedicated volume in bytes.
@@ -58,6 +59,7 @@ class Mount(Record):
     external: bool = False
     driver: str = "local"
     shared_storage: bool = False
+    is_per_host: bool = False
     file_server: Value[str] = absent()
     has_unknown_kind: bool = False
     size: Value[int] = absent()

@@ -141,6 +141,12 @@ problems:
       {alert.name:Alert|Alerts} {alert.name} {needs|need} a {kind} that no Prometheus in these files
       selects.
     fix: Give the {kind} the labels and the namespace that the selectors of Prometheus require.
+  claims-not-selected:
+    title: Disk alert matches no claim of a node pool
+    message: >-
+      {alert.name:Alert|Alerts} {alert.name} {selects|select} none of the brokers' claims {claims}.
+    why: Strimzi names each claim after its node pool, so these disks can fill up without an alert.
+    fix: Select the claims with `persistentvolumeclaim=~"{pattern}"`.
   brokers-unwatched:
     title: Alerts watch only some of the brokers
     message: The alerts on {alert.metric} watch {watched} of {total} brokers.
@@ -244,6 +250,11 @@ ko:
       title: Prometheus가 모니터 또는 규칙을 선택하지 않습니다
       message: "{alert.name} 알람에 필요한 {kind} 리소스를 선택하는 Prometheus가 이 파일들에 없습니다."
       fix: Prometheus의 셀렉터가 요구하는 레이블과 네임스페이스를 {kind} 리소스에 지정합니다.
+    claims-not-selected:
+      title: 디스크 알람이 노드 풀의 클레임을 선택하지 않습니다
+      message: "{alert.name} 알람이 브로커의 클레임({claims})을 하나도 선택하지 않습니다."
+      why: Strimzi는 노드 풀의 이름으로 클레임 이름을 정하므로 이 디스크는 알람 없이 가득 찰 수 있습니다.
+      fix: '`persistentvolumeclaim=~"{pattern}"` 조건으로 클레임을 선택합니다.'
     brokers-unwatched:
       title: 알람이 일부 브로커만 감시합니다
       message: "{alert.metric} 알람이 브로커 {total}대 중 {watched}대만 감시합니다."
@@ -704,3 +715,28 @@ examples:
               - alert: ConsumerLag
                 # finding: targets-without-metrics
                 expr: kafka_consumergroup_lag > 10000
+  - bad: strimzi
+    name: a selector from before node pools
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+      spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 9Gi}}
+      ---
+      apiVersion: monitoring.coreos.com/v1
+      kind: PrometheusRule
+      metadata: {name: orders}
+      spec:
+        groups:
+          - name: kafka
+            rules:
+              - alert: DiskFilling
+                # finding: claims-not-selected
+                expr: kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.+-kafka-.+"} < 1e9

@@ -21,6 +21,7 @@ from kafkalint.checks.monitoring.collection import (
 )
 from kafkalint.checks.monitoring.controllers import gets_controller_metric
 from kafkalint.checks.monitoring.delivery import metric_delivery
+from kafkalint.checks.monitoring.disk_claims import unselected_claims
 from kafkalint.checks.monitoring.emission import exposes_jmx, gets_data
 from kafkalint.checks.monitoring.rule_files import is_loaded
 from kafkalint.core.phrases import phrase
@@ -156,6 +157,7 @@ def _prometheus_metric(alert: Alert) -> Problems:
         yield Problem("label-unknown", alert.metric.origins, label=label)
     if alert.reported_as.is_known:
         yield Problem("metric-renamed", alert.metric.origins)
+    yield from unselected_claims(alert)
     if not kafka_signals.is_kafka_metric(metric) or not alert.cluster.nodes:
         return
 

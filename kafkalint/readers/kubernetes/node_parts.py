@@ -412,7 +412,14 @@ def machine_labels(pod: Field) -> Iterator[Value[str]]:
     """Yield the node labels that a pod requires, such as "kubernetes.io/hostname: n1"."""
     for key, field in pod.get("nodeSelector").entries():
         yield known(f"{key}: {field.word}", field.place)
-    terms = pod.get("affinity", "nodeAffinity", _REQUIRED, "nodeSelectorTerms").items()
+    if (name := pod.get("nodeName")).word:
+        yield known(f"{_HOST_LABEL}: {name.word}", name.place)
+    yield from required_machine_labels(pod.get("affinity", "nodeAffinity", _REQUIRED))
+
+
+def required_machine_labels(selector: Field) -> Iterator[Value[str]]:
+    """Yield the node labels that every term of a NodeSelector requires."""
+    terms = selector.get("nodeSelectorTerms").items()
     alternatives = [dict(_required_labels(term)) for term in terms]
     if not alternatives:
         return

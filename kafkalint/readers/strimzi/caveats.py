@@ -6,12 +6,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from kafkalint.core.phrases import phrase
+from kafkalint.core.regex import regex
 from kafkalint.core.requirement_ids import RequirementId
+from kafkalint.interpreters.commands import is_illustration
 from kafkalint.interpreters.key_tables import key_table
 from kafkalint.model.inputs import Caveat
 from kafkalint.model.kubernetes.objects import KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
     CLUSTER_LABEL,
+    ENTITY_OPERATORS,
     NODE_POOLS,
     DescribedKafka,
     StrimziIndex,
@@ -24,12 +27,18 @@ from kafkalint.model.kubernetes.strimzi_node_ids import (
 )
 from kafkalint.readers.strimzi.node_pools import INTERNAL_SECURITY, internal_security
 from kafkalint.syntax.placeholders import MORE_ENTRIES
+from kafkalint.workspace import file_search
+from kafkalint.workspace.access import Workspace
 
 _REQUIREMENTS_BY_KIND: Mapping[str, tuple[RequirementId, ...]] = {
     "KafkaTopic": ("replication", "min-isr"),
     "KafkaUser": ("acls",),
 }
 _ANNOTATIONS = "metadata.annotations."
+WATCH_VARIABLE = "STRIMZI_ENTITY_OPERATOR_WATCHED_NAMESPACE_ENABLED"
+_ALLOWS_WATCHING = regex(rf"{WATCH_VARIABLE}(?!\W{{1,99}}+(?:value\W{{1,9}}+)?(?i:false))")
+_AFTER_ENTITY_OPERATOR: tuple[RequirementId, ...] = ("replication", "min-isr", "acls", "monitoring")
+"""The requirements that depend on topics, users and the lag exporter, which is reconciled last."""
 
 
 def cluster_caveats(kafka: DescribedKafka, index: StrimziIndex) -> Iterator[Caveat]:
@@ -71,6 +80,37 @@ def _doubtful_hosts(kafka: DescribedKafka) -> Iterator[Caveat]:
             cause = phrase("operator.other-node-ids", path=place.path, line=place.line)
             advice = phrase("advice.node-ids")
             yield Caveat(HOSTS_KEY, place, ("quorum",), cause=cause, advice=advice)
+
+
+def watch_caveats(kafka: DescribedKafka, workspace: Workspace) -> list[Caveat]:
+    """Return a caveat if a `watchedNamespace` needs a variable of the operator that no file sets.
+
+    Since 1.0.1, the operator then deletes the Entity Operator, and fails the reconciliation
+    (EntityOperatorReconciler). That is not proven, because the variable can be set elsewhere.
+    """
+    operator = kafka.operator
+    namespace = root(kafka.resource).get("metadata", "namespace").word
+    if not namespace or operator.is_before("1.0") or operator.constraints == {"1.0.0"}:
+        return []
+    entity_operator = kafka.spec.get("entityOperator")
+    fields = [entity_operator.get(name, "watchedNamespace") for name in ENTITY_OPERATORS.values()]
+    place = next((field.place for field in fields if field.word not in ("", namespace)), None)
+    if place is None or _may_allow_watching(place.path, workspace):
+        return []
+    cause = phrase("operator.watch-disabled", path=place.path, line=place.line)
+    advice = phrase("advice.operator-variable", name=WATCH_VARIABLE)
+    return [Caveat("watchedNamespace", place, _AFTER_ENTITY_OPERATOR, cause=cause, advice=advice)]
+
+
+def _may_allow_watching(cluster_file: str, workspace: Workspace) -> bool:
+    """Search the whole repository, because values, patches and scripts can set the variable."""
+    texts = file_search.files_with(
+        workspace.below(file_search.repository_root(cluster_file, workspace)),
+        lambda content: WATCH_VARIABLE in content,
+        workspace,
+        has_name=lambda path: not is_illustration(path, cluster_file),
+    )
+    return any(_ALLOWS_WATCHING.search(text.code) for text in texts)
 
 
 def member_caveats(member: KubernetesObject) -> Iterator[Caveat]:

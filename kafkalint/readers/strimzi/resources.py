@@ -41,6 +41,7 @@ from kafkalint.model.kubernetes.strimzi import (
     StrimziKafka,
     StrimziResource,
     UnownedResource,
+    described_kafka,
     distance,
     not_ready_condition,
     target_of,
@@ -53,7 +54,7 @@ from kafkalint.readers.kubernetes.node_parts import STORAGE_KINDS
 from kafkalint.readers.kubernetes.objects import read_operator_resources
 from kafkalint.readers.strimzi import clients as strimzi_clients
 from kafkalint.readers.strimzi import operator_releases
-from kafkalint.readers.strimzi.caveats import cluster_caveats, member_caveats
+from kafkalint.readers.strimzi.caveats import cluster_caveats, member_caveats, watch_caveats
 from kafkalint.readers.strimzi.clients import (
     WORKLOAD_KINDS,
     KafkaClient,
@@ -97,7 +98,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         index = StrimziIndex([*scope.resources, *shared], installers)
         for cluster, resource in _clusters(index):
             if resource.kind == "Kafka":
-                cluster = _with_operator_values(cluster, resource, index, workspace)
+                cluster = _with_installation(cluster, resource, index, workspace)
             if statuses := tuple(_not_ready(cluster)):
                 cluster = replace(cluster, resources=(*cluster.resources, *statuses))
             unit = scope.release or resource.unit
@@ -105,7 +106,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     return reading
 
 
-def _with_operator_values(
+def _with_installation(
     cluster: Cluster, kafka: KubernetesObject, index: StrimziIndex, workspace: Workspace
 ) -> Cluster:
     installers = operator_releases.nearest_installers(kafka, index)
@@ -116,7 +117,10 @@ def _with_operator_values(
     values = operator_values(installers, workspace)
     files = frozenset(installer.root.path for installer in installers)
     source = replace(cluster.source, operator_values=values, operator_files=files)
-    return replace(cluster, source=source)
+    described = described_kafka(cluster)
+    caveats = watch_caveats(described, workspace) if described else ()
+    gaps = replace(cluster.gaps, caveats=(*cluster.gaps.caveats, *caveats))
+    return replace(cluster, source=source, gaps=gaps)
 
 
 def _read_scopes(

@@ -9,6 +9,12 @@ import pytest
 from directories import Tree
 from monitored_strimzi import KAFKA, RULES, monitoring_status, statuses
 
+TOPIC_ELSEWHERE = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: orders, labels: {strimzi.io/cluster: orders}}
+spec: {partitions: 3, replicas: 3}
+"""
 SERVERLESS = 'resource "aws_msk_serverless_cluster" "main" { cluster_name = "orders" }\n'
 EXPRESS = """
 resource "aws_msk_cluster" "main" {
@@ -218,3 +224,17 @@ def test_datadog_monitor_in_json(tree: Tree, fields: str, expected: str) -> None
     monitor = f'resource "datadog_monitor_json" "lag" {{\nmonitor = <<EOT\n{document}\nEOT\n}}\n'
     tree({"msk/main.tf": SERVERLESS, "alerts/main.tf": VARIABLE + monitor})
     assert monitoring_status().startswith(expected)
+
+
+@pytest.mark.parametrize("neighbour", [TOPIC_ELSEWHERE, KAFKA], ids=["topics", "clusters"])
+def test_alerts_count_for_the_cluster_in_their_directory_among_many(
+    tree: Tree, neighbour: str
+) -> None:
+    others = {
+        f"kafka/apps/app{index}/kafka.yaml": neighbour.replace("orders", f"app{index}")
+        for index in range(21)
+    }
+    tree({"kafka/kafka.yaml": KAFKA, "kafka/rules.yaml": RULES, **others})
+    *of_others, own = statuses("monitoring")
+    assert own == "met"
+    assert "met" not in of_others

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 from typing import Literal, NamedTuple
 
+from kafkalint.core.hosts import is_host_constraint
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import ALL_BROKERS
@@ -187,7 +188,9 @@ def shared_with(directory: Directory) -> Value[str]:
             if storage_identity(other) != identity:
                 continue
             origins = all_origins([_located_value(directory), _located_value(other)])
-            if not _is_host_mount(directory) or share_host(node, other_node):
+            shared_constraints = _constraints(node) & _constraints(other_node)
+            is_same_machine = any(map(is_host_constraint, shared_constraints))
+            if not _is_host_mount(directory) or is_same_machine or share_host(node, other_node):
                 return known(other_node.name, *origins)
             is_apart = node.separation.or_else(None) == "required"
             if not is_apart and _constraints(node) == _constraints(other_node):
@@ -200,7 +203,7 @@ def _is_host_mount(directory: Directory) -> bool:
     mount = mount_of(directory)
     if mount is None or mount.shared_storage:
         return False
-    return mount.kind != "volume" or directory.node.pod is None
+    return mount.kind != "volume" or directory.node.pod is None or mount.is_per_host
 
 
 def _constraints(node: Node) -> set[str]:

@@ -21,7 +21,7 @@ Alerts seldom identify their cluster, so proximity has to. The limit is our choi
 project's root from monitoring/prometheus/rules/.
 """
 _MAX_CLUSTERS = 20
-"""In a directory with more clusters, alerts cannot be attributed to any of them.
+"""In a directory with more clusters, alerts cannot be attributed to all of them.
 
 The limit is our choice: such a directory is more likely a collection of unrelated projects.
 """
@@ -52,11 +52,18 @@ class Proximity:
         return path.rpartition("/")[0]
 
     def nearby(self, observer: Observer) -> Sequence[Cluster]:
-        """Return the clusters in the observer's `directory`, or none if there are too many."""
-        clusters = self._by_directory.get(self.directory(observer), [])
-        if len(clusters) > _MAX_CLUSTERS and not self._for_all:
-            return []
-        return clusters
+        """Return the clusters in the observer's `directory`.
+
+        Of too many, only those with brokers remain, or else those directly in that directory.
+        """
+        directory = self.directory(observer)
+        clusters = self._by_directory.get(directory, [])
+        if len(clusters) <= _MAX_CLUSTERS or self._for_all:
+            return clusters
+        clusters = [cluster for cluster in clusters if cluster.nodes]
+        if len(clusters) > _MAX_CLUSTERS:
+            clusters = [cluster for cluster in clusters if _is_directly_in(directory, cluster)]
+        return clusters if len(clusters) <= _MAX_CLUSTERS else []
 
     def deployed_with(self, observer: Observer, candidates: Sequence[Cluster]) -> Sequence[Cluster]:
         """Return the candidates for which an observer is deployed.
@@ -100,6 +107,11 @@ class Proximity:
         paths = (f"{observer.anchor.path}/", _location(observer))
         parents = tuple(f"{parent}/" for parent in self._for_all)
         return any(path.startswith(parents) for path in paths)
+
+
+def _is_directly_in(directory: str, cluster: Cluster) -> bool:
+    own_directories = (cluster.entry_point, cluster.anchor.path.rpartition("/")[0])
+    return directory in own_directories or (not directory and "." in own_directories)
 
 
 def is_in_unit(observer: Observer, cluster: Cluster) -> bool:

@@ -22,7 +22,8 @@ _PORT = regex(rb"port\"?: ?\d?909[2-4]\b")
 """A Service may select brokers by any label."""
 _KINDS = regex(
     rb"(?:StatefulSet|Deployment|DaemonSet|ReplicaSet|Pod|Job|CronJob|ConfigMap|Secret"
-    rb"|Service|PodDisruptionBudget|PersistentVolume|StorageClass|Certificate|Kustomization)(?=[\"']?\s*(?:[\r\n,}#]|\Z))"
+    rb"|Service|PodDisruptionBudget|PersistentVolume(?:Claim)?|StorageClass|Certificate"
+    rb"|Kustomization)(?=[\"']?\s*(?:[\r\n,}#]|\Z))"
 )
 """A relevant kind as a whole YAML value, after any key, tag or anchor."""
 _WORD_START = regex(rb"(?<![\w./-])")  # at the start of _KINDS, it would be tried at every byte

@@ -41,6 +41,14 @@ _MAX_VARIABLES = 10_000
 """Maximum variables across all nodes, since every pod may import a whole ConfigMap."""
 _OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|flink|mesos|storm")
 """Other ZooKeeper users, as they appear in file names."""
+_GENERATED_BY = {
+    "ReplicaSet": "Deployment",
+    "ReplicationController": "DeploymentConfig",
+    "Job": "CronJob",
+}
+_POD_SET = "StrimziPodSet"
+_OPERATED_KINDS = ("Kafka", "KafkaCluster", "KRaftController", "Zookeeper", _POD_SET)
+"""The resources of operators from which other readers build the nodes."""
 
 
 class _PodContainer(NamedTuple):
@@ -55,6 +63,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         resources: list[KubernetesObject] = []
         for file in directory_files:
             resources += _objects(file, workspace, reading)
+        resources = _without_strimzi_pods(_without_owned(resources), reading.notices)
         for applied in _deployments(resources):
             deployed = Resources(applied, reading.notices, directory_files[0].namespace)
             clusters = _clusters(deployed)
@@ -127,6 +136,49 @@ def _objects(file: SourceFile, workspace: Workspace, reading: Reading) -> list[K
         for resource in manifest.objects
     }
     return list(by_identity.values())
+
+
+def _without_owned(resources: Sequence[KubernetesObject]) -> list[KubernetesObject]:
+    """Drop the workloads of a saved listing whose controller describes the same pods."""
+    present = {(resource.kind, resource.name, resource.namespace) for resource in resources}
+    kept = []
+    for resource in resources:
+        controllers = _controllers(resource) if resource.kind in workloads.WORKLOADS else ()
+        if present.isdisjoint((kind, name, resource.namespace) for kind, name in controllers):
+            kept.append(resource)
+    return kept
+
+
+def _without_strimzi_pods(
+    resources: Sequence[KubernetesObject], notices: list[Notice]
+) -> list[KubernetesObject]:
+    """Drop the pods that Strimzi creates, whose configuration is only in its own resources."""
+    kept = []
+    paths = set()
+    for resource in resources:
+        if any(kind == _POD_SET for kind, _ in _controllers(resource)):
+            paths.add(resource.root.path)
+        else:
+            kept.append(resource)
+    if all(resource.kind != "Kafka" for resource in kept):
+        notices += (
+            Notice("skipped", path, 0, phrase("input.strimzi-pods")) for path in sorted(paths)
+        )
+    return kept
+
+
+def _controllers(resource: KubernetesObject) -> Iterator[tuple[str, str]]:
+    """Yield the kind and name of each resource that may describe the pods of an owned one.
+
+    A listing may omit the direct owner, whose name is that of its own owner with a suffix.
+    """
+    for reference in resource.root.sequence("metadata", "ownerReferences") or ():
+        kind = reference.word("kind")
+        name = reference.word("name")
+        if kind in (*workloads.WORKLOADS, *_OPERATED_KINDS):
+            yield kind, name
+        if kind in _GENERATED_BY:
+            yield _GENERATED_BY[kind], name.rpartition("-")[0]
 
 
 def _deployments(resources: list[KubernetesObject]) -> Iterator[list[KubernetesObject]]:

@@ -13,6 +13,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.hosts import is_host_constraint
 from kafkalint.core.limits import BudgetExceeded
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
@@ -27,7 +28,7 @@ from kafkalint.interpreters.words import UNKNOWN_DIRECTORY, Variables, Word
 from kafkalint.model import Mount
 from kafkalint.model.kinds import MountKind
 from kafkalint.model.kubernetes.objects import Field
-from kafkalint.readers.kubernetes.node_parts import claim_capacity
+from kafkalint.readers.kubernetes.node_parts import claim_capacity, required_machine_labels
 from kafkalint.readers.kubernetes.workloads import pod_environment
 from kafkalint.readers.kubernetes.workloads.pods import DataEntry, Pod, Resources, command_words
 from kafkalint.syntax import properties
@@ -108,6 +109,7 @@ class _Volume(NamedTuple):
     file_server: Value[str] = absent()
     size: Value[int] = absent()
     is_read_only: bool = False
+    is_per_host: bool = False
     has_unknown_kind: bool = False
     files: Mapping[str, DataEntry] = MappingProxyType({})
     missing: Reason = NO_REASON
@@ -214,7 +216,20 @@ def _declared_volume(name: str, declaration: Field, pod: Pod, resources: Resourc
     files, missing = _volume_files(name, declaration, pod, resources)
     volume = _storage(name, declaration, pod)
     is_read_only = volume.kind in _READ_ONLY_KINDS
-    return volume._replace(is_read_only=is_read_only, files=files, missing=missing)
+    claim = declaration.get("persistentVolumeClaim", "claimName").word
+    candidates = resources.claimed_volumes(claim, pod.namespace) if claim else []
+    is_per_host = bool(candidates) and all(map(_is_per_host, candidates))
+    return volume._replace(
+        is_read_only=is_read_only, is_per_host=is_per_host, files=files, missing=missing
+    )
+
+
+def _is_per_host(spec: Field) -> bool:
+    """Return whether a PersistentVolume is a path on whichever of several nodes runs the pod."""
+    if spec.get("hostPath").is_absent and spec.get("local").is_absent:
+        return False
+    labels = required_machine_labels(spec.get("nodeAffinity", "required"))
+    return not any(is_host_constraint(label.data) for label in labels)
 
 
 def _mount(volume_mount: Field, volume: _Volume) -> Mount:
@@ -230,6 +245,7 @@ def _mount(volume_mount: Field, volume: _Volume) -> Mount:
         volume_mount.get("mountPath").text(),
         volume_mount.place,
         read_only=volume_mount.get("readOnly").boolean().is_true or volume.is_read_only,
+        is_per_host=volume.is_per_host,
         file_server=volume.file_server,
         size=volume.size,
         has_unknown_kind=volume.has_unknown_kind,

@@ -113,6 +113,21 @@ class Resources:
             self.notices.append(Notice("unreadable", origin.path, origin.line, message))
         return services
 
+    def claimed_volumes(self, claim: str, namespace: str) -> list[Field]:
+        """Return the specs of the PersistentVolumes in the files that a claim may bind.
+
+        Source: Kubernetes documentation, "Persistent Volumes", Reserving a PersistentVolume.
+        """
+        volumes = [item for item in self.objects if item.kind == "PersistentVolume"]
+        resource = self.named("PersistentVolumeClaim", claim, namespace)
+        if resource and (name := resource.root.word("spec", "volumeName")):
+            return [root(volume).get("spec") for volume in volumes if volume.name == name]
+        specs = [root(volume).get("spec") for volume in volumes]
+        reserved = [spec for spec in specs if spec.get("claimRef", "name").word == claim]
+        if reserved or resource is None:
+            return reserved
+        return _unreserved(specs, root(resource).get("spec", "storageClassName"))
+
     def storage_file_server(self, storage_class: Value[str]) -> Value[str]:
         """Return the type of network file system behind a storage class, if any.
 
@@ -153,6 +168,13 @@ class Resources:
         entries = dict(_entries(root(owner).get("data"), is_secret, is_secret))
         entries.update(_entries(root(owner).get("stringData"), False, is_secret))
         return entries
+
+
+def _unreserved(specs: Sequence[Field], storage_class: Field) -> list[Field]:
+    if not storage_class.is_known:  # The default class provisions a volume.
+        return []
+    free = [spec for spec in specs if spec.get("claimRef").is_absent]
+    return [spec for spec in free if spec.get("storageClassName").word == storage_class.word]
 
 
 def _may_be_in(namespace: str, resource: KubernetesObject) -> bool:
