@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.containers import deployments, roles
 from kafkalint.interpreters.containers.deployments import Deployment, Program
@@ -19,6 +18,7 @@ from kafkalint.interpreters.containers.members import MAX_SERVERS, ContainerMemb
 from kafkalint.interpreters.server_files import brokers, file_grouping
 from kafkalint.interpreters.server_files.brokers import BrokerFile
 from kafkalint.interpreters.server_files.host_files import HostFiles
+from kafkalint.knowledge.roles import other_products
 from kafkalint.model import Cluster
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, NodeWorkload
@@ -39,8 +39,6 @@ from kafkalint.workspace.access import Workspace
 
 _MAX_VARIABLES = 10_000
 """Maximum variables across all nodes, since every pod may import a whole ConfigMap."""
-_OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|flink|mesos|storm")
-"""Other ZooKeeper users, as they appear in file names."""
 _GENERATED_BY = {
     "ReplicaSet": "Deployment",
     "ReplicationController": "DeploymentConfig",
@@ -116,7 +114,7 @@ def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:
     if any("kafka" in file.text.plain.lower() for file in files):
         return False
     neighbours = workspace.list(posixpath.dirname(files[0].path) or ".")
-    return any(_OTHER_USERS.search("/".join(path.split("/")[-2:])) for path in neighbours)
+    return any(other_products(*path.split("/")[-2:]) for path in neighbours)
 
 
 @lru_cache(maxsize=256)
