@@ -284,7 +284,7 @@ def delayed_deletion(topic: Topic) -> Problems:
     interval = common_broker_value(topic.cluster, _CHECK_INTERVAL)
     roll = segment_ms(topic)
     segment = topic_setting(topic, "segment.bytes")
-    if _is_above(interval, age):
+    if _is_above(interval, age) and not is_retention_in_seconds(topic):  # That is the mistake.
         yield Problem(
             "check-interval-long",
             (*age.origins, *_explicit_origins(interval)),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import click
 
 from kafkalint.core import paths
+from kafkalint.workspace import disk
 
 
 class LocalPath(click.Path):
@@ -14,5 +15,6 @@ class LocalPath(click.Path):
         self, value: paths.StrPath, param: click.Parameter | None, ctx: click.Context | None
     ) -> str:
         """Validate a path like `click.Path`, and return it with "/"."""
-        super().convert(value, param, ctx)
-        return paths.with_slashes(value)
+        path = disk.as_stored(paths.with_slashes(value))
+        super().convert(path, param, ctx)
+        return path

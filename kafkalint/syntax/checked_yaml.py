@@ -47,15 +47,19 @@ def load_mapping(path: str, content: str) -> Mapping:
     root = _root(path, content)
     if UNDECODED.search(content):
         _check_encoding(root)
-    value = tree_node.plain(root, _text)
+    booleans = _capitalised_booleans(root)
+    value = tree_node.plain(root, lambda scalar: booleans.get(scalar, scalar.text))
     if not isinstance(value, dict):
         raise FileError("must be a YAML mapping", path=path, line=1, column=1)
     return value
 
 
-def _text(scalar: Scalar) -> str:
-    is_boolean = not scalar.style and scalar.text in _CAPITALISED_BOOLEANS
-    return scalar.text.lower() if is_boolean else scalar.text
+def _capitalised_booleans(root: Node | None) -> dict[Scalar, str]:
+    """Return the lower-case text of each such value of a key. An item of a list is a name."""
+    mappings = (node for node in root.all() if isinstance(node, tree_node.Mapping)) if root else ()
+    values = (entry.value for mapping in mappings for entry in mapping)
+    plain = (value for value in values if isinstance(value, Scalar) and not value.style)
+    return {value: value.text.lower() for value in plain if value.text in _CAPITALISED_BOOLEANS}
 
 
 def _check_encoding(node: Node | None) -> None:

@@ -95,7 +95,7 @@ problems:
     message: super.users on {node.name} does not include {item}, which brokers log in as.
     why: >-
       A broker registers at the controllers, and exits unless they allow its user ClusterAction. A
-      new cluster has no ACLs, and these files declare none.
+      new cluster has no ACLs, so its brokers never start.
     fix:
       summary: >-
         Add `{item}` to `super.users` on every controller, unless an ACL allows it `ClusterAction`
@@ -173,7 +173,7 @@ ko:
       message: "{node.name}의 super.users에 브로커가 로그인하는 주체({item})가 없습니다."
       why: >-
         브로커는 컨트롤러에 등록하며, 그 사용자에게 ClusterAction이 허용되지 않으면 종료됩니다. 새
-        클러스터에는 ACL이 없고 이 파일들에도 선언되어 있지 않습니다.
+        클러스터에는 ACL이 없으므로 브로커가 시작되지 않습니다.
       fix: "`ClusterAction` ACL이 없다면 모든 컨트롤러의 `super.users`에 `{item}` 주체를 추가합니다"
     subject-malformed:
       title: super.users의 subject가 어떤 인증서와도 일치하지 않습니다

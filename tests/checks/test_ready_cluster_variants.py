@@ -294,6 +294,13 @@ def test_controllers_must_list_the_certificates_of_the_brokers(listed, expected)
     assert codes_of(with_separate_brokers(NODES[:listed], NODES), ACCESS_RULE) == expected
 
 
+def test_script_may_allow_the_brokers_with_an_acl() -> None:
+    grant = "kafka-acls.sh --add --allow-principal User:CN=kafka-4 --operation All --cluster\n"
+    files = with_separate_brokers(NODES[:3], NODES) | {"acls.sh": grant}
+
+    assert not codes_of(files, ACCESS_RULE)
+
+
 @pytest.mark.parametrize(
     ("setting", "code"),
     [

@@ -92,6 +92,13 @@ def test_paths_match_in_both_normal_forms(cli, on_disk, written, configuration) 
     assert [cluster["environment"] for cluster in result.json["clusters"]] == ["test"]
 
 
+@pytest.mark.parametrize(("on_disk", "written"), FORMS)
+def test_argument_matches_in_both_normal_forms(cli, on_disk, written) -> None:
+    files = {unicodedata.normalize(on_disk, "운영/server.properties"): BROKER}
+
+    assert cli("check", unicodedata.normalize(written, "운영"), files=files).status == 1
+
+
 def test_init_writes_hangul(cli) -> None:
     cli("init", files={"운영 서버/server.properties": BROKER})
 
@@ -105,6 +112,12 @@ def test_capitalised_booleans(cli, word) -> None:
         return cli("check", "--format", "json", files=files).json["findings"]
 
     assert findings(word) == findings(word.lower())
+
+
+def test_name_like_a_boolean_stays_as_it_is(cli) -> None:
+    files = {"True/server.properties": BROKER, ".kafkalint.yaml": "exclude: [True]"}
+
+    assert not cli("check", "--format", "json", files=files).json["clusters"]
 
 
 def test_file_with_too_many_lines_is_refused(cli, monkeypatch) -> None:

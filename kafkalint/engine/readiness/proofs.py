@@ -44,6 +44,7 @@ from kafkalint.model.facts.monitoring import has_metrics_pipeline
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import quorum, serves_only_its_node
 from kafkalint.model.facts.storage import data_directories
+from kafkalint.model.facts.storage.volumes import shared_with
 from kafkalint.model.facts.super_user_logins import client_names, unrestricted_listeners
 from kafkalint.model.facts.tokens import accepts_unsigned_tokens
 from kafkalint.model.facts.topics import broker_variants, min_isr, replication_factor, used_topics
@@ -610,6 +611,8 @@ def _prove_storage(cluster: Cluster) -> Assessment:
     conditions = [data_directories.is_persistent(directory) for directory in with_zookeeper]
     _assert_none_false(conditions)
     _need_all(conditions)
+    for directory in directories:
+        shared_with(directory).need()  # Two brokers may get one directory of a host.
 
     paths = []
     for directory in directories:

@@ -97,7 +97,8 @@ def _started_services(project: Project, containers: Sequence[Container]) -> list
 def needed_profiles(project: Project, service: MappingEntry) -> frozenset[str]:
     """Return the profiles of which a service needs one; none if `.env` enables it."""
     variable = project.scopes[project.files[0]].variables.get("COMPOSE_PROFILES")
-    active = variable.text.split(",") if variable and not variable.is_doubtful else []
+    listed = variable.text if variable and not variable.is_doubtful else ""
+    active = [name.strip() for name in listed.split(",")]
     profiles = frozenset(map(project.plain, scalars(service.value.get("profiles"))))
     is_off = profiles.isdisjoint(active) and "*" not in active
     return profiles if is_off else frozenset()

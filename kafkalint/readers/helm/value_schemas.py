@@ -1,6 +1,7 @@
 """The check of values against `values.schema.json`, without which Helm renders nothing.
 
-References to other documents, which Helm would download, and `patternProperties` accept any value.
+References to other documents, which Helm would download, `format`, `multipleOf` and patterns that
+could be slow accept any value.
 
 Source: https://helm.sh/docs/topics/charts/#schema-files, and `helm template` of Helm 4.2.
 """
@@ -12,6 +13,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
+from kafkalint.core.bounded_patterns import matches_part
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
@@ -23,7 +25,6 @@ from kafkalint.readers.helm.dependencies import chart_index
 from kafkalint.readers.helm.installers import Installer
 from kafkalint.readers.helm.releases import Release
 from kafkalint.syntax.go_templates.data import DependencyValues
-from kafkalint.syntax.go_templates.text_functions import has_match
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace.workspace import Files
@@ -34,6 +35,8 @@ if TYPE_CHECKING:
 _FILE = "values.schema.json"
 _SKIPPED = regex(r"(?i)(?:skip|disable)[-_]?schema[-_]?validation(?![\"':= ]{1,9}false)")
 """The option of Helm, helmfile, Argo CD and Flux that turns the check off."""
+_LENIENT = regex(r'"(?:pattern(?:Properties)?|format|multipleOf)"|[rR]ef"\s*+:\s*+"[^#]')
+_BY_PATTERN = "boundedPatternProperties"
 _IDENTIFIERS = ("$schema", "$id", "id")
 _REFERENCES = ("$ref", "$dynamicRef")
 
@@ -104,13 +107,9 @@ def _is_certain(error: ValidationError, has_installer: bool) -> bool:
 
 def _errors(content: str, values: dict[str, Any]) -> Iterator[ValidationError]:
     """Yield the violations of a schema, within a budget and with linear regular expressions."""
-    from jsonschema import Draft7Validator, ValidationError, validators  # It takes 0.1 s.
+    from jsonschema import Draft7Validator, validators  # It takes 0.1 s.
 
     budget = Budget()
-
-    def pattern(_validator: Any, expression: str, value: Any, _schema: Any) -> Iterator[Any]:
-        if isinstance(value, str) and not has_match(expression, value):
-            yield ValidationError("pattern")
 
     def counted(keyword: Any) -> Any:
         def check(*arguments: Any) -> Any:
@@ -120,19 +119,42 @@ def _errors(content: str, values: dict[str, Any]) -> Iterator[ValidationError]:
         return check
 
     draft = validators.validator_for(json.loads(content), default=Draft7Validator)
-    keywords = {**draft.VALIDATORS, "pattern": pattern}
+    keywords = {**draft.VALIDATORS, "pattern": _pattern, _BY_PATTERN: _properties_by_pattern}
+    keywords["multipleOf"] = lambda *_: ()  # Helm divides exactly, and jsonschema with floats.
     validator = validators.extend(  # type: ignore[no-untyped-call]
         draft,
         {name: counted(keyword) for name, keyword in keywords.items()},
         type_checker=Draft7Validator.TYPE_CHECKER,  # Helm parses every number as a float.
     )
-    yield from validator(json.loads(content, object_hook=_self_contained)).iter_errors(values)
+    errors = validator(json.loads(content, object_hook=_self_contained)).iter_errors(values)
+    is_lenient = _LENIENT.search(content) is not None
+    return (error for error in errors if not (is_lenient and _follows_from_match(error)))
+
+
+def _follows_from_match(error: ValidationError) -> bool:
+    """Return whether a value is rejected because it matches, which a lenient keyword can cause."""
+    matches_several = error.validator == "oneOf" and not error.context
+    return matches_several or not {"not", "then"}.isdisjoint(error.absolute_schema_path)
+
+
+def _pattern(_validator: Any, expression: str, value: Any, _schema: Any) -> Iterator[Any]:
+    from jsonschema import ValidationError
+
+    if isinstance(value, str) and matches_part(expression, value) is False:
+        yield ValidationError("pattern")
+
+
+def _properties_by_pattern(validator: Any, schemas: Any, value: Any, _schema: Any) -> Iterator[Any]:
+    for key in value if isinstance(value, dict) else ():
+        for expression, schema in schemas.items():
+            if matches_part(expression, key):
+                yield from validator.descend(value[key], schema, path=key)
 
 
 def _self_contained(schema: dict[str, Any]) -> dict[str, Any]:
     """Return an object without the keywords for which jsonschema downloads or runs a pattern."""
     if "patternProperties" in schema:
-        del schema["patternProperties"]
+        schema[_BY_PATTERN] = schema.pop("patternProperties")
         schema["additionalProperties"] = True
     for key in (*_IDENTIFIERS, *_REFERENCES):
         value = schema.get(key)

@@ -19,6 +19,7 @@ from kafkalint.interpreters.stacks.assembled_text import map_locations
 from kafkalint.interpreters.stacks.resource import Resource, Stack, identities
 from kafkalint.knowledge.platforms import all_platforms, cluster_types
 from kafkalint.model.provisioning import StackState, without_keys
+from kafkalint.readers.cloud import mentions_kafka
 from kafkalint.readers.cloud.platforms import OTHER_SERVICES
 from kafkalint.readers.machines import MACHINE_TYPES
 from kafkalint.readers.terraform import (
@@ -182,7 +183,7 @@ def _report_too_many_instances(module: Module, block: Block, types: Set[str]) ->
     if expansion is None or expansion.uncertain is None:
         return
     reason = expansion.uncertain.reason
-    is_for_kafka = any("kafka" in type_ or type_ in CLUSTERS for type_ in types)
+    is_for_kafka = mentions_kafka(" ".join(types).encode())
     if is_for_kafka and reason.find("hcl.too-many-instances"):
         message = because(verbatim(module.address(block)), reason)
         notice = Notice("unreadable", block.origin.path, block.span.line, message, is_partial=True)

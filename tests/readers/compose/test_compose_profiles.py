@@ -14,7 +14,7 @@ def project(profiles: list[list[str]]) -> str:
             "profiles": names,
             "environment": {
                 "KAFKA_NODE_ID": number,
-                "KAFKA_PROCESS_ROLES": "broker,controller",
+                "KAFKA_PROCESS_ROLES": "broker,controller" if number <= 3 else "broker",
                 "KAFKA_CONTROLLER_QUORUM_VOTERS": "1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093",
                 "KAFKA_CONTROLLER_LISTENER_NAMES": "CONTROLLER",
                 "KAFKA_LISTENERS": "PLAINTEXT://:9092,CONTROLLER://:9093",
@@ -33,6 +33,8 @@ def project(profiles: list[list[str]]) -> str:
         ([["a"], ["a"], ["b"]], "a", "unknown"),
         ([[], [], ["full"]], "tools,full", "met"),
         ([[], [], ["full"]], "*", "met"),
+        ([[], [], ["full"]], '"tools, full"', "met"),
+        ([[], [], [], ["spare"]], "", "met"),
         ([["kafka"], ["kafka"], ["kafka", "full"]], "", "met"),
     ],
 )

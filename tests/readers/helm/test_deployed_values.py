@@ -191,7 +191,10 @@ class TestSchema:
             ({"$ref": "#/$defs/all", "$defs": {"all": AT_MOST_TWO}}, "unknown"),
             ({"$ref": "#"}, "unknown"),
             ({"type": 5}, "unknown"),
+            ({"patternProperties": {"^no": {"type": "string"}}}, "unknown"),
             ({"$ref": "other.json"}, "met"),
+            ({"oneOf": [{"$ref": "a.json"}, {"$ref": "b.json"}]}, "met"),
+            ({"properties": {"nodes": {"multipleOf": 0.1}}}, "met"),
             ({"patternProperties": {".": {}}, "additionalProperties": False}, "met"),
             (
                 {
@@ -208,7 +211,8 @@ class TestSchema:
     @pytest.mark.parametrize(
         ("files", "expected"),
         [
-            (flux(values={"password": "a" * 99 + "!"}), "unknown"),
+            (flux(values={"password": "b"}), "unknown"),
+            (flux(values={"password": "a" * 99 + "!"}), "met"),  # too slow to decide
             (flux(values={"password": "aaa"}), "met"),
             (flux(values={"password": "${PASSWORD}"}), "met"),
             (flux(install={"disableSchemaValidation": True}), "met"),

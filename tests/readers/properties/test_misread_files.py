@@ -27,6 +27,7 @@ def test_unused_copy_is_skipped(audit: Audit, ending: str) -> None:
         {"server.properties.ref": BROKER, "run.sh": "cp server.properties.ref /etc/kafka.conf"},
         {"server.properties.prod": BROKER},
         {"server.properties.1": BROKER},
+        {"server.properties.busan": BROKER},
         {"server.properties.tmpl": BROKER},
         {"server.properties.east": BROKER, "server.properties.west": BROKER.replace("=1", "=2")},
     ],

@@ -17,6 +17,7 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.interpreters.stacks.resource import (
     Endpoints,
+    Reference,
     Resource,
     map_values,
     snake,
@@ -236,7 +237,8 @@ def _with_configuration(
         yield cluster
         return
     configuration = _resource("aws_msk_configuration", properties.origins[0], arguments)
-    link = wrap({"arn": configuration.address}, configuration.anchor)
+    in_use = Reference(configuration.address, "latest_revision")
+    link = wrap({"arn": configuration.address, "revision": in_use}, configuration.anchor)
     yield replace(cluster, arguments={**cluster.arguments, "configuration_info": link})
     yield replace(configuration, identities=(configuration.address,))
 

@@ -36,15 +36,13 @@ from kafkalint.readers.properties.clients import services
 from kafkalint.syntax.comments import without_comments
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
-from kafkalint.workspace.environment_files import environment_word
 
 _IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
-_MEANINGFUL_ENDING = regex(
-    r"(?i)\.(?:j2|jinja2?|\w{0,2}te?m?pl(?:ate)?|erb|epp|in|mustache|hbs|ftl)\Z"
-    r"|\A\W\d{1,4}\Z|kafka|broker|controller|kraft|node"
-)
-"""The extension of a template, or the number or the role of a node."""
 _SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./-]+)""")
+_COPY_ENDING = regex(
+    r"(?i)\.properties[._-](?:ref(?:erence)?|orig(?:inal)?|ba?k|backup|bkp|old|saved?|copy|sample"
+    r"|example|dist|defaults?|rpm(?:new|save)|dpkg-\w+)[\d._-]*\Z"
+)
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -91,27 +89,18 @@ def _without_unused_copies(
     members: Sequence[BrokerFile], workspace: Workspace, notices: list[Notice]
 ) -> Iterator[BrokerFile]:
     for member in members:
-        if _is_unused_copy(member, members, workspace):
+        if _is_unused_copy(member, workspace):
             notices.append(Notice("skipped", member.path, 0, phrase("input.unused-copy")))
         else:
             yield member
 
 
-def _is_unused_copy(
-    member: BrokerFile, members: Iterable[BrokerFile], workspace: Workspace
-) -> bool:
-    """Return whether a name goes on after its extension, as in server.properties.ref, for no use.
+def _is_unused_copy(member: BrokerFile, workspace: Workspace) -> bool:
+    """Return whether a file is named as a copy, such as server.properties.ref, and has no use.
 
-    Kafka starts with any name, so the ending may also be that of a template, an environment or a
-    node.
+    Kafka starts with any name, so another ending may be that of a site or a node.
     """
-    ending = basename(member.path).partition(".properties")[2]
-    stem = member.path.removesuffix(ending)
-    if not ending or _MEANINGFUL_ENDING.search(ending) or environment_word(ending):
-        return False
-    named = [other for other in members if other.path.startswith(stem) and other.path != stem]
-    is_series = len({other.id for other in named} - {""}) == len(named) > 1
-    if is_series or member.path in workspace.named_files:
+    if not _COPY_ENDING.search(member.path) or member.path in workspace.named_files:
         return False
 
     name = basename(member.path)
