@@ -67,7 +67,8 @@ def test_only_the_latest_revision_has_the_settings_in_the_files(audit, revision,
     ("path", "settings", "clusters"),
     [
         ("msk/kafka-config", SETTINGS, 1),
-        ("config/server.properties", SETTINGS, 1),
+        ("msk/config/server.properties", SETTINGS, 1),
+        ("notes/server.properties", SETTINGS, 2),
         ("msk/kafka-config", f"{SETTINGS}broker.id=1\nzookeeper.connect=zk:2181\n", 2),
     ],
 )

@@ -7,6 +7,7 @@ from functools import cache
 from itertools import chain
 from posixpath import dirname
 
+from kafkalint.core import paths
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import SERVER_FILES
 from kafkalint.interpreters.property_files.broker_keys import IDENTITY
@@ -45,12 +46,12 @@ class MskUploads:
         return ""
 
     def stack(self, file: PropertyFile) -> str:
-        """Return a nearby file that creates MSK resources, if MSK accepts all settings; else ""."""
+        """Return a file of MSK resources beside or just above it, if MSK accepts all settings."""
         accepted = platforms.platform("msk").keys
         if not all(key in accepted for key in file.settings):
             return ""
-        nearby = filter(_UPLOADER.search, nearby_files(file.path, self._workspace))
-        return next(filter(self._is_stack, nearby), "")
+        nearby = chain.from_iterable(map(self._workspace.list, paths.parents(file.path)[:2]))
+        return next(filter(self._is_stack, filter(_UPLOADER.search, nearby)), "")
 
     def _read_is_stack(self, path: str) -> bool:
         if not mentions(path, _creates_msk, self._workspace):
