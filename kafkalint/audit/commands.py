@@ -55,6 +55,8 @@ _KAFKA_COMMAND = regex(
     "|".join((*ADMIN_TOOLS, SERVER, STORAGE_TOOL, TOPIC_TASK.pattern, "kafka update-"))
 )
 _OTHER_TARGET = regex(r"kubectl|KUBECTL|\boc\b|\bmount |\.properties|kafka\.Kafka|\*\.\w")
+_CLIENT_FILE = regex(r"--(?:command-|(?:producer|consumer)\.)config[ =][\w./-]++")
+"""The option by which Kafka's tools read a client's settings."""
 _EDIT_VERB = r"(?:.|\\\n){0,200}?\b(?:patch|edit|scale|set)\s"
 # A pattern that starts with a literal is searched many times as fast as an alternation.
 _RESOURCE_EDITS = tuple(
@@ -119,6 +121,7 @@ class _Commands:
 
     def _may_matter(self, command: str) -> bool:
         """Return whether a command of a relevant script names a program or a file of interest."""
+        command = _CLIENT_FILE.sub("", command)
         if _KAFKA_COMMAND.search(command) or _OTHER_TARGET.search(command):
             return True
         return any(name in command for name in self._file_names)

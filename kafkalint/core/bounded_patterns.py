@@ -138,6 +138,7 @@ def matches_whole(pattern: str, text: str) -> bool | None:
     return _matches_alternative(pattern, text, re.Pattern.fullmatch)
 
 
+@lru_cache(maxsize=4096)  # Repositories repeat the same rules for exporters.
 def matches_part(pattern: str, text: str) -> bool | None:
     """Return whether a pattern matches a part of the text; None if that could take too long."""
     if not is_re2(pattern):
@@ -146,6 +147,7 @@ def matches_part(pattern: str, text: str) -> bool | None:
     return matches(pattern, text) if result is None else result
 
 
+@lru_cache(maxsize=256)
 def is_re2(pattern: str) -> bool:
     """Return whether a pattern is in the subset of RE2 that this module knows, however slow."""
     pieces = list(_PIECE.finditer(pattern))

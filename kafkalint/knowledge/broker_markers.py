@@ -7,8 +7,9 @@ sources of regular expressions, for use in larger ones.
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
-from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.syntax.escapes import has_keyword
 
 KEYWORDS = (b"kafka", b"msk", b"cp-server", b"cp-helm-charts", b"redpanda")
@@ -50,8 +51,24 @@ RUNS_BROKER = (
 )
 """Commands that start or configure a broker. A download is not one: clients need Kafka's tools."""
 
-_RUNS_BROKER_OR_IMAGE = regex(f"{RUNS_BROKER}|{IMAGE}".encode(), re.MULTILINE)
-_KAFKA_KIND = regex(r"(?m)^ *+kind: *[\"']?Kafka\b")
+_VARIABLE_WORDS = (b"_advertised_", b"_process_roles", b"_broker_id", b"_node_id")
+_SETTING_WORDS = (b"broker.id=", b"process.roles=", b"log.dirs=", b"listeners=", *_VARIABLE_WORDS)
+_RUN_WORDS = (b"kafka-s", b"systemctl", b"service ", b"docker run", b"podman run", *_SETTING_WORDS)
+_IMAGE_WORDS = (b"cp-", b"apache/", b"bitnami", b"wurstmeister/", b"strimzi/")
+MARKER_WORDS = {
+    BROKER: (b"kafka-server-start", b"server.properties", *_VARIABLE_WORDS),
+    BROKER_SETTING: _SETTING_WORDS,
+    BROKER_VARIABLE: _VARIABLE_WORDS,
+    CHART_ARGUMENT: (b"chart",),
+    IMAGE: _IMAGE_WORDS,
+    RUNS_BROKER: _RUN_WORDS,
+}
+"""For each marker, the words of which one is on the first line of every match."""
+
+_RUNS_BROKER_OR_IMAGE = OnLinesWith(
+    (*_RUN_WORDS, *_IMAGE_WORDS), f"{RUNS_BROKER}|{IMAGE}".encode(), re.MULTILINE
+)
+_KAFKA_KIND = OnLinesWith(["kind:"], r"^ *+kind: *[\"']?Kafka\b", re.MULTILINE)
 
 
 def has_strimzi_cluster(text: str) -> bool:
@@ -59,6 +76,7 @@ def has_strimzi_cluster(text: str) -> bool:
     return _KAFKA_KIND.search(text) is not None
 
 
+@lru_cache(maxsize=1)  # Several readers ask about one file after another.
 def may_run_broker(content: bytes) -> bool:
     """Return whether a text has a command, a setting or an image that only brokers need."""
     if not has_keyword(content, KEYWORDS):

@@ -38,6 +38,7 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.knowledge.secrets.own_wording import is_own_wording
 from kafkalint.model import Cluster, Container, Node, RelatedService, Topic, Variable
 from kafkalint.reporters import _remainders
+from kafkalint.syntax.crd_schemas import without_schemas
 from kafkalint.syntax.text import split_lines
 
 _KEY = regex(r'(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?|\\?": ?)')
@@ -486,8 +487,8 @@ def _supplied_replacements(supplied: Mapping[str, str]) -> dict[str, str]:
 
 def _secret_texts_of(contents: Iterable[str], values: Iterable[Value[object]]) -> Iterator[str]:
     """Yield the misplaced secrets of files, and the secrets of the model in all their forms."""
-    for text in contents:
-        yield from filter(is_distinct, secret_lines.misplaced(text))
+    for text in dict.fromkeys(contents):  # Repositories hold many copies.
+        yield from filter(is_distinct, secret_lines.misplaced(without_schemas(text)))
     for value in values:
         for secret in secret_texts(value.known_part):
             for line in _with_lines(secret):

@@ -36,13 +36,24 @@ def without_comments(content: str, path: str = "") -> str:
         comment = match[0].removeprefix(match["code"])
         if name != path and "{%" in comment:
             return match[0]
-        return match["code"] + _IN_LINE.sub(" ", comment)
+        if match.re.flags & re.DOTALL:  # Only a block has line breaks.
+            return match["code"] + _IN_LINE.sub(" ", comment)
+        return match["code"] + " " * len(comment)
+
+    def blanked_line(line: str) -> str:
+        if line.lstrip(" ").startswith("#") and "\r" not in line and "{%" not in line:
+            return " " * len(line)
+        return _HASH.sub(blanked, f"\n{line}")[1:]  # Only the first line names an interpreter.
 
     if name.endswith(_SLASH_ENDINGS):
         content = _SLASHES.sub(blanked, _BLOCK.sub(blanked, content))
     elif name.endswith(_INI_ENDINGS):
         content = _SEMICOLON.sub(blanked, content)
-    return _HASH.sub(blanked, content) if "#" in content else content
+    if "#" not in content:
+        return content
+    first, *others = content.split("\n")
+    lines = [blanked_line(line) if "#" in line else line for line in others]
+    return "\n".join([_HASH.sub(blanked, first), *lines])
 
 
 def possible_comment_start(line: str) -> int:

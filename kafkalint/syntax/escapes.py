@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from typing import AnyStr
 
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import lower_case
 
 _ESCAPE = regex(rb"\\(?:x([2-7][0-9a-fA-F])|u00([2-7][0-9a-fA-F])|U000000([2-7][0-9a-fA-F])|(/))")
 _FOLD = regex(rb"\\\r?\n[ \t]*")
@@ -39,7 +40,7 @@ def unescaped(content: bytes) -> bytes:
 
 def has_keyword[AnyStr: (bytes, str)](content: AnyStr, keywords: Iterable[AnyStr]) -> bool:
     """Search for lower-case words in any case, many times as fast as a regular expression."""
-    lower = content.lower()
+    lower = lower_case(content)
     return any(word in lower for word in keywords)
 
 

@@ -17,6 +17,7 @@ from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
+from kafkalint.syntax.crd_schemas import bytes_without_schemas
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk, exclusion
 from kafkalint.workspace.boundary import Boundary
@@ -235,7 +236,7 @@ class _Search:
         content = searchable(raw_content)
         if len(content) > MAX_BYTES:
             raw_content = content  # a large plan would not fit in memory in both encodings
-        sources = self.claims(path, content)
+        sources = self.claims(path, bytes_without_schemas(content))
         if sources and visible(path) != path:
             self._notify("unreadable", path, _RENAME)
             return False

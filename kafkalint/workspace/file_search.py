@@ -10,7 +10,9 @@ from fnmatch import fnmatchcase
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.limits import Budget
+from kafkalint.syntax.crd_schemas import bytes_without_schemas
 from kafkalint.syntax.text import Text
+from kafkalint.workspace import disk
 from kafkalint.workspace.access import Workspace
 from kafkalint.workspace.workspace import searchable
 
@@ -67,7 +69,9 @@ def mentions(
         return is_script and has_keywords(workspace.searchable_text(path))
     except InputError, OSError:
         return False
-    return has_keywords(content.decode(errors="replace"))
+    if disk.is_compiled(path, content):
+        return False
+    return has_keywords(bytes_without_schemas(content).decode(errors="replace"))
 
 
 def glob(

@@ -13,6 +13,7 @@ import pytest
 
 import kafkalint
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 
 pytestmark = pytest.mark.conformance
 
@@ -26,6 +27,7 @@ MODULES = [
 @pytest.mark.parametrize("module", MODULES)
 def test_every_pattern_compiles(module: str) -> None:
     for value in vars(importlib.import_module(module)).values():
+        value = value.everywhere if isinstance(value, OnLinesWith) else value
         if type(value) is type(regex("")):
             assert isinstance(re.compile(value.pattern, value.flags), re.Pattern)
 
@@ -56,6 +58,7 @@ def test_search_is_fast_on_repetitive_input() -> None:
     slow = []
     for module, source in sources.items():
         for name, value in vars(importlib.import_module(module)).items():
+            value = value.everywhere if isinstance(value, OnLinesWith) else value
             searches = re.compile(rf"\b{name}\.(?:search|findall|finditer|subn?|split)\b")
             if (
                 isinstance(value, (re.Pattern, type(regex(""))))

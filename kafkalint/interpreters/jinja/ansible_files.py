@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.interpreters.property_files.broker_keys import may_be_broker
 from kafkalint.interpreters.property_files.recognition import has_other_format_name
 from kafkalint.interpreters.property_files.zookeeper_keys import may_be_zookeeper
@@ -20,11 +21,13 @@ _NO_INVENTORY = regex(
 )
 _HOST = rb"(?:\w|<\w[\w .-]*+>)(?:[\w.:\[\]-]|<[\w .-]++>)*"
 """A host name, range or address, with any placeholders such as `<broker-1>`."""
-_INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+(?>%b)[ \t]*+(?:\r?$|#|\w+=)" % _HOST)
+_INI_HOST = regex(
+    rb"(?m)\[(?<![^\n]\[)[\w.-]+\]\s*+(?:[#;].*\s*+)*+(?>%b)[ \t]*+(?:\r?$|#|\w+=)" % _HOST
+)
 _GAP = rb"\s*+(?:(?:#.*|&\S++)\s*+)*+(?:\{\s*+)?[\"']?"
 """What may precede the first key of a mapping: comments, anchors, a brace and a quote."""
-_YAML_HOST = regex(rb"(?m)^ ++hosts:%b(?:%b[\"']?|<<):\s" % (_GAP, _HOST))
-_YAML_ROOT = regex(rb"(?m)^all:%b(?:children|hosts|vars)[\"']?:" % _GAP)
+_YAML_HOST = OnLinesWith([b" hosts:"], rb"(?m:^) ++hosts:%b(?:%b[\"']?|<<):\s" % (_GAP, _HOST))
+_YAML_ROOT = OnLinesWith([b"all:"], rb"(?m:^)all:%b(?:children|hosts|vars)[\"']?:" % _GAP)
 """The group `all`, which identifies an inventory however it spells its hosts."""
 
 
@@ -39,10 +42,11 @@ def is_inventory(path: str, content: bytes) -> bool:
     is_yaml = b" hosts:" in content or b"{hosts:" in content
     if not is_yaml and (path.endswith((".yml", ".yaml")) or b"[" not in content):
         return False
-    if not may_be_inventory(path) or _is_manifest(path, content):
+    if not may_be_inventory(path):
         return False
     patterns = (_YAML_HOST, _YAML_ROOT) if is_yaml else (_INI_HOST,)
-    return any(pattern.search(content) for pattern in patterns)
+    has_hosts = any(pattern.search(content) for pattern in patterns)
+    return has_hosts and not _is_manifest(path, content)
 
 
 def _is_manifest(path: str, content: bytes) -> bool:

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.interpreters.property_files.file import PropertyFile
 from kafkalint.interpreters.property_files.recognition import (
     has_other_format_name,
@@ -90,8 +91,8 @@ _NAMED_FOR_OTHERS = regex(
     r"|log4j2?|mirror\W?maker|mm2|producers?|registry|rest|streams|workers?)(?=[._-]|$)"
 )
 _KEY_AT_LINE_START = regex(r"[\r\n][ \t\f]*+([A-Za-z][\w.-]*+)[ \t\f=:]")
-_DEFINES = regex(rb"(?m)^\{\{-? ?define ")
-_HERE_DOCUMENT = regex(rb"(?m)^[^#\n]{0,99}\b(?:cat|tee)\b[^\n]{0,300}<<")
+_DEFINES = OnLinesWith([b"define "], rb"(?m:^)\{\{-? ?define ")
+_HERE_DOCUMENT = OnLinesWith([b"<<"], rb"(?m:^)[^#\n]{0,99}\b(?:cat|tee)\b[^\n]{0,300}<<")
 _BROKER_FILE_NAME = "server.properties"
 
 
@@ -121,9 +122,7 @@ def _starts_a_broker(content: bytes) -> bool:
 
     Java tolerates any other lines. Scripts and Helm helper templates are excluded.
     """
-    if b"<<" in content and _HERE_DOCUMENT.search(content):
-        return False
-    if b"define " in content and _DEFINES.search(content):
+    if _HERE_DOCUMENT.search(content) or _DEFINES.search(content):
         return False
     text = unescaped(content).decode("latin-1")
     keys = [key for key in _KEY_AT_LINE_START.findall(f"\n{text}") if "." in key or key in SHARED]

@@ -11,6 +11,7 @@ from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.knowledge.secrets.detection import (
     CREDENTIALS,
     UUID,
@@ -77,14 +78,20 @@ _DETACHED_VALUE = regex(
 
 A match consumes only the key, because the next line can itself be the key of a secret.
 """
-_GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
+_GLUED = OnLinesWith(
+    [".password"], r"(?m:^)[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})"
+)
 """A value without anything between it and its key."""
-_TRAILING_SECRET = regex(
-    r"(?m)^[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
-    r"[\w.-]{0,200}(?i:password|secret|token|\bpwd?|\bpass): ?([^\s\"',]{1,200})"
+_TRAILING_SECRET = OnLinesWith(
+    ("password:", "secret:", "token:", "pw:", "pwd:", "pass:"),
+    r"(?m:^)[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
+    r"[\w.-]{0,200}(?i:password|secret|token|\bpwd?|\bpass): ?([^\s\"',]{1,200})",
 )
 """A secret behind another setting, as in a comment, which is a part of that one's value."""
-_DOLLAR = regex(r"""(?i:password|secret)s?["']?[=:] ?["']?[\w!@#%^&*+.-]{1,80}\$(\w{1,200})""")
+_DOLLAR = OnLinesWith(
+    [f"{word}{end}" for word in ("password", "secret") for end in "s=:'\""],
+    r"""(?i:password|secret)s?["']?[=:] ?["']?[\w!@#%^&*+.-]{1,80}\$(\w{1,200})""",
+)
 """The end of a password, which Compose takes for the name of a variable."""
 _NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
 _SEPARATORS = regex(r"[=:]")
@@ -247,13 +254,12 @@ def misplaced(text: str) -> Iterator[str]:
 
 
 def _with_unescaped_breaks(text: str) -> set[str]:
-    return {text, _ESCAPED_BREAK.sub("\n", text)}
+    return {text, _ESCAPED_BREAK.sub("\n", text)} if "\\" in text else {text}
 
 
 def _misplaced_passwords(text: str) -> Iterator[str]:
-    yield from _GLUED.findall(text)
-    yield from _TRAILING_SECRET.findall(text)
-    yield from _DOLLAR.findall(text)
+    for pattern in (_GLUED, _TRAILING_SECRET, _DOLLAR):
+        yield from (match[1] for match in pattern.finditer(text))
     for match in _DETACHED_VALUE.finditer(text):
         is_setting = "." in match["key"] or match["key"].isupper()
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):

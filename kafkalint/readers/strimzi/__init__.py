@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.syntax.manifest_files import is_named_manifest
@@ -13,11 +13,15 @@ _API = b"kafka.strimzi.io/"  # the slash excludes the large CRD files
 
 _ADDRESS = b"-kafka-bootstrap"  # the Service that clients connect to
 _OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
-_EXPORTER_RULES = regex(
-    rb"pattern|lowercaseOutput|name\"?: [\w\"'.-]{0,100}(?:metric|jmx|exporter)"
+_EXPORTER_RULES = OnLinesWith(
+    (b"pattern", b"lowercaseoutput", b"metric", b"jmx", b"exporter"),
+    rb"pattern|lowercaseOutput|name\"?: [\w\"'.-]{0,100}(?:metric|jmx|exporter)",
 )
 """The content or the name of a ConfigMap for the JMX exporter."""
-_STATIC_STORAGE = regex(rb"kind\"?: *[\"']?PersistentVolume\b|kubernetes\.io/no-provisioner")
+_STATIC_STORAGE = OnLinesWith(
+    (b"persistentvolume", b"no-provisioner"),
+    rb"kind\"?: *[\"']?PersistentVolume\b|kubernetes\.io/no-provisioner",
+)
 
 
 def claims(path: str, content: bytes) -> bool:
@@ -26,7 +30,7 @@ def claims(path: str, content: bytes) -> bool:
         return b"helm_release" in content and _OPERATOR[0] in content
     if not is_named_manifest(path):
         return False
-    if b"ConfigMap" in content and _EXPORTER_RULES.search(content):
+    if b"ConfigMap" in content and b"kind" in content and _EXPORTER_RULES.search(content):
         return True
     if b"cert-manager.io/v" in content and b"secretName" in content:
         return True

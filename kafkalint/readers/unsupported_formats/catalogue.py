@@ -88,6 +88,7 @@ _OPENSHIFT = Format(
     r"\.(?:ya?ml|json|template|tm?pl|j2)\Z",
     (r"\bobjects\"? ?:", r"kind\"? ?: {0,9}[\"']?Template\b"),
     "oc process --local -o yaml -f {file}",
+    words=(b"objects",),
 )
 _PULUMI_MACHINE = (
     r"(?i:ec2|compute)[./:](?:\w{1,30}:|New)?(?:Instance|LaunchTemplate|\w{0,9}VirtualMachine)\b"
@@ -260,9 +261,9 @@ FORMATS = (
         (
             CHART_ARGUMENT,
             r"\bchart_ref:|\bremoteChart:|^helm(?:Repos)?:|helm\.cattle\.io/",
-            "hart",
         ),
         render_commands.KUBECTL_WORKLOADS,
+        words=(b"chart_ref:", b"remoteChart:", b"helm:", b"helmRepos:", b"helm.cattle.io/"),
     ),
     Format(
         phrase("format.helm-commands"),
@@ -338,6 +339,7 @@ FORMATS = (
             r"|resource \"(?:aws_ecs_task_definition|docker_container"
             r"|azurerm_container_(?:app|group)|kubernetes_(?:stateful_set|deployment))",
         ),
+        words=(b"ECS::TaskDefinition", b'resource "'),
     ),
     replace(USER_DATA, path=MACHINE_DEFINITION.pattern, markers=(RUNS_BROKER, PROVISIONING)),
     replace(
@@ -348,6 +350,7 @@ FORMATS = (
             PROVISIONING,
             rf"{_AWS_RESOURCE}(?:EC2|AutoScaling)::|OS::Nova::|Microsoft\.Compute/|\"builders\"",
         ),
+        words=(b"AWS::", b"OS::Nova::", b"Microsoft.Compute/", b'"builders"'),
     ),
     replace(USER_DATA, markers=(RUNS_BROKER, r"\n(?:runcmd|bootcmd|write_files):")),
     replace(

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 
+from kafkalint.core import memo, render_commands
 from kafkalint.core import paths as local_paths
-from kafkalint.core import render_commands
 from kafkalint.core.notices import Notice, NoticeKind
 from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import Reason, joined, phrase
@@ -52,6 +52,7 @@ class Format:
         is_spread_over_files: Whether a deployment usually has several such files, which then count
             as one.
         is_script: Whether the reader of machines may evaluate such a file.
+        words: If there are any, the markers cannot match a file without one of them.
     """
 
     title: Reason
@@ -68,6 +69,7 @@ class Format:
     sets_up_machines: bool = False
     is_spread_over_files: bool = False
     is_script: bool = False
+    words: tuple[bytes, ...] = ()
 
     def _reason(self, text: Text) -> Reason:
         sets_up_broker = PROPERTY_FILES in self.outputs and has_own_broker(text)
@@ -107,15 +109,13 @@ class Format:
         """Return the line of the first marker if a file has the path and all markers, or else 0."""
         if not self._path.search(path):
             return 0
-        if not all(compiled_marker(marker).search(content) for marker in reversed(self.markers)):
+        if self.words and not any(word in content for word in self.words):
             return 0
-        code = COMMENT.sub(b"", content)
-        first, *others = (compiled_marker(marker).search(code) for marker in self.markers)
-        if (
-            not first
-            or not all(others)
-            or (self.unless and compiled_marker(self.unless).search(code))
-        ):
+        if not all(_search(marker, content) for marker in reversed(self.markers)):
+            return 0
+        code = _code(content)
+        first, *others = (_search(marker, code) for marker in self.markers)
+        if not first or not all(others) or (self.unless and _search(self.unless, code)):
             return 0
         return code.count(b"\n", 0, first.start()) + 1
 
@@ -131,6 +131,16 @@ class Format:
             notice._replace(deployment=deployment)
             for deployment in self._deployments(path, workspace)
         ]
+
+
+@lru_cache(maxsize=32)  # The formats share markers, and get one file after another.
+def _search(marker: str, content: bytes) -> re.Match[bytes] | None:
+    return compiled_marker(marker).search(content)
+
+
+@memo.per_audit
+def _code(content: bytes) -> bytes:
+    return COMMENT.sub(b"", content)
 
 
 def _project_directory(path: str, project_file: str, workspace: Workspace) -> str:

@@ -6,11 +6,15 @@ import re
 from functools import cache
 
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
+from kafkalint.knowledge.broker_markers import MARKER_WORDS
 
 
 @cache
-def compiled_marker(marker: str) -> re.Pattern[bytes]:
+def compiled_marker(marker: str) -> re.Pattern[bytes] | OnLinesWith[bytes]:
     """Compile a marker, to search the bytes of a file line by line."""
+    if words := MARKER_WORDS.get(marker):
+        return OnLinesWith(words, marker.encode(), re.MULTILINE)
     return re.compile(marker.encode(), re.MULTILINE)
 
 
