@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from kafkalint.core import memo
 from kafkalint.core.regex import regex
 from kafkalint.syntax import comments
 
@@ -22,6 +23,8 @@ _MAX_NESTED_SHELLS = 4
 
 _SHELL = r"(?<![\w./-])(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh"
 _SHELL_CALL = regex(rf"(?:{_SHELL}\s+|\A)(?:(?:-\w+|pipefail)\s+){{0,5}}-(?=\w*c)\w+\s+")
+_SHELL_OPTION = regex(r"-(?<!\S-)\w*?c")
+"""The part of `_SHELL_CALL` that begins with a literal, and so is found many times as fast."""
 _SHELL_READS_INPUT = regex(rf"(?:{_SHELL}(?: -\w+)?|\bssh(?: -\S+(?: [^\s-]\S*)?){{0,8}} \S+) *\Z")
 _TEMPLATE_TAG = regex(
     r"<< *(?:parameters|pipeline)\.[\w.-]+ *>>|\{\{[^{}\n]*\}\}|\$\{[\w-]++(?:[.(]|::)[^{}\n]*+\}"
@@ -36,6 +39,8 @@ _BLOCKS = ("case_statement", "c_style_for_statement", "do_group")
 _SUBSTITUTIONS = ("command_substitution", "process_substitution")
 _STRAY_WORDS = ("word", "command_name", "concatenation", "string_content")
 _TESTS = ("test_command", "negated_command", "||", "((")
+_LEAVES = ("heredoc_body", *_TESTS)
+"""The nodes without children that say something about a command."""
 _TEST_PROGRAMS = frozenset("test grep egrep false command which type id pgrep mountpoint".split())
 _REDIRECTS = ("file_redirect", "herestring_redirect", "heredoc_redirect")
 _ARMS = ("if_statement", "elif_clause", "else_clause", "case_item", "while_statement")
@@ -98,8 +103,7 @@ class Branch(NamedTuple):
     label: str = ""
 
 
-@dataclass(frozen=True)
-class Command:
+class Command(NamedTuple):
     """A simple command, an assignment or the header of a `for` loop.
 
     Attributes:
@@ -195,10 +199,10 @@ def function_bodies(script: Sequence[Command]) -> dict[str, list[Command]]:
     bodies: dict[str, list[Command]] = {}
     for command in script:
         if command.function:
-            bodies.setdefault(command.function, []).append(replace(command, function=""))
+            bodies.setdefault(command.function, []).append(command._replace(function=""))
     for name, body in bodies.items():
         if body[0].function_start != body[-1].function_start:
-            bodies[name] = [replace(command, in_block=True) for command in body]
+            bodies[name] = [command._replace(in_block=True) for command in body]
     return bodies
 
 
@@ -221,6 +225,7 @@ def without_comments(script: str) -> str:
     return "".join(characters)
 
 
+@memo.per_audit
 def _commands(script: str, nested_shells: int) -> tuple[Command, ...]:
     if exceeds_limits(script):
         return tuple(_unparsed_lines(script))
@@ -259,7 +264,7 @@ class _Script:
         masked = _TEMPLATE_TAG.sub(lambda tag: "_" * len(tag[0]), source)
         masked = _CONTINUATION.sub(lambda match: match["comment"] or " " * len(match[0]), masked)
         self._script_starts: set[int] = set()
-        if nested_shells:
+        if nested_shells and _SHELL_OPTION.search(masked):
             self._script_starts = {call.end() for call in _SHELL_CALL.finditer(masked)}
             masked = _SHELL_CALL.sub(lambda call: " " * len(call[0]), masked)
         self._masked = masked + "\n"
@@ -279,7 +284,7 @@ class _Script:
             node, parent, context = pending.pop()
             # Operands are visited from left to right, so a test in this list precedes `node`.
             if last_test >= _start_of_list(parent):
-                context = replace(context, is_guarded=True)
+                context = context._replace(is_guarded=True)
             if self._is_test(node):
                 last_test = node.start_byte
                 self._predicates.add(context.function)
@@ -288,15 +293,18 @@ class _Script:
                 nested = _Script(self._source[span], self._nested_shells - 1)
                 start = outer.start + span.start
                 subshells = (*context.subshells, start)
-                yield from nested.commands(replace(context, start=start, subshells=subshells))
+                yield from nested.commands(context._replace(start=start, subshells=subshells))
                 continue
             if parts := _command_parts(node, parent.type):
                 command = self._command(parts, context)
                 if node.type == "for_statement":
-                    command = replace(command, loop_end=context.start + node.end_byte)
+                    command = command._replace(loop_end=context.start + node.end_byte)
                 yield command
             context = self._context_inside(node, context)
-            pending += [(child, node, context) for child in reversed(node.children)]
+            children = node.children
+            if node.type != "ERROR":  # Most nodes are words and punctuation.
+                children = [item for item in children if item.child_count or item.type in _LEAVES]
+            pending += [(child, node, context) for child in reversed(children)]
 
     def comments(self) -> Iterator[slice]:
         """Yield the spans of the comments, except the interpreter line."""
@@ -319,9 +327,11 @@ class _Script:
     def _nested_script(self, node: Node) -> slice | None:
         """Return the span of a quoted script or a here-document that is passed to a shell."""
         if node.type == "heredoc_body" and node.parent:
-            is_script = _SHELL_READS_INPUT.search(self._source[: node.parent.start_byte])
+            end = node.parent.start_byte
+            line_start = self._source.rfind("\n", 0, end) + 1
+            is_script = _SHELL_READS_INPUT.search(self._source, line_start, end)
             return slice(node.start_byte, node.end_byte) if is_script else None
-        if node.type != "command":
+        if node.type != "command" or not self._script_starts:
             return None
         for child in node.children:
             quote = self._text(child)[:1]
@@ -334,8 +344,7 @@ class _Script:
         end = parts[-1].end_byte
         redirects = [self._redirect(part) for part in parts if part.type in _REDIRECTS]
         words, assignments = self._words_and_assignments(parts)
-        return replace(
-            context,
+        return context._replace(
             start=context.start + start,
             text=self._source[start : self._redirect_ends.get(end, end)],
             words=tuple(word.strip("\"'") for word in words),
@@ -383,9 +392,9 @@ class _Script:
         if node.start_byte in self._pipes:
             redirects.insert(0, self._pipes.pop(node.start_byte))
         if redirects:
-            context = replace(context, redirects=(*context.redirects, *redirects))
+            context = context._replace(redirects=(*context.redirects, *redirects))
         if node.end_byte in self._unparsed_ends:
-            context = replace(context, is_unparsed=True)
+            context = context._replace(is_unparsed=True)
         return context
 
     def _record_redirects(self, statement: Node) -> None:
@@ -460,24 +469,23 @@ class _Script:
     def _context_inside(self, node: Node, context: Command) -> Command:
         """Return the flags that the commands inside `node` inherit."""
         if node.type == "ERROR":
-            return replace(context, in_block=True, is_unparsed=True)
+            return context._replace(in_block=True, is_unparsed=True)
         if node.type in _ARMS:
-            return replace(context, in_block=True, branches=self._branches(node, context))
+            return context._replace(in_block=True, branches=self._branches(node, context))
         if node.type in _BLOCKS:
-            return replace(context, in_block=True)
+            return context._replace(in_block=True)
         if node.type == "function_definition":
             name = node.child_by_field_name("name") or node
-            return replace(
-                context,
+            return context._replace(
                 in_block=context.in_block or bool(context.function),
                 function=self._text(name),
                 function_start=node.start_byte,
                 is_unparsed=context.is_unparsed or bool(node.child_by_field_name("redirect")),
             )
         if node.type in _SUBSTITUTIONS:
-            context = replace(context, is_substituted=True, redirects=())
+            context = context._replace(is_substituted=True, redirects=())
         if node.type in ("subshell", *_SUBSTITUTIONS):
-            return replace(context, subshells=(*context.subshells, context.start + node.start_byte))
+            return context._replace(subshells=(*context.subshells, context.start + node.start_byte))
         return context
 
     def _branches(self, arm: Node, context: Command) -> tuple[Branch, ...]:

@@ -12,11 +12,14 @@ from kafkalint.interpreters.commands import SERVER, SERVER_FILES, jobs, setting_
 from kafkalint.interpreters.commands.calls import Call
 from kafkalint.interpreters.commands.effects import effect_of
 from kafkalint.model.inputs import UnreadInput
+from kafkalint.syntax import failures
 from kafkalint.syntax.comments import without_comments
+from kafkalint.syntax.escapes import has_keyword
 from kafkalint.syntax.text import Text
 
-_RELEVANT = regex(r"(?i)kafka|confluent|\.properties|\b(?:tar|unzip) ")
-_START = regex(rf"{SERVER}|kafka\.Kafka|systemctl|service\s")
+_UNPACKS = regex(r"(?i)\b(?:tar|unzip) ")
+_START_WORDS = (SERVER, "kafka.Kafka", "systemctl")
+_SERVICE_CALL = regex(r"service\s")
 _SERVICE = regex(r"(?:confluent-)?kafka(?:-server|-broker)?(?:\.service)?|confluent-server")
 _SERVICE_MANAGERS = frozenset({"systemctl", "service"})
 _START_VERBS = frozenset({"start", "restart", "enable"})
@@ -27,8 +30,7 @@ _FILE_TRANSFERS = frozenset("cp mv ln install rsync scp curl wget gsutil envsubs
 
 def configures_and_starts_broker(text: Text) -> bool:
     """Return whether the commands in a file change a broker's property file and start Kafka."""
-    calls = _calls(text)
-    return _starts_broker(calls) and bool(_edits(calls))
+    return bool(_edits(_calls(text)))
 
 
 def has_own_broker(text: Text) -> bool:
@@ -38,7 +40,7 @@ def has_own_broker(text: Text) -> bool:
     """
     calls = _calls(text)
     edits = _edits(calls)
-    if not edits or not _starts_broker(calls):
+    if not edits:
         return False
     if any(map(_takes_property_file, calls)):
         return False
@@ -53,18 +55,29 @@ def unread_edit(path: str, script: str) -> UnreadInput:
     return UnreadInput(reason, phrase("advice.check-result"), edited=edited)
 
 
+@failures.once
 def _calls(text: Text) -> list[Call]:
-    """Return the calls in a file, or none unless it mentions a property file and a start."""
-    if ".properties" not in text.plain or not _START.search(text.plain):
+    """Return the calls in a file, or none unless it mentions a property file and starts Kafka."""
+    if ".properties" not in text.plain or not _may_start(text.plain):
         return []
-    calls: list[Call] = []
-    for script in jobs.scripts(text, _is_relevant):
-        calls += script.runs(_is_relevant)
-    return calls
+    if jobs.is_read_by_line(text) and not _starts_broker(_runs(text, _may_start)):
+        return []
+    calls = _runs(text, _is_relevant)
+    return calls if _starts_broker(calls) else []
+
+
+def _runs(text: Text, is_relevant: jobs.ScriptFilter) -> list[Call]:
+    return [call for script in jobs.scripts(text, is_relevant) for call in script.runs(is_relevant)]
+
+
+def _may_start(script: str) -> bool:
+    return any(word in script for word in _START_WORDS) or _SERVICE_CALL.search(script) is not None
 
 
 def _is_relevant(script: str) -> bool:
-    return _RELEVANT.search(script) is not None
+    if has_keyword(script, ("kafka", "confluent", ".properties")):
+        return True
+    return has_keyword(script, ("tar ", "unzip ")) and _UNPACKS.search(script) is not None
 
 
 def _words(call: Call) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 from itertools import accumulate
 from posixpath import basename
 
-from kafkalint.core import shell_words
+from kafkalint.core import memo, shell_words
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.commands import files, is_test
@@ -46,7 +46,7 @@ _MAX_TEMPLATES = 20
 _CONTAINER_VARIABLE = regex(r"(?<!\$)\$\((\w+)\)")
 _EXPORTED = regex(r"(?<!\w)(\w++)(?:=|<<)[^\n]{0,500}GITHUB_ENV|setvariable variable=(\w+)")
 _VARIABLE_LINE = regex(r"(?:export )?TF_VAR_")
-_LOGICAL_LINE = regex(r"(?:\\\r?\n|[^\n])+")
+_LINE_END = regex(r"\n(?<!\\\n)(?<!\\\r\n)")
 _CHAINED_LINE = regex(r"(?:&&|;)[ \t]*+\\\r?\n")
 _COMMENT = regex(r"\s*(?:#|//|;|\*\s+[A-Za-z]|<!--)")
 _PROSE_BLOCK = regex(
@@ -105,7 +105,7 @@ def all_scripts(
     return (script for script in found if script.mentions(is_relevant))
 
 
-@lru_cache(maxsize=16)
+@lru_cache(maxsize=4)
 def documents(text: Text) -> Sequence[Node]:
     """Return the documents of a YAML or JSON file; none for other or invalid files."""
     with failures.probing():  # Its reader reports the error, if a deployment uses it.
@@ -137,22 +137,38 @@ def _recipes(text: Text, arguments: Arguments) -> Iterator[Script]:
             yield from _joined(texts, base)
 
 
-def logical_lines(text: Text) -> Iterator[Text]:
-    """Yield the lines with their continuations, except comments."""
-    content = _PROSE_BLOCK.sub(lambda block: "\n" * block[0].count("\n"), text.content)
-    number = text.line
-    position = 0
-    for match in _LOGICAL_LINE.finditer(content):
-        number += content.count("\n", position, match.start())
-        position = match.start()
-        if not _COMMENT.match(match[0]):
-            yield text._replace(content=match[0], line=number)
+def logical_lines(text: Text, is_relevant: ScriptFilter = bool) -> Iterator[Text]:
+    """Yield the lines that pass `is_relevant`, with their continuations and except comments."""
+    offsets_by_line = _line_offsets(text.content)  # Generated scripts repeat most of their lines.
+    relevant = filter(is_relevant, offsets_by_line)
+    numbered = [(offset, line) for line in relevant for offset in offsets_by_line[line]]
+    for offset, line in sorted(numbered):
+        yield text._replace(content=line, line=text.line + offset)
+
+
+@memo.per_audit
+def _line_offsets(content: str) -> dict[str, list[int]]:
+    """Return each logical line that is no comment, with the numbers of the lines above it."""
+    if any(start in content for start in ("/*", "{#", "<#", 'output "')):
+        content = _PROSE_BLOCK.sub(lambda block: "\n" * block[0].count("\n"), content)
+    offsets: dict[str, list[int]] = {}
+    offset = 0
+    for line in _LINE_END.split(content):
+        offsets.setdefault(line, []).append(offset)
+        offset += line.count("\n") + 1
+    return {line: offsets[line] for line in offsets if line and not _COMMENT.match(line)}
 
 
 def _exported_names(content: str) -> set[str]:
     if "GITHUB_ENV" not in content and "setvariable" not in content:
         return set()
     return {"".join(names) for names in _EXPORTED.findall(content)}
+
+
+def is_read_by_line(text: Text) -> bool:
+    """Return whether a file is a script so long that each of its lines is parsed alone."""
+    is_script = files.language(text.path, text.content) == "shell"
+    return is_script and shell.exceeds_limits(text.content)
 
 
 def _shell_scripts(script: Script, is_relevant: ScriptFilter = bool) -> Iterator[Script]:
@@ -180,8 +196,8 @@ def _joined(texts: Sequence[Text], base: Script) -> Iterator[Script]:
 
 def _line_scripts(whole: Script, is_relevant: ScriptFilter) -> Iterator[Script]:
     """Yield the commands of units, Dockerfiles, provisioners and other formats, line by line."""
-    for line in logical_lines(whole.text):
-        prefix = _LINE_PREFIX.match(line.content) if is_relevant(line.content) else None
+    for line in logical_lines(whole.text, is_relevant):
+        prefix = _LINE_PREFIX.match(line.content)
         key = prefix["key"] or "" if prefix else ""
         if prefix is None or _is_prose(key) or is_test(key):
             continue
@@ -311,7 +327,7 @@ class _Document:
                 yield replace(base, text=_line([f"{key}={value.text}"], value))
             if key not in _SCRIPT_KEYS and not self._may_be_relevant(value, base):
                 return
-        elif isinstance(value, tree_node.Mapping) and not value.entries:
+        elif self._is_only_data(value, base):
             return
         inner = replace(
             base,
@@ -322,6 +338,17 @@ class _Document:
         if key not in _ARGUMENT_KEYS and _are_options(value):
             yield replace(inner, text=_line([*filter(None, map(_text_of, value.all()))], value))
         yield from self._of(value, inner)
+
+    def _is_only_data(self, collection: Node, base: Script) -> bool:
+        """Return whether a collection is empty, or has only scalars that cannot be commands."""
+        if not isinstance(collection, tree_node.Mapping):
+            return isinstance(collection, tree_node.Sequence) and not collection.items
+        for key, entry in collection.entries.items():
+            if key in _JOB_KEYS or key.startswith("TF_VAR_") or not isinstance(entry.value, Scalar):
+                return False
+            if not _is_prose(key) and self._may_be_relevant(entry.value, base):
+                return False
+        return True
 
     def _with_templates(self, job: Node) -> list[Node]:
         """Return a job after the jobs that it extends in GitLab."""

@@ -8,14 +8,15 @@ https://kind.sigs.k8s.io/docs/user/quick-start/#interacting-with-your-cluster
 
 from __future__ import annotations
 
-from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.interpreters.commands.calls import MESSAGE, Call
 from kafkalint.interpreters.commands.index import CallIndex
-from kafkalint.interpreters.commands.jobs import ACTION
+from kafkalint.interpreters.commands.jobs import ACTION, is_read_by_line
 from kafkalint.syntax.text import Text
 
-_MENTION = regex(r"\b(?:kind create|kind-action|minikube|k3d)\b")
+_NAMES = ("kind create", "kind-action", "minikube", "k3d")
+_MENTION = OnLinesWith(_NAMES, rf"\b(?:{'|'.join(_NAMES)})\b")
 _START_COMMANDS = (("kind", "create"), ("minikube", "start"), ("k3d", "cluster", "create"))
 _START_ACTIONS = ("helm/kind-action@", "medyagh/setup-minikube@", "absaoss/k3d-action@")
 # Any other command or action may select another cluster. An assignment has no program.
@@ -37,7 +38,7 @@ def local_lines(text: Text, index: CallIndex) -> set[int] | None:
     is_used = False
     is_local: dict[Origin | int, bool] = {}
     lines: dict[bool, set[int]] = {True: set(), False: set()}
-    for script, call in index.calls(text, bool):
+    for script, call in index.calls(text, _MENTION.search if is_read_by_line(text) else bool):
         job = script.job or id(script)
         is_used |= bool(_MENTION.search(call.command.text)) and not MESSAGE.fullmatch(call.program)
         if _may_select_cluster(call):
