@@ -7,6 +7,8 @@ characters, so they survive indentation and concatenation.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
+from functools import cached_property
+from itertools import accumulate
 from typing import Literal, NamedTuple
 
 from kafkalint.core.limits import BudgetExceeded
@@ -35,6 +37,7 @@ class Marks:
     def __init__(self) -> None:
         self._marks: dict[_Place, str] = {}
         self._places: list[_Place] = []
+        self._parts: dict[str, tuple[str, list[int], list[_Place]]] = {}  # Releases share output.
 
     def copy(self) -> Marks:
         """Return an independent copy of the registry."""
@@ -54,6 +57,12 @@ class Marks:
 
     def read(self, marked: str) -> tuple[str, SourceMap]:
         """Split rendered text into plain text and its source map."""
+        if marked not in self._parts:
+            self._parts[marked] = self._split(marked)
+        text, indexes, places = self._parts[marked]
+        return text, SourceMap(text, indexes, places)
+
+    def _split(self, marked: str) -> tuple[str, list[int], list[_Place]]:
         pieces: list[str] = []
         indexes: list[int] = []
         places: list[_Place] = []
@@ -64,8 +73,7 @@ class Marks:
             position = match.end()
             indexes.append(length)
             places.append(self._places[ord(match[0]) - _FIRST])
-        text = "".join((*pieces, marked[position:]))
-        return text, SourceMap(text, indexes, places)
+        return "".join((*pieces, marked[position:])), indexes, places
 
 
 def without_marks(text: str) -> str:
@@ -90,10 +98,13 @@ class SourceMap:
 
     def __init__(self, text: str, indexes: list[int], places: list[_Place]) -> None:
         self._text = text
-        self._lines = [0, *(match.end() for match in regex("\n").finditer(text))]
         self._indexes = indexes
         self._places = places
         self.removed: dict[tuple[int, int], dict[str, Origin]] = {}
+
+    @cached_property
+    def _lines(self) -> list[int]:
+        return [0, *accumulate(len(line) + 1 for line in self._text.split("\n")[:-1])]
 
     def origin(self, span: Span) -> Origin | None:
         """Return the origin of a rendered span or of its action; None if the text has no marks."""

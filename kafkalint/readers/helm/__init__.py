@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.readers.interface import SourceFile, reader
 from kafkalint.readers.kubernetes.helm_files import is_helmfile
 
@@ -13,7 +14,7 @@ _MARKS = regex(
     rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
     rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
 )
-_KAFKA_SECTION = regex(rb"(?m)^ *+kafka:")
+_KAFKA_SECTION = OnLinesWith([b"kafka:"], rb"(?m:^) *+kafka:")
 _KEY_START = regex(rb"(?<![^\s{,\"'])")  # at the start of _MARKS, it would be tried at every byte
 _KAFKA_HINTS = (b"kafka", b"sentry-kubernetes", b"offsetsTopicReplicationFactor")
 """Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
@@ -30,7 +31,7 @@ _VALUES_FILE_KEY = regex(rb"alues?(?:F|_f)iles?:")
 CHART_KEYS = ("chartPath", "chart_ref")
 """The keys for the chart of Skaffold and Ansible."""
 _CHART_KEY = regex(rb"chart(?:Path|_ref):")
-_RESOURCE = regex(rb'helm_release"|argocd_application"')
+_RESOURCES = (b'helm_release"', b'argocd_application"')
 _TOOL_KEYS = (b"apps:", b"helm:", b"targetCustomizations:", b"[apps")
 """The top-level keys of Helmsman and Fleet."""
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
@@ -59,7 +60,9 @@ def may_be_installer(path: str) -> bool:
 
 def has_installer_keywords(content: bytes) -> bool:
     """Return whether a text may have the section of a tool that installs a chart."""
-    if any(sign.search(content) for sign in (_RESOURCE, _VALUES_FILE_KEY, _CHART_KEY)):
+    if any(resource in content for resource in _RESOURCES):
+        return True
+    if any(sign.search(content) for sign in (_VALUES_FILE_KEY, _CHART_KEY)):
         return True
     return content.startswith(_TOOL_KEYS) or any(b"\n" + key in content for key in _TOOL_KEYS)
 

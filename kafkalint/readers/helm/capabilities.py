@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from kafkalint.core import memo
 from kafkalint.core.regex import regex
 from kafkalint.syntax.source_map import without_marks
 
@@ -69,6 +70,7 @@ def guarded_apis(templates: Sequence[str]) -> tuple[str, ...]:
     return tuple(sorted(filter(apis.is_possible, custom)))
 
 
+@memo.per_audit
 def _used_apis(marked: str) -> set[str]:
     return set(_API_VERSION.findall(without_marks(marked)))
 

@@ -13,6 +13,7 @@ from kafkalint.core.notices import REMOTE_CHART
 from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
+from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.broker_markers import is_broker_chart
 from kafkalint.model.addresses import first_host
@@ -34,7 +35,10 @@ _REMOTE = ("http", "oci:", "@", "alias:")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _MAX_DEPTH = 8
 
-BROKER = regex(r"(?m)^kind: *[\"']?Kafka\b|(?i:advertised[._]listeners|process[._]roles)")
+BROKER = OnLinesWith(
+    ("kind:", "listeners", "roles"),
+    r"(?m:^)kind: *[\"']?Kafka\b|(?i:advertised[._]listeners|process[._]roles)",
+)
 """Evidence of a broker in a template or a manifest."""
 _BROKER_KIND = regex(r"(?m)^kind: *[\"']?(?:StatefulSet|Deployment|Kafka)\b")
 _CONDITION = regex(r"\{\{-? ?if ([^{}]{1,300})")

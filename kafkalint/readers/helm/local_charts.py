@@ -9,6 +9,7 @@ from fnmatch import fnmatchcase
 from functools import cache, lru_cache, reduce
 from typing import Any, NamedTuple
 
+from kafkalint.core import memo
 from kafkalint.core import paths as local_paths
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem, reason_of
 from kafkalint.core.limits import Budget, BudgetExceeded
@@ -36,6 +37,7 @@ from kafkalint.syntax.go_templates.data import (
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.functions import measure
 from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid, without_nulls
+from kafkalint.syntax.go_templates.sharing import Sharing
 from kafkalint.syntax.go_templates.syntax import (
     Mark,
     RefusedError,
@@ -287,6 +289,7 @@ def _names_server(text: Text | None) -> bool:
     return bool(_SERVER_NAME.search(code) and (is_relevant or _DEPLOYMENT.search(code)))
 
 
+@memo.per_audit  # Each override reads its chart again.
 @lru_cache(maxsize=2)
 def _parsed(texts: tuple[Text, ...]) -> tuple[dict[str, Template], Marks]:
     """Parse the valid templates. Cached because verifying a fix renders them again."""
@@ -371,6 +374,7 @@ class _Renderer:
         self._supplied = release
         self._apis = apis
         self._budget = Budget()
+        self._sharing = Sharing()
         self._tags: Any = None
         self.problems: list[tuple[str, Reason]] = []
         self.used: set[str] = set()
@@ -399,20 +403,19 @@ class _Renderer:
 
     def _release(self, charts: Sequence[_Chart]) -> dict[str, str]:
         definitions = self._definitions(charts)
-        installer = Evaluator(definitions, self._budget)
-        upgrader = Evaluator(definitions, Budget(), True)
+        installer = Evaluator(definitions, self._budget, sharing=self._sharing)
+        upgrader = Evaluator(definitions, Budget(), finds_all=True, sharing=self._sharing)
         outputs: dict[str, list[str]] = {}  # aliases render a template several times
         for chart in charts:
             self.used.update(chart.templates)
             if not chart.is_rendered:
                 continue
+            self._sharing.outputs.clear()  # They are for the values of another chart.
             data = self._data(chart, _INSTALL)
             upgrade_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
             for path in filter(_is_manifest, chart.templates):
-                data["Template"] = upgrade_data["Template"] = {
-                    "Name": chart.named(path),
-                    "BasePath": f"{chart.name}/templates",
-                }
+                names = {"Name": chart.named(path), "BasePath": f"{chart.name}/templates"}
+                data["Template"] = upgrade_data["Template"] = self._sharing.watched(names)
                 output, problems = self._output(path, (installer, data), (upgrader, upgrade_data))
                 outputs.setdefault(path, []).append(output)
                 self._all_problems += [(path, problem) for problem in problems]
@@ -431,17 +434,21 @@ class _Renderer:
             self.failed.add(path)
             return "", [phrase("chart.invalid-template")]
         try:
+            reads = self._sharing.reads
             output = installer.render(template, data)
             missing = installer.missing
-            with suppress(RefusedError):
-                upgraded = upgrader.render(template, upgrade_data)
-                kept = _rendered_resources(upgraded)
-                if len(kept) < len(_rendered_resources(output)):
-                    # Keep the resources that are created unless `lookup` finds them.
-                    created = installer.render(template, upgrade_data)
-                    upgraded = created if kept < _rendered_resources(created) else upgraded
-                self._apis.record(output, upgraded)
-                output = _common_output(output, upgraded)
+            if self._sharing.is_common_since(reads):
+                self._apis.record(output, output)
+            else:
+                with suppress(RefusedError):
+                    upgraded = upgrader.render(template, upgrade_data)
+                    kept = _rendered_resources(upgraded)
+                    if len(kept) < len(_rendered_resources(output)):
+                        # Keep the resources that are created unless `lookup` finds them.
+                        created = installer.render(template, upgrade_data)
+                        upgraded = created if kept < _rendered_resources(created) else upgraded
+                    self._apis.record(output, upgraded)
+                    output = _common_output(output, upgraded)
             manifest = _with_open_blocks(with_open_keys(output))
             if not missing and (hidden := hidden_resources_reason(output, manifest)):
                 return manifest, [hidden]
@@ -585,7 +592,12 @@ class _Renderer:
             "Major": "1",
             "Minor": _KUBERNETES.split(".")[1],
         }
-        has_api = self._apis.is_certain if release is _INSTALL else self._apis.is_possible
+
+        def has_api(name: str) -> bool:
+            self._sharing.record_read()
+            is_upgrade = release is _UPGRADE
+            return self._apis.is_possible(name) if is_upgrade else self._apis.is_certain(name)
+
         subcharts = {
             subchart.description["name"]: self._data(subchart, release)
             for subchart in chart.subcharts
@@ -596,7 +608,7 @@ class _Renderer:
         return {
             "Values": chart.values,
             "Chart": names,
-            "Release": {**release, **self._supplied},
+            "Release": self._sharing.watched(release | self._supplied),
             "Subcharts": subcharts,
             "Capabilities": _Capabilities(
                 KubeVersion=version,
@@ -643,11 +655,13 @@ class _MatchedFiles(dict[str, Any]):
 # Placeholders for the output that the files do not determine.
 
 
+@memo.per_audit
 def _rendered_resources(marked: str) -> set[str]:
     """Return the text of each Kubernetes resource in marked output."""
     return {text.strip() for text in _SEPARATOR.split(without_marks(marked)) if _KIND.search(text)}
 
 
+@memo.per_audit
 def _common_output(installed: str, upgraded: str) -> str:
     """Return marked output in which the values that differ between two releases are unknown.
 

@@ -25,6 +25,7 @@ from kafkalint.syntax.go_templates.data import (
     unresolved,
 )
 from kafkalint.syntax.go_templates.include_cache import IncludeCache
+from kafkalint.syntax.go_templates.sharing import Sharing
 from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
@@ -55,13 +56,23 @@ class Evaluator:
     template, function or required value yields a placeholder; `missing` has the reasons for those
     of the last template. A function of Helm that is not implemented is not missing: its result is
     an unknown value.
+
+    With `sharing`, the data of all renderings must be equal except for its `watched` maps.
     """
 
     def __init__(
-        self, definitions: Mapping[str, tuple[Any, ...]], budget: Budget, finds_all: bool = False
+        self,
+        definitions: Mapping[str, tuple[Any, ...]],
+        budget: Budget,
+        finds_all: bool = False,
+        sharing: Sharing | None = None,
     ) -> None:
         self._definitions = dict(definitions)
         self._budget = budget
+        self._finds_all = finds_all
+        self._sharing = sharing or Sharing()
+        if sharing is None:
+            self._sharing.record_change()
         self.depth = 0
         self.undecided_depth = 0  # the enclosing blocks that may not run
         self.missing: list[Reason] = []
@@ -70,7 +81,7 @@ class Evaluator:
             "include": self._include,
             "required": self._required,
             "tpl": self._tpl,
-            "lookup": lambda *_: UnknownMap(data=UnknownMap(any=UNKNOWN)) if finds_all else {},
+            "lookup": self._lookup,
         }
 
     def render(self, template: syntax.Template, data: Any) -> str:
@@ -116,18 +127,31 @@ class Evaluator:
         if not functions.is_supported(name):
             return self._unresolved(name, phrase("go-template.undefined-function", name=name))
         result = functions.call(name, arguments, self._budget)
-        if name in _MUTATING:
-            self._includes.record_change(arguments[0])
+        if name in _MUTATING and self._includes.record_change(arguments[0]):
+            self._sharing.record_change()
         return result
 
     def defined(self, name: str, data: Any) -> str:
         """Render a named template definition."""
         if data is not self._includes.context or self.undecided_depth:
             return self._render_definition(name, data)
+        sharing = self._sharing
+        if name in sharing.outputs:
+            return sharing.outputs[name]
         outputs = self._includes.outputs
-        if name not in outputs:
-            outputs[name] = self._render_definition(name, data)
+        if name in outputs:
+            sharing.record_read()  # It has read something, or else it would be shared.
+            return outputs[name]
+        reads = sharing.reads
+        problems = len(self.missing)
+        outputs[name] = self._render_definition(name, data)
+        if sharing.is_common_since(reads) and len(self.missing) == problems:
+            sharing.outputs[name] = outputs[name]
         return outputs[name]
+
+    def _lookup(self, *_: object) -> dict[str, Any]:
+        self._sharing.record_read()
+        return UnknownMap(data=UnknownMap(any=UNKNOWN)) if self._finds_all else {}
 
     def _render_definition(self, name: str, data: object) -> str:
         if name not in self._definitions:
@@ -153,6 +177,9 @@ class Evaluator:
 
     def printed(self, data: Any) -> str:
         """Format a value for output and charge its size to the budget."""
+        if type(data) is str:
+            self._budget.write(len(data))
+            return data
         functions.measure(data, self._budget)
         return text_of(data)
 
@@ -164,6 +191,7 @@ class Evaluator:
         if template.definitions:
             self._definitions.update(template.definitions)
             self._includes.clear()
+            self._sharing.record_change()
         return _Scope(self, data).text(template.body)
 
 

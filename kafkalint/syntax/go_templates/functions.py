@@ -105,6 +105,7 @@ def _apply(name: str, arguments: list[object], budget: Budget) -> object:
         raise TemplateError(phrase("go-template.invalid-arguments", name=name)) from None
 
 
+@lru_cache(maxsize=512)
 def _without_must(name: str) -> str:
     base_name = name.removeprefix("must")
     return f"{base_name[:1].lower()}{base_name[1:]}"

@@ -26,13 +26,18 @@ class IncludeCache:
         """Discard all output."""
         self.outputs = {}
 
-    def record_change(self, changed: object) -> None:
-        """Discard all output if a changed map is part of the context. Raises BudgetExceeded."""
+    def record_change(self, changed: object) -> bool:
+        """Discard all output if a changed map is part of the context, and return whether it is.
+
+        Raises BudgetExceeded.
+        """
         self._register(self.context)
-        if id(changed) in self._parts:
-            self.clear()
-            del self._parts[id(changed)]
-            self._register(changed)  # It may have new members.
+        if id(changed) not in self._parts:
+            return False
+        self.clear()
+        del self._parts[id(changed)]
+        self._register(changed)  # It may have new members.
+        return True
 
     def _register(self, data: object) -> None:
         pending = [data]
@@ -41,4 +46,5 @@ class IncludeCache:
             if isinstance(part, dict | list) and id(part) not in self._parts:
                 self._budget.spend(1 + len(part) // _MEMBERS_PER_STEP)
                 self._parts[id(part)] = part
-                pending.extend(part.values() if isinstance(part, dict) else part)
+                # No template reads these values, which a map of the context could record.
+                pending.extend(dict.values(part) if isinstance(part, dict) else part)

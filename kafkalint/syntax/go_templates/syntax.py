@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import typing
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any, NamedTuple, cast
 
 from kafkalint.core.errors import ReasonError
@@ -195,12 +196,12 @@ class _Parser:
             elif word in ("break", "continue"):
                 parts.append(Action(word, (), None, piece.mark))
             else:
-                parts.append(_simple(word, piece))
+                parts.append(Action(*_simple(word, piece.source), piece.mark))
         return tuple(parts), None
 
     def _control(self, word: str, tag: _Tag, depth: int) -> Action | None:
-        expression = _Expression(tag.source.removeprefix(word))
         if word in ("define", "block"):
+            expression = _Expression(tag.source.removeprefix(word))
             name = expression.operand()
             value = expression.pipeline() if word == "block" else None
             self.definitions[str(name.data)], ending = self.block(depth + 1)
@@ -209,8 +210,7 @@ class _Parser:
             if word == "define":
                 return None
             return Action("template", (str(name.data),), value, tag.mark)
-        names = expression.assigned()
-        value = expression.pipeline()
+        names, value = _condition(tag.source.removeprefix(word))
         body, ending = self.block(depth + 1)
         otherwise: tuple[Any, ...] = ()
         if ending is not None and ending.source != "end":
@@ -228,16 +228,24 @@ class _Parser:
         return Action(word, names, value, tag.mark, body, otherwise)
 
 
-def _simple(word: str, tag: _Tag) -> Action:
+@lru_cache(maxsize=16_384)  # Charts repeat their actions, and vendor the same libraries.
+def _simple(word: str, source: str) -> tuple[str, tuple[str, ...], Any]:
+    """Return the keyword, the names and the value of an action without a body."""
     if word == "template":
-        expression = _Expression(tag.source.removeprefix(word))
+        expression = _Expression(source.removeprefix(word))
         name = expression.operand()
         value = expression.pipeline() if expression.tokens else Literal(None)
-        return Action(word, (str(name.data),), value, tag.mark)
-    expression = _Expression(tag.source)
+        return word, (str(name.data),), value
+    expression = _Expression(source)
     names = expression.assigned()
     keyword = expression.assignment if names else ""
-    return Action(keyword, names, expression.pipeline(), tag.mark)
+    return keyword, names, expression.pipeline()
+
+
+@lru_cache(maxsize=16_384)
+def _condition(source: str) -> tuple[tuple[str, ...], Any]:
+    expression = _Expression(source)
+    return expression.assigned(), expression.pipeline()
 
 
 def _first_word(source: str) -> str:

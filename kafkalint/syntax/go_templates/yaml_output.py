@@ -8,6 +8,7 @@ folded and digits in keys are sorted as text, which does not change the data.
 from __future__ import annotations
 
 import json
+from functools import lru_cache
 from typing import NamedTuple
 
 from kafkalint.core.regex import regex
@@ -89,6 +90,7 @@ def _inline(data: str) -> str:
     return mark + _quoted_if_needed(text)
 
 
+@lru_cache(maxsize=16_384)
 def _quoted_if_needed(text: str) -> str:
     if "\n" in text or "\t" in text or _NEEDS_ESCAPE.search(text):
         return _double_quoted(text)

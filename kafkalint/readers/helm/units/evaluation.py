@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
+from kafkalint.core import memo
 from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import Reason
 from kafkalint.core.regex import regex
@@ -20,6 +21,11 @@ from kafkalint.workspace.workspace import Files
 _CLUSTER_PART = regex(
     r"(?m)^kind: *[\"']?Kafka|image:.{0,300}(?:kafka|zookeeper|cp-server)|(?i:listeners)"
 )
+
+
+@memo.per_audit  # The releases of a chart share most of their manifests.
+def _is_cluster_part(content: str) -> bool:
+    return _CLUSTER_PART.search(content) is not None
 
 
 class Result(NamedTuple):
@@ -54,7 +60,7 @@ class Result(NamedTuple):
         contents = (text.code for text in self.rendered.texts.values())
         fields = (field for values in self.known for field in (values.root, values.ensemble))
         return [
-            *filter(_CLUSTER_PART.search, contents),
+            *filter(_is_cluster_part, contents),
             *(plain(field.node) for field in fields if field),
             *(entry.origin for values in self.known for entry in values.outside),
             *(chart.origin for chart in self.unknown),
