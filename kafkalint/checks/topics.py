@@ -70,6 +70,8 @@ _TIERED_KEYS = (_REMOTE, "local.retention.ms", "local.retention.bytes")
 _CHECK_INTERVAL: Final = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1
 _SHORTEST_RETENTION_MS = 600_000  # shorter ones are for tests, or in another unit
+_MAX_UNKNOWN_KEYS = 20
+"""Our limit on those reported for one topic. Kafka rejects the topic for the first of them."""
 _RETENTION_KEYS = ("cleanup.policy", "retention.ms", "retention.bytes")
 
 _CONNECT_TOPIC_KEYS = ("config.storage.topic", "offset.storage.topic", "status.storage.topic")
@@ -106,11 +108,7 @@ def invalid_definition(topic: Topic) -> Problems:
     if replication_factor(topic).or_else(1) < 1:
         yield Problem("replicas-invalid")
     if not has_state(topic.cluster):  # Otherwise the cluster itself returned these settings.
-        for key, value in topic.settings.items():
-            if reason := _unchecked_reason(topic, key):
-                yield unknown(reason, *value.origins)
-            elif not _is_vendor_key(topic.cluster, key):
-                yield from _setting(topic, key, value)
+        yield from _settings(topic)
         yield from _compaction_lags(topic)
         yield from _remote_storage(topic)
 
@@ -137,12 +135,22 @@ def _broker_versions(topic: Topic) -> tuple[str, ...]:
     return possible_versions(members[0]) if members else versions.known_from(versions.OLDEST)
 
 
+def _settings(topic: Topic) -> Problems:
+    unknown_count = 0
+    for key, value in topic.settings.items():
+        if reason := _unchecked_reason(topic, key):
+            yield unknown(reason, *value.origins)
+        elif _is_vendor_key(topic.cluster, key):
+            continue
+        elif kafka_settings.exists_in_any_version(key, "topic"):
+            yield from _setting(topic, key, value)
+        elif unknown_count < _MAX_UNKNOWN_KEYS:
+            unknown_count += 1
+            intended = unknown_keys.nearest(key, "topic")
+            yield Problem("key-unknown", value.origins, key, intended=intended)
+
+
 def _setting(topic: Topic, key: str, value: Value[str]) -> Problems:
-    if not kafka_settings.exists_in_any_version(key, "topic"):
-        yield Problem(
-            "key-unknown", value.origins, key, intended=unknown_keys.nearest(key, "topic")
-        )
-        return
     if placeholder(value.or_else("")):
         value = unknown(phrase("unknown.no-value", name=key), *value.origins)
 

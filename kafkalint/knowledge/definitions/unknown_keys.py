@@ -60,7 +60,7 @@ def clients(key: str) -> tuple[str, ...]:
     return tuple(settings.READERS[scope] for scope in readers)
 
 
-@lru_cache(maxsize=256)
+@lru_cache(maxsize=16_384)  # Generated topics repeat their keys.
 def nearest(key: str, scope: str = "broker") -> str:
     """Return the defined key that `key` probably misspells, or "".
 
@@ -178,6 +178,8 @@ def _words_by_key(scope: str) -> dict[str, tuple[str, ...]]:
 
 def edit_distance(name: str, other: str, limit: int) -> int:
     """Return the edit distance, counting transpositions, capped at `limit` + 1."""
+    if len(set(name) ^ set(other)) > 2 * limit:  # An edit adds one letter and removes one at most.
+        return limit + 1
     previous_row: list[int] = []
     row = list(range(len(other) + 1))
     for i, letter in enumerate(name, 1):

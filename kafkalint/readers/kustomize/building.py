@@ -136,9 +136,10 @@ class _Layer:
         self._replace(root)
 
     def _patch(self, items: list[Node], *, is_legacy: bool = False) -> None:
+        targets = resources.Targets(self.build)
         for item in items:
             for patch in self._documents(item):
-                patches.apply_patch(self.build, patch, item, is_legacy=is_legacy)
+                patches.apply_patch(self.build, targets, patch, item, is_legacy=is_legacy)
 
     def _replace(self, parent: Node) -> None:
         for item in resources.items(parent, "replacements"):

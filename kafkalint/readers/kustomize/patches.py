@@ -11,7 +11,7 @@ from kafkalint.core.limits import Budget
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.readers.kustomize import resources
-from kafkalint.readers.kustomize.resources import Build, BuildError, Resource
+from kafkalint.readers.kustomize.resources import Build, BuildError, Resource, Targets
 from kafkalint.syntax import scalar, tree_node
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence, plain
 
@@ -39,19 +39,21 @@ _STEP = regex(r"\[([^\[\]]*+)\]|((?:\\.|[^.\\\[])++)")
 _NAME = "metadata.name"
 
 
-def apply_patch(build: Build, patch: Node, item: Node, *, is_legacy: bool = False) -> None:
+def apply_patch(
+    build: Build, targets: Targets, patch: Node, item: Node, *, is_legacy: bool = False
+) -> None:
     """Apply one document of a patch; `item` holds its `target` and `options`.
 
     `is_legacy` marks an entry of `patchesJson6902`.
     """
     target = item.mapping("target")
     if target is not None:
-        selected = build.targets(target)
+        selected = targets.selected_by(target)
         if not selected and build.unread:
             build.unmatched.append(target)
     elif isinstance(patch, Mapping):
         wanted = Resource(patch)
-        selected = build.find(lambda resource: resource.is_same(wanted))
+        selected = targets.named(wanted.name, lambda resource: resource.is_same(wanted))
         if len(selected) != 1:
             build.miss(
                 phrase("kustomize.unmatched-patch", kind=wanted.kind, name=wanted.name), patch
@@ -73,6 +75,8 @@ def apply_patch(build: Build, patch: Node, item: Node, *, is_legacy: bool = Fals
             build.set(index, root)
         else:
             del build.resources[index]
+        if not isinstance(root, Mapping) or build.resources[index].name != resource.name:
+            targets.forget()
 
 
 def _merge_resource(resource: Resource, patch: Mapping, item: Node, budget: Budget) -> Node | None:
@@ -159,6 +163,8 @@ def _with_own_annotations(resource: Resource, patch: Sequence) -> Mapping:
 
 def _json_patch(root: Node, patch: Sequence, budget: Budget) -> Node:
     for operation in patch:
+        if "/openAPIV3Schema/" in operation.word("path"):
+            continue  # The schemas of large files are not parsed, and no reader uses one.
         try:
             root = _operate(root, operation, budget)
         except LookupError:

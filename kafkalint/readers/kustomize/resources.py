@@ -254,14 +254,6 @@ class Build:
         self.budget.spend(1 + len(self.resources) // 8)
         return [index for index, resource in enumerate(self.resources) if is_selected(resource)]
 
-    def targets(self, selector: Node) -> list[int]:
-        """Return the indexes of the resources that the target of a patch selects."""
-        name = selector.word("name")
-        if not name or not _LITERAL.fullmatch(name):
-            return self.find(lambda resource: resource.is_target(selector))
-        # An overlay can have a patch for each of thousands of topics.
-        return self.find(lambda each: name in each.selectable_names and each.is_target(selector))
-
     def set(self, index: int, root: Mapping) -> None:
         """Replace the content of a resource."""
         self.budget.spend()
@@ -272,6 +264,41 @@ class Build:
         if not self.unread:
             raise BuildError(message, change)
         self.unmatched.append(change)
+
+
+class Targets:
+    """Finds the targets of successive patches, of which an overlay can have one for each topic.
+
+    Call `forget` after a resource is deleted or renamed.
+    """
+
+    def __init__(self, build: Build) -> None:
+        self._build = build
+        self._indexes: dict[str, list[int]] | None = None
+
+    def selected_by(self, selector: Node) -> list[int]:
+        """Return the indexes of the resources that the target of a patch selects."""
+        name = selector.word("name")
+        if not name or not _LITERAL.fullmatch(name):
+            return self._build.find(lambda resource: resource.is_target(selector))
+        return self.named(name, lambda resource: resource.is_target(selector))
+
+    def named(self, name: str, is_selected: Callable[[Resource], bool]) -> list[int]:
+        """Return the indexes of the selected resources that have or had a name."""
+        resources = self._build.resources
+        if self._indexes is None:
+            self._build.budget.spend(len(resources) // 8)
+            self._indexes = {}
+            for index, resource in enumerate(resources):
+                for known in {known for known, _ in resource.names}:
+                    self._indexes.setdefault(known, []).append(index)
+        indexes = self._indexes.get(name, [])
+        self._build.budget.spend(1 + len(indexes) // 8)
+        return [index for index in indexes if is_selected(resources[index])]
+
+    def forget(self) -> None:
+        """Drop the index of names."""
+        self._indexes = None
 
 
 def _matches(selector: Node, key: str, *words: str) -> bool:
