@@ -70,10 +70,13 @@ def lower_case[AnyStr: (bytes, str)](text: AnyStr) -> AnyStr:
     return text.replace("\u0130", "i").replace("\u0131", "i").replace("\u017f", "s").lower()
 
 
-def _lines_with[AnyStr: (bytes, str)](word: AnyStr, text: AnyStr) -> Iterator[int]:
-    """Yield the offset of each line in which a word begins."""
+@lru_cache(maxsize=32, typed=True)  # The markers of brokers have many words in common.
+def _lines_with[AnyStr: (bytes, str)](word: AnyStr, text: AnyStr) -> list[int]:
+    """Return the offset of each line in which a word begins."""
     line_break = b"\n" if isinstance(text, bytes) else "\n"
+    starts = []
     end = 0
     while end >= 0 and (found := text.find(word, end)) >= 0:
-        yield text.rfind(line_break, 0, found) + 1
+        starts.append(text.rfind(line_break, 0, found) + 1)
         end = text.find(line_break, found + 1)
+    return starts

@@ -26,6 +26,9 @@ _MAX_CALLS = 10_000
 """Our limit for one file. Beyond it, the file counts as unreadable."""
 _MAX_DATA = 1_000_000
 """Our limit on the bytes of a file that is no script. Larger ones are data, or are generated."""
+OTHER_TOOLS = r"\b(?:docker|podman|nerdctl|oc|sed)\b"
+"""These have an option `-e` of their own, so the rest of their command has no assignment."""
+_OTHER_COMMAND = regex(rf"{OTHER_TOOLS} (?:\\\r?\n|[^\n;&|()`])*+")
 _PAIR = regex(r"(?<![\w.\[\]*-])([\w.\[\]*-]++)=([^\s,]*)")
 _PATH = regex(r"[\w./*-]+")
 _DISPLAYED = regex(r"\A/dev/|SUMMARY|\.(?:log|md|txt)\Z")
@@ -48,6 +51,7 @@ class Tool:
         assignments: Matches the options that set its inputs; the last group has `NAME=value`.
         actions: Matches the names of the CI actions that run it.
         endings: Those of the files that can concern it.
+        shared_option: Matches an option that is a sign too, except in a command of `OTHER_TOOLS`.
     """
 
     names: re.Pattern[str]
@@ -56,10 +60,15 @@ class Tool:
     assignments: re.Pattern[str] | None = None
     actions: re.Pattern[str] | None = None
     endings: tuple[str, ...] = ("",)
+    shared_option: re.Pattern[str] | None = None
 
     def is_mentioned(self, text: str) -> bool:
         """Return whether a text is worth parsing."""
-        return any(sign.search(text) for sign in self.signs)
+        if any(sign.search(text) for sign in self.signs):
+            return True
+        if self.shared_option is None or not self.shared_option.search(text):
+            return False
+        return self.shared_option.search(_OTHER_COMMAND.sub("", text)) is not None
 
     def call_in(self, call: Call) -> Call | None:
         """Return the call of this tool, which may be behind wrappers such as `docker run`."""

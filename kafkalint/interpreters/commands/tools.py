@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from kafkalint.core.regex import regex
-from kafkalint.interpreters.commands.index import MAKE, Tool
+from kafkalint.interpreters.commands.index import MAKE, OTHER_TOOLS, Tool
 from kafkalint.workspace.exclusion import is_script_program, skips_file
 from kafkalint.workspace.workspace import as_utf8
 
@@ -14,8 +14,6 @@ _ARGO_APP = "argocd app (?:create|set) "
 """It passes values to Helm, so one search finds the files of both."""
 _GAP = r"[\s\"'=,\\-]{1,200}+"
 """What separates an option from its value, also in a list of strings."""
-_OTHER_TOOL = r"\b(?:docker|podman|nerdctl|oc|sed)\b.*()"
-"""These have an option `-e` of their own, so the rest of their command has no assignment."""
 _PAIRS = r"((?:\S*=\S*(?: +|\Z))+)"
 
 
@@ -55,9 +53,10 @@ TERRAFORM = Tool(
 )
 ANSIBLE = Tool(
     regex(r"ansible-playbook|\$\{ANSIBLE(?:_PLAYBOOK)?\}"),
-    _signs("ansible-playbook", r"ANSIBLE(?:_PLAYBOOK)?[)}\"]* ", "--extra-vars", r"-e +[\"']?\w+="),
+    _signs("ansible-playbook", r"ANSIBLE(?:_PLAYBOOK)?[)}\"]* ", "--extra-vars"),
     (),
-    regex(rf"{_OTHER_TOOL}|(?:--extra-vars[ =]+|(?<![\w-])-e +){_PAIRS}"),
+    regex(rf"{OTHER_TOOLS}.*()|(?:--extra-vars[ =]+|(?<![\w-])-e +){_PAIRS}"),
+    shared_option=regex(r"-e +[\"']?\w+="),
 )
 CLOUDFORMATION = Tool(
     regex(r"aws|sam|\$\{AWS\}"),
