@@ -6,8 +6,8 @@
 
 Every command is a new process. Rounds are interleaved, and their medians are compared. The goals
 are for processor time, which includes child processes. The columns of checkov and trivy are
-multiples of kafkalint's elapsed time. Prints a Markdown table, and exits with status 1 if a goal is
-missed.
+multiples of kafkalint's elapsed time and of its processor time. Prints a Markdown table, and exits
+with status 1 if a goal is missed.
 """
 
 from __future__ import annotations
@@ -277,19 +277,17 @@ def measure(scenarios: Sequence[Scenario], rounds: int) -> dict[Command, Cost]:
     }
 
 
-def peer_ratio(name: str, program: str, scenario: Scenario, seconds: float) -> str:
-    """Return the time of one run of another tool as a multiple of `seconds`."""
+def peer_ratio(name: str, program: str, scenario: Scenario, own: Cost) -> str:
+    """Return the elapsed and the processor time of one run of another tool, as multiples."""
     if not scenario.has_peers:
         return "n/a"
     words = ("timeout", str(PEER_SECONDS), program, *PEER_OPTIONS[name].split())
-    begun, bound = time.perf_counter(), ""
     try:
-        Command(words, scenario.command.directories).run()
-    except subprocess.CalledProcessError as error:
-        if error.returncode != TIMED_OUT:
-            return "failed"
-        bound = "> "
-    return f"{bound}{(time.perf_counter() - begun) / seconds:.1f}"
+        cost = Command(words, scenario.command.directories, (0, TIMED_OUT)).run()
+    except subprocess.CalledProcessError:
+        return "failed"
+    bound = "> " if cost.elapsed >= PEER_SECONDS else ""
+    return f"{bound}{cost.elapsed / own.elapsed:.1f}, {bound}{cost.processor / own.processor:.1f}"
 
 
 def report(scenario: Scenario, costs: Mapping[Command, Cost], peers: Mapping[str, str]) -> bool:
@@ -308,7 +306,7 @@ def report(scenario: Scenario, costs: Mapping[Command, Cost], peers: Mapping[str
         f"{ratio:.2f}",
         f"{own.megabytes / reference_megabytes:.2f}",
         f"{scenario.goal:g}, {'met' if is_met else 'missed'}",
-        *(peer_ratio(name, program, scenario, own.elapsed) for name, program in peers.items()),
+        *(peer_ratio(name, program, scenario, own) for name, program in peers.items()),
     )
     return is_met
 
