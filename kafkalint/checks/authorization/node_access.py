@@ -306,7 +306,7 @@ def _rejected_connections(node: Node, rejected: list[_Connection]) -> Problems:
 
 
 def _may_have_cluster_action(cluster: Cluster, principal: str) -> bool:
-    if cluster.gaps.acl_scripts or cluster.gaps.unknown_acls_reason:
+    if cluster.gaps.acl_scripts:
         return True
     request = AclEntry(principal, "cluster_action", "cluster")
     return any(may_allow(acl) and AclEntry.of(acl).may_cover(request) for acl in cluster.acls)

@@ -612,7 +612,8 @@ def _prove_storage(cluster: Cluster) -> Assessment:
     _assert_none_false(conditions)
     _need_all(conditions)
     for directory in directories:
-        shared_with(directory).need()  # Two brokers may get one directory of a host.
+        if directory.node.pod is not None:  # The scheduler may put two brokers on one host.
+            shared_with(directory).need()
 
     paths = []
     for directory in directories:

@@ -41,7 +41,7 @@ _IN_ROLE = regex(r"(?<![^/])(?:files|templates)/")
 _SOURCE = regex(r"""\bsrc(?:=|: +)["']?([\w./-]+)""")
 _COPY_ENDING = regex(
     r"(?i)\.properties[._-](?:ref(?:erence)?|orig(?:inal)?|ba?k|backup|bkp|old|saved?|copy|sample"
-    r"|example|dist|defaults?|rpm(?:new|save)|dpkg-\w+)[\d._-]*\Z"
+    r"|example|dist|defaults?|rpm(?:new|save)|dpkg-\w+|20\d\d-?\d\d)[\d._-]*\Z"
 )
 
 
