@@ -122,6 +122,15 @@ def test_long_script_keeps_the_commands_that_name_a_tool(audit) -> None:
     assert not report.notices
 
 
+def test_hash_in_a_long_string_hides_no_command(audit) -> None:
+    script = 'echo "a\nb #1" && kafka-topics.sh --create --topic a --replication-factor 1\n'
+
+    report = audit(example("vms") | {"tool.sh": script})
+
+    (cluster,) = report.kafka_clusters
+    assert report.checklist_of(cluster)["replication"].status.value != "met"
+
+
 @pytest.mark.parametrize(
     ("helper", "earlier"),
     [
