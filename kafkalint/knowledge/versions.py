@@ -106,6 +106,13 @@ def is_later(version: str, than: str) -> bool:
     return (parts(version) or ()) > (parts(than) or ())
 
 
+def is_older(version: Value[str], than: Value[str]) -> bool:
+    """Return whether both minor versions are known, and the first is the older one."""
+    first = parts(version.or_else(""))
+    second = parts(than.or_else(""))
+    return first is not None and second is not None and first < second
+
+
 def of_later_release(program: str, oldest: str, *origins: Origin) -> Value[str]:
     """Return the unknown Kafka version of a vendor's release that is later than the data.
 

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 from string import Formatter
+from typing import get_args
 
 import jinja2
 import pytest
@@ -28,6 +29,7 @@ from kafkalint.engine.requirements import Status
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
+from kafkalint.knowledge.upgrade_steps import StepId
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.reporters import register
@@ -44,6 +46,7 @@ KEY = re.compile(r"[a-z-]+\.[a-z0-9-]+")
 PROSE = re.compile(r"[A-Za-z]+ [a-z]+")
 HARMS = ["replaces", *(effect for effect in Effect if effect.is_harmful)]
 FIX_KEYS = json.loads(read_data("schemas", "rule.schema.json"))["$defs"]["fix"]["properties"]
+UPGRADE_STEPS = [name.replace(".", "-") for name in get_args(StepId)]
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
     "attention.": [note for note in Note if note is not Note.MEDIUM_FINDINGS],
@@ -70,6 +73,7 @@ COMPUTED = {
     "status.": [*Status],
     "unchecked.": ["lowered", "multiplied", "changed", "removed", "added"],
     "unread.": ["unreachable", "misconfigured", "failed"],
+    "upgrade-step.": UPGRADE_STEPS,
     "verdict.": [*Verdict],
 }
 """The possible suffixes of each prefix from which the code builds a key of phrases.yaml."""

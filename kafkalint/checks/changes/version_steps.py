@@ -17,13 +17,13 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions.settings import definition
 from kafkalint.knowledge.strimzi_operator import api_removed_in
 from kafkalint.knowledge.version_boundaries import Artifact, Boundary, VersionRange, artifacts
-from kafkalint.model import Cluster, Node, Setting, Transition, platform_of
+from kafkalint.knowledge.versions import is_older
+from kafkalint.model import Cluster, Node, Setting, Transition
 from kafkalint.model.data_coverage import later_releases
 from kafkalint.model.facts import once
-from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
 from kafkalint.model.facts.nodes import is_kraft
-from kafkalint.model.facts.settings import text_of
 from kafkalint.model.facts.storage.volumes import may_equal
+from kafkalint.model.facts.upgrade import format_version, sets_format_version
 from kafkalint.model.kubernetes.resources import HelmRelease
 from kafkalint.model.kubernetes.strimzi import (
     KRAFT,
@@ -218,7 +218,7 @@ def _reverts_unsupported_version(transition: Transition) -> bool:
     """Return whether Kafka is downgraded from a version that the operator may never have run."""
     if not _is_unsupported(transition.base):
         return False
-    return any(_is_older(new.version, old.version) for old, new in working_pairs(transition))
+    return any(is_older(new.version, old.version) for old, new in working_pairs(transition))
 
 
 def _is_migrating(cluster: Cluster) -> Value[bool]:
@@ -226,34 +226,6 @@ def _is_migrating(cluster: Cluster) -> Value[bool]:
         return known(annotated_mode(kafka.manifest, KRAFT) in MIGRATION_MODES)
     values = (node.settings.get("zookeeper.metadata.migration.enable") for node in cluster.nodes)
     return any_of(value.map(lambda text: text.lower() == "true") for value in values if value)
-
-
-def _format_version(node: Node) -> Value[str]:
-    """Return the metadata or inter-broker protocol version, which defaults to the release."""
-    if not is_kraft(node).or_else(True):
-        pinned = text_of(node, "inter.broker.protocol.version")
-    elif node.cluster.running is not None:
-        level = metadata_level(node.cluster).or_else(0)
-        releases = (
-            name for name, newest in versions.METADATA_LEVELS.items() if 0 < level <= newest
-        )
-        is_current = level and level == metadata_level_possible(node.cluster).or_else(0)
-        return next(map(known, releases), node.version if is_current else absent())
-    else:
-        kafka = strimzi_kafka(node.cluster)
-        pinned = kafka.get("spec", "kafka", "metadataVersion").text() if kafka else absent()
-    return node.version if pinned.is_absent else pinned
-
-
-def _sets_format(node: Node) -> bool:
-    """Return whether deploying sets the format version; otherwise kafka-features.sh does."""
-    return platform_of(node.cluster).sets_metadata_version or not is_kraft(node).or_else(True)
-
-
-def _is_older(one: Value[str], other: Value[str]) -> bool:
-    first = versions.parts(one.or_else(""))
-    second = versions.parts(other.or_else(""))
-    return first is not None and second is not None and first < second
 
 
 def _lacks_zookeeper(node: Node) -> bool:
@@ -285,30 +257,30 @@ def _migration_ends(step: Step) -> Iterator[_Match]:
 
 def _is_early_kraft(step: Step) -> bool:
     return step.before.range.meets("<4") and any(
-        is_kraft(old).or_else(False) and _is_older(_format_version(old), known("3.3"))
+        is_kraft(old).or_else(False) and is_older(format_version(old), known("3.3"))
         for old, _ in step.nodes
     )
 
 
 def _release_below_format(step: Step) -> Iterator[_Match]:
     for old, new in step.nodes:
-        for needed in map(_format_version, (old, new)):
-            if _is_older(new.version, needed) and not _is_older(old.version, _format_version(old)):
+        for needed in map(format_version, (old, new)):
+            if is_older(new.version, needed) and not is_older(old.version, format_version(old)):
                 yield _Match(values={"version": new.version, "needed": needed.data})
 
 
 def _format_change(step: Step, rises: bool) -> Iterator[_Match]:
     for old, new in step.nodes:
-        before = _format_version(old)
-        after = _format_version(new)
-        falls = _is_older(after, before) and not _is_older(old.version, before)
-        if _sets_format(new) and (_is_older(before, after) if rises else falls):
+        before = format_version(old)
+        after = format_version(new)
+        falls = is_older(after, before) and not is_older(old.version, before)
+        if sets_format_version(new) and (is_older(before, after) if rises else falls):
             yield _Match(after.origins, {"before": before.data, "after": after.data})
 
 
 def _removed_settings(step: Step) -> Iterator[_Match]:
     for old, new in step.nodes:
-        if not _is_older(old.version, new.version):
+        if not is_older(old.version, new.version):
             continue
         for setting in written_settings(new.cluster):
             if setting.node is new and _loses_effect(setting, old):

@@ -13,6 +13,7 @@ from typing import Literal
 from kafkalint.knowledge import charts, images, platforms, strimzi_operator, versions
 from kafkalint.knowledge.images.family import Family, family
 from kafkalint.knowledge.strimzi_operator import Operator
+from kafkalint.knowledge.upgrade_steps import BRIDGE_RELEASE, OLDEST_UPGRADABLE
 from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts import fact, managed
 from kafkalint.model.facts.nodes import brokers, chart_name, is_kraft, operator_of
@@ -20,11 +21,8 @@ from kafkalint.model.facts.nodes import brokers, chart_name, is_kraft, operator_
 _APACHE = "Kafka"
 _CONFLUENT = "Confluent Platform"
 _CONFLUENT_IMAGE = "cp-kafka"
-_LAST_WITH_ZOOKEEPER = "3.9"
-_OLDEST_UPGRADABLE = "3.3"
-"""The oldest KRaft release from which Kafka 4 supports a rolling upgrade."""
 
-UpgradeStep = Literal[
+UpgradeKind = Literal[
     "version",  # the installed platform offers the version
     "operator-if-older",  # only some of the operator releases that the files allow offer it
     "operator-first",  # a later operator offers it, and also runs the present version
@@ -52,7 +50,7 @@ class Upgrade:
             Kubernetes rejects while it stores resources in v1beta2.
     """
 
-    step: UpgradeStep
+    step: UpgradeKind
     product: str = _APACHE
     version: str = ""
     operator: str = ""
@@ -124,7 +122,7 @@ def is_confluent_build(node: Node) -> bool:
 
 def can_upgrade_to_kafka_4(node: Node) -> bool:
     """Return whether a node is known to need no intermediate version or migration for that."""
-    is_recent = versions.at_least(node.version, _OLDEST_UPGRADABLE).or_else(False)
+    is_recent = versions.at_least(node.version, OLDEST_UPGRADABLE).or_else(False)
     return bool(is_recent and is_kraft(node).or_else(False))
 
 
@@ -175,7 +173,7 @@ def _confluent_upgrade(node: Node, is_wanted: IsWanted) -> Upgrade:
         image = family(_CONFLUENT_IMAGE)
     lines = [line for line in reversed([*image.tag_versions]) if image.covers(line)]
     if not can_upgrade_to_kafka_4(node):
-        lines.sort(key=lambda line: image.tag_versions[line] != _LAST_WITH_ZOOKEEPER)
+        lines.sort(key=lambda line: image.tag_versions[line] != BRIDGE_RELEASE)
     for line in lines:
         if is_wanted(image.tag_versions[line]):
             return Upgrade("version", _CONFLUENT, line, tag=f"{line}.0" if has_own_tags else "")
@@ -198,7 +196,7 @@ def _strimzi_upgrade(node: Node, operator: Operator, is_wanted: IsWanted) -> Upg
         is_older = name not in operator.releases and operator.is_at_least(name)
         if not version or is_older:
             continue
-        step: UpgradeStep = "operator-in-turns"
+        step: UpgradeKind = "operator-in-turns"
         if name in operator.releases:
             step = "operator-if-older"
         elif present in release.kafka:

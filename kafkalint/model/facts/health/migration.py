@@ -10,10 +10,9 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.model import Cluster, Node, addresses
 from kafkalint.model.facts import once
 from kafkalint.model.facts.failure_formulas import quorum_continues
+from kafkalint.model.facts.migration import is_migrating
 from kafkalint.model.facts.nodes import broker_id, brokers, controllers
 from kafkalint.model.facts.settings import setting_text
-
-MIGRATION_KEY = "zookeeper.metadata.migration.enable"
 
 
 @once
@@ -21,11 +20,7 @@ def migrating_brokers(cluster: Cluster) -> list[Node]:
     """Return the brokers that migrate; none if the cluster has reported its quorum."""
     if cluster.running is None or cluster.running.has_quorum:
         return []
-    return [node for node in brokers(cluster) if _is_migrating(node)]
-
-
-def _is_migrating(node: Node) -> bool:
-    return setting_text(node, MIGRATION_KEY).lower() == "true"
+    return [node for node in brokers(cluster) if is_migrating(node).is_true]
 
 
 def migration_voters(cluster: Cluster) -> set[int]:

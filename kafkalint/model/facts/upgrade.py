@@ -1,0 +1,211 @@
+"""The steps that are left between a cluster's present state and a Kafka release."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.core.phrases import Reason, phrase
+from kafkalint.core.values import Undecided, Value, absent, known, unknown
+from kafkalint.knowledge import strimzi_operator, upgrade_steps, versions
+from kafkalint.knowledge.upgrade_steps import (
+    BRIDGE_RELEASE,
+    OLDEST_UPGRADABLE,
+    PROTOCOL_KEY,
+    StepId,
+    UpgradeStep,
+)
+from kafkalint.model import Cluster, Node, platform_of
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
+from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
+from kafkalint.model.facts.nodes import is_kraft, is_msk, kafka_nodes, serving_brokers
+from kafkalint.model.facts.offered_versions import version_names
+from kafkalint.model.facts.settings import text_of
+from kafkalint.model.kubernetes.strimzi import described_kafka
+
+_BRIDGE_STEPS: tuple[StepId, ...] = ("release-3.9", "protocol-3.9")
+
+
+def route(cluster: Cluster) -> tuple[UpgradeStep, ...]:
+    """Return all steps of a cluster's platform; none if its vendor chooses the release."""
+    if cluster.managed is not None:
+        return upgrade_steps.route("msk") if is_msk(cluster) else ()
+    return upgrade_steps.route("strimzi" if described_kafka(cluster) else "nodes")
+
+
+def newest_offered(cluster: Cluster) -> str:
+    """Return the newest minor release that a cluster's platform is known to offer."""
+    if cluster.managed is not None:
+        minors = platform_of(cluster).versions or platform_of(cluster).end_of_support
+        return max(minors, key=versions.release_numbers)
+    if described_kafka(cluster):
+        *_, newest = strimzi_operator.releases().values()
+        return versions.minor(newest.kafka[-1])
+    return versions.NEWEST
+
+
+def format_version(node: Node) -> Value[str]:
+    """Return the metadata or inter-broker protocol version, which defaults to the release."""
+    if is_kraft(node).is_false:
+        pinned = text_of(node, PROTOCOL_KEY)
+    elif node.cluster.running is not None:
+        level = metadata_level(node.cluster).or_else(0)
+        releases = (
+            name for name, newest in versions.METADATA_LEVELS.items() if 0 < level <= newest
+        )
+        is_current = level and level == metadata_level_possible(node.cluster).or_else(0)
+        return next(map(known, releases), node.version if is_current else absent())
+    else:
+        kafka = described_kafka(node.cluster)
+        pinned = kafka.kafka.get("metadataVersion").text() if kafka else absent()
+    return node.version if pinned.is_absent else pinned
+
+
+def sets_format_version(node: Node) -> bool:
+    """Return whether deploying sets `format_version`; otherwise kafka-features.sh does."""
+    return platform_of(node.cluster).sets_metadata_version or is_kraft(node).is_false
+
+
+def _oldest(candidates: Iterable[Value[str]]) -> Value[str]:
+    """Return the oldest minor version; unknown if one is not known."""
+    minors = [versions.minor_of(candidate) for candidate in candidates]
+    for minor in minors:
+        if not minor.is_known:
+            return unknown(minor.reason or phrase("version.missing"), *minor.origins)
+    return min(minors, key=lambda minor: versions.release_numbers(minor.data), default=absent())
+
+
+@once
+def protocol_version(cluster: Cluster) -> Value[str]:
+    """Return the oldest protocol version of the brokers that use ZooKeeper; absent without any."""
+    return _oldest(map(format_version, zookeeper_brokers(cluster)))
+
+
+@once
+def present_release(cluster: Cluster) -> Value[str]:
+    """Return the oldest minor release of the nodes."""
+    # Running controllers do not report their release.
+    nodes = serving_brokers(cluster) if cluster.running else kafka_nodes(cluster)
+    oldest = _oldest(node.version for node in nodes)
+    protocol = protocol_version(cluster)
+    if not oldest.is_known and protocol.or_else("") == BRIDGE_RELEASE:
+        return protocol  # No other release has both ZooKeeper and that protocol.
+    return oldest
+
+
+@once
+def metadata_version(cluster: Cluster) -> Value[str]:
+    """Return a KRaft cluster's metadata version; absent if only the running cluster shows it."""
+    nodes = serving_brokers(cluster)
+    if cluster.managed is not None:
+        return present_release(cluster)
+    if cluster.running is None and not all(map(sets_format_version, nodes)):
+        return absent(cluster.anchor)
+    return _oldest(map(format_version, nodes))
+
+
+@once
+def has_outdated_protocol(cluster: Cluster) -> Value[bool]:
+    """Return whether a broker that uses ZooKeeper pins a protocol older than its release."""
+    for node in zookeeper_brokers(cluster):
+        pinned = text_of(node, PROTOCOL_KEY)
+        if pinned.is_absent or versions.minor_of(pinned).need() == BRIDGE_RELEASE:
+            continue
+        if versions.is_later(node.version.need(), than=pinned.data):
+            return pinned.with_data(True)
+    return known(False, cluster.anchor)
+
+
+def next_step(cluster: Cluster, target: str) -> Value[StepId]:
+    """Return the first step that is left on the way to the minor release `target`.
+
+    It is absent if no step is left, or if the cluster is in a state from which none is safe.
+    """
+    try:
+        step_id = _next_step_id(cluster, target)
+    except Undecided as undecided:
+        return undecided.value
+    return known(step_id, cluster.anchor) if step_id else absent(cluster.anchor)
+
+
+def _next_step_id(cluster: Cluster, target: str) -> StepId | None:
+    match migration_phase(cluster).need():
+        case "conflict":
+            return None
+        case "kraft":
+            return _next_step_in_kraft(cluster, target)
+        case "dual-write":
+            return "finalize"
+        case "hybrid" if described_kafka(cluster):
+            return "migrate"
+        case "hybrid":
+            return None if has_outdated_protocol(cluster).need() else "brokers-to-kraft"
+        case "controllers-waiting":
+            return "protocol-3.9" if has_outdated_protocol(cluster).need() else "copy-metadata"
+        case "zookeeper":
+            return _next_step_with_zookeeper(cluster)
+
+
+def _next_step_with_zookeeper(cluster: Cluster) -> StepId:
+    if present_release(cluster).need() != BRIDGE_RELEASE:
+        return "release-3.9"
+    if cluster.managed is not None:
+        return "migrate"
+    if protocol_version(cluster).need() != BRIDGE_RELEASE:
+        return "protocol-3.9"
+    if kafka := described_kafka(cluster):
+        return "node-pools" if kafka.has_inline_brokers else "migrate"
+    return "controllers"
+
+
+def _next_step_in_kraft(cluster: Cluster, target: str) -> StepId | None:
+    release = present_release(cluster).need()
+    if versions.is_later(OLDEST_UPGRADABLE, than=release):
+        return "release-3.9"
+    metadata = metadata_version(cluster).get()
+    if metadata and versions.is_later(OLDEST_UPGRADABLE, than=metadata):
+        return "protocol-3.9"
+    if versions.is_later(target, than=release):
+        return "release"
+    if not metadata or versions.is_later(target, than=metadata):
+        return "metadata-version"
+    return None
+
+
+def remaining_steps(cluster: Cluster, target: str) -> list[UpgradeStep]:
+    """Return the steps from the next one on; if that is not known, all that may be left."""
+    steps = route(cluster)
+    upcoming = next_step(cluster, target)
+    phase = migration_phase(cluster).or_else("zookeeper")
+    if upcoming.is_known:
+        first = next(step for step in steps if step.id == upcoming.data)
+    elif phase == "kraft" and upcoming.is_absent:
+        return []
+    elif phase == "kraft":
+        first = next(step for step in steps if step.phase == "kraft")
+    else:
+        first = steps[0]
+
+    remaining = [step for step in steps if step.number >= first.number]
+    if phase == "kraft":
+        return [step for step in remaining if step.phase == "kraft" or step.id in _BRIDGE_STEPS]
+    if phase == "controllers-waiting":
+        return [step for step in remaining if step.id != "controllers"]
+    return remaining
+
+
+def step_title(cluster: Cluster, step: UpgradeStep, target: str) -> Reason:
+    """Return the title of a step, with its release as the cluster's vendor names it."""
+    minor = BRIDGE_RELEASE if step.id in _BRIDGE_STEPS else target
+    is_installed = step.id in ("release-3.9", "release")
+    return step.title(version_names(cluster)[minor] if is_installed else minor)
+
+
+@fact
+def migration_steps(cluster: Cluster) -> tuple[Reason, ...]:
+    """Return the titles of the steps that are left until the migration to KRaft is finalized."""
+    if not route(cluster):
+        return ()
+    target = newest_offered(cluster)
+    steps = remaining_steps(cluster, target)
+    return tuple(step_title(cluster, step, target) for step in steps if step.phase != "kraft")
