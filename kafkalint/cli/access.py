@@ -62,15 +62,7 @@ class _Answer(NamedTuple):
 @click.option("--topic", metavar="NAME", help="Show who can do what on this topic.")
 @click.option("--principal", metavar="User:NAME", help="Show what this principal can do.")
 @running_cluster.cluster_options
-@click.option(
-    "--format",
-    "format_",
-    type=click.Choice(["text", "json"]),
-    default="text",
-    envvar="KAFKALINT_FORMAT",
-    show_default=True,
-    help="Output format.",
-)
+@options.single_format_option("text", "json")
 @options.color_option
 @pass_arguments(AccessArguments)
 def command(ctx: click.Context, args: AccessArguments) -> ExitStatus:

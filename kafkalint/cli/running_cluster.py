@@ -243,10 +243,15 @@ def load_cluster(
         if len(clusters) != 1:
             raise click.UsageError("--msk must select exactly one cluster.")
     else:
-        snapshot = read_snapshot(args, brokers)
-        unread = [*notices.snapshot_notices(snapshot)]
-        clusters = [model.readable_cluster(replace(snapshot, cloudwatch=None), unread)]
+        unread = []
+        clusters = [cluster_of(read_snapshot(args, brokers), unread)]
     return configuration_of(ctx).applied_to(clusters)[0], unread
+
+
+def cluster_of(snapshot: Snapshot, unread: list[Notice]) -> Cluster:
+    """Return a snapshot's model without CloudWatch metrics, and add its notices to `unread`."""
+    unread += notices.snapshot_notices(snapshot)
+    return model.readable_cluster(replace(snapshot, cloudwatch=None), unread)
 
 
 def read_snapshot(args: ClusterArguments, brokers: ConnectionOptions) -> Snapshot:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import codecs
 import io
+import json
 import os
 import sys
 from collections.abc import Callable, Collection, Iterable
 from typing import Literal, TextIO
 
 from kafkalint.core.errors import UsageError
+from kafkalint.core.visible import visible_texts
 from kafkalint.reporters import Style
 
 ColorChoice = Literal["auto", "always", "never"]
@@ -91,6 +93,13 @@ def show(lines: Iterable[str]) -> None:
     """Write already styled lines to standard output."""
     prepare_stdout(for_program=False)
     write_stdout(lambda: sys.stdout.writelines(f"{line}\n" for line in lines))
+
+
+def show_json(document: object) -> None:
+    """Write JSON to standard output in UTF-8, with control characters escaped."""
+    prepare_stdout(for_program=True)
+    text = json.dumps(visible_texts(document), ensure_ascii=False, indent=2)
+    write_stdout(lambda: print(text))
 
 
 def silence_stdout() -> None:

@@ -52,12 +52,26 @@ class UpgradeStep(NamedTuple):
     Attributes:
         number: Its position in its route, from 1.
         phase: The phase that a cluster must have reached before it.
+        before: The name of what to check before it.
+        after: The name of what shows that it has succeeded.
     """
 
     number: int
     id: StepId
     phase: Phase
+    before: str
+    after: str
     is_irreversible: bool = False
+
+    @property
+    def precondition(self) -> Reason:
+        """What to check before it."""
+        return phrase(f"upgrade-check.{self.before}")
+
+    @property
+    def verification(self) -> Reason:
+        """What shows that it has succeeded."""
+        return phrase(f"upgrade-check.{self.after}")
 
     @property
     def wording(self) -> str:

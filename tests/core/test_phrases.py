@@ -27,9 +27,10 @@ from kafkalint.engine.findings import AUTO
 from kafkalint.engine.outcome import Note, Verdict
 from kafkalint.engine.requirements import Status
 from kafkalint.fixes.targets.monitoring import REQUIRED_SIGNALS
+from kafkalint.fixes.upgrade import Result
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.platforms import all_platforms
-from kafkalint.knowledge.upgrade_steps import StepId
+from kafkalint.knowledge.upgrade_steps import RouteName, StepId, route
 from kafkalint.knowledge.versions import known_bugs, known_vulnerabilities
 from kafkalint.readers.live.permissions import NEEDS
 from kafkalint.reporters import register
@@ -47,6 +48,12 @@ PROSE = re.compile(r"[A-Za-z]+ [a-z]+")
 HARMS = ["replaces", *(effect for effect in Effect if effect.is_harmful)]
 FIX_KEYS = json.loads(read_data("schemas", "rule.schema.json"))["$defs"]["fix"]["properties"]
 UPGRADE_STEPS = [name.replace(".", "-") for name in get_args(StepId)]
+UPGRADE_CHECKS = [
+    check
+    for name in get_args(RouteName)
+    for step in route(name)
+    for check in (step.before, step.after)
+]
 COMPUTED = {
     "answer.": [request.answer for request in NEEDS.values()],
     "attention.": [note for note in Note if note is not Note.MEDIUM_FINDINGS],
@@ -73,6 +80,8 @@ COMPUTED = {
     "status.": [*Status],
     "unchecked.": ["lowered", "multiplied", "changed", "removed", "added"],
     "unread.": ["unreachable", "misconfigured", "failed"],
+    "upgrade-check.": UPGRADE_CHECKS,
+    "upgrade-result.": [*get_args(Result)],
     "upgrade-step.": UPGRADE_STEPS,
     "verdict.": [*Verdict],
 }

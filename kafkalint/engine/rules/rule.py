@@ -58,6 +58,7 @@ class Example(NamedTuple):
     name: str = ""
     finds: tuple[str, ...] = ()
     by_hand: str = ""
+    upgrade_to: str = ""
 
 
 class Rule:
@@ -370,4 +371,5 @@ def _example(entry: checked_yaml.Mapping) -> Example:
         rule_file.text(entry, "name"),
         rule_file.texts(entry, "finds"),
         rule_file.text(entry, "by-hand"),
+        rule_file.text(entry, "upgrade-to"),
     )

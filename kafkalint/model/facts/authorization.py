@@ -41,6 +41,7 @@ from kafkalint.syntax.placeholders import placeholder
 STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
 ACL = "kafka.security.authorizer.AclAuthorizer"
 SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
+AUTHORIZER_KEY = "authorizer.class.name"
 ANONYMOUS = "User:ANONYMOUS"
 PLATFORM_AUTHORIZER = "the platform's own"
 KEYCLOAK = "io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer"

@@ -21,6 +21,8 @@ from kafkalint.model.facts.nodes import brokers, chart_name, is_kraft, operator_
 _APACHE = "Kafka"
 _CONFLUENT = "Confluent Platform"
 _CONFLUENT_IMAGE = "cp-kafka"
+_LAST_OF_BITNAMI = "4.0"
+"""In chart 32.4.3 and its image, with which the public releases ended."""
 
 UpgradeKind = Literal[
     "version",  # the installed platform offers the version
@@ -92,6 +94,21 @@ def _apache_upgrade(node: Node, is_wanted: IsWanted) -> Upgrade:
     if not release:
         return Upgrade("unknown")
     return Upgrade("version", version=release, tag=release if is_apache_image else "")
+
+
+def final_release(cluster: Cluster) -> str:
+    """Return the last minor release of an image or chart that gets no new ones, or else ""."""
+    if not brokers(cluster) or cluster.managed is not None:
+        return ""
+    node = brokers(cluster)[0]
+    image = _image_family(node)
+    is_discontinued = image is not None and not image.maintained
+    is_bitnami_image = is_discontinued and image is not None and image.behaviour == "bitnami"
+    if is_bitnami_image or chart_name(cluster) == charts.BITNAMI:
+        return _LAST_OF_BITNAMI
+    if image is not None and image.newest:
+        return image.newest
+    return node.version.or_else(versions.OLDEST) if is_discontinued else ""
 
 
 def upgrade_to_at_least(node: Node, minimum: str) -> Upgrade:

@@ -18,10 +18,13 @@ from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
 from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
-from kafkalint.model.facts.nodes import is_kraft, is_msk, kafka_nodes, serving_brokers
-from kafkalint.model.facts.offered_versions import version_names
+from kafkalint.model.facts.nodes import brokers, is_kraft, is_msk, kafka_nodes, serving_brokers
+from kafkalint.model.facts.offered_versions import final_release, version_names
 from kafkalint.model.facts.settings import text_of
 from kafkalint.model.kubernetes.strimzi import described_kafka
+
+NEWEST_OFFERED = "newest"
+"""The target that stands for the newest release of each cluster's platform."""
 
 _BRIDGE_STEPS: tuple[StepId, ...] = ("release-3.9", "protocol-3.9")
 
@@ -41,7 +44,22 @@ def newest_offered(cluster: Cluster) -> str:
     if described_kafka(cluster):
         *_, newest = strimzi_operator.releases().values()
         return versions.minor(newest.kafka[-1])
-    return versions.NEWEST
+    return final_release(cluster) or versions.NEWEST
+
+
+@fact
+def upgrade_target(cluster: Cluster) -> str:
+    """Return the minor release of `kafkalint upgrade`; "" in other commands, or without a route."""
+    target = cluster.configured.upgrade_to
+    if not target or not brokers(cluster) or not route(cluster):
+        return ""
+    if target != NEWEST_OFFERED:
+        return target
+    offered = newest_offered(cluster)
+    if versions.is_later("4.0", than=offered):
+        return versions.NEWEST
+    present = present_release(cluster).or_else(offered)
+    return max(offered, present, key=versions.release_numbers)
 
 
 def format_version(node: Node) -> Value[str]:
@@ -177,14 +195,10 @@ def remaining_steps(cluster: Cluster, target: str) -> list[UpgradeStep]:
     steps = route(cluster)
     upcoming = next_step(cluster, target)
     phase = migration_phase(cluster).or_else("zookeeper")
-    if upcoming.is_known:
-        first = next(step for step in steps if step.id == upcoming.data)
-    elif phase == "kraft" and upcoming.is_absent:
+    if phase == "kraft" and upcoming.is_absent:
         return []
-    elif phase == "kraft":
-        first = next(step for step in steps if step.phase == "kraft")
-    else:
-        first = steps[0]
+    first_id = upcoming.or_else(None) or _earliest_possible_step(cluster)
+    first = next((step for step in steps if step.id == first_id), steps[0])
 
     remaining = [step for step in steps if step.number >= first.number]
     if phase == "kraft":
@@ -194,11 +208,25 @@ def remaining_steps(cluster: Cluster, target: str) -> list[UpgradeStep]:
     return remaining
 
 
+def _earliest_possible_step(cluster: Cluster) -> StepId:
+    match migration_phase(cluster).or_else(None):
+        case "kraft":
+            return "release"
+        case "conflict":
+            return "controllers"
+        case "hybrid":
+            return "copy-metadata"
+        case None if all(is_kraft(node).is_true for node in serving_brokers(cluster)):
+            return "finalize"
+        case _:
+            return "release-3.9"
+
+
 def step_title(cluster: Cluster, step: UpgradeStep, target: str) -> Reason:
     """Return the title of a step, with its release as the cluster's vendor names it."""
     minor = BRIDGE_RELEASE if step.id in _BRIDGE_STEPS else target
     is_installed = step.id in ("release-3.9", "release")
-    return step.title(version_names(cluster)[minor] if is_installed else minor)
+    return step.title(version_names(cluster).get(minor, minor) if is_installed else minor)
 
 
 @fact

@@ -1,0 +1,135 @@
+"""The way of each cluster to Kafka 4: its remaining steps, their blockers and the next edit.
+
+`model/facts/upgrade.py` decides the steps. `blockers` finds what fails in the later releases, and
+`nodes`, `controllers` and `strimzi` word the next step for a platform. Nothing is written.
+
+A cluster is ready only if nothing that could block it is unknown. No edit is offered while a file
+of the cluster is unread, because a step that is taken too early can lose data.
+"""
+
+from __future__ import annotations
+
+from typing import Literal, NamedTuple
+
+from kafkalint.core.exit_status import ExitStatus
+from kafkalint.core.phrases import NO_REASON, Reason, phrase
+from kafkalint.core.requirement_ids import REQUIREMENT_IDS
+from kafkalint.core.values import Value, unknown
+from kafkalint.engine.report import Report
+from kafkalint.fixes.upgrade import instructions
+from kafkalint.fixes.upgrade.blockers import StepFinding, forecast
+from kafkalint.fixes.upgrade.edit import Edit
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.upgrade_steps import UpgradeStep
+from kafkalint.model import Cluster
+from kafkalint.model.facts.migration import migration_phase
+from kafkalint.model.facts.nodes import kafka_nodes
+from kafkalint.model.facts.upgrade import (
+    next_step,
+    present_release,
+    remaining_steps,
+    upgrade_target,
+)
+
+Result = Literal["ready", "blocked", "unknown"]
+
+
+class ClusterUpgrade(NamedTuple):
+    """The way of one cluster to the minor release `target`.
+
+    Attributes:
+        steps: Those that are left, or that may be left.
+        next: The step to take now; None if none is left, known or safe.
+        doubts: The unknown values that could change the result.
+        not_checked: What no input shows.
+    """
+
+    cluster: Cluster
+    target: str
+    result: Result
+    steps: list[UpgradeStep]
+    next: UpgradeStep | None
+    edits: list[Edit]
+    findings: list[StepFinding]
+    doubts: list[Value[object]]
+    not_checked: list[Reason]
+
+
+def plan_upgrades(report: Report) -> list[ClusterUpgrade]:
+    """Return the upgrade of each cluster of an audit with `upgrade_to`, whose release is its own.
+
+    Crashes are added to the notices of the report.
+    """
+    clusters = filter(upgrade_target, report.kafka_clusters)
+    return [_upgrade(report, cluster) for cluster in clusters]
+
+
+def exit_status(report: Report, upgrades: list[ClusterUpgrade]) -> ExitStatus:
+    """Return the status of the worst cluster, in the order of precedence that `check` has."""
+    results = {upgrade.result for upgrade in upgrades}
+    if "blocked" in results:
+        return ExitStatus.FAILED
+    if report.crashes:
+        return ExitStatus.BUG
+    return ExitStatus.OK if results == {"ready"} else ExitStatus.INCOMPLETE
+
+
+def _upgrade(report: Report, cluster: Cluster) -> ClusterUpgrade:
+    target = upgrade_target(cluster)
+    steps = remaining_steps(cluster, target)
+    upcoming = next_step(cluster, target)
+    findings, undecided = forecast(report, cluster, steps)
+    unread = _unread_inputs(cluster)
+    doubts = [*unread, *_unknown_step(cluster, upcoming)]
+    is_installed = versions.at_least(present_release(cluster), target).is_true
+    if not is_installed and not doubts:
+        doubts = [*_incomplete_settings(cluster), *undecided]
+
+    is_migrating = migration_phase(cluster).or_else("kraft") != "kraft"
+    step = steps[0] if upcoming.is_known else None
+    has_earlier_step = is_migrating or (step is not None and step.phase != "kraft")
+    result: Result = "ready"
+    if cluster.gaps.invalid_files:
+        result = "unknown"
+    elif has_earlier_step or any(finding.blocks for finding in findings):
+        result = "blocked"
+    elif doubts or report.incomplete or report.crashes:
+        result = "unknown"
+
+    if cluster.gaps.invalid_files:
+        step = None
+    edits = instructions.edits(cluster, step, target) if step else []
+    not_checked = [] if is_installed else instructions.not_checked(cluster)
+    return ClusterUpgrade(
+        cluster, target, result, steps, step, edits, findings, doubts, not_checked
+    )
+
+
+def _unread_inputs(cluster: Cluster) -> list[Value[object]]:
+    """Return an unknown for each input that was not evaluated, and that could change any value."""
+    doubts: list[Value[object]] = [unknown(unread.reason) for unread in cluster.gaps.unread]
+    for caveat in cluster.gaps.caveats:
+        if caveat.is_invalid_file or caveat.requirements == REQUIREMENT_IDS:
+            doubts.append(unknown(caveat.reason))
+    return doubts
+
+
+def _unknown_step(cluster: Cluster, upcoming: Value[object]) -> list[Value[object]]:
+    """Return why the next step is unknown, with the input that would decide it."""
+    if not upcoming.is_unknown:
+        return []
+    advice = NO_REASON
+    if upcoming.reason.find("migration.controllers-unread"):
+        is_running = cluster.running is not None
+        advice = phrase("upgrade.read-controllers" if is_running else "upgrade.add-controllers")
+    elif upcoming.reason == present_release(cluster).reason:
+        advice = phrase("upgrade.state-release")
+    if not advice:
+        return [upcoming]
+    reason = phrase("upgrade.with-advice", reason=upcoming.reason, advice=advice)
+    return [unknown(reason, *upcoming.origins)]
+
+
+def _incomplete_settings(cluster: Cluster) -> list[Value[object]]:
+    incomplete = (node for node in kafka_nodes(cluster) if node.incomplete_reason)
+    return [unknown(node.incomplete_reason, node.anchor) for node in incomplete]

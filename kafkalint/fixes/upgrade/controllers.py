@@ -1,0 +1,185 @@
+"""The settings of new controllers, and those with which the brokers reach them.
+
+The controllers secure their listener as the brokers secure theirs between each other. They also
+connect to that listener of the brokers, until those use KRaft (KIP-866).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import count, islice
+
+from kafkalint.core.phrases import phrase
+from kafkalint.fixes.upgrade.edit import (
+    Edit,
+    cluster_id,
+    cluster_id_variable,
+    copied_value,
+    locations,
+    settings_edit,
+    written_keys,
+)
+from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY
+from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.addresses import QUORUM_KEYS, VOTERS_KEY
+from kafkalint.model.facts.authentication import (
+    CONTROLLER_MECHANISM,
+    INTER_BROKER_MECHANISM,
+    requires_authentication,
+)
+from kafkalint.model.facts.authorization import (
+    ACL,
+    ANONYMOUS,
+    AUTHORIZER_KEY,
+    STANDARD,
+    authorizer,
+    super_users,
+)
+from kafkalint.model.facts.durability import CONTROLLER_KEYS
+from kafkalint.model.facts.listeners.resolution import (
+    PROTOCOL_MAP,
+    controller_listener_names,
+    extended_protocol_map,
+    listeners,
+    protocol_map,
+)
+from kafkalint.model.facts.migration import is_migrating, zookeeper_brokers
+from kafkalint.model.facts.nodes import broker_id, controllers
+from kafkalint.model.facts.settings import effective
+
+_FIRST_ID = 3000  # as in Kafka's migration manual
+_FIRST_PORT = 9093
+_VOTERS = 3
+_AS_ON_BROKERS = "<as-on-the-brokers>"  # Redaction hides a password that has spaces.
+_AS_ON_CONTROLLERS = "<as-on-the-controllers>"
+_COPIED_PREFIXES = (
+    *CONTROLLER_KEYS,
+    "delete.topic.enable",
+    "zookeeper.",
+    "config.providers",
+    "ssl.",
+    "sasl.",
+    "security.providers",
+    "principal.builder.class",
+    "super.users",
+    "allow.everyone.if.no.acl.found",
+    "delegation.token.",
+    "password.encoder.",  # The controller decrypts the brokers' dynamic passwords to copy them.
+)
+_PLAIN_LOGIN = (
+    "org.apache.kafka.common.security.plain.PlainLoginModule required "
+    'username="<user>" password="<password>" user_<user>="<password>";'
+)
+
+
+def new_controllers(cluster: Cluster) -> Iterator[Edit]:
+    """Yield the configuration of three controllers in migration mode, and how to format them."""
+    members = zookeeper_brokers(cluster)
+    broker = members[0]
+    taken_names = {listener.name for node in members for listener in listeners(node)}
+    name = "KRAFT" if "CONTROLLER" in taken_names else "CONTROLLER"
+    settings = _quorum_settings(members, name)
+    settings |= _listener_settings(members, name)
+    for key in written_keys(members, _COPIED_PREFIXES):
+        settings.setdefault(key, copied_value(members, key, _AS_ON_BROKERS))
+    settings |= _authorizer_settings(broker, settings.get("super.users", ""))
+    yield settings_edit(phrase("upgrade-edit.controllers"), broker, settings)
+
+    if "<user>" in "".join(settings.values()):
+        yield Edit(phrase("upgrade-edit.plain-login"))
+    if authorizer(broker).or_else(""):
+        yield Edit(phrase("upgrade-edit.super-users"))
+    yield Edit(phrase("upgrade-edit.same-java-options"))
+    if variable := cluster_id_variable(broker):
+        yield Edit(phrase("upgrade-edit.cluster-id", variable=variable))
+        return
+    command = f"kafka-storage.sh format --cluster-id {cluster_id(broker)} --config <their file>"
+    yield Edit(phrase("upgrade-edit.format"), lines=[command])
+
+
+def _quorum_settings(members: Sequence[Node], name: str) -> dict[str, str]:
+    """Return settings with IDs and a port that no broker has, so that they can share hosts."""
+    taken_ids = set(map(broker_id, members))
+    taken_ports = {listener.port.or_else(0) for node in members for listener in listeners(node)}
+    ids = list(islice((number for number in count(_FIRST_ID) if number not in taken_ids), _VOTERS))
+    port = next(number for number in count(_FIRST_PORT) if number not in taken_ports)
+    return {
+        "process.roles": "controller",
+        "node.id": f"<{ids[0]}, {ids[1]} or {ids[2]}>",
+        VOTERS_KEY: ",".join(f"{number}@<host of {number}>:{port}" for number in ids),
+        "controller.listener.names": name,
+        "listeners": f"{name}://:{port}",
+        "log.dirs": "<an empty directory on a persistent disk>",
+        MIGRATION_KEY: "true",
+    }
+
+
+def _inter_broker(broker: Node) -> Listener | None:
+    return next((item for item in listeners(broker) if item.is_inter_broker.is_true), None)
+
+
+def _listener_settings(members: Sequence[Node], name: str) -> dict[str, str]:
+    """Return the settings of the brokers' own listener, and the same for the listener `name`."""
+    listener = _inter_broker(members[0])
+    inter_broker = listener.name if listener else "<inter-broker listener>"
+    protocol = listener.protocol.or_else("<its protocol>") if listener else "<its protocol>"
+    settings = {
+        "inter.broker.listener.name": inter_broker,
+        PROTOCOL_MAP: f"{name}:{protocol},{inter_broker}:{protocol}",
+    }
+    if listener is None:
+        return settings
+
+    prefix = f"listener.name.{name.lower()}."
+    mechanism = effective(members[0], INTER_BROKER_MECHANISM).or_else(_AS_ON_BROKERS)
+    # SCRAM credentials are in the metadata log, which needs a quorum first.
+    needs_plain = protocol.startswith("SASL") and mechanism.startswith("SCRAM")
+    for key in written_keys(members, (listener.prefix,)):
+        suffix = key.removeprefix(listener.prefix)
+        settings[key] = copied_value(members, key, _AS_ON_BROKERS)
+        if not (needs_plain and "sasl." in suffix):
+            settings[prefix + suffix] = copied_value(members, key, f"<as-for-{listener.name}>")
+    if protocol.startswith("SASL"):
+        settings[CONTROLLER_MECHANISM] = "PLAIN" if needs_plain else mechanism
+        settings[f"{prefix}sasl.enabled.mechanisms"] = settings[CONTROLLER_MECHANISM]
+    if needs_plain:
+        settings[f"{prefix}plain.sasl.jaas.config"] = _PLAIN_LOGIN
+    return settings
+
+
+def _authorizer_settings(broker: Node, printed_users: str) -> dict[str, str]:
+    """Return KRaft's authorizer, which admits only super users until it has loaded the ACLs."""
+    if authorizer(broker).or_else("") != ACL:
+        return {}
+    listener = _inter_broker(broker)
+    users = [printed_users] if printed_users else []
+    is_anonymous = listener is not None and requires_authentication(listener).is_false
+    if is_anonymous and ANONYMOUS not in super_users(broker).or_else(()):
+        users.append(ANONYMOUS)
+    return {
+        AUTHORIZER_KEY: STANDARD,
+        "super.users": ";".join(users) or "<the principals of the brokers and controllers>",
+    }
+
+
+def joining_brokers(cluster: Cluster) -> Iterator[Edit]:
+    """Yield the settings that put the remaining brokers in migration mode."""
+    members = zookeeper_brokers(cluster)
+    waiting = [node for node in members if not is_migrating(node).is_true]
+    joined = [node for node in members if is_migrating(node).is_true]
+    model = (joined or controllers(cluster))[0]
+    name = next(iter(controller_listener_names(model).or_else(())), "<controller listener>")
+    protocol = "<its protocol>"
+    if not protocol_map(model).is_unknown:
+        protocol = protocol_map(model).or_else({}).get(name, "PLAINTEXT")
+
+    settings = {MIGRATION_KEY: "true"}
+    keys = (*QUORUM_KEYS, "controller.listener.names", CONTROLLER_MECHANISM)
+    for key in written_keys([model], (*keys, f"listener.name.{name.lower()}.")):
+        settings[key] = copied_value([model], key, _AS_ON_CONTROLLERS)
+    if protocol_map(waiting[0]).is_unknown:
+        settings[PROTOCOL_MAP] = f"<its present entries>,{name}:{protocol}"
+    else:
+        settings[PROTOCOL_MAP] = extended_protocol_map(waiting[0], {name: protocol})
+    origins = locations(waiting, "zookeeper.connect")
+    yield settings_edit(phrase("upgrade-edit.on-brokers"), waiting[0], settings, origins)
