@@ -61,11 +61,13 @@ class PropertyFile:
     task_effects: tuple[CommandEffect, ...] = ()  # those of their other modules
     skipped_commands: tuple[Origin, ...] = ()  # those of tasks that do not run
     installed_scripts: dict[str, Script] = field(default_factory=dict)  # by file name
+    installed_releases: frozenset[str] = frozenset()  # those whose archives the tasks fetch
     starts_at_boot: Value[bool] = field(default_factory=absent)  # as far as those tasks show
     played_for: frozenset[str] = frozenset()  # the other products that all its plays name
     container_node: Node | None = None  # that of the container which reads it on its host
     target: str = ""  # where a task installs it
     is_loose: bool = False  # that task takes it from outside `files` and `templates`
+    is_conditional: bool = False  # that task may not run
     notifies: tuple[str, ...] = ()  # the handlers of that task
     included: tuple[str, ...] = ()  # the templates that it includes
     notices: tuple[Notice, ...] = ()  # on the settings that rendering loses

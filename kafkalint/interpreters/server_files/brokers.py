@@ -417,7 +417,8 @@ class BrokerFile(Member):
     def _release(self, started: Value[str]) -> Value[str]:
         """Return the Kafka release from the Ansible role, the installation path or `started`.
 
-        A role that installs Kafka 4 cannot be using its ZooKeeper-mode template.
+        Beside a ZooKeeper-mode template, a variable of 4 or more may be a vendor's version, or
+        select another template. It counts if the tasks install both that release and the template.
         """
         if self.file.release.is_absent:
             unpacked = release_of(known(self.path, self.file.anchor))
@@ -427,7 +428,11 @@ class BrokerFile(Member):
         is_kafka_4 = versions.at_least(self.file.release, "4.0").or_else(False)
         # A role's variable is supplied, unlike the release of an archive or of cp-ansible.
         is_from_role = self.file.release.provenance is Provenance.SUPPLIED
-        return absent() if is_from_role and is_for_zookeeper and is_kafka_4 else self.file.release
+        if not (is_from_role and is_for_zookeeper and is_kafka_4):
+            return self.file.release
+        release = self.file.release.data
+        is_installed = release in self.file.installed_releases or release == started.or_else("")
+        return self.file.release if is_installed and not self.file.is_conditional else absent()
 
     def _replicas(self) -> Value[int]:
         """Return unknown for a template rendered per node, otherwise absent (one node)."""

@@ -194,8 +194,9 @@ class RoleServices:
         """Record the destination and handlers of a file, and return whether a step installs it."""
         installing = (step for step in steps if step.action in SOURCE_DIRECTORIES)
         for step, variables in self._with_variables(installing):
-            for local, _ in step.passes(variables):
+            for local, is_certain in step.passes(variables):
                 if file.path in source_paths(tasks, step, variables, local):
+                    file.is_conditional = not is_certain
                     file.target = variables.text(step.argument("dest"), local)
                     file.notifies = tuple(map(variables.text, step.notifies))
                     return True
@@ -244,6 +245,7 @@ def _attach(
     )
     file.skipped_commands = tuple(installation.skipped_commands)
     file.installed_scripts = installation.scripts
+    file.installed_releases = frozenset(installation.releases)
     if start := installation.start_without_enabling(file):
         file.starts_at_boot = Value(False, (start,))
     if installation.archive is None or host_files.may_limit_logs(file):

@@ -56,6 +56,7 @@ _OF_ENVIRONMENT = (".env", ".sh", ".j2", ".d")
 """The extensions that the `dest` of an `ENVIRONMENT_FILE` can have."""
 _RELEASE_ARCHIVE = regex(r"kafka_(?:\d\.\d+|\{\{[^{}]*\}\})-")
 """The name of Apache's binary releases, such as kafka_2.13-3.9.1.tgz."""
+_ARCHIVE_RELEASE = regex(r"kafka_\d\.\d++-(\d++\.\d++\.\d++)")
 _RESTART_COMMAND = regex(
     r"(?m)(?:^|&& |; )(?:sudo )?(?:/[\w/]{1,20}/)?"
     r"(?:systemctl restart ([\w.@ -]+)|service ([\w.@-]+) restart)"
@@ -79,6 +80,7 @@ class Installation:
     Attributes:
         files: The units, drop-ins and environment files, by their path on the host.
         archive: The task that unpacks a Kafka release.
+        releases: The Kafka releases whose archives the tasks fetch or unpack.
         task_files: The files of all tasks.
         task_scripts: The commands of the tasks.
         effects: The effects of the modules that may break a requirement.
@@ -90,6 +92,7 @@ class Installation:
     def __init__(self, tasks: Tasks) -> None:
         self.files: dict[str, list[Line]] = {}
         self.archive: Origin | None = None
+        self.releases: set[str] = set()
         self.task_files: dict[str, None] = {}
         self.task_scripts: list[Script] = []
         self.effects: list[CommandEffect] = []
@@ -277,6 +280,7 @@ class Installation:
     def _follow_archive(self, step: Step, variables: Variables) -> None:
         for local, _ in step.passes(variables):
             source = variables.text(step.argument("url", "src"), local)
+            self.releases.update(_ARCHIVE_RELEASE.findall(source))
             if step.action != "unarchive":
                 self._downloads[variables.text(step.argument("dest"), local)] = source
             elif _RELEASE_ARCHIVE.match(basename(self._downloads.get(source, source))):
