@@ -26,9 +26,12 @@ from kafkalint.model.kinds import Separation, Software
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.kubernetes.strimzi import (
     KEPT_BY,
+    KRAFT,
+    MIGRATION_MODES,
     DescribedKafka,
     Pool,
     StrimziListener,
+    annotated_mode,
     inherited_labels,
     volumes,
 )
@@ -99,12 +102,15 @@ def kafka_nodes(
     """
     kafka = cluster.kafka
     config = cluster.kafka.get("config")
-    settings = _settings_of(cluster)
+    is_migrating = annotated_mode(cluster.resource, KRAFT) in MIGRATION_MODES
     for pool in pools:
-        if cluster.is_kraft:
+        # Beside ZooKeeper, a pool without brokers holds the controllers of a migration.
+        is_kraft = cluster.is_kraft or pool.roles.or_else(()) == ("controller",)
+        settings = _settings_of(cluster, is_kraft=is_kraft)
+        if is_kraft or (pool.roles.is_unknown and is_migrating):
             no_roles = unknown(phrase("operator.no-roles"), *pool.roles.origins)
             roles = no_roles if pool.roles.is_absent else pool.roles.map(",".join)
-            settings = {**settings, "process.roles": roles}
+            settings["process.roles"] = roles
         resources = _inherited_field(pool, kafka, "resources")
         role_names = pool.roles.or_else(()) or ("broker",)
         origin = pool.place.place
@@ -296,7 +302,7 @@ def describe_kafka(
     return DescribedKafka(resource, spec, listeners, operator, pools)
 
 
-def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
+def _settings_of(cluster: DescribedKafka, *, is_kraft: bool) -> dict[str, Value[str]]:
     """Return the effective Kafka settings, without those that the operator ignores."""
     kafka = cluster.kafka
     names = [listener.identifier for listener in cluster.listeners]
@@ -308,7 +314,7 @@ def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
     settings.update(_internal_listener_settings(cluster.resource))
     settings.update(_listener_settings(cluster.listeners))
     field = kafka.get("authorization")
-    default = authorization.STANDARD if cluster.is_kraft else authorization.ACL
+    default = authorization.STANDARD if is_kraft else authorization.ACL
     settings |= node_parts.authorization(
         field, lambda kind: _AUTHORIZERS.get(kind, default), user="User:"
     )
@@ -319,7 +325,7 @@ def _settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
     if not rack.is_absent:
         reason = rack.reason or phrase("placement.zone-from-label")
         settings["broker.rack"] = unknown(reason, rack.place)
-    if not cluster.is_kraft:
+    if not is_kraft:
         settings["process.roles"] = absent(kafka.place)  # whatever a template adds
         settings["zookeeper.ssl.client.enable"] = supplied(
             "true", kafka.place, phrase("platform.sets", source="Strimzi")
