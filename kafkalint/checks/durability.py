@@ -12,6 +12,7 @@ from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Node, Topic, platform_of
 from kafkalint.model.addresses import first_host
 from kafkalint.model.facts import fact, once, once_per_key
+from kafkalint.model.facts.authorization import can_share_authorizer
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
 from kafkalint.model.facts.nodes import (
@@ -131,6 +132,8 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
         for key in _static_controller_keys(broker):
             if key in keys:
                 continue
+            if key == "authorizer.class.name" and not can_share_authorizer(broker, controller):
+                continue  # `authorizer_placement` reports one that is missing or does not fit.
             on_broker = effective(broker, key)
             on_controller = effective(controller, key)
             if on_broker.is_unknown:

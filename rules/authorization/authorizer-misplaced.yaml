@@ -33,9 +33,14 @@ problems:
     message: An authorizer is set on {other.name}, but not on {node.name}.
     why: A node without an authorizer gives every client full access, whatever the ACLs allow.
     fix:
-      summary: >-
-        Copy `authorizer.class.name`, `super.users` and `allow.everyone.if.no.acl.found` from
-        {other.name}
+      summary:
+        - when: "!can_copy"
+          text: >-
+            Use `{node.suitable_authorizer}`, and copy `super.users` and
+            `allow.everyone.if.no.acl.found` from {other.name}
+        - >-
+          Copy `authorizer.class.name`, `super.users` and `allow.everyone.if.no.acl.found` from
+          {other.name}
       effect: restart
       note: *brokers
   missing-beside-unknown:
@@ -67,9 +72,13 @@ ko:
       message: "{other.name}에는 인가자가 있지만 {node.name}에는 없습니다."
       why: 인가자가 없는 노드는 ACL과 관계없이 모든 클라이언트에 전체 권한을 줍니다.
       fix:
-        summary: >-
-          {other.name}의 `authorizer.class.name`, `super.users`, `allow.everyone.if.no.acl.found`를
-          복사합니다
+        summary:
+          - >-
+            `{node.suitable_authorizer}` 클래스를 사용하고 {other.name}의 `super.users`와
+            `allow.everyone.if.no.acl.found`를 복사합니다
+          - >-
+            {other.name}의 `authorizer.class.name`, `super.users`, `allow.everyone.if.no.acl.found`를
+            복사합니다
         note: *ko-brokers
     missing-beside-unknown:
       title: 노드에 인가자가 없습니다

@@ -11,7 +11,14 @@ why: >-
   Topic defaults and client permissions depend on which broker handles a request. The difference
   often shows only after a failover moves partition leaders.
 fix:
-  summary: Set `{item}` to the same value on all brokers
+  summary:
+    - when: config_mismatch.is_of_one_mode
+      text: Set `{item}` to the same value on these brokers. Those in the other metadata mode need no change
+    - when: >-
+        item == "zookeeper.connect" && is_known(cluster.migration_phase) &&
+        cluster.migration_phase == "conflict"
+      text: Correct the migration from ZooKeeper, in which the brokers are in phases that conflict
+    - Set `{item}` to the same value on all brokers
   set:
     "{config_mismatch.name}": "{config_mismatch.common_value}"
   effect: rolling-restart
@@ -23,7 +30,11 @@ problems:
 ko:
   title: 브로커마다 설정이 다릅니다
   why: 요청을 처리하는 브로커에 따라 토픽 기본값과 클라이언트 권한이 달라집니다. 이 차이는 장애 조치로 리더가 바뀐 뒤에야 드러나는 경우가 많습니다.
-  fix: 모든 브로커에서 `{item}` 값을 같게 설정합니다
+  fix:
+    summary:
+      - 이 브로커들에서 `{item}` 값을 같게 설정합니다. 메타데이터 모드가 다른 브로커는 바꾸지 않습니다
+      - 브로커들의 단계가 서로 충돌하는 ZooKeeper 마이그레이션을 바로잡습니다
+      - 모든 브로커에서 `{item}` 값을 같게 설정합니다
   problems:
     values-differ:
       message: "{item} 값이 {nodes}에서는 {value}, {other_nodes}에서는 {other_values}입니다."

@@ -21,6 +21,7 @@ from kafkalint.model.facts.authorization import (
     SIMPLE,
     STANDARD,
     authorizer,
+    can_share_authorizer,
     is_authorizing,
     suitable_authorizer,
 )
@@ -66,7 +67,9 @@ def _missing_authorizer(node: Node) -> Problems:
     """Yield a problem for a node without an authorizer, unless no node has one."""
     other = _first_with_authorizer(node.cluster)
     if other is not None:
-        yield Problem("missing-on-node", (node.anchor, *authorizer(other).origins), other=other)
+        origins = (node.anchor, *authorizer(other).origins)
+        can_copy = can_share_authorizer(other, node)
+        yield Problem("missing-on-node", origins, other=other, can_copy=can_copy)
     elif not is_authorizing(node.cluster).is_false:
         yield Problem("missing-beside-unknown", (node.anchor,))
 

@@ -8,6 +8,8 @@ reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was remo
 
 from __future__ import annotations
 
+from operator import ne
+
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (
@@ -15,6 +17,7 @@ from kafkalint.core.values import (
     all_of,
     all_origins,
     any_of,
+    derive,
     known,
     negate,
     unknown,
@@ -44,6 +47,7 @@ SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
 AUTHORIZER_KEY = "authorizer.class.name"
 ANONYMOUS = "User:ANONYMOUS"
 PLATFORM_AUTHORIZER = "the platform's own"
+_CONFLUENT = "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer"
 KEYCLOAK = "io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer"
 DENYING_AUTHORIZERS = (
     STANDARD,
@@ -52,7 +56,7 @@ DENYING_AUTHORIZERS = (
     PLATFORM_AUTHORIZER,
     KEYCLOAK,
     "io.strimzi.kafka.oauth.server.authorizer.KeycloakRBACAuthorizer",
-    "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer",
+    _CONFLUENT,
 )
 """The authorizers that deny by default.
 
@@ -286,6 +290,15 @@ def suitable_authorizer(node: Node) -> Value[str]:
     if versions.at_least(node.version, "2.4").is_false:
         return known(SIMPLE, node.anchor)
     return known(ACL, node.anchor)
+
+
+def can_share_authorizer(source: Node, other: Node) -> bool:
+    """Return whether `other` can load the authorizer of `source`, as far as their modes go.
+
+    Kafka has a class for each mode, and a custom authorizer may extend either.
+    """
+    has_other_mode = derive(ne, is_kraft(source), is_kraft(other)).is_true
+    return not has_other_mode or authorizer(source).or_else("") in (_CONFLUENT, KEYCLOAK)
 
 
 @fact

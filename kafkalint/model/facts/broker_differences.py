@@ -2,7 +2,8 @@
 
 Otherwise topic defaults, permissions and connections between brokers depend on which broker handles
 a request. Settings of one node (IDs, racks, addresses, directories, thread counts) and those that
-differ during a rolling upgrade (versions, protocol versions) are left out.
+differ during a rolling upgrade (versions, protocol versions) are left out. During a migration from
+ZooKeeper, those that depend on the mode are compared only between brokers of one mode.
 """
 
 from __future__ import annotations
@@ -13,10 +14,13 @@ from itertools import combinations
 
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge.definitions.settings import alternatives, relations, scaled
+from kafkalint.knowledge.upgrade_steps import ZOOKEEPER_ONLY_PREFIXES
 from kafkalint.model import Cluster, Entity, Node
 from kafkalint.model.facts import subject
+from kafkalint.model.facts.authorization import can_share_authorizer
 from kafkalint.model.facts.listeners.resolution import inter_broker_listener
-from kafkalint.model.facts.nodes import brokers, may_run_together
+from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
+from kafkalint.model.facts.nodes import brokers, is_kraft, may_run_together
 from kafkalint.model.facts.settings import effective, is_set
 
 SHARED: Sequence[str] = relations()["same_on_all_brokers"]
@@ -27,10 +31,12 @@ class ConfigMismatch(Entity):
     """A setting with different values on brokers of one cluster; `name` is the key.
 
     `sides` are the values with the brokers that have them, the rarest value first.
+    `is_of_one_mode` is true if the brokers of the other metadata mode need another value.
     """
 
     cluster: Cluster = field(kw_only=True)
     sides: tuple[tuple[str, tuple[Node, ...]], ...] = ()
+    is_of_one_mode: bool = False
 
     @property
     def title(self) -> str:
@@ -49,13 +55,36 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
         return
     keys = SHARED if cluster.managed else (*SHARED, INTER_BROKER)
     for key in keys:
-        values = _comparable_values(members, key)
-        if not values or any(value.is_unknown for value in values):
-            continue
-        sides = _sides(key, members, values)
-        if len(sides) > 1:
-            _, minority = sides[0]
-            yield ConfigMismatch(key, origin_of(key, minority[0]), cluster=cluster, sides=sides)
+        for group in _comparable_groups(cluster, key):
+            values = _comparable_values(group, key)
+            if not values or any(value.is_unknown for value in values):
+                continue
+            sides = _sides(key, group, values)
+            if len(sides) > 1:
+                _, minority = sides[0]
+                yield ConfigMismatch(
+                    key,
+                    origin_of(key, minority[0]),
+                    cluster=cluster,
+                    sides=sides,
+                    is_of_one_mode=len(group) < len(members),
+                )
+
+
+def _comparable_groups(cluster: Cluster, key: str) -> list[Sequence[Node]]:
+    """Return the groups of brokers within which a setting must be the same."""
+    members = brokers(cluster)
+    with_zookeeper = zookeeper_brokers(cluster)
+    with_kraft = [node for node in members if is_kraft(node).is_true]
+    if not with_zookeeper or not with_kraft:
+        return [members]
+    if key.startswith(ZOOKEEPER_ONLY_PREFIXES):
+        # Outside a migration, the missing ensemble shows that the modes are mixed.
+        is_conflict = migration_phase(cluster).or_else(None) == "conflict"
+        return [members if is_conflict and key == "zookeeper.connect" else with_zookeeper]
+    if key != "authorizer.class.name" or can_share_authorizer(with_zookeeper[0], with_kraft[0]):
+        return [members]
+    return [with_zookeeper, with_kraft]
 
 
 def _comparable_values(members: Sequence[Node], key: str) -> list[Value[object]]:
@@ -96,6 +125,8 @@ def _ensembles(values: list[Value[object]]) -> list[Value[object]]:
     server_sets = [_servers(str(value.or_else(""))) for value in values]
     ensembles = [servers for servers in server_sets if len(servers) > 1]
     if any(one.isdisjoint(other) for one, other in combinations(ensembles, 2)):
+        return values
+    if not all(value.or_else("") for value in values):
         return values
     return [value.map(_chroot) for value in values]
 
