@@ -27,6 +27,7 @@ nav:
       - guides/can-stop.md
       - guides/plan.md
       - guides/access.md
+      - guides/kafka-4.md
       - guides/editors.md
       - Custom rules: writing-a-rule.md
   - Troubleshooting: troubleshooting.md

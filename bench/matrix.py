@@ -40,6 +40,7 @@ COLUMNS = {
     "full": Column("check --full", (3, 3)),
     "since": Column("check --since=HEAD~1", (3, 6)),
     "explain": Column("explain replication .", (4, 6)),
+    "upgrade": Column("upgrade", (2, 2)),
     "fix": Column("fix", (4, 5)),
     "fix-new": Column("fix --new", (5, 10)),
     "editor": Column("lsp", (3, 3)),

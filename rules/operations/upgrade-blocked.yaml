@@ -46,7 +46,7 @@ problems:
     title: Nodes are in phases that do not fit together
     message: Some brokers use ZooKeeper, but other nodes run in KRaft mode outside the migration.
     why: The nodes do not share their metadata, so they form two clusters.
-    fix: Undo the last step. A controller that has started outside the migration needs an empty directory again
+    fix: Restore the previous settings. A controller that has started outside the migration needs an empty directory again
   broker-type:
     title: MSK does not migrate this broker type
     message: MSK does not migrate kafka.t3.small brokers to KRaft.
@@ -94,7 +94,7 @@ ko:
       title: 노드의 마이그레이션 상태가 서로 맞지 않습니다
       message: 일부 브로커는 ZooKeeper를 사용하지만 다른 노드는 마이그레이션 없이 KRaft 모드로 실행됩니다.
       why: 노드가 메타데이터를 공유하지 않아 두 개의 클러스터가 됩니다.
-      fix: 마지막 단계를 되돌립니다. 마이그레이션 모드 없이 시작한 컨트롤러는 빈 디렉터리로 다시 시작해야 합니다
+      fix: 이전 설정으로 되돌립니다. 마이그레이션 모드 없이 시작한 컨트롤러는 빈 디렉터리로 다시 시작해야 합니다
     broker-type:
       title: MSK는 이 브로커 유형을 마이그레이션하지 않습니다
       message: MSK는 kafka.t3.small 브로커를 KRaft로 마이그레이션하지 않습니다.
@@ -125,9 +125,9 @@ examples:
     text: |
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
-      # finding: operator
       metadata: {name: orders}
       spec:
+        # finding: operator
         kafka:
           version: 3.9.0
           listeners: [{name: tls, port: 9093, type: internal, tls: true}]
@@ -216,8 +216,8 @@ examples:
     text: |
       services:
         kafka:
-          image: bitnami/kafka:3.9.0
-          environment: {KAFKA_CFG_ZOOKEEPER_CONNECT: "zk.example.com:2181"}
+          image: confluentinc/cp-kafka:7.9.2
+          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181"}
   - good: main.tf
     upgrade-to: "4.1"
     text: |

@@ -53,6 +53,15 @@ def test_guide_shows_the_real_report(guide: str, checkout: Path, update: bool) -
     assert_current(page, current, update)
 
 
+def test_upgrade_guide_shows_the_real_steps(checkout: Path, update: bool) -> None:
+    page = checkout / "docs/guides/kafka-4.md"
+
+    current = replay(page)
+
+    assert "Next: step 3 of 8" in current
+    assert_current(page, current, update)
+
+
 def test_adoption_guide_ends_with_a_passing_check(cli: Cli, checkout: Path, update: bool) -> None:
     page = checkout / "docs/guides/existing-repository.md"
 

@@ -121,7 +121,7 @@ def _missing_release(cluster: Cluster, target: str) -> Problems:
             yield Problem("not-offered", origins, wanted=BRIDGE_RELEASE, step="release-3.9")
         else:
             yield Problem("not-offered", origins, wanted=target, step="release")
-    elif versions.is_later(target, than=newest_offered(cluster)):
+    elif is_operated(cluster) or versions.is_later(target, than=newest_offered(cluster)):
         platform = platform_of(cluster).title
         yield unknown(phrase("upgrade.offer-unknown", platform=platform, release=target), *origins)
 

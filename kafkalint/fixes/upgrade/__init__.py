@@ -9,11 +9,11 @@ of the cluster is unread, because a step that is taken too early can lose data.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Literal, NamedTuple
 
 from kafkalint.core.exit_status import ExitStatus
-from kafkalint.core.phrases import NO_REASON, Reason, phrase
-from kafkalint.core.requirement_ids import REQUIREMENT_IDS
+from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.values import Value, unknown
 from kafkalint.engine.report import Report
 from kafkalint.fixes.upgrade import instructions
@@ -22,7 +22,7 @@ from kafkalint.fixes.upgrade.edit import Edit
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.upgrade_steps import UpgradeStep
 from kafkalint.model import Cluster
-from kafkalint.model.facts.migration import migration_phase
+from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
 from kafkalint.model.facts.nodes import kafka_nodes
 from kafkalint.model.facts.upgrade import (
     next_step,
@@ -85,19 +85,16 @@ def _upgrade(report: Report, cluster: Cluster) -> ClusterUpgrade:
     if not is_installed and not doubts:
         doubts = [*_incomplete_settings(cluster), *undecided]
 
-    is_migrating = migration_phase(cluster).or_else("kraft") != "kraft"
     step = steps[0] if upcoming.is_known else None
-    has_earlier_step = is_migrating or (step is not None and step.phase != "kraft")
     result: Result = "ready"
     if cluster.gaps.invalid_files:
+        step = None
         result = "unknown"
-    elif has_earlier_step or any(finding.blocks for finding in findings):
+    elif _has_earlier_step(cluster, step) or any(finding.blocks for finding in findings):
         result = "blocked"
     elif doubts or report.incomplete or report.crashes:
         result = "unknown"
 
-    if cluster.gaps.invalid_files:
-        step = None
     edits = instructions.edits(cluster, step, target) if step else []
     not_checked = [] if is_installed else instructions.not_checked(cluster)
     return ClusterUpgrade(
@@ -105,29 +102,42 @@ def _upgrade(report: Report, cluster: Cluster) -> ClusterUpgrade:
     )
 
 
+def _has_earlier_step(cluster: Cluster, upcoming: UpgradeStep | None) -> bool:
+    """Return whether a step is proven to be left before the target can be installed."""
+    if upcoming is not None:
+        return upcoming.phase != "kraft"
+    if cluster.managed is None and zookeeper_brokers(cluster):
+        return True
+    return migration_phase(cluster).or_else("kraft") != "kraft"
+
+
 def _unread_inputs(cluster: Cluster) -> list[Value[object]]:
-    """Return an unknown for each input that was not evaluated, and that could change any value."""
+    """Return an unknown for each input that was not evaluated, and that could change a node."""
     doubts: list[Value[object]] = [unknown(unread.reason) for unread in cluster.gaps.unread]
     for caveat in cluster.gaps.caveats:
-        if caveat.is_invalid_file or caveat.requirements == REQUIREMENT_IDS:
+        if caveat.is_invalid_file or "quorum" in caveat.requirements:
             doubts.append(unknown(caveat.reason))
     return doubts
 
 
-def _unknown_step(cluster: Cluster, upcoming: Value[object]) -> list[Value[object]]:
-    """Return why the next step is unknown, with the input that would decide it."""
+def _unknown_step(cluster: Cluster, upcoming: Value[object]) -> Iterator[Value[object]]:
+    """Yield why the next step is unknown, with the input that would decide it."""
     if not upcoming.is_unknown:
-        return []
-    advice = NO_REASON
+        return
+    release = present_release(cluster)
     if upcoming.reason.find("migration.controllers-unread"):
         is_running = cluster.running is not None
         advice = phrase("upgrade.read-controllers" if is_running else "upgrade.add-controllers")
-    elif upcoming.reason == present_release(cluster).reason:
-        advice = phrase("upgrade.state-release")
-    if not advice:
-        return [upcoming]
-    reason = phrase("upgrade.with-advice", reason=upcoming.reason, advice=advice)
-    return [unknown(reason, *upcoming.origins)]
+        yield _with_advice(upcoming, advice)
+    elif upcoming.reason != release.reason and not migration_phase(cluster).is_absent:
+        yield upcoming
+    if release.is_unknown:
+        yield _with_advice(release, phrase("upgrade.state-release"))
+
+
+def _with_advice(doubt: Value[object], advice: Reason) -> Value[object]:
+    reason = phrase("upgrade.with-advice", reason=doubt.reason, advice=advice)
+    return unknown(reason, *doubt.origins)
 
 
 def _incomplete_settings(cluster: Cluster) -> list[Value[object]]:

@@ -48,8 +48,10 @@ class StepFinding(NamedTuple):
 
     @property
     def blocks(self) -> bool:
-        """Whether it is more than a note."""
-        return self.finding.severity > Severity.LOW
+        """Whether it is more than a note. What is left over from ZooKeeper has no effect today."""
+        is_removed = self.step == "release" and self.finding.rule.id == "key-not-in-version"
+        is_leftover = is_removed and self.finding.item.startswith("zookeeper.")
+        return self.finding.severity > Severity.LOW and not is_leftover
 
 
 class Forecast(NamedTuple):
@@ -119,13 +121,13 @@ def _resolving_step(finding: Finding, installing: StepId, remaining: Sequence[St
 
 def _variants(cluster: Cluster, remaining: Sequence[StepId]) -> Iterator[tuple[StepId, Cluster]]:
     """Yield each step that installs a release, with the cluster as it would run that release."""
-    is_below_bridge = versions.at_least(present_release(cluster), BRIDGE_RELEASE).is_false
-    if "release-3.9" in remaining and is_below_bridge:
+    has_bridge = versions.at_least(present_release(cluster), BRIDGE_RELEASE).is_true
+    if "release-3.9" in remaining and not has_bridge:
         bridge = cluster.with_copied_parts()
         yield "release-3.9", with_version(bridge, BRIDGE_RELEASE, overrides=True)
     if "release" in remaining:
         final = cluster.with_copied_parts()
-        if migration_phase(cluster).or_else("kraft") != "kraft":
+        if migration_phase(cluster).or_else(None) != "kraft":
             final = replace(final, nodes=tuple(map(_migrated, final.nodes)))
         yield "release", with_version(final, upgrade_target(cluster), overrides=True)
 

@@ -53,6 +53,8 @@ def not_checked(cluster: Cluster) -> list[Reason]:
             items.append(phrase("upgrade-unchecked.java"))
     if cluster.managed is None:
         items.append(phrase("upgrade-unchecked.plugins"))
+    if chart_name(cluster):
+        items.append(phrase("upgrade-unchecked.chart"))
     if cluster.running is None:
         items.append(phrase("upgrade-unchecked.run-time"))
     return items

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value, absent, all_of, all_origins, known, unknown
+from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY, Phase
 from kafkalint.model import Cluster, Node
@@ -19,6 +19,7 @@ from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
     described_process_count,
+    helm_release_of,
     is_combined,
     is_kraft,
     is_operated,
@@ -41,7 +42,10 @@ _FIRST_WITH_MIGRATION = "3.4"  # KIP-866
 def is_migrating(node: Node) -> Value[bool]:
     """Return whether the node has zookeeper.metadata.migration.enable=true."""
     setting = text_of(node, MIGRATION_KEY)
-    if setting.is_absent:
+    # An operator migrates by a resource of its own, and changes the files only when it is done.
+    is_left_to_operator = MIGRATION_KEY not in node.settings and is_operated(node.cluster)
+    is_too_old = versions.at_least(node.version, _FIRST_WITH_MIGRATION).is_false
+    if setting.is_absent or is_left_to_operator or is_too_old:
         return known(False, node.anchor)
     return setting.map(lambda text: text.lower() == "true")
 
@@ -65,6 +69,9 @@ def migration_phase(cluster: Cluster) -> Value[Phase]:
     if not brokers(cluster):
         return absent(cluster.anchor)
 
+    if origin := _migration_mode_of_chart(cluster):
+        return unknown(phrase("migration.set-by-platform"), origin)
+
     for node in serving_brokers(cluster):
         is_kraft(node).need()
     if zookeeper_brokers(cluster):
@@ -77,6 +84,18 @@ def migration_phase(cluster: Cluster) -> Value[Phase]:
     if down and phase.or_else(None) in ("hybrid", "dual-write"):
         return unknown(phrase("migration.broker-down", node=down[0].name), down[0].anchor)
     return phase
+
+
+def _migration_mode_of_chart(cluster: Cluster) -> Origin | None:
+    """Return where the values of Bitnami's chart may put nodes in migration mode."""
+    release = helm_release_of(cluster)
+    if release is None:
+        return None
+    for role in ("controller", "broker"):
+        field = release.values.get(role, "zookeeperMigrationMode")
+        if field.node is not None and not field.boolean().is_false:
+            return field.place
+    return None
 
 
 def _phase_of_msk_release(release: str) -> Phase:

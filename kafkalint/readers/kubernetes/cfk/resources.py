@@ -214,6 +214,8 @@ def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
             settings["process.roles"] = supplied(
                 "broker" if is_broker else "controller", spec.place, _SET_BY_OPERATOR
             )
+        elif (ensemble := spec.get(*_ENSEMBLE)).is_known:
+            settings.setdefault("process.roles", supplied("", ensemble.place, _SET_BY_OPERATOR))
     return node_parts.node(
         resource.name,
         replicas.place,
