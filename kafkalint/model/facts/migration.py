@@ -98,6 +98,12 @@ def _migration_mode_of_chart(cluster: Cluster) -> Origin | None:
     return None
 
 
+@fact
+def needs_zookeeper(cluster: Cluster) -> bool:
+    """Return whether the cluster is known to use ZooKeeper, until a migration is finalized."""
+    return migration_phase(cluster).or_else("kraft") != "kraft"
+
+
 def _phase_of_msk_release(release: str) -> Phase:
     return "zookeeper" if platforms.msk_uses_zookeeper(release) else "kraft"
 

@@ -17,7 +17,7 @@ from kafkalint.knowledge.upgrade_steps import (
 from kafkalint.model import Cluster, Node, platform_of
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
-from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
+from kafkalint.model.facts.migration import migration_phase, needs_zookeeper, zookeeper_brokers
 from kafkalint.model.facts.nodes import brokers, is_kraft, is_msk, kafka_nodes, serving_brokers
 from kafkalint.model.facts.offered_versions import final_release, version_names
 from kafkalint.model.facts.settings import text_of
@@ -230,10 +230,9 @@ def step_title(cluster: Cluster, step: UpgradeStep, target: str) -> Reason:
 
 
 @fact
-def migration_steps(cluster: Cluster) -> tuple[Reason, ...]:
-    """Return the titles of the steps that are left until the migration to KRaft is finalized."""
+def has_upgrade_steps(cluster: Cluster) -> bool:
+    """Return whether `kafkalint upgrade` leads the cluster away from its release or ZooKeeper."""
     if not route(cluster):
-        return ()
-    target = newest_offered(cluster)
-    steps = remaining_steps(cluster, target)
-    return tuple(step_title(cluster, step, target) for step in steps if step.phase != "kraft")
+        return False
+    is_supported = present_release(cluster).or_else("") in versions.supported()
+    return needs_zookeeper(cluster) or not is_supported
