@@ -12,7 +12,7 @@ from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model import Cluster, Node, Topic, platform_of
 from kafkalint.model.addresses import first_host
 from kafkalint.model.facts import fact, once, once_per_key
-from kafkalint.model.facts.authorization import can_share_authorizer
+from kafkalint.model.facts.authorization import AUTHORIZER_KEY, can_share_authorizer
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
 from kafkalint.model.facts.nodes import (
@@ -129,11 +129,9 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
             return unknown(
                 controller.incomplete_reason, controller.anchor
             )  # The operator adds settings.
-        for key in _static_controller_keys(broker):
+        for key in _static_controller_keys(broker, controller):
             if key in keys:
                 continue
-            if key == "authorizer.class.name" and not can_share_authorizer(broker, controller):
-                continue  # `authorizer_placement` reports one that is missing or does not fit.
             on_broker = effective(broker, key)
             on_controller = effective(controller, key)
             if on_broker.is_unknown:
@@ -161,10 +159,14 @@ def _unread_settings_reason(cluster: Cluster) -> Reason:
     return next(filter(None, reasons), NO_REASON)
 
 
-def _static_controller_keys(broker: Node) -> list[str]:
+def _static_controller_keys(broker: Node, controller: Node) -> list[str]:
     """Return the keys that controllers use and that the broker's static configuration sets."""
     # A dynamic value is either for one broker alone, or known to the controllers too.
-    return [key for key in CONTROLLER_KEYS if is_set(broker, key) and key not in broker.changed]
+    keys = [key for key in CONTROLLER_KEYS if is_set(broker, key) and key not in broker.changed]
+    if can_share_authorizer(broker, controller):
+        return keys
+    # `authorizer_placement` reports an authorizer that is missing, or does not fit its mode.
+    return [key for key in keys if key != AUTHORIZER_KEY]
 
 
 @fact

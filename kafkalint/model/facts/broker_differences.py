@@ -17,7 +17,7 @@ from kafkalint.knowledge.definitions.settings import alternatives, relations, sc
 from kafkalint.knowledge.upgrade_steps import ZOOKEEPER_ONLY_PREFIXES
 from kafkalint.model import Cluster, Entity, Node
 from kafkalint.model.facts import subject
-from kafkalint.model.facts.authorization import can_share_authorizer
+from kafkalint.model.facts.authorization import AUTHORIZER_KEY, can_share_authorizer
 from kafkalint.model.facts.listeners.resolution import inter_broker_listener
 from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
 from kafkalint.model.facts.nodes import brokers, is_kraft, may_run_together
@@ -82,7 +82,7 @@ def _comparable_groups(cluster: Cluster, key: str) -> list[Sequence[Node]]:
         # Outside a migration, the missing ensemble shows that the modes are mixed.
         is_conflict = migration_phase(cluster).or_else(None) == "conflict"
         return [members if is_conflict and key == "zookeeper.connect" else with_zookeeper]
-    if key != "authorizer.class.name" or can_share_authorizer(with_zookeeper[0], with_kraft[0]):
+    if key != AUTHORIZER_KEY or can_share_authorizer(with_zookeeper[0], with_kraft[0]):
         return [members]
     return [with_zookeeper, with_kraft]
 
