@@ -14,7 +14,8 @@ from kafkalint.model.addresses import split_address
 from kafkalint.model.facts import once
 from kafkalint.model.facts.failure_formulas import majority
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import broker_id, brokers, is_zookeeper_mode
+from kafkalint.model.facts.migration import zookeeper_brokers
+from kafkalint.model.facts.nodes import broker_id, brokers
 from kafkalint.model.facts.settings import setting_text
 
 _CLIENT_PORT = "2181"
@@ -32,6 +33,11 @@ class _Server(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.host}:{self.port}"
+
+
+def needs_ensemble(cluster: Cluster) -> bool:
+    """Return whether a broker uses a self-managed ZooKeeper, as in a migration some still do."""
+    return cluster.managed is None and bool(zookeeper_brokers(cluster))
 
 
 def silent_servers(cluster: Cluster) -> list[OpenPort]:
@@ -102,10 +108,10 @@ def _probed_server(probe: OpenPort) -> _Server:
 
 @once
 def _servers_by_broker(cluster: Cluster) -> dict[int, set[_Server]]:
-    if not is_zookeeper_mode(cluster).is_true:
+    if not needs_ensemble(cluster):
         return {}
     servers = defaultdict(set)
-    for node in brokers(cluster):
+    for node in zookeeper_brokers(cluster):
         listed, _ = addresses.servers(setting_text(node, "zookeeper.connect"))
         for address in listed:
             servers[broker_id(node)].add(_listed_server(node, address))

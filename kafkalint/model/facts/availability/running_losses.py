@@ -28,7 +28,7 @@ from kafkalint.model.facts.health.running_cluster import (
     is_following,
     is_lagging,
 )
-from kafkalint.model.facts.nodes import broker_id, brokers, controllers
+from kafkalint.model.facts.nodes import broker_id, brokers, controllers, is_kraft
 from kafkalint.model.facts.racks import rack, spreads_itself
 from kafkalint.model.facts.topics import min_isr, unclean_election
 
@@ -435,7 +435,12 @@ def _unreported_quorum(cluster: Cluster, lost: frozenset[int]) -> Value[bool]:
 
 def _may_have_kraft_quorum(cluster: Cluster) -> bool:
     """Return whether a cluster that reported no quorum may still have one."""
-    if any("zookeeper.connect" in node.settings for node in cluster.nodes):
+    if migration.migrating_brokers(cluster):
+        return False  # The voters that they list have been counted.
+    # The controllers of a migration have zookeeper.connect too, and a KRaft broker may keep it.
+    has_kraft_brokers = any(is_kraft(node).is_true for node in brokers(cluster))
+    lists_zookeeper = any("zookeeper.connect" in node.settings for node in cluster.nodes)
+    if lists_zookeeper and not has_kraft_brokers:
         return False
     if cluster.running is None:
         return True
