@@ -23,8 +23,10 @@ from kafkalint.model.addresses import (
 )
 from kafkalint.model.addresses import voters as parse_voters
 from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.listeners.container_ports import host_name
 from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.migration import migration_phase
 from kafkalint.model.facts.nodes import (
     anchors_of,
     brokers,
@@ -64,6 +66,8 @@ def quorum(cluster: Cluster) -> Quorum | None:
         return None
     if cluster.running is not None and cluster.running.has_quorum:
         return _running_quorum(cluster, cluster.running)
+    if migrating := _weak_migration_quorum(cluster):
+        return migrating
     if cluster.layout.voters.is_known:
         return _build_quorum(cluster, cluster.layout.quorum_kind, cluster.layout.voters)
     if is_operated(cluster):
@@ -74,6 +78,16 @@ def quorum(cluster: Cluster) -> Quorum | None:
     if uses_zookeeper.is_false:
         return _kraft_quorum(cluster)
     return None
+
+
+def _weak_migration_quorum(cluster: Cluster) -> Quorum | None:
+    """Return the controllers if they elect the leaders beside ZooKeeper, and tolerate no loss."""
+    if migration_phase(cluster).or_else(None) not in ("hybrid", "dual-write"):
+        return None
+    voters = _operated_controllers(cluster) if is_operated(cluster) else _kraft_quorum(cluster)
+    if voters is None or quorum_continues(voters.size.or_else(0), lost=1):
+        return None
+    return voters
 
 
 def _build_quorum(
@@ -107,7 +121,10 @@ def _operated_quorum(cluster: Cluster) -> Quorum | None:
         return _build_quorum(
             cluster, "zookeeper", process_count(ensemble), anchor=ensemble[0].anchor
         )
+    return _operated_controllers(cluster)
 
+
+def _operated_controllers(cluster: Cluster) -> Quorum | None:
     members = controllers(cluster)
     if not members:
         return None
