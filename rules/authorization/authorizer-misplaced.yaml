@@ -14,7 +14,13 @@ why: >-
   its metadata mode.
 fix:
   summary: Use the authorizer for the node's version and mode
-  short: Use `{node.suitable_authorizer}`, with the nodes in `super.users`
+  short:
+    - when: &needs-migration is_known(node.cannot_start_with_zookeeper) && node.cannot_start_with_zookeeper
+      text: Migrate to KRaft on Kafka 3.9 first, which switches to `StandardAuthorizer`
+    - Use `{node.suitable_authorizer}`, with the nodes in `super.users`
+  stages:
+    - when: *needs-migration
+      text: Stay on Kafka 3.9 and migrate to KRaft. Each broker switches to StandardAuthorizer with its mode.
   set:
     authorizer.class.name: "{node.suitable_authorizer}"
   effect: restart
@@ -58,7 +64,11 @@ ko:
   why: 인가자가 해당 Kafka 버전에 없거나 메타데이터 모드를 지원하지 않으면 노드가 시작되지 않습니다.
   fix:
     summary: 노드의 버전과 모드에 맞는 인가자를 사용합니다
-    short: 노드를 `super.users`에 넣고 `{node.suitable_authorizer}` 클래스를 사용합니다
+    short:
+      - 먼저 Kafka 3.9에서 KRaft로 마이그레이션하면서 `StandardAuthorizer`로 전환합니다
+      - 노드를 `super.users`에 넣고 `{node.suitable_authorizer}` 클래스를 사용합니다
+    stages:
+      - Kafka 3.9를 유지한 채 KRaft로 마이그레이션합니다. 각 브로커는 모드를 바꿀 때 StandardAuthorizer로 전환합니다.
     note: &ko-brokers 브로커의 주체가 super.users에 없으면 노드가 브로커를 거부합니다.
   problems:
     class-removed:

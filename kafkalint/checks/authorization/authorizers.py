@@ -57,6 +57,8 @@ def authorizer_placement(node: Node) -> Problems:
     removed_in = _AUTHORIZER_REMOVED_IN.get(class_name)
     if removed_in and versions.at_least(node.version, removed_in).is_true:
         yield Problem("class-removed", setting.origins, authorizer=short_name, version=removed_in)
+    elif versions.at_least(node.version, "4.0").is_true:
+        return  # It has one mode. `zookeeper-mode-deprecated` reports the settings of the other.
     elif class_name == STANDARD and not is_kraft(node).need():
         yield Problem("wrong-mode", setting.origins, authorizer=short_name, mode="ZooKeeper")
     elif class_name in (ACL, SIMPLE) and is_kraft(node).need():

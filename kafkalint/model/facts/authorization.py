@@ -285,7 +285,7 @@ def _first_username(modules: tuple[LoginModule, ...]) -> str:
 @fact
 def suitable_authorizer(node: Node) -> Value[str]:
     """Return the class of Kafka's own authorizer for the node's mode and version."""
-    if is_kraft(node).need():
+    if versions.at_least(node.version, "4.0").is_true or is_kraft(node).need():
         return known(STANDARD, node.anchor)
     if versions.at_least(node.version, "2.4").is_false:
         return known(SIMPLE, node.anchor)
