@@ -9,6 +9,8 @@ They repeat the user's paths and options, so that they can be pasted. The first 
 4. `fix`, if it has an edit for a reported finding.
 5. For another finding that fails the run, `fix --new` if that resolves it, or else `explain RULE`.
 6. `fix --select monitoring`, if the files have no alerts.
+
+After it, a finding about the Kafka release or ZooKeeper adds `upgrade`.
 """
 
 from __future__ import annotations
@@ -38,12 +40,20 @@ from kafkalint.fixes import editability
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.health.running_cluster import has_outage
 from kafkalint.model.facts.nodes import has_one_broker
+from kafkalint.model.facts.upgrade import has_upgrade_steps
 from kafkalint.reporters import NextCommand, readiness
 from kafkalint.reporters.notices import grouped_notices, split_commands
 from kafkalint.workspace import disk
 
 _PLAN_DIRECTORY = "kafka-plan"
+_SNAPSHOT_FILE = "kafka-snapshot.json"
 _MONITORING: RequirementId = "monitoring"
+_UPGRADE_RULES = (
+    "kafka-version-unsupported",
+    "kafka-version-vulnerable",
+    "zookeeper-mode-deprecated",
+    "zk-migration-left-on",
+)
 
 
 @dataclass(frozen=True)
@@ -92,8 +102,9 @@ class Run:
 
 
 def next_commands(run: Run) -> tuple[NextCommand, ...]:
-    """Return the ways to correct what was assumed, if they apply, and the next step."""
-    commands = (_for_development(run), _for_declaring_clusters(run), *_next_step(run))
+    """Return the ways to correct what was assumed, if they apply, the next step and the upgrade."""
+    assumptions = (_for_development(run), _for_declaring_clusters(run))
+    commands = (*assumptions, *_next_step(run), *_for_upgrade(run))
     return tuple(command for command in commands if command is not None)
 
 
@@ -148,6 +159,26 @@ def _for_declaring_clusters(run: Run) -> NextCommand | None:
     if len(production) > 1 and any(environment.is_fallback for environment in production):
         return NextCommand(phrase("next.init"), "kafkalint init")
     return None
+
+
+def _for_upgrade(run: Run) -> Iterator[NextCommand]:
+    """Yield `upgrade`. It does not connect, so a running cluster needs a snapshot first."""
+    shown = (finding for finding in run.report.active if _is_shown(run, finding))
+    outdated = (finding.cluster for finding in shown if finding.rule.id in _UPGRADE_RULES)
+    if run.is_piped or run.report.has_base or not any(map(has_upgrade_steps, outdated)):
+        return
+    if run.report.is_fleet:
+        return  # The report of one cluster offers it.
+
+    invocation = run.invocation
+    if run.files is None:
+        saved = invocation.options.get("--from-snapshot") or invocation.options.get("--snapshot")
+        if not saved:
+            saved = (_SNAPSHOT_FILE,)
+            command = f"{invocation.command_line('live')} --snapshot {_SNAPSHOT_FILE}"
+            yield NextCommand(phrase("next.snapshot"), command)
+        invocation = invocation.with_arguments().with_option("--from-snapshot", *saved)
+    yield NextCommand(phrase("next.upgrade"), invocation.command_line("upgrade"))
 
 
 def _is_working_directory(path: str) -> bool:

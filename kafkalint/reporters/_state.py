@@ -18,6 +18,8 @@ from kafkalint.model.facts.health.running_cluster import (
     has_state,
     leads_too_many,
 )
+from kafkalint.model.facts.migration import is_migrating, migration_phase
+from kafkalint.model.facts.nodes import brokers, is_kraft, kafka_nodes
 from kafkalint.reporters.localization import listed, localize, say
 
 _FULL_PERCENT = 85  # as in the rule disk-nearly-full
@@ -47,6 +49,24 @@ def rows(cluster: Cluster) -> Iterator[tuple[str, Status | None, str]]:
         elif reason:
             text = say("unknown.with-reason", reason=reason)
         yield title, status, text or say("status.unknown")
+    yield from _migration_row(cluster)
+
+
+def _migration_row(cluster: Cluster) -> Iterator[tuple[str, Status | None, str]]:
+    """Yield the phase of a migration that is under way, and how many brokers are done."""
+    phase = migration_phase(cluster)
+    members = brokers(cluster)
+    if phase.is_unknown and any(is_migrating(node).is_true for node in kafka_nodes(cluster)):
+        reason = say("unknown.with-reason", reason=localize(phase.reason))
+        yield say("state.migration"), Status.UNKNOWN, reason
+    elif phase.or_else(None) == "controllers-waiting":
+        done = sum(is_migrating(node).is_true for node in members)
+        text = say("state.brokers-migrating", phase=phase.data, done=done, total=len(members))
+        yield say("state.migration"), None, text
+    elif phase.or_else(None) in ("hybrid", "dual-write", "conflict"):
+        done = sum(is_kraft(node).is_true for node in members)
+        text = say("state.brokers-in-kraft", phase=phase.data, done=done, total=len(members))
+        yield say("state.migration"), Status.NOT_MET if phase.data == "conflict" else None, text
 
 
 def _summaries(state: State, from_brokers: bool) -> Iterator[tuple[str, str, _Summary]]:

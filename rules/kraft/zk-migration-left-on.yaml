@@ -13,15 +13,13 @@ why: >-
   Until the migration is finalized, the controllers also write every change to ZooKeeper. The
   cluster still depends on ZooKeeper and cannot be upgraded to Kafka 4.0.
 fix:
-  summary: Finalize the migration, after which you cannot return to ZooKeeper
-  stages:
-    - >-
-      When the controller has logged that the metadata migration is complete, restart the brokers in
-      KRaft mode, one at a time, without their ZooKeeper settings.
-    - >-
-      After some days without problems, remove zookeeper.metadata.migration.enable and
-      zookeeper.connect from the controllers, and restart them one at a time.
-    - Shut down ZooKeeper.
+  summary:
+    - when: is_known(cluster.migration_phase) && cluster.migration_phase == "dual-write"
+      text: Finalize the migration, after which you cannot return to ZooKeeper
+    - when: is_known(cluster.migration_phase) && cluster.migration_phase == "kraft"
+      text: Remove `zookeeper.metadata.migration.enable`, which is left over from the migration
+    - Finalize the migration only when all brokers run in KRaft mode
+  note: "`kafkalint upgrade` shows the remaining steps, what blocks them, and the next edit."
 ko:
   title: ZooKeeper 마이그레이션이 아직 활성화되어 있습니다
   message: "{node.name}에 zookeeper.metadata.migration.enable=true가 설정되어 있습니다."
@@ -29,11 +27,11 @@ ko:
     마이그레이션을 완료할 때까지 컨트롤러는 모든 변경을 ZooKeeper에도 기록합니다. 클러스터가 계속 ZooKeeper에 의존하며
     Kafka 4.0으로 업그레이드할 수 없습니다.
   fix:
-    summary: 마이그레이션을 완료합니다. 완료한 뒤에는 ZooKeeper로 되돌릴 수 없습니다
-    stages:
-      - 컨트롤러 로그에 메타데이터 마이그레이션 완료가 기록되면, ZooKeeper 설정을 빼고 브로커를 한 대씩 KRaft 모드로 재시작합니다.
-      - 며칠간 문제가 없으면 컨트롤러에서 zookeeper.metadata.migration.enable과 zookeeper.connect를 제거하고 한 대씩 재시작합니다.
-      - ZooKeeper를 종료합니다.
+    summary:
+      - 마이그레이션을 확정합니다. 확정한 뒤에는 ZooKeeper로 되돌릴 수 없습니다
+      - 마이그레이션 후 남은 `zookeeper.metadata.migration.enable` 설정을 제거합니다
+      - 모든 브로커가 KRaft 모드로 실행된 뒤에만 마이그레이션을 확정합니다
+    note: "`kafkalint upgrade` 명령으로 남은 단계와 차단 요인, 다음 수정 내용을 볼 수 있습니다."
 examples:
   - bad: controller.properties
     text: |

@@ -14,6 +14,8 @@ peers: [prowler/kafka_cluster_uses_latest_version]
 why: Vulnerabilities and bugs that lose data stay unfixed in versions that are out of support.
 fix:
   summary:
+    - when: phase == "dual-write"
+      text: Finalize the migration to KRaft first, and then upgrade
     - when: step == "other-chart"
       text: Move to Strimzi or another maintained chart, because Bitnami's public one is frozen
     - when: step == "other-image" && cluster.has_zookeeper_brokers
@@ -49,6 +51,8 @@ fix:
       text: Set `spec.kafka.version` to {target}
     - when: cluster.platform == "cfk"
       text: Upgrade to {product} {target}, after upgrading the operator to a release that supports it
+    - when: phase == "unknown" && !cluster.has_zookeeper_brokers && at_least(release, '3.4')
+      text: Upgrade to {product} {target}, once any migration from ZooKeeper is finalized
     - when: product != "Kafka"
       text: Upgrade to {product} {target}
     - when: cluster.has_zookeeper_brokers && at_least(release, '3.9')
@@ -66,18 +70,16 @@ fix:
     - &defects
       when: size(defects) > 1
       text: The present release can {defects}.
-    - when: cluster.has_kraft_nodes
-      text: When all nodes run the new version, raise metadata.version with `kafka-features.sh upgrade`.
-    - when: target != "" && cluster.has_zookeeper_brokers && !at_least(release, '3.9')
+    - &steps
+      when: cluster.has_upgrade_steps
       text: >-
-        Upgrade to {cluster.version_names["3.9"]} first, and then migrate from ZooKeeper to KRaft.
-        Keep inter.broker.protocol.version at the old version until all brokers are upgraded, and
-        then raise it.
+        `kafkalint upgrade` shows the remaining steps, what blocks them, and the next edit.
   platforms:
     msk terraform:
       summary: Set `kafka_version` to a version that MSK supports ({cluster.offered_versions})
       note: &msk-note
         - *defects
+        - *steps
         - "`aws kafka get-compatible-kafka-versions` lists the versions that this cluster can be upgraded to."
     msk cloudformation:
       summary: Set `KafkaVersion` to a version that MSK supports ({cluster.offered_versions})
@@ -88,14 +90,11 @@ fix:
     strimzi:
       note:
         - *defects
-        - when: step == "operator-in-turns"
-          text: Before each operator upgrade, move to a Kafka version that both operator releases support.
+        - *steps
         - when: needs_conversion
           text: >-
             Before Strimzi 1.0, convert the manifests to v1, and run `v1-api-conversion.sh
             convert-resource --all-namespaces` and `v1-api-conversion.sh crd-upgrade` on 0.49 to 0.51.
-        - when: cluster.has_kraft_nodes
-          text: Raise spec.kafka.metadataVersion when all nodes run the new version.
 problems:
   power-loss-bug:
     title: Kafka release can lose data after a power loss
@@ -119,6 +118,7 @@ ko:
   why: 지원이 끝난 버전에서는 취약점과 데이터 유실 버그가 수정되지 않습니다.
   fix:
     summary:
+      - 먼저 KRaft 마이그레이션을 확정한 뒤 업그레이드합니다
       - Bitnami의 공개 차트는 더 이상 갱신되지 않으므로 Strimzi나 유지보수되는 다른 차트로 이전합니다
       - KRaft로 마이그레이션하고 `apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다
       - "`apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다"
@@ -134,6 +134,7 @@ ko:
       - Strimzi가 {operator} 미만이면 먼저 업그레이드한 뒤 `spec.kafka.version`을 {target} 버전으로 올립니다
       - "`spec.kafka.version`을 {target} 버전으로 올립니다"
       - 오퍼레이터를 {product} {target} 지원 릴리스로 먼저 올린 뒤 그 버전으로 업그레이드합니다
+      - ZooKeeper 마이그레이션 중이라면 먼저 확정한 뒤 {product} {target} 버전으로 업그레이드합니다
       - "{product} {target} 버전으로 업그레이드합니다"
       - KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
       - Kafka 3.9로 업그레이드하고 KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
@@ -141,16 +142,13 @@ ko:
       - Kafka {target} 버전으로 업그레이드합니다
     note:
       - &ko-defects "현재 릴리스의 알려진 문제는 다음과 같습니다: {defects}."
-      - 모든 노드가 새 버전으로 실행되면 `kafka-features.sh upgrade`로 metadata.version을 올립니다.
-      - >-
-        먼저 {cluster.version_names["3.9"]} 버전으로 업그레이드한 뒤 ZooKeeper에서 KRaft로 마이그레이션합니다.
-        inter.broker.protocol.version은 기존 버전으로 두었다가 모든 브로커가 업그레이드되면
-        올립니다.
+      - &ko-steps "`kafkalint upgrade` 명령으로 남은 단계와 차단 요인, 다음 수정 내용을 볼 수 있습니다."
     platforms:
       msk terraform:
         summary: "`kafka_version`을 MSK가 지원하는 버전({cluster.offered_versions})으로 설정합니다"
         note: &ko-msk-note
           - *ko-defects
+          - *ko-steps
           - 이 클러스터에서 업그레이드할 수 있는 버전은 `aws kafka get-compatible-kafka-versions`로 확인합니다.
       msk cloudformation:
         summary: "`KafkaVersion`을 MSK가 지원하는 버전({cluster.offered_versions})으로 설정합니다"
@@ -161,11 +159,10 @@ ko:
       strimzi:
         note:
           - *ko-defects
-          - 오퍼레이터를 올리기 전에 두 오퍼레이터 릴리스가 모두 지원하는 Kafka 버전으로 옮깁니다.
+          - *ko-steps
           - >-
             Strimzi 1.0으로 올리기 전에 0.49~0.51에서 매니페스트를 v1로 변환하고 `v1-api-conversion.sh convert-resource
             --all-namespaces`와 `v1-api-conversion.sh crd-upgrade`를 실행합니다.
-          - 모든 노드가 새 버전으로 실행되면 spec.kafka.metadataVersion을 올립니다.
   problems:
     power-loss-bug:
       title: 전원 장애 후 데이터가 유실될 수 있는 릴리스입니다

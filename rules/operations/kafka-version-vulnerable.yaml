@@ -12,6 +12,8 @@ references:
 why: Attackers can use published vulnerabilities to stop a broker or to read data without permission.
 fix:
   summary:
+    - when: phase == "dual-write"
+      text: Finalize the migration to KRaft first, and then upgrade
     - when: step == "other-chart"
       text: Move to Strimzi or another maintained chart, because Bitnami's public one is frozen
     - when: step == "other-image" && cluster.has_zookeeper_brokers
@@ -47,6 +49,8 @@ fix:
       text: Set `spec.kafka.version` to {target}
     - when: cluster.platform == "cfk"
       text: Upgrade to {product} {target}, after upgrading the operator to a release that supports it
+    - when: phase == "unknown" && !cluster.has_zookeeper_brokers && at_least(release, '3.4')
+      text: Upgrade to {product} {target}, once any migration from ZooKeeper is finalized
     - when: product != "Kafka"
       text: Upgrade to {product} {target}
     - when: cluster.has_zookeeper_brokers && at_least(release, '3.9')
@@ -64,12 +68,15 @@ fix:
     - &defects
       when: size(defects) > 1
       text: The present release can {defects}.
+    - &steps
+      when: cluster.has_upgrade_steps
+      text: >-
+        `kafkalint upgrade` shows the remaining steps, what blocks them, and the next edit.
   platforms:
     strimzi:
       note:
         - *defects
-        - when: step == "operator-in-turns"
-          text: Before each operator upgrade, move to a Kafka version that both operator releases support.
+        - *steps
         - when: needs_conversion
           text: >-
             Before Strimzi 1.0, convert the manifests to v1, and run `v1-api-conversion.sh
@@ -88,6 +95,7 @@ ko:
   title: 알려진 취약점이 있는 Kafka 릴리스입니다
   fix:
     summary:
+      - 먼저 KRaft 마이그레이션을 확정한 뒤 업그레이드합니다
       - Bitnami의 공개 차트는 더 이상 갱신되지 않으므로 Strimzi나 유지보수되는 다른 차트로 이전합니다
       - KRaft로 마이그레이션하고 `apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다
       - "`apache/kafka`처럼 유지보수되는 이미지로 이전합니다. 현재 이미지는 단종되었습니다"
@@ -103,6 +111,7 @@ ko:
       - Strimzi가 {operator} 미만이면 먼저 업그레이드한 뒤 `spec.kafka.version`을 {target} 버전으로 올립니다
       - "`spec.kafka.version`을 {target} 버전으로 올립니다"
       - 오퍼레이터를 {product} {target} 지원 릴리스로 먼저 올린 뒤 그 버전으로 업그레이드합니다
+      - ZooKeeper 마이그레이션 중이라면 먼저 확정한 뒤 {product} {target} 버전으로 업그레이드합니다
       - "{product} {target} 버전으로 업그레이드합니다"
       - KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
       - Kafka 3.9로 업그레이드하고 KRaft로 마이그레이션한 뒤 Kafka {target} 버전으로 업그레이드합니다
@@ -110,11 +119,12 @@ ko:
       - Kafka {target} 버전으로 업그레이드합니다
     note:
       - &ko-defects "현재 릴리스의 알려진 문제는 다음과 같습니다: {defects}."
+      - &ko-steps "`kafkalint upgrade` 명령으로 남은 단계와 차단 요인, 다음 수정 내용을 볼 수 있습니다."
     platforms:
       strimzi:
         note:
           - *ko-defects
-          - 오퍼레이터를 올리기 전에 두 오퍼레이터 릴리스가 모두 지원하는 Kafka 버전으로 옮깁니다.
+          - *ko-steps
           - >-
             Strimzi 1.0으로 올리기 전에 0.49~0.51에서 매니페스트를 v1로 변환하고 `v1-api-conversion.sh convert-resource
             --all-namespaces`와 `v1-api-conversion.sh crd-upgrade`를 실행합니다.

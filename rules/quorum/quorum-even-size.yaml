@@ -20,6 +20,8 @@ why: >-
 fix:
   summary: Run three or five voters
   stages:
+    - when: quorum.kind != "zookeeper" && cluster.needs_zookeeper
+      text: Finalize the migration from ZooKeeper first. `kafkalint upgrade` shows its steps.
     - when: quorum.kind != "zookeeper"
       text: >-
         Check that no controller advertises localhost, because a dynamic quorum stores that
@@ -60,6 +62,7 @@ ko:
   fix:
     summary: 투표자를 3개 또는 5개로 운영합니다
     stages:
+      - 먼저 ZooKeeper 마이그레이션을 확정합니다. 절차는 `kafkalint upgrade` 명령으로 볼 수 있습니다.
       - >-
         동적 쿼럼은 주소를 저장하므로 localhost를 광고하는 컨트롤러가 없어야 합니다. 그다음 kraft.version을 확인합니다:
       - >-

@@ -30,6 +30,8 @@ problems:
         # For a new cluster only, on every node
         controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
       stages:
+        - when: cluster.needs_zookeeper
+          text: Finalize the migration from ZooKeeper first. `kafkalint upgrade` shows its steps.
         - >-
           Check advertised.listeners of every node, or listeners for what it omits. If a node
           advertises localhost to other nodes, restart it with an address that their hosts can
@@ -209,6 +211,7 @@ ko:
             가용 영역 3곳에서 컨트롤러 3대를 실행합니다. 운영 중인 클러스터에 컨트롤러를 추가하려면
             동적 쿼럼이 필요합니다.
         stages:
+          - 먼저 ZooKeeper 마이그레이션을 확정합니다. 절차는 `kafkalint upgrade` 명령으로 볼 수 있습니다.
           - >-
             모든 노드의 advertised.listeners를 확인하고, 거기에 없는 리스너는 listeners에서 확인합니다.
             다른 노드에 localhost를 광고하는 노드는 다른 호스트에서 접근할 수 있는 주소로 재시작합니다. 동적 쿼럼은 컨트롤러의

@@ -59,6 +59,8 @@ problems:
       Kafka {since} or later, not {version}.
     fix:
       summary:
+        - when: cluster.needs_zookeeper && at_least(since, '4.0')
+          text: Remove `{item}`, or finish migrating to KRaft and then upgrade to Kafka {since} or later
         - when: operator != ""
           text: Remove `{item}`, or upgrade to Strimzi {operator} and then to Kafka {target}
         - when: target != ""
@@ -106,6 +108,7 @@ ko:
         버전인 {invalid_setting.node.name}에 적용되지 않습니다.
       fix:
         summary:
+          - "`{item}` 설정을 제거하거나 KRaft 마이그레이션을 마친 뒤 Kafka {since} 이상으로 업그레이드합니다"
           - "`{item}` 설정을 제거하거나 Strimzi {operator}, Kafka {target} 순서로 업그레이드합니다"
           - "`{item}` 설정을 제거하거나 {product} {target} 버전으로 업그레이드합니다"
           - "`{item}` 설정을 제거하거나 더 새로운 Kafka가 있는 차트, 오퍼레이터 또는 이미지로 이전합니다"

@@ -19,45 +19,17 @@ why: |
   configuration.
 fix:
   summary: Migrate the cluster to KRaft
-  stages:
-    - >-
-      Run {cluster.version_names["3.9"]} on all brokers with the previous
-      inter.broker.protocol.version, then set it to 3.9.
-    - >-
-      Start three new KRaft controllers with the same cluster ID and zookeeper.metadata.migration.enable=true.
-    - >-
-      Enable the migration on the brokers, restart one at a time, and wait until the controller
-      logs that the migration is complete.
-    - >-
-      Restart the brokers one at a time in KRaft mode, without their ZooKeeper settings.
-    - >-
-      Take the controllers out of migration mode. After this, you cannot roll back to ZooKeeper.
   platforms:
     cfk:
       stages:
         - Create a KRaftController, and let a KRaftMigrationJob run the migration.
         - Finalize the job once the cluster works in dual-write mode. After this, you cannot roll back.
-    msk:
-      stages:
-        - Create a cluster in KRaft mode, unless MSK offers a migration for your version.
-        - Copy the topics and offsets with MSK Replicator or MirrorMaker 2, then move the clients.
     bitnami-kafka <31: Upgrade the chart to 31, which has Kafka 3.9, and then migrate to KRaft
-    strimzi <0.45:
-      summary: Upgrade to Strimzi 0.45, the last release that supports ZooKeeper, and migrate to KRaft
-      stages:
-        - Upgrade the operator and Kafka in turns, through versions that both support.
-        - On Strimzi 0.45, run kafkalint again for the steps of the migration.
-    strimzi:
-      summary: Migrate to KRaft with Strimzi 0.45, the last release that supports ZooKeeper
-      stages:
-        - >-
-          Move the brokers to a KafkaNodePool named kafka, and add a pool of controllers.
-        - >-
-          Set the annotation strimzi.io/kraft to migration, and wait for the state KRaftPostMigration.
-        - >-
-          Set the annotation to enabled, then remove spec.zookeeper. After this, you cannot
-          roll back.
-  note: If you do not need the data, create a new KRaft cluster instead.
+    strimzi <0.45: Upgrade to Strimzi 0.45, the last release that supports ZooKeeper, and migrate to KRaft
+    strimzi: Migrate to KRaft with Strimzi 0.45, the last release that supports ZooKeeper
+  note:
+    - "`kafkalint upgrade` shows the remaining steps, what blocks them, and the next edit."
+    - If you do not need the data, create a new KRaft cluster instead.
 ko:
   title: 브로커가 Kafka 4.0에서 지원하지 않는 ZooKeeper를 사용합니다
   message: Kafka 4.0에서 제거된 ZooKeeper 모드로 실행됩니다.
@@ -66,35 +38,17 @@ ko:
     ZooKeeper 설정으로 시작하지 못합니다.
   fix:
     summary: 클러스터를 KRaft로 마이그레이션합니다
-    stages:
-      - >-
-        기존 inter.broker.protocol.version을 유지한 채 모든 브로커를 {cluster.version_names["3.9"]} 버전으로 실행한 뒤 이 값을 3.9로 바꿉니다.
-      - 같은 클러스터 ID와 zookeeper.metadata.migration.enable=true로 새 KRaft 컨트롤러 3대를 시작합니다.
-      - 브로커에서도 마이그레이션을 켜고 한 대씩 재시작한 뒤 컨트롤러 로그에 완료가 기록될 때까지 기다립니다.
-      - ZooKeeper 설정을 빼고 브로커를 한 대씩 KRaft 모드로 재시작합니다.
-      - 컨트롤러의 마이그레이션 모드를 끕니다. 이후에는 ZooKeeper로 되돌릴 수 없습니다.
     platforms:
       cfk:
         stages:
           - KRaftController를 만들고 KRaftMigrationJob으로 마이그레이션을 실행합니다.
           - 이중 쓰기 모드에서 정상 동작을 확인한 뒤 작업을 확정합니다. 이후에는 되돌릴 수 없습니다.
-      msk:
-        stages:
-          - MSK가 해당 버전의 마이그레이션을 제공하지 않으면 KRaft 모드 클러스터를 만듭니다.
-          - MSK Replicator나 MirrorMaker 2로 토픽과 오프셋을 복사한 뒤 클라이언트를 옮깁니다.
       bitnami-kafka <31: Kafka 3.9가 포함된 차트 31로 업그레이드한 뒤 KRaft로 마이그레이션합니다
-      strimzi <0.45:
-        summary: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45로 업그레이드한 뒤 KRaft로 마이그레이션합니다
-        stages:
-          - 양쪽이 모두 지원하는 버전을 거쳐 오퍼레이터와 Kafka를 번갈아 업그레이드합니다.
-          - Strimzi 0.45에서 kafkalint를 다시 실행해 마이그레이션 단계를 확인합니다.
-      strimzi:
-        summary: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45에서 KRaft로 마이그레이션합니다
-        stages:
-          - 브로커를 kafka라는 이름의 KafkaNodePool로 옮기고 컨트롤러 풀을 추가합니다.
-          - strimzi.io/kraft 어노테이션을 migration으로 설정하고 KRaftPostMigration 상태를 기다립니다.
-          - 어노테이션을 enabled로 바꾼 뒤 spec.zookeeper를 제거합니다. 이후에는 되돌릴 수 없습니다.
-    note: 데이터가 필요 없다면 새 KRaft 클러스터를 만드십시오.
+      strimzi <0.45: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45로 업그레이드한 뒤 KRaft로 마이그레이션합니다
+      strimzi: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45에서 KRaft로 마이그레이션합니다
+    note:
+      - "`kafkalint upgrade` 명령으로 남은 단계와 차단 요인, 다음 수정 내용을 볼 수 있습니다."
+      - 데이터가 필요 없다면 새 KRaft 클러스터를 만드십시오.
 examples:
   - bad: server.properties
     text: |

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import re
+import shlex
+from pathlib import Path
+
 import pytest
-from invocation import audit_files
+from invocation import audit_files, run_cli
 
 from kafkalint.engine.findings import Finding
 from kafkalint.model.facts.authorization import ACL, STANDARD
+from kafkalint.readers.live.snapshot import Broker, Config, Snapshot, to_json
 
 pytestmark = pytest.mark.usefixtures("tree")
 
@@ -113,7 +118,9 @@ spec:
 """
 
 
-@pytest.mark.parametrize(("brokers", "voters", "status"), [(3, 3, "met"), (2, 3, "not-met")])
+@pytest.mark.parametrize(
+    ("brokers", "voters", "status"), [(3, 3, "met"), (2, 3, "not-met"), (3, 1, "not-met")]
+)
 def test_strimzi_counts_brokers_and_controllers_apart(
     brokers: int, voters: int, status: str
 ) -> None:
@@ -122,3 +129,81 @@ def test_strimzi_counts_brokers_and_controllers_apart(
     [cluster] = report.kafka_clusters
     assert report.checklist_of(cluster)["quorum"].status.value == status
     assert not [finding for finding in report.findings if finding.rule.id in COMPARING_RULES]
+
+
+def release_fix(files: dict[str, str]) -> str:
+    report = audit_files(files, select=("kafka-version-unsupported",), kafka_version="3.9")
+    [finding] = report.findings
+    return finding.fix
+
+
+@pytest.mark.parametrize(
+    ("controller", "advice"),
+    [
+        (CONTROLLER, "Finalize the migration to KRaft first"),
+        (FINALIZED, r"Upgrade to Kafka [\d.]+\. "),
+        ({}, r"Upgrade to Kafka [\d.]+, once any migration"),
+    ],
+    ids=["dual write", "finalized", "controllers not shown"],
+)
+def test_kafka_4_is_advised_only_after_finalizing(controller: Settings, advice: str) -> None:
+    assert re.match(advice, release_fix(properties(KRAFT_BROKER, controller=controller)))
+
+
+def test_removed_authorizer_is_not_its_own_fix() -> None:
+    files = properties(ZOOKEEPER_BROKER, controller={})
+    [finding] = audit_files(files, select=("authorizer-misplaced",), kafka_version="4.2").findings
+    assert "migrate to KRaft" in finding.fix
+    assert "AclAuthorizer" not in finding.fix
+
+
+def offered_upgrade(report: str) -> list[str]:
+    """Return the arguments of the `upgrade` command with which a text report ends."""
+    [command] = re.findall(r"kafkalint (upgrade .*)", report)
+    return shlex.split(command)
+
+
+MSK = """\
+resource "aws_msk_cluster" "this" {
+  cluster_name           = "orders"
+  kafka_version          = "2.8.1"
+  number_of_broker_nodes = 3
+}
+"""
+
+
+@pytest.mark.parametrize("files", [properties(ZOOKEEPER_BROKER), {"main.tf": MSK}])
+def test_offered_upgrade_runs(files: dict[str, str]) -> None:
+    report = run_cli("check", ".", "--env", "production", files=files).stdout
+    assert "BLOCKED" in run_cli(*offered_upgrade(report)).stdout
+
+
+@pytest.mark.parametrize(
+    ("settings", "row"),
+    [
+        ([KRAFT_BROKER, ZOOKEEPER_BROKER], "phase hybrid; brokers in KRaft mode: 1 of 2"),
+        (
+            [ZOOKEEPER_BROKER, {"zookeeper.connect": "zk-1:2181"}],
+            "phase controllers-waiting; brokers in migration mode: 1 of 2",
+        ),
+        ([KRAFT_BROKER, {"zookeeper.connect": "zk-1:2181"}], "phase conflict"),
+        ([{"zookeeper.connect": "zk-1:2181"}], ""),
+    ],
+)
+def test_live_shows_the_phase(settings: list[Settings], row: str) -> None:
+    brokers = []
+    for number, texts in enumerate(settings, 1):
+        configs = {key: Config(text, "STATIC_BROKER_CONFIG") for key, text in texts.items()}
+        brokers.append(Broker(number, f"kafka-{number}", 9092, None, False, configs))
+    Path("snapshot.json").write_bytes(to_json(Snapshot(complete=True, brokers=tuple(brokers))))
+
+    report = run_cli("live", "--from-snapshot", "snapshot.json").stdout
+
+    assert row in report
+    assert (" Migration " in report) == bool(row)
+
+
+def test_setting_of_kafka_4_waits_for_the_migration() -> None:
+    files = properties(KRAFT_BROKER | {"group.streams.max.size": "100"})
+    [finding] = audit_files(files, select=("key-not-in-version",), kafka_version="3.9").findings
+    assert "finish migrating to KRaft" in finding.fix

@@ -176,8 +176,8 @@ def test_all_steps_are_only_shown_for_selected_rules(cli: Cli, broker: Path) -> 
 
     (line,) = (line for line in short.splitlines() if "zookeeper-mode-deprecated" in line)
     assert line.endswith("Brokers use ZooKeeper, which Kafka 4.0 does not support")
-    assert "1. Run Kafka 3.9" not in short
-    assert "1. Run Kafka 3.9" in steps
+    assert "kafkalint upgrade" not in short
+    assert "kafkalint upgrade" in steps
 
 
 def test_diff_marks_a_last_line_without_a_break(cli: Cli, broker: Path) -> None:

@@ -81,6 +81,8 @@ def follow_suggestions(arguments: str, supply: Supply) -> list[str]:
             supply(output)
         offered = [match["arguments"] for match in NEXT_COMMAND.finditer(output)]
         offered = [command for command in offered if "--env development" not in command]
+        # It is no step towards readiness.
+        offered = [command for command in offered if not command.startswith("upgrade ")]
         if not offered or arguments.startswith("explain "):
             return followed
         arguments = offered[0]

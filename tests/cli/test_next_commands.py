@@ -23,7 +23,7 @@ NEXT_COMMAND = re.compile(r"^\S.*[:?]\n?  +(kafkalint .*|.* kafkalint check -)$"
 COMPOSE = """\
 services:
   kafka:
-    image: apache/kafka:4.1.0
+    image: apache/kafka:4.4.0
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -391,7 +391,11 @@ TWO_GUESSES = {"msk/main.tf": MSK, "notes/server.properties": TRAILING_COMMENT}
 @pytest.mark.slow
 def test_several_guesses_offer_init_whose_file_says_how_to_drop_a_cluster(tree: Tree) -> None:
     tree(TWO_GUESSES)
-    assert offered_commands("check") == ["kafkalint init", "kafkalint check msk"]
+    assert offered_commands("check") == [
+        "kafkalint init",
+        "kafkalint check msk",
+        "kafkalint upgrade",
+    ]
 
     output_of("init")
     file = Path(".kafkalint.yaml")

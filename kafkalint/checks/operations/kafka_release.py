@@ -18,6 +18,7 @@ from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import fact, managed
 from kafkalint.model.facts.listeners.container_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.migration import migration_phase
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.offered_versions import (
     can_upgrade_to_kafka_4,
@@ -80,6 +81,7 @@ def _problem(code: str, nodes: Sequence[Node], defects: Sequence[Defect]) -> Pro
         defects=descriptions,
         first_defect=descriptions[0] if descriptions else NO_REASON,
         step=upgrade.step,
+        phase=migration_phase(oldest.cluster).or_else(None) or "unknown",
         product=upgrade.product,
         target=upgrade.version,
         operator=upgrade.operator,
@@ -183,6 +185,8 @@ def _upgraded_image(cluster: Cluster, tag: str) -> Value[str]:
     image = first.container.image if first.container else None
     if not tag or image is None or not image.reference.is_known:
         return absent(cluster.anchor)
+    if migration_phase(cluster).or_else(None) != "kraft":
+        return absent(cluster.anchor)  # A controller of Kafka 4 stops writing to ZooKeeper.
     reference = image.reference.need()
     if not all(_can_upgrade_from(node, reference) for node in cluster.nodes):
         return absent(cluster.anchor)

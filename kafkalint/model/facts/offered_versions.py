@@ -155,7 +155,7 @@ def offered_versions(cluster: Cluster) -> tuple[str, ...]:
         minors = tuple(minor for minor in minors if minor in platform.versions)
     is_kraft_version = "kraft" in managed.managed_settings(cluster).release.or_else("")
     releases = tuple(platforms.msk_release(minor, is_kraft_version) for minor in minors)
-    # A version upgrade cannot move a cluster from ZooKeeper to KRaft.
+    # Moving from ZooKeeper to KRaft is a migration, and so a step of its own.
     same_mode = tuple(release for release in releases if ("kraft" in release) == is_kraft_version)
     return same_mode or releases
 
