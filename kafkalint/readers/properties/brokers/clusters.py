@@ -28,6 +28,7 @@ from kafkalint.interpreters.server_files.file_grouping import (
 from kafkalint.interpreters.server_files.host_files import (
     HostFiles,
 )
+from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY
 from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.ansible.playbooks import installing_playbook
 from kafkalint.readers.interface import Reading, SourceFile
@@ -67,7 +68,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     host = HostFiles(workspace)
     roles = RoleServices(workspace, host)
     groups = _with_earlier_voters_joined(_with_templates_joined(file_grouping.grouped(members)))
-    for group in _with_unresolved_joined(groups):
+    for group in _with_unresolved_joined(_with_migrating_controllers_joined(groups)):
         if len(group) > MAX_NODES:
             message = phrase("limit.first-nodes-of-cluster", limit=MAX_NODES)
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
@@ -172,6 +173,32 @@ def _is_grown_from(later: Sequence[BrokerFile], earlier: Sequence[BrokerFile]) -
         return False
     is_numbered = mask_numbers(earlier[0].path) == mask_numbers(later[0].path)
     return is_numbered or (len(later) > 1 and earlier[0].is_sibling(later[0]))
+
+
+def _with_migrating_controllers_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
+    """Add controllers in migration mode to the only brokers of their ZooKeeper, whatever the ID."""
+    migrating = [group for group in groups if all(map(_is_migrating_controller, group))]
+    kept = [group for group in groups if group not in migrating]
+    broker_groups = [group for group in kept if not any(map(_is_controller, group))]
+    for controllers in migrating:
+        zookeeper = controllers[0].zookeeper
+        matches = [
+            group for group in broker_groups if any(file.zookeeper == zookeeper for file in group)
+        ]
+        has_alternative = sum(group[0].zookeeper == zookeeper for group in migrating) > 1
+        if zookeeper and len(matches) == 1 and not has_alternative:
+            matches[0].extend(controllers)
+        else:
+            kept.append(controllers)
+    return kept
+
+
+def _is_controller(member: BrokerFile) -> bool:
+    return "controller" in member.file.text("process.roles")
+
+
+def _is_migrating_controller(member: BrokerFile) -> bool:
+    return _is_controller(member) and member.file.text(MIGRATION_KEY).lower() == "true"
 
 
 def _with_unresolved_joined(groups: list[list[BrokerFile]]) -> list[list[BrokerFile]]:
