@@ -12,9 +12,10 @@ from kafkalint.core import shell_words
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.graphs import connected_components
 from kafkalint.core.hosts import is_local, is_loopback, is_same_host
-from kafkalint.core.notices import Notice
+from kafkalint.core.notices import NO_CLUSTER, Notice
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase
 from kafkalint.core.regex import regex
+from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.interpreters.jinja.ansible_files import is_inventory, is_server_template
 from kafkalint.interpreters.jinja.ansible_projects import Projects
@@ -225,7 +226,7 @@ def _started_servers(site: Site) -> tuple[list[_HostedServer], list[_HostedServe
 
 
 def _left_out(
-    site: Site, servers: Iterable[_HostedServer], groups: Iterable[list[_HostedServer]]
+    site: Site, servers: Iterable[_HostedServer], groups: Sequence[list[_HostedServer]]
 ) -> Reading:
     """Report the files that are no node on any host, and keep them from other readers."""
     reading = Reading()
@@ -236,6 +237,10 @@ def _left_out(
             reason = phrase("ansible.only-formatted", inventory=site.inventory.path)
         elif file.other_products:
             reason = phrase("input.unmatched-zookeeper")
+        elif all(_needs_no_zookeeper(used) for group in groups for _, used in group):
+            # A finalized migration leaves the role behind, which hides no part of the cluster.
+            cause = phrase("ansible.zookeeper-unused", inventory=site.inventory.path)
+            reason = because(NO_CLUSTER, cause)
         elif unread := site.inventory.hosts.keys() - _host_names(site, ()).keys():
             reason = phrase("ansible.unread-address", host=min(unread))
         else:
@@ -244,6 +249,11 @@ def _left_out(
         if not path.endswith((".yml", ".yaml")):  # Other readers need the file of a task.
             reading.undeployed.add(path)
     return reading
+
+
+def _needs_no_zookeeper(file: PropertyFile) -> bool:
+    is_kraft = bool(file.text("process.roles"))
+    return is_kraft and "zookeeper.connect" not in file.settings and not file.is_open
 
 
 def _rendered_files(site: Site) -> Iterator[tuple[str, list[PropertyFile]]]:
