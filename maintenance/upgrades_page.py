@@ -12,11 +12,12 @@ from kafkalint.knowledge.version_boundaries import artifacts
 _INTRODUCTION = """\
 <!-- Generated: python maintenance/upgrades_page.py > docs/reference/upgrades.md -->
 
-# Upgrades
+# Version steps in pull requests
 
 kafkalint reports these version steps when it checks [a change](changes.md). Any other change of the
 major version of a chart, module, operator or image has the effect `unchecked`: it is listed, and
-fails no check. The rows for Apache Kafka also apply to the Kafka in an image, chart or operator."""
+fails no check. The rows for Apache Kafka also apply to the Kafka in an image, chart or operator.
+To plan the way from ZooKeeper, see [Upgrading to Kafka 4](../guides/kafka-4.md)."""
 
 
 def _paragraphs() -> Iterator[str]:

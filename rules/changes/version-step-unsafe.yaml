@@ -10,13 +10,11 @@ references:
   - https://strimzi.io/docs/operators/latest/deploying
 why: Nodes cannot use the existing metadata, so they fail to start or the operator rejects the change.
 fix:
-  summary: >-
-    In separate changes, upgrade to Kafka 3.9 (Confluent 7.9), migrate to KRaft, finalize the
-    migration, upgrade to Kafka 4, and raise the metadata version. Finalizing rules out a return to
-    ZooKeeper, and the last step a return to Kafka 3.
-  short: >-
-    In separate changes, upgrade to Kafka 3.9, migrate to KRaft (irreversible), and upgrade to Kafka
-    4
+  summary: Apply the steps that `kafkalint upgrade` lists for the deployed files, one in each change.
+  short:
+    - when: transition.due_step != ""
+      text: "First deploy the step that is due: {transition.due_step}. `kafkalint upgrade` lists all steps."
+    - Apply the steps that `kafkalint upgrade` lists, one in each change
 problems:
   zookeeper-dropped:
     title: New release cannot run a ZooKeeper cluster
@@ -26,13 +24,54 @@ problems:
     title: Switch to KRaft skips the migration
     message: The brokers switch from ZooKeeper to KRaft without migrating their metadata.
     outcome: fails to switch to KRaft
-    fix:
-      summary: >-
-        In separate changes, add controllers in migration mode with the same cluster ID, enable the
-        migration on the brokers, restart the brokers in KRaft mode once the metadata is copied, and
-        take the controllers out of migration mode. The last step cannot be undone.
-      short: >-
-        First copy the metadata with controllers in migration mode, then switch the brokers to KRaft
+  migration-unfinished:
+    title: Kafka 4 is installed before the migration is finalized
+    message: A node gets Kafka 4, but the migration from ZooKeeper is not finalized.
+    why: >-
+      Kafka 4 cannot take part in a migration. Its controllers start, but silently stop writing to
+      ZooKeeper, which is the way back.
+    outcome: abandons the migration to KRaft
+  finalized-early:
+    title: Migration is finalized too early
+    message: Controllers leave migration mode before all brokers run in KRaft mode.
+    why: Such controllers reject the brokers that still use ZooKeeper, and cannot resume the migration.
+    outcome: locks out the brokers that use ZooKeeper
+  kraft-final:
+    title: KRaft cluster cannot return to ZooKeeper
+    message: The change returns to ZooKeeper or to migration mode, but the cluster runs only on KRaft.
+    why: ZooKeeper lacks the current metadata, and nothing copies it back.
+    outcome: fails to return to ZooKeeper
+    fix: Keep the nodes in KRaft mode, without migration mode.
+  phases-conflict:
+    title: Nodes are in conflicting phases of the migration
+    message: Brokers that use ZooKeeper meet KRaft nodes, but not all of them are in migration mode.
+    why: >-
+      They form two clusters. Controllers that first start outside migration mode can never take over
+      from ZooKeeper.
+    outcome: splits the cluster between ZooKeeper and KRaft
+    fix: >-
+      Keep `zookeeper.metadata.migration.enable=true` on every controller, and on every ZooKeeper
+      broker beside a KRaft broker.
+  zookeeper-removed:
+    title: ZooKeeper is removed during the migration
+    message: ZooKeeper is removed while nodes are in migration mode.
+    why: Until the migration is finalized, the controllers write to ZooKeeper, and a rollback needs it.
+    outcome: removes the ZooKeeper that the migration needs
+    fix: Keep ZooKeeper until the migration is finalized. `kafkalint upgrade` lists the steps.
+  old-protocol:
+    title: Protocol version is too old for the migration
+    message: The brokers migrate with an inter.broker.protocol.version that is older than their release.
+    why: The controllers reject brokers whose protocol version differs from their metadata version.
+    outcome: fails to register the brokers with the controllers
+    fix: First raise `inter.broker.protocol.version` to the brokers' release, which cannot be undone.
+  phase-unknown:
+    title: Step depends on an unknown state of the migration
+    severity: {production: low, test: low, development: low}
+    effect: unchecked
+    message: "Whether a migration from ZooKeeper permits this step is unknown: {reason}."
+    why: A step that comes too early in a migration can stop brokers or lose metadata.
+    outcome: "review this: whether a migration from ZooKeeper permits this step is unknown ({reason})"
+    fix: If the cluster ever used ZooKeeper, check its phase with `kafkalint live`.
   operator-unsupported:
     title: Operator rejects the version step
     message: The Strimzi operator does not support this release of Kafka {version}.
@@ -91,13 +130,6 @@ problems:
     message: The cluster uses ZooKeeper, but Strimzi {after} runs only KRaft clusters with node pools.
     why: The operator applies no further change to the cluster, and can no longer migrate it.
     outcome: stops the reconciliation of a ZooKeeper cluster
-    fix:
-      summary: >-
-        On Strimzi 0.45, move the brokers to a KafkaNodePool named kafka, add a controller pool, and
-        set strimzi.io/kraft to migration. In the state KRaftPostMigration, set it to enabled, which
-        cannot be undone. Then upgrade the operator.
-      short: >-
-        On Strimzi 0.45, migrate to node pools and KRaft (irreversible), then upgrade the operator
   api-not-converted:
     title: Operator upgrade skips the conversion to API v1
     message: Strimzi {after} no longer serves v1beta2, and the cluster's resources are not yet converted to v1.
@@ -142,11 +174,6 @@ problems:
     message: The ZooKeeper cluster changes from {before} to the KRaft version {after}.
     why: MSK does not support this step on an existing cluster, so the deployment fails.
     outcome: fails to upgrade to {after}
-    fix:
-      summary: >-
-        In separate changes, upgrade to 3.9.x, migrate to 3.9.x.kraft, and upgrade to Kafka 4. None
-        of these steps can be undone.
-      short: In separate, irreversible changes, move to `3.9.x`, to `3.9.x.kraft`, and to Kafka 4
   msk-kraft-final:
     title: MSK cluster cannot return to ZooKeeper
     message: The KRaft cluster changes from {before} to the ZooKeeper version {after}.
@@ -192,10 +219,10 @@ ko:
   title: 실행 중인 클러스터에 적용할 수 없는 버전 변경입니다
   why: 노드가 기존 메타데이터를 사용할 수 없어 시작에 실패하거나 오퍼레이터가 변경을 거부합니다.
   fix:
-    summary: >-
-      Kafka 3.9(Confluent 7.9) 업그레이드, KRaft 마이그레이션, 마이그레이션 확정, Kafka 4 업그레이드, 메타데이터 버전 상향을 차례로 나누어
-      적용합니다. 확정 후에는 ZooKeeper로, 마지막 단계 후에는 Kafka 3으로 돌아갈 수 없습니다.
-    short: Kafka 3.9 업그레이드, KRaft 마이그레이션(되돌릴 수 없음), Kafka 4 업그레이드를 따로 진행합니다
+    summary: 배포된 파일에 대해 `kafkalint upgrade`가 안내하는 단계를 변경마다 하나씩 적용합니다.
+    short:
+      - "먼저 다음 단계를 배포합니다: {transition.due_step}. 전체 단계는 `kafkalint upgrade`로 확인합니다."
+      - "`kafkalint upgrade`가 안내하는 단계를 변경마다 하나씩 적용합니다"
   problems:
     zookeeper-dropped:
       title: 새 릴리스는 ZooKeeper 클러스터를 실행할 수 없습니다
@@ -205,11 +232,46 @@ ko:
       title: 마이그레이션 없이 KRaft로 전환합니다
       message: 브로커가 메타데이터 마이그레이션 없이 ZooKeeper에서 KRaft로 전환됩니다.
       outcome: KRaft 전환 실패
-      fix:
-        summary: >-
-          같은 클러스터 ID의 마이그레이션 모드 컨트롤러 추가, 브로커의 마이그레이션 활성화, 메타데이터 복사 후 브로커의 KRaft 모드 재시작, 컨트롤러의 마이그레이션
-          모드 해제를 차례로 나누어 적용합니다. 마지막 단계는 되돌릴 수 없습니다.
-        short: 먼저 마이그레이션 모드의 컨트롤러로 메타데이터를 복사한 뒤 브로커를 KRaft로 전환합니다
+    migration-unfinished:
+      title: 마이그레이션을 확정하기 전에 Kafka 4를 설치합니다
+      message: ZooKeeper 마이그레이션이 확정되지 않았는데 노드에 Kafka 4가 설치됩니다.
+      why: Kafka 4는 마이그레이션에 참여할 수 없습니다. 컨트롤러는 시작되지만 롤백에 필요한 ZooKeeper 쓰기를 오류 없이 중단합니다.
+      outcome: KRaft 마이그레이션 중단
+    finalized-early:
+      title: 마이그레이션을 너무 일찍 확정합니다
+      message: 모든 브로커가 KRaft 모드로 실행되기 전에 컨트롤러의 마이그레이션 모드가 해제됩니다.
+      why: 이 컨트롤러는 아직 ZooKeeper를 사용하는 브로커를 거부하며 마이그레이션을 재개할 수 없습니다.
+      outcome: ZooKeeper를 사용하는 브로커 거부
+    kraft-final:
+      title: KRaft 클러스터는 ZooKeeper로 돌아갈 수 없습니다
+      message: KRaft로만 실행되는 클러스터를 ZooKeeper 또는 마이그레이션 모드로 되돌립니다.
+      why: ZooKeeper에는 현재 메타데이터가 없으며 다시 복사할 방법도 없습니다.
+      outcome: ZooKeeper 복귀 실패
+      fix: 노드를 마이그레이션 모드 없이 KRaft 모드로 유지합니다.
+    phases-conflict:
+      title: 노드의 마이그레이션 단계가 서로 충돌합니다
+      message: ZooKeeper를 사용하는 브로커와 KRaft 노드가 함께 있지만 일부가 마이그레이션 모드가 아닙니다.
+      why: 노드가 두 클러스터로 나뉩니다. 마이그레이션 모드 없이 처음 시작한 컨트롤러는 ZooKeeper를 대체할 수 없습니다.
+      outcome: ZooKeeper와 KRaft로 클러스터 분리
+      fix: 모든 컨트롤러와, KRaft 브로커와 함께 실행되는 모든 ZooKeeper 브로커에 `zookeeper.metadata.migration.enable=true`를 유지합니다.
+    zookeeper-removed:
+      title: 마이그레이션 중에 ZooKeeper를 제거합니다
+      message: 노드가 마이그레이션 모드인데 ZooKeeper가 제거됩니다.
+      why: 마이그레이션을 확정할 때까지 컨트롤러가 ZooKeeper에 쓰며 롤백에도 ZooKeeper가 필요합니다.
+      outcome: 마이그레이션에 필요한 ZooKeeper 제거
+      fix: 마이그레이션을 확정할 때까지 ZooKeeper를 유지합니다. 단계는 `kafkalint upgrade`로 확인합니다.
+    old-protocol:
+      title: 프로토콜 버전이 마이그레이션하기에는 너무 낮습니다
+      message: 브로커가 릴리스보다 낮은 inter.broker.protocol.version으로 마이그레이션합니다.
+      why: 컨트롤러는 프로토콜 버전이 자신의 메타데이터 버전과 다른 브로커를 거부합니다.
+      outcome: 컨트롤러에 브로커 등록 실패
+      fix: 먼저 `inter.broker.protocol.version`을 브로커의 릴리스로 올립니다. 올린 버전은 되돌릴 수 없습니다.
+    phase-unknown:
+      title: 마이그레이션 상태를 알 수 없어 변경을 검사하지 못했습니다
+      message: "ZooKeeper 마이그레이션 상태에서 이 변경이 가능한지 알 수 없습니다: {reason}."
+      why: 마이그레이션 단계를 너무 일찍 적용하면 브로커가 중지되거나 메타데이터가 유실될 수 있습니다.
+      outcome: "검토 필요: ZooKeeper 마이그레이션 상태에서 이 변경이 가능한지 알 수 없음({reason})"
+      fix: 클러스터가 ZooKeeper를 사용한 적이 있다면 `kafkalint live`로 단계를 확인합니다.
     operator-unsupported:
       title: 오퍼레이터가 버전 변경을 거부합니다
       message: Strimzi 오퍼레이터가 이 Kafka {version} 릴리스를 지원하지 않습니다.
@@ -261,11 +323,6 @@ ko:
       message: 클러스터가 ZooKeeper를 사용하지만 Strimzi {after} 버전은 노드 풀이 있는 KRaft 클러스터만 실행합니다.
       why: 오퍼레이터가 클러스터에 변경을 적용하지 않으며 마이그레이션도 할 수 없습니다.
       outcome: ZooKeeper 클러스터 조정 중단
-      fix:
-        summary: >-
-          Strimzi 0.45에서 브로커를 kafka라는 KafkaNodePool로 옮기고 컨트롤러 풀을 추가한 뒤 strimzi.io/kraft를 migration으로
-          설정합니다. KRaftPostMigration 상태에서 enabled로 바꾸며, 이는 되돌릴 수 없습니다. 그다음 오퍼레이터를 업그레이드합니다.
-        short: Strimzi 0.45에서 노드 풀과 KRaft로 옮긴 뒤(되돌릴 수 없음) 오퍼레이터를 업그레이드합니다
     api-not-converted:
       title: API v1 변환 없이 오퍼레이터를 업그레이드합니다
       message: Strimzi {after} 버전은 v1beta2를 제공하지 않지만 클러스터의 리소스가 아직 v1으로 변환되지 않았습니다.
@@ -303,9 +360,6 @@ ko:
       message: ZooKeeper 클러스터가 {before}에서 KRaft용 {after} 버전으로 바뀝니다.
       why: MSK가 기존 클러스터에서 이 변경을 지원하지 않아 배포가 실패합니다.
       outcome: "{after} 업그레이드 실패"
-      fix:
-        summary: 3.9.x 업그레이드, 3.9.x.kraft 마이그레이션, Kafka 4 업그레이드를 차례로 나누어 적용합니다. 어느 단계도 되돌릴 수 없습니다.
-        short: "`3.9.x`, `3.9.x.kraft`, Kafka 4 순서로 따로 변경합니다. 각 변경은 되돌릴 수 없습니다"
     msk-kraft-final:
       title: MSK 클러스터는 ZooKeeper로 돌아갈 수 없습니다
       message: KRaft 클러스터가 {before}에서 ZooKeeper용 {after} 버전으로 바뀝니다.
@@ -371,6 +425,197 @@ examples:
         log.dirs=/data
         # finding: migration-skipped
         process.roles=broker
+  - bad: compose.yml
+    name: Kafka 4 in dual write
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_NODE_ID: 1
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
+          controller:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_PROCESS_ROLES: controller
+              KAFKA_NODE_ID: 101
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: CONTROLLER://:9093
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE: "true"
+      compose.yml: |
+        services:
+          kafka:
+            # finding: migration-unfinished
+            image: apache/kafka:4.1.0
+            environment:
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_NODE_ID: 1
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
+          controller:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_PROCESS_ROLES: controller
+              KAFKA_NODE_ID: 101
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: CONTROLLER://:9093
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE: "true"
+  - bad: kafka.yaml
+    name: finalizing a rollback
+    files:
+      before/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, annotations: {strimzi.io/kraft: rollback}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+          zookeeper: {replicas: 3}
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        # finding: finalized-early
+        metadata: {name: orders, annotations: {strimzi.io/kraft: enabled}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+          zookeeper: {replicas: 3}
+  - bad: kafka.yaml
+    name: a rollback after finalizing
+    files:
+      before/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, annotations: {strimzi.io/kraft: enabled}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+          zookeeper: {replicas: 3}
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        # finding: kraft-final
+        metadata: {name: orders, annotations: {strimzi.io/kraft: rollback}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+          zookeeper: {replicas: 3}
+  - bad: compose.yml
+    name: a controller outside migration mode
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_BROKER_ID: 1
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+      compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_BROKER_ID: 1
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_ZOOKEEPER_METADATA_MIGRATION_ENABLE: "true"
+          # finding: phases-conflict
+          controller:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_PROCESS_ROLES: controller
+              KAFKA_NODE_ID: 101
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: CONTROLLER://:9093
+  - bad: kafka.yaml
+    name: no ZooKeeper in dual write
+    files:
+      before/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, annotations: {strimzi.io/kraft: migration}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+          zookeeper: {replicas: 3}
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        # finding: zookeeper-removed
+        metadata: {name: orders, annotations: {strimzi.io/kraft: migration}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+  - bad: kafka.yaml
+    name: a migration with a pinned protocol
+    files:
+      before/kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, annotations: {strimzi.io/kraft: disabled}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+            version: 3.9.0
+            config: {inter.broker.protocol.version: "3.8"}
+          zookeeper: {replicas: 3}
+      kafka.yaml: |
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: Kafka
+        metadata: {name: orders, annotations: {strimzi.io/kraft: migration}}
+        spec:
+          kafka:
+            listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+            replicas: 3
+            version: 3.9.0
+            # finding: old-protocol
+            config: {inter.broker.protocol.version: "3.8"}
+          zookeeper: {replicas: 3}
+  - bad: compose.yml
+    name: controllers in other files
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:3.9.1
+            environment:
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_NODE_ID: 1
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
+      compose.yml: |
+        services:
+          kafka:
+            # finding: phase-unknown
+            # finding: old-clients
+            image: apache/kafka:4.1.0
+            environment:
+              KAFKA_PROCESS_ROLES: broker
+              KAFKA_NODE_ID: 1
+              KAFKA_CONTROLLER_QUORUM_VOTERS: 101@controller.example.com:9093
+              KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+              KAFKA_LISTENERS: PLAINTEXT://kafka.example.com:9092
   - bad: kafka.yaml
     name: a version that the API never served
     files:
@@ -493,9 +738,9 @@ examples:
       kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
         kind: Kafka
+        # finding: migration-finalized
         metadata: {name: orders, annotations: {strimzi.io/kraft: enabled}}
         spec:
-          # finding: migration-finalized
           kafka:
             listeners: [{name: tls, port: 9093, type: internal, tls: true, authentication: {type: tls}}]
             replicas: 3

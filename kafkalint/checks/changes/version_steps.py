@@ -4,15 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.changes.migration_gates import (
+    GATES,
+    Gate,
+    finalizing_edits,
+    runs_with_zookeeper,
+)
 from kafkalint.checks.changes.provisioning import Update, updates
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs
 from kafkalint.checks.kubernetes.strimzi_validation import unsupported_version
 from kafkalint.checks.settings.keys import missing_in_version, written_settings
 from kafkalint.checks.settings.validity import is_harmless_leftover, is_of_minor_importance
 from kafkalint.core.problems import Effect
-from kafkalint.core.values import Origin, Value, absent, any_of, known
+from kafkalint.core.values import Origin, Value, absent, known
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions.settings import definition
 from kafkalint.knowledge.strimzi_operator import api_removed_in
@@ -25,12 +32,7 @@ from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.storage.volumes import may_equal
 from kafkalint.model.facts.upgrade import format_version, sets_format_version
 from kafkalint.model.kubernetes.resources import HelmRelease
-from kafkalint.model.kubernetes.strimzi import (
-    KRAFT,
-    MIGRATION_MODES,
-    OperatedResource,
-    annotated_mode,
-)
+from kafkalint.model.kubernetes.strimzi import OperatedResource
 from kafkalint.model.provisioning import REFERENCE
 
 
@@ -221,38 +223,23 @@ def _reverts_unsupported_version(transition: Transition) -> bool:
     return any(is_older(new.version, old.version) for old, new in working_pairs(transition))
 
 
-def _is_migrating(cluster: Cluster) -> Value[bool]:
-    if kafka := strimzi_kafka(cluster):
-        return known(annotated_mode(kafka.manifest, KRAFT) in MIGRATION_MODES)
-    values = (node.settings.get("zookeeper.metadata.migration.enable") for node in cluster.nodes)
-    return any_of(value.map(lambda text: text.lower() == "true") for value in values if value)
+def _refused_by(gate: Gate, step: Step) -> Iterator[_Match]:
+    is_refused = gate(step.transition)
+    if is_refused.is_true:
+        yield _Match(is_refused.origins)
 
 
-def _lacks_zookeeper(node: Node) -> bool:
-    kafka = strimzi_kafka(node.cluster)
-    is_dropped = kafka is not None and kafka.operator.needs_node_pools
-    return is_dropped or versions.at_least(node.version, "4.0").or_else(False)
-
-
-def _runs_with_zookeeper(node: Node) -> bool:
-    return not is_kraft(node).or_else(True) and not _lacks_zookeeper(node)
-
-
-def _unmigrated(step: Step) -> Iterator[_Match]:
-    if not _is_migrating(step.transition.base).or_else(True):
-        for old, new in step.nodes:
-            if _runs_with_zookeeper(old) and is_kraft(new).or_else(False):
-                yield _Match(is_kraft(new).origins)
+def _undecided_gate(step: Step) -> Iterator[_Match]:
+    for gate in GATES.values():
+        is_refused = gate(step.transition)
+        if is_refused.is_unknown:
+            yield _Match(is_refused.origins, {"reason": is_refused.reason})
+            return
 
 
 def _migration_ends(step: Step) -> Iterator[_Match]:
-    transition = step.transition
-    if (
-        _is_migrating(transition.base).or_else(False)
-        and not _is_migrating(transition.head).or_else(True)
-        and all(is_kraft(new).or_else(False) for _, new in working_pairs(transition))
-    ):
-        yield _Match((transition.anchor,))
+    if edits := finalizing_edits(step.transition):
+        yield _Match(edits)
 
 
 def _is_early_kraft(step: Step) -> bool:
@@ -373,8 +360,9 @@ def _when(holds: Callable[[Step], bool]) -> Callable[[Step], Iterable[_Match]]:
 
 CONDITIONS: Mapping[str, Callable[[Step], Iterable[_Match]]] = {
     "always": lambda _: [_Match()],
-    "zookeeper": _when(lambda step: any(_runs_with_zookeeper(old) for old, _ in step.nodes)),
-    "unmigrated": _unmigrated,
+    "zookeeper": _when(lambda step: any(runs_with_zookeeper(old) for old, _ in step.nodes)),
+    **{name: partial(_refused_by, gate) for name, gate in GATES.items()},
+    "phase-unknown": _undecided_gate,
     "early-kraft": _when(_is_early_kraft),
     "release-below-format": _release_below_format,
     "format-lowered": lambda step: _format_change(step, rises=False),
