@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from kafkalint.assembly.join import with_version
 from kafkalint.core.values import Origin, Value, unknown
-from kafkalint.engine import evaluation
+from kafkalint.engine.evaluation import Evaluation, evaluate
 from kafkalint.engine.findings import Finding
-from kafkalint.engine.report import Report
+from kafkalint.engine.report import Report, UndecidedRule
 from kafkalint.engine.rules import catalogue
 from kafkalint.engine.rules.problem_type import Severity
 from kafkalint.knowledge import versions
@@ -73,32 +73,38 @@ def forecast(report: Report, cluster: Cluster, steps: Sequence[UpgradeStep]) -> 
             findings.append(StepFinding(finding.subjects[0]["step"], finding))
     undecided = [check for check in today.undecided if check.rule.id == PRECONDITIONS]
 
-    reported = {_position(item.finding.origin) for item in findings}
-    seen = {key for finding in today.findings for key in _keys(finding)}
-    undecided_today = {(check.rule.id, check.reason) for check in today.undecided}
     step_ids = [step.id for step in steps]
+    reported = {_position(item.finding.origin) for item in findings}
+    earlier = [today]
     for step_id, variant in _variants(cluster, step_ids):
         later = _evaluate(report, variant, _ABOUT_VERSIONS)
-        for finding in later.findings:
-            if _keys(finding) <= seen or _position(finding.origin) in reported:
-                continue
-            seen |= _keys(finding)
-            findings.append(StepFinding(_resolving_step(finding, step_id, step_ids), finding))
-        for check in later.undecided:
-            if (check.rule.id, check.reason) not in undecided_today:
-                undecided.append(check)
+        for finding in _new_findings(later, earlier):
+            if _position(finding.origin) not in reported:
+                findings.append(StepFinding(_resolving_step(finding, step_id, step_ids), finding))
+        undecided += _newly_undecided(later, today)
+        earlier.append(later)
 
     redacted = [item._replace(finding=report.hide_finding(item.finding)) for item in findings]
     values: list[Value[object]] = [unknown(check.reason, *check.locations) for check in undecided]
     return Forecast(redacted, [*values, *_unresolved_settings(cluster)])
 
 
-def _evaluate(report: Report, cluster: Cluster, rule_ids: Sequence[str]) -> evaluation.Evaluation:
+def _new_findings(later: Evaluation, earlier: Sequence[Evaluation]) -> list[Finding]:
+    seen: set[tuple[str, str, Origin]] = set()
+    for results in earlier:
+        seen.update(*map(_keys, results.findings))
+    return [finding for finding in later.findings if not _keys(finding) <= seen]
+
+
+def _newly_undecided(later: Evaluation, today: Evaluation) -> list[UndecidedRule]:
+    seen = {(check.rule.id, check.reason) for check in today.undecided}
+    return [check for check in later.undecided if (check.rule.id, check.reason) not in seen]
+
+
+def _evaluate(report: Report, cluster: Cluster, rule_ids: Sequence[str]) -> Evaluation:
     rules = [rule for rule in catalogue.built_in() if rule.id in rule_ids]
     # A setting that stops a node does so in every environment.
-    results = evaluation.evaluate(
-        [cluster], rules, "production", is_in_repository=report.is_in_repository
-    )
+    results = evaluate([cluster], rules, "production", is_in_repository=report.is_in_repository)
     report.notices.extend(notice.sanitized(report.hide) for notice in results.notices)
     return results
 

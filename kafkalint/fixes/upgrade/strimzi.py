@@ -78,15 +78,21 @@ def _turn(cluster: Cluster, kafka: DescribedKafka, goal: str) -> Iterator[Edit]:
     if certain and versions.is_later(certain[-1], than=present):
         yield _pinned_release(cluster, kafka, certain[-1])
     elif later_operator:
-        if kafka.kafka.get("version").is_absent:  # The new operator would upgrade Kafka too.
-            yield _pinned_release(cluster, kafka, present)
-        if versions.is_later(later_operator, than=_LAST_WITH_V1BETA2) and operator.is_before("1.0"):
-            yield Edit(phrase("upgrade-edit.convert-resources"))
-        yield Edit(phrase("upgrade-edit.operator", operator=later_operator), operator.pins)
+        yield from _operator_turn(cluster, kafka, later_operator, present)
     elif offered and versions.release_numbers(offered[-1]) > versions.release_numbers(present):
         yield _pinned_release(cluster, kafka, offered[-1])
     else:
         yield Edit(phrase("upgrade-edit.operator-unpinned", release=goal), operator.pins)
+
+
+def _operator_turn(
+    cluster: Cluster, kafka: DescribedKafka, operator: str, present: str
+) -> Iterator[Edit]:
+    if kafka.kafka.get("version").is_absent:  # The new operator would upgrade Kafka too.
+        yield _pinned_release(cluster, kafka, present)
+    if versions.is_later(operator, than=_LAST_WITH_V1BETA2) and kafka.operator.is_before("1.0"):
+        yield Edit(phrase("upgrade-edit.convert-resources"))
+    yield Edit(phrase("upgrade-edit.operator", operator=operator), kafka.operator.pins)
 
 
 def _newest_operator(kafka: DescribedKafka, present: str) -> str:

@@ -6,6 +6,7 @@ Source: https://kafka.apache.org/39/operations/kraft/#zookeeper-to-kraft-migrati
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import filterfalse
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, unknown
@@ -125,25 +126,22 @@ def _strimzi_phase(kafka: DescribedKafka) -> Value[Phase]:
 
 def _phase_with_zookeeper_brokers(cluster: Cluster) -> Value[Phase]:
     members = zookeeper_brokers(cluster)
-    has_kraft_brokers = len(members) < len(serving_brokers(cluster))
-    broker_flags = [is_migrating(node) for node in members]
     # A running cluster's controllers are read only on request, and its brokers suffice here.
-    read = [node for node in controllers(cluster) if not _is_unread(node)]
-    controller_flags = [is_migrating(node) for node in read]
-    flags = [*broker_flags, *controller_flags]
+    read = list(filterfalse(_is_unread, controllers(cluster)))
+    flags = list(map(is_migrating, (*members, *read)))
     for flag in flags:
         flag.need()
 
-    outsiders = [node for node in read if is_migrating(node).is_false]
-    if has_kraft_brokers:
-        outsiders += [node for node in members if is_migrating(node).is_false]
+    has_kraft_brokers = len(members) < len(serving_brokers(cluster))
+    needing_flag = [*read, *members] if has_kraft_brokers else read
+    outsiders = [node for node in needing_flag if is_migrating(node).is_false]
     if outsiders and is_operated(cluster):
         return unknown(phrase("migration.set-by-platform"), *anchors_of(outsiders))
     if outsiders:
         return known("conflict", *anchors_of(outsiders))
 
     enabled = all_origins(flag for flag in flags if flag.is_true)
-    if all_of(broker_flags).is_true:
+    if all_of(map(is_migrating, members)).is_true:
         return known("hybrid", *enabled)
     if enabled:
         return known("controllers-waiting", *enabled)
