@@ -1,7 +1,7 @@
 """The settings of new controllers, and those with which the brokers reach them.
 
-The controllers secure their listener as the brokers secure theirs between each other. They also
-connect to that listener of the brokers, until those use KRaft (KIP-866).
+The controllers secure their listener as the brokers secure theirs between each other, or else with
+a PLAIN login. They also connect to that listener of the brokers, until those use KRaft (KIP-866).
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ from kafkalint.model.facts.authorization import (
     super_users,
 )
 from kafkalint.model.facts.durability import CONTROLLER_KEYS
+from kafkalint.model.facts.encryption import uses_sasl
 from kafkalint.model.facts.listeners.resolution import (
     PROTOCOL_MAP,
     controller_listener_names,
@@ -45,7 +46,7 @@ from kafkalint.model.facts.listeners.resolution import (
 )
 from kafkalint.model.facts.migration import is_migrating, zookeeper_brokers
 from kafkalint.model.facts.nodes import broker_id, controllers
-from kafkalint.model.facts.settings import effective
+from kafkalint.model.facts.settings import effective, is_set
 
 _FIRST_ID = 3000  # as in Kafka's migration manual
 _FIRST_PORT = 9093
@@ -66,6 +67,7 @@ _COPIED_PREFIXES = (
     "delegation.token.",
     "password.encoder.",  # The controller decrypts the brokers' dynamic passwords to copy them.
 )
+_IDENTITY_PREFIXES = ("ssl.keystore.", "ssl.key.")
 _PLAIN_LOGIN = (
     "org.apache.kafka.common.security.plain.PlainLoginModule required "
     'username="<user>" password="<password>" user_<user>="<password>";'
@@ -85,15 +87,17 @@ def new_controllers(cluster: Cluster) -> Iterator[Edit]:
     settings |= _authorizer_settings(broker, settings.get("super.users", ""))
     yield settings_edit(phrase("upgrade-edit.controllers"), broker, settings)
 
-    if "<user>" in "".join(settings.values()):
+    if _needs_plain_login(broker):
         yield Edit(phrase("upgrade-edit.plain-login"))
     if authorizer(broker).or_else(""):
         yield Edit(phrase("upgrade-edit.super-users"))
     yield Edit(phrase("upgrade-edit.same-java-options"))
+    yield from _jaas_section(broker, name)
     if variable := cluster_id_variable(broker):
         yield Edit(phrase("upgrade-edit.cluster-id", variable=variable))
         return
-    command = f"kafka-storage.sh format --cluster-id {cluster_id(broker)} --config <their file>"
+    # An ID that ZooKeeper mode generated may begin with a hyphen, so it needs the equals sign.
+    command = f"kafka-storage.sh format --cluster-id={cluster_id(broker)} --config <their file>"
     yield Edit(phrase("upgrade-edit.format"), lines=[command])
 
 
@@ -118,28 +122,42 @@ def _inter_broker(broker: Node) -> Listener | None:
     return next((item for item in listeners(broker) if item.is_inter_broker.is_true), None)
 
 
+def _needs_plain_login(broker: Node) -> bool:
+    """Return whether the controllers cannot authenticate as the brokers do between each other."""
+    listener = _inter_broker(broker)
+    if listener is None:
+        return False
+    if uses_sasl(listener).is_true:
+        # SCRAM credentials are in the metadata log, which needs a quorum first.
+        return effective(broker, INTER_BROKER_MECHANISM).or_else("").startswith("SCRAM")
+    # As a new super user of the controllers, any anonymous client could change topics and ACLs.
+    is_restricted = ANONYMOUS not in super_users(broker).or_else(())
+    has_acls = bool(authorizer(broker).or_else(""))
+    return has_acls and is_restricted and requires_authentication(listener).is_false
+
+
 def _listener_settings(members: Sequence[Node], name: str) -> dict[str, str]:
     """Return the settings of the brokers' own listener, and the same for the listener `name`."""
     listener = _inter_broker(members[0])
     inter_broker = listener.name if listener else "<inter-broker listener>"
     protocol = listener.protocol.or_else("<its protocol>") if listener else "<its protocol>"
+    needs_plain = _needs_plain_login(members[0])
+    own_protocol = f"SASL_{protocol.removeprefix('SASL_')}" if needs_plain else protocol
     settings = {
         "inter.broker.listener.name": inter_broker,
-        PROTOCOL_MAP: f"{name}:{protocol},{inter_broker}:{protocol}",
+        PROTOCOL_MAP: f"{name}:{own_protocol},{inter_broker}:{protocol}",
     }
     if listener is None:
         return settings
 
     prefix = f"listener.name.{name.lower()}."
-    mechanism = effective(members[0], INTER_BROKER_MECHANISM).or_else(_AS_ON_BROKERS)
-    # SCRAM credentials are in the metadata log, which needs a quorum first.
-    needs_plain = protocol.startswith("SASL") and mechanism.startswith("SCRAM")
     for key in written_keys(members, (listener.prefix,)):
         suffix = key.removeprefix(listener.prefix)
         settings[key] = copied_value(members, key, _AS_ON_BROKERS)
         if not (needs_plain and "sasl." in suffix):
             settings[prefix + suffix] = copied_value(members, key, f"<as-for-{listener.name}>")
-    if protocol.startswith("SASL"):
+    if own_protocol.startswith("SASL"):
+        mechanism = effective(members[0], INTER_BROKER_MECHANISM).or_else(_AS_ON_BROKERS)
         settings[CONTROLLER_MECHANISM] = "PLAIN" if needs_plain else mechanism
         settings[f"{prefix}sasl.enabled.mechanisms"] = settings[CONTROLLER_MECHANISM]
     if needs_plain:
@@ -149,17 +167,31 @@ def _listener_settings(members: Sequence[Node], name: str) -> dict[str, str]:
 
 def _authorizer_settings(broker: Node, printed_users: str) -> dict[str, str]:
     """Return KRaft's authorizer, which admits only super users until it has loaded the ACLs."""
-    if authorizer(broker).or_else("") != ACL:
+    class_name = authorizer(broker).or_else("")
+    if not class_name:
         return {}
-    listener = _inter_broker(broker)
     users = [printed_users] if printed_users else []
-    is_anonymous = listener is not None and requires_authentication(listener).is_false
-    if is_anonymous and ANONYMOUS not in super_users(broker).or_else(()):
-        users.append(ANONYMOUS)
-    return {
-        AUTHORIZER_KEY: STANDARD,
-        "super.users": ";".join(users) or "<the principals of the brokers and controllers>",
-    }
+    if _needs_plain_login(broker):
+        users.append("User:<user>")
+    settings = {"super.users": ";".join(users) or "<the principals of the brokers and controllers>"}
+    if class_name == ACL:
+        settings[AUTHORIZER_KEY] = STANDARD
+    return settings
+
+
+def _jaas_section(broker: Node, name: str) -> Iterator[Edit]:
+    """Yield a reminder if the login for the listener `name` has to be in a JAAS file.
+
+    Kafka takes it from the section of that listener, or else from KafkaServer (JaasContext).
+    """
+    listener = _inter_broker(broker)
+    if listener is None or not uses_sasl(listener).is_true or _needs_plain_login(broker):
+        return
+    keys = written_keys([broker], (listener.prefix,))
+    if not any(key.endswith(".sasl.jaas.config") for key in keys):
+        yield Edit(
+            phrase("upgrade-edit.jaas-section", present=listener.name.lower(), new=name.lower())
+        )
 
 
 def joining_brokers(cluster: Cluster) -> Iterator[Edit]:
@@ -175,11 +207,26 @@ def joining_brokers(cluster: Cluster) -> Iterator[Edit]:
 
     settings = {MIGRATION_KEY: "true"}
     keys = (*QUORUM_KEYS, "controller.listener.names", CONTROLLER_MECHANISM)
-    for key in written_keys([model], (*keys, f"listener.name.{name.lower()}.")):
-        settings[key] = copied_value([model], key, _AS_ON_CONTROLLERS)
+    prefix = f"listener.name.{name.lower()}."
+    for key in written_keys([model], (*keys, prefix)):
+        suffix = key.removeprefix(prefix)
+        if suffix.startswith(_IDENTITY_PREFIXES):
+            settings[key] = _own_identity(waiting, suffix)
+        else:
+            settings[key] = copied_value([model], key, _AS_ON_CONTROLLERS)
     if protocol_map(waiting[0]).is_unknown:
         settings[PROTOCOL_MAP] = f"<its present entries>,{name}:{protocol}"
     else:
         settings[PROTOCOL_MAP] = extended_protocol_map(waiting[0], {name: protocol})
     origins = locations(waiting, "zookeeper.connect")
     yield settings_edit(phrase("upgrade-edit.on-brokers"), waiting[0], settings, origins)
+
+
+def _own_identity(members: Sequence[Node], key: str) -> str:
+    """Return a key store setting of the brokers' own listener: they keep their certificates."""
+    listener = _inter_broker(members[0])
+    if listener is None:
+        return "<as-for-the-inter-broker-listener>"
+    if is_set(members[0], listener.prefix + key):
+        key = listener.prefix + key
+    return copied_value(members, key, f"<as-for-{listener.name}>")

@@ -15,6 +15,7 @@ from kafkalint.fixes.upgrade.edit import (
     written_keys,
 )
 from kafkalint.knowledge import versions
+from kafkalint.knowledge.config_commands import ADMIN_FILE
 from kafkalint.knowledge.upgrade_steps import (
     BRIDGE_RELEASE,
     MIGRATION_KEY,
@@ -23,14 +24,19 @@ from kafkalint.knowledge.upgrade_steps import (
     StepId,
 )
 from kafkalint.model import Cluster
+from kafkalint.model.addresses import VOTERS_KEY
+from kafkalint.model.facts.authentication import can_authenticate
 from kafkalint.model.facts.authorization import ACL, AUTHORIZER_KEY, STANDARD, authorizer
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.migration import is_migrating, zookeeper_brokers
 from kafkalint.model.facts.nodes import controllers, kafka_nodes
 from kafkalint.model.facts.offered_versions import final_release, version_names
 from kafkalint.model.facts.releases import exact_release
+from kafkalint.model.facts.settings import is_set
 from kafkalint.model.facts.tool_options import admin_options
 from kafkalint.model.facts.upgrade import present_release
 
+_FIRST_TO_CONVERT_QUORUM = "4.1"
 _FIRST_WITH_ZOOKEEPER_3_5 = "2.4"
 _LAST_FOR_ZOOKEEPER_3_4 = "3.5"
 """Later brokers cannot use the ZooKeeper 3.4 of releases before 2.4 (upgrade notes of 3.5)."""
@@ -59,6 +65,8 @@ def edits(cluster: Cluster, step: StepId, target: str) -> Iterator[Edit]:
         case "release":
             yield _install(cluster, target)
         case _:
+            if _converts_quorum(cluster, target):
+                yield Edit(phrase("upgrade-edit.dynamic-quorum"))
             yield raise_metadata_version(cluster, target)
 
 
@@ -121,7 +129,23 @@ def _finalize(cluster: Cluster) -> Iterator[Edit]:
     yield Edit(phrase("upgrade-edit.retire-zookeeper"))
 
 
+def _converts_quorum(cluster: Cluster, target: str) -> bool:
+    """Return whether `--release-version` may raise kraft.version for a static quorum."""
+    if versions.is_later(_FIRST_TO_CONVERT_QUORUM, than=target):
+        return False
+    return any(is_set(node, VOTERS_KEY) for node in kafka_nodes(cluster))
+
+
 def raise_metadata_version(cluster: Cluster, minor: str) -> Edit:
     """Return the command that finalizes the upgrade to a release."""
-    command = f"kafka-features.sh {admin_options(cluster)} upgrade --release-version {minor}"
+    options = admin_options(cluster)
+    if cluster.running is None and _has_secured_listener(cluster):
+        options += f" --command-config {ADMIN_FILE}"
+    command = f"kafka-features.sh {options} upgrade --release-version {minor}"
     return Edit(phrase("upgrade-edit.features"), lines=[command])
+
+
+def _has_secured_listener(cluster: Cluster) -> bool:
+    """Return whether a tool may need client settings, which files cannot show for sure."""
+    found = (listener for node in kafka_nodes(cluster) for listener in listeners(node))
+    return any(item.is_client.is_true and can_authenticate(item).is_true for item in found)
