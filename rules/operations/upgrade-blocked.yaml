@@ -34,7 +34,7 @@ problems:
   generated-id:
     title: Broker ID is generated
     message: ZooKeeper generates the broker IDs, but a broker in migration mode needs its own in broker.id.
-    fix: Set `broker.id` on each broker to the ID in its `meta.properties`
+    fix: Set `broker.id` on each broker to the ID in its `meta.properties`, and `broker.id.generation.enable=false`
   old-protocol:
     title: Protocol is too old for the migration
     message: The protocol version is older than the release, so the controllers may have copied no metadata.
@@ -83,7 +83,7 @@ ko:
     generated-id:
       title: 브로커 ID가 자동 생성됩니다
       message: ZooKeeper가 브로커 ID를 생성하지만 마이그레이션 모드의 브로커에는 broker.id가 필요합니다.
-      fix: 각 브로커의 `broker.id`를 `meta.properties`에 있는 ID로 설정합니다
+      fix: 각 브로커의 `broker.id`를 `meta.properties`에 있는 ID로 설정하고 `broker.id.generation.enable=false`를 추가합니다
     old-protocol:
       title: 마이그레이션하기에는 프로토콜 버전이 낮습니다
       message: 프로토콜 버전이 릴리스보다 낮아 컨트롤러가 메타데이터를 복사하지 못했을 수 있습니다.

@@ -6,7 +6,7 @@ a PLAIN login. They also connect to that listener of the brokers, until those us
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import count, islice
 
 from kafkalint.core.phrases import phrase
@@ -67,6 +67,7 @@ _COPIED_PREFIXES = (
     "delegation.token.",
     "password.encoder.",  # The controller decrypts the brokers' dynamic passwords to copy them.
 )
+_CONNECTION_KEYS = (*QUORUM_KEYS, "controller.listener.names", CONTROLLER_MECHANISM)
 _IDENTITY_PREFIXES = ("ssl.keystore.", "ssl.key.")
 _PLAIN_LOGIN = (
     "org.apache.kafka.common.security.plain.PlainLoginModule required "
@@ -93,12 +94,18 @@ def new_controllers(cluster: Cluster) -> Iterator[Edit]:
         yield Edit(phrase("upgrade-edit.super-users"))
     yield Edit(phrase("upgrade-edit.same-java-options"))
     yield from _jaas_section(broker, name)
+    yield _format(broker)
+    if cluster.running is not None:  # Its brokers show nothing of this step.
+        joining = _joining_settings(members, name, settings)
+        yield settings_edit(phrase("upgrade-edit.controllers-unseen"), broker, joining)
+
+
+def _format(broker: Node) -> Edit:
     if variable := cluster_id_variable(broker):
-        yield Edit(phrase("upgrade-edit.cluster-id", variable=variable))
-        return
+        return Edit(phrase("upgrade-edit.cluster-id", variable=variable))
     # An ID that ZooKeeper mode generated may begin with a hyphen, so it needs the equals sign.
     command = f"kafka-storage.sh format --cluster-id={cluster_id(broker)} --config <their file>"
-    yield Edit(phrase("upgrade-edit.format"), lines=[command])
+    return Edit(phrase("upgrade-edit.format"), lines=[command])
 
 
 def _quorum_settings(members: Sequence[Node], name: str) -> dict[str, str]:
@@ -201,25 +208,36 @@ def joining_brokers(cluster: Cluster) -> Iterator[Edit]:
     joined = [node for node in members if is_migrating(node).is_true]
     model = (joined or controllers(cluster))[0]
     name = next(iter(controller_listener_names(model).or_else(())), "<controller listener>")
-    protocol = "<its protocol>"
+    keys = written_keys([model], ("",))
+    of_model = {key: copied_value([model], key, _AS_ON_CONTROLLERS) for key in keys}
+    of_model[PROTOCOL_MAP] = f"{name}:<its protocol>"
     if not protocol_map(model).is_unknown:
-        protocol = protocol_map(model).or_else({}).get(name, "PLAINTEXT")
+        of_model[PROTOCOL_MAP] = f"{name}:{protocol_map(model).or_else({}).get(name, 'PLAINTEXT')}"
 
-    settings = {MIGRATION_KEY: "true"}
-    keys = (*QUORUM_KEYS, "controller.listener.names", CONTROLLER_MECHANISM)
-    prefix = f"listener.name.{name.lower()}."
-    for key in written_keys([model], (*keys, prefix)):
-        suffix = key.removeprefix(prefix)
-        if suffix.startswith(_IDENTITY_PREFIXES):
-            settings[key] = _own_identity(waiting, suffix)
-        else:
-            settings[key] = copied_value([model], key, _AS_ON_CONTROLLERS)
-    if protocol_map(waiting[0]).is_unknown:
-        settings[PROTOCOL_MAP] = f"<its present entries>,{name}:{protocol}"
-    else:
-        settings[PROTOCOL_MAP] = extended_protocol_map(waiting[0], {name: protocol})
+    settings = _joining_settings(waiting, name, of_model)
     origins = locations(waiting, "zookeeper.connect")
     yield settings_edit(phrase("upgrade-edit.on-brokers"), waiting[0], settings, origins)
+
+
+def _joining_settings(
+    waiting: Sequence[Node], name: str, of_controller: Mapping[str, str]
+) -> dict[str, str]:
+    """Return what brokers need of a controller's settings, whose map begins with its listener."""
+    prefix = f"listener.name.{name.lower()}."
+    settings = {MIGRATION_KEY: "true"}
+    for key, text in of_controller.items():
+        suffix = key.removeprefix(prefix)
+        if key != suffix and suffix.startswith(_IDENTITY_PREFIXES):
+            settings[key] = _own_identity(waiting, suffix)
+        elif key != suffix or key in _CONNECTION_KEYS:
+            settings[key] = text
+
+    entry, _, _ = of_controller[PROTOCOL_MAP].partition(",")
+    if protocol_map(waiting[0]).is_unknown:
+        settings[PROTOCOL_MAP] = f"<its present entries>,{entry}"
+    else:
+        settings[PROTOCOL_MAP] = extended_protocol_map(waiting[0], {name: entry.partition(":")[2]})
+    return settings
 
 
 def _own_identity(members: Sequence[Node], key: str) -> str:
