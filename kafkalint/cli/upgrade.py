@@ -21,7 +21,7 @@ from kafkalint.engine.report import Report
 from kafkalint.fixes.upgrade import exit_status, plan_upgrades
 from kafkalint.fixes.upgrade.blockers import PRECONDITIONS
 from kafkalint.knowledge import versions
-from kafkalint.model.facts.upgrade import NEWEST_OFFERED, present_release, upgrade_target
+from kafkalint.model.facts.upgrade import NEWEST_OFFERED, newest_release, upgrade_target
 from kafkalint.reporters import upgrade as upgrade_report
 
 _OLDEST_TARGET = "4.0"
@@ -107,7 +107,7 @@ def command(ctx: click.Context, args: UpgradeArguments) -> ExitStatus:
 
 def _reject_downgrade(report: Report, target: str) -> None:
     for cluster in filter(upgrade_target, report.kafka_clusters):
-        release = present_release(cluster).or_else(target)
+        release = newest_release(cluster) or target
         if versions.is_later(release, than=target):
             name = display_names(report.all_clusters)[cluster]
             targets = ", ".join(versions.known_from(release))

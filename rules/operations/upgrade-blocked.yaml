@@ -37,16 +37,16 @@ problems:
     fix: Set `broker.id` on each broker to the ID in its `meta.properties`, and `broker.id.generation.enable=false`
   old-protocol:
     title: Protocol is too old for the migration
-    message: The protocol version is older than the release, so the controllers may have copied no metadata.
+    message: A broker's protocol version is older than a node's release, so the controllers may have copied no metadata.
     why: >-
       Controllers reject brokers with an older protocol. A broker that switches to KRaft without
       the copy renames all its partitions to `-stray`.
-    fix: Raise `inter.broker.protocol.version` to the release, and wait until `ZkMigrationState` is 1
+    fix: Run the controllers' release on the brokers, raise `inter.broker.protocol.version` to it, and wait until `ZkMigrationState` is 1
   phases-conflict:
     title: Nodes are in phases that do not fit together
     message: Some brokers use ZooKeeper, but other nodes run in KRaft mode outside the migration.
-    why: The nodes do not share their metadata, so they form two clusters.
-    fix: Restore the previous settings. A controller that has started outside the migration needs an empty directory again
+    why: The nodes do not share their metadata. Controllers need Kafka 3, migration mode and the brokers' ZooKeeper path.
+    fix: Give the controllers Kafka 3.9, migration mode and the brokers' ZooKeeper path. One that has started without those needs an empty directory again
   broker-type:
     title: MSK does not migrate this broker type
     message: MSK does not migrate kafka.t3.small brokers to KRaft.
@@ -86,15 +86,15 @@ ko:
       fix: 각 브로커의 `broker.id`를 `meta.properties`에 있는 ID로 설정하고 `broker.id.generation.enable=false`를 추가합니다
     old-protocol:
       title: 마이그레이션하기에는 프로토콜 버전이 낮습니다
-      message: 프로토콜 버전이 릴리스보다 낮아 컨트롤러가 메타데이터를 복사하지 못했을 수 있습니다.
+      message: 브로커의 프로토콜 버전이 노드의 릴리스보다 낮아 컨트롤러가 메타데이터를 복사하지 못했을 수 있습니다.
       why: >-
         컨트롤러는 프로토콜 버전이 낮은 브로커를 거부합니다. 복사 없이 KRaft로 전환한 브로커는 모든 파티션의 이름을 `-stray`로 바꿉니다.
-      fix: "`inter.broker.protocol.version`을 릴리스에 맞게 올리고 `ZkMigrationState`가 1이 될 때까지 기다립니다"
+      fix: "브로커에서 컨트롤러와 같은 릴리스를 실행하고 `inter.broker.protocol.version`을 그에 맞게 올린 뒤 `ZkMigrationState`가 1이 될 때까지 기다립니다"
     phases-conflict:
       title: 노드의 마이그레이션 상태가 서로 맞지 않습니다
       message: 일부 브로커는 ZooKeeper를 사용하지만 다른 노드는 마이그레이션 없이 KRaft 모드로 실행됩니다.
-      why: 노드가 메타데이터를 공유하지 않아 두 개의 클러스터가 됩니다.
-      fix: 이전 설정으로 되돌립니다. 마이그레이션 모드 없이 시작한 컨트롤러는 빈 디렉터리로 다시 시작해야 합니다
+      why: 노드가 메타데이터를 공유하지 않습니다. 컨트롤러에는 Kafka 3, 마이그레이션 모드, 브로커와 같은 ZooKeeper 경로가 필요합니다.
+      fix: 컨트롤러에 Kafka 3.9, 마이그레이션 모드, 브로커의 ZooKeeper 경로를 적용합니다. 이 조건 없이 시작한 컨트롤러는 빈 디렉터리로 다시 시작해야 합니다
     broker-type:
       title: MSK는 이 브로커 유형을 마이그레이션하지 않습니다
       message: MSK는 kafka.t3.small 브로커를 KRaft로 마이그레이션하지 않습니다.

@@ -113,6 +113,9 @@ def printed(cluster):
         ([JOINED + "inter.broker.protocol.version=3.6"] * 2, [MIGRATING] * 2, "hybrid", None, 1),
         ([JOINED, JOINED], [MIGRATING, FINAL], "conflict", None, 1),
         ([JOINED, OLD + VOTERS + FLAG.replace("true", "${X}")], [MIGRATING], "unknown", None, 1),
+        ([JOINED.replace("2181", "2181/kafka")] * 2, [MIGRATING] * 2, "conflict", None, 1),
+        ([OLD + FLAG] * 2, [], "hybrid", "controllers", 1),
+        ([JOINED, OLD + FLAG], [MIGRATING] * 2, "hybrid", "copy-metadata", 1),
         ([KRAFT, KRAFT], [MIGRATING] * 2, "dual-write", "finalize", 1),
         ([KRAFT, KRAFT], [MIGRATING, FINAL], "dual-write", "finalize", 1),
         ([KRAFT, KRAFT], [FINAL] * 2, "kraft", "release", 0),
@@ -148,6 +151,49 @@ def test_protocol_is_pinned_before_the_release_changes(release, installed):
     pin, install, *_ = cluster["edits"]
     assert pin["set"] == [f"inter.broker.protocol.version={release}"]
     assert installed in install["text"]
+
+
+def write_releases(**releases):
+    """Write a unit that starts a release for each directory."""
+    for directory, release in releases.items():
+        [file] = Path("prod", directory.replace("_", "-")).glob("*.properties")
+        start = f"/opt/kafka_2.13-{release}/bin/kafka-server-start.sh /etc/kafka/{file.name}"
+        file.with_name("kafka.service").write_text(f"[Service]\nExecStart={start}\n")
+
+
+@pytest.mark.parametrize(
+    ("broker", "release", "of_controller", "step", "problems"),
+    [
+        (JOINED, "3.6.2", "3.9.1", None, ["old-protocol"]),
+        (JOINED, "3.9.1", "4.1.0", None, ["phases-conflict"]),
+        (OLD, "3.3.2", "3.9.1", "release-3.9", []),
+        (JOINED, "3.7.2", "3.7.2", "brokers-to-kraft", []),
+    ],
+)
+def test_metadata_is_copied_only_between_equal_releases(
+    broker, release, of_controller, step, problems
+):
+    write_nodes([broker], [MIGRATING])
+    write_releases(kafka_1=release, c3000=of_controller)
+
+    _, cluster, findings = upgrade("")
+
+    assert (cluster["next"], [finding["problem"] for finding in findings]) == (step, problems)
+
+
+def test_no_node_is_downgraded():
+    write_nodes([KRAFT], [FINAL])
+    write_releases(kafka_1="3.9.1", c3000="4.2.0")
+
+    assert run_cli("upgrade", "--to=4.1").status == 2
+
+
+def test_strimzi_finalizes_only_what_it_could_migrate():
+    write_strimzi("migration", "3.9.0", "0.45.0")
+    file = Path("kafka.yaml")
+    file.write_text(file.read_text().removesuffix(CONTROLLER_POOL))
+
+    assert upgrade("")[1]["next"] == "migrate"
 
 
 def test_unknown_release_asks_for_the_option():

@@ -27,11 +27,13 @@ from kafkalint.model.facts.nodes import (
 from kafkalint.model.facts.settings import setting_text
 from kafkalint.model.facts.upgrade import (
     has_outdated_protocol,
+    names_quorum,
     newest_offered,
     next_step,
     route,
     step_title,
 )
+from kafkalint.model.kubernetes.strimzi import described_kafka
 
 Gate = Callable[[Transition], Value[bool]]
 
@@ -130,7 +132,12 @@ def finalizing_edits(transition: Transition) -> tuple[Origin, ...]:
 @once
 def skips_copy(transition: Transition) -> Value[bool]:
     """Return whether a broker enters KRaft mode before the metadata is copied."""
+    kafka = described_kafka(transition.head)
+    if kafka and kafka.has_inline_brokers and (annotation := _entered(transition, "dual-write")):
+        return known(True, *annotation)  # Strimzi migrates only node pools.
     edits = _switches_to_kraft(transition)
+    if edits and not kafka and not all(map(names_quorum, zookeeper_brokers(transition.base))):
+        return known(True, *edits)
     return _refused(edits, transition.base, step("brokers-to-kraft").is_early_in)
 
 

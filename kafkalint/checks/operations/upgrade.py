@@ -52,9 +52,9 @@ def _migration_blockers(cluster: Cluster) -> Problems:
     match phase.or_else(None):
         case "conflict":
             yield Problem("phases-conflict", phase.origins, step="controllers")
-        case "hybrid" if has_outdated_protocol(cluster).is_true:
-            origins = has_outdated_protocol(cluster).origins
-            yield Problem("old-protocol", origins, step="copy-metadata")
+        case "hybrid" | "dual-write" if has_outdated_protocol(cluster).is_true:
+            step = "migrate" if described_kafka(cluster) else "copy-metadata"
+            yield Problem("old-protocol", has_outdated_protocol(cluster).origins, step=step)
         case "zookeeper" if cluster.managed is not None:
             yield from _msk_blockers(cluster, cluster.managed)
         case "zookeeper" | "controllers-waiting" if not is_operated(cluster):

@@ -3,13 +3,13 @@
 `model/facts/upgrade.py` decides the steps. `blockers` finds what fails in the later releases, and
 `nodes`, `controllers` and `strimzi` word the next step for a platform. Nothing is written.
 
-A cluster is ready only if nothing that could block it is unknown. No edit is offered while a file
-of the cluster is unread, because a step that is taken too early can lose data.
+A cluster is ready only if nothing that could block it is unknown. While an input is unread, no step
+is offered that can lose data if it is taken too early.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from kafkalint.core.exit_status import ExitStatus
@@ -19,11 +19,12 @@ from kafkalint.engine.report import Report
 from kafkalint.fixes.upgrade import instructions
 from kafkalint.fixes.upgrade.blockers import StepFinding, forecast
 from kafkalint.fixes.upgrade.edit import Edit
+from kafkalint.interpreters.commands import shared_depth
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.upgrade_steps import UpgradeStep
 from kafkalint.model import Cluster
 from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
-from kafkalint.model.facts.nodes import kafka_nodes
+from kafkalint.model.facts.nodes import brokers, kafka_nodes
 from kafkalint.model.facts.upgrade import (
     next_step,
     present_release,
@@ -60,8 +61,22 @@ def plan_upgrades(report: Report) -> list[ClusterUpgrade]:
 
     Crashes are added to the notices of the report.
     """
-    clusters = filter(upgrade_target, report.kafka_clusters)
-    return [_upgrade(report, cluster) for cluster in clusters]
+    clusters = list(filter(upgrade_target, report.kafka_clusters))
+    with_unread_file = {cluster for cluster in clusters if cluster.gaps.invalid_files}
+    for notice in report.notices:
+        if notice.kind == "unreadable" and notice.path and report.is_incomplete_for(notice):
+            with_unread_file.update(_nearest(notice.path, clusters))
+    return [_upgrade(report, cluster, cluster in with_unread_file) for cluster in clusters]
+
+
+def _nearest(path: str, clusters: Sequence[Cluster]) -> list[Cluster]:
+    """Return the clusters of files to which an unread file may belong."""
+    depths = {}
+    for cluster in clusters:
+        files = (cluster.path, *cluster.files)
+        if cluster.running is None:
+            depths[cluster] = max(shared_depth(path, file) for file in files)
+    return [cluster for cluster in depths if depths[cluster] == max(depths.values())]
 
 
 def exit_status(report: Report, upgrades: list[ClusterUpgrade]) -> ExitStatus:
@@ -74,32 +89,39 @@ def exit_status(report: Report, upgrades: list[ClusterUpgrade]) -> ExitStatus:
     return ExitStatus.OK if results == {"ready"} else ExitStatus.INCOMPLETE
 
 
-def _upgrade(report: Report, cluster: Cluster) -> ClusterUpgrade:
+def _upgrade(report: Report, cluster: Cluster, has_unread_file: bool) -> ClusterUpgrade:
     target = upgrade_target(cluster)
     steps = remaining_steps(cluster, target)
     upcoming = next_step(cluster, target)
     findings, undecided = forecast(report, cluster, steps)
     unread = _unread_inputs(cluster)
-    doubts = [*unread, *_unknown_step(cluster, upcoming)]
     is_installed = versions.at_least(present_release(cluster), target).is_true
-    if not is_installed and not doubts:
-        doubts = [*_incomplete_settings(cluster), *undecided]
+    about_settings = [] if is_installed else [*_incomplete_settings(cluster), *undecided]
+    doubts = [*unread, *_unknown_step(cluster, upcoming)] or about_settings
 
     step = steps[0] if upcoming.is_known else None
     result: Result = "ready"
-    if cluster.gaps.invalid_files:
-        step = None
+    if has_unread_file:
         result = "unknown"
     elif _has_earlier_step(cluster, step) or any(finding.blocks for finding in findings):
         result = "blocked"
     elif doubts or report.incomplete or report.crashes:
         result = "unknown"
 
+    if has_unread_file or unread:
+        step = _if_harmless(step)
     edits = instructions.edits(cluster, step, target) if step else []
     not_checked = [] if is_installed else instructions.not_checked(cluster)
     return ClusterUpgrade(
         cluster, target, result, steps, step, edits, findings, doubts, not_checked
     )
+
+
+def _if_harmless(step: UpgradeStep | None) -> UpgradeStep | None:
+    """Return a step only if taking it too early can be undone."""
+    if step is None or step.is_irreversible:
+        return None
+    return step if step.phase in ("zookeeper", "controllers-waiting") else None
 
 
 def _has_earlier_step(cluster: Cluster, upcoming: UpgradeStep | None) -> bool:
@@ -112,11 +134,14 @@ def _has_earlier_step(cluster: Cluster, upcoming: UpgradeStep | None) -> bool:
 
 
 def _unread_inputs(cluster: Cluster) -> list[Value[object]]:
-    """Return an unknown for each input that was not evaluated, and that could change a node."""
+    """Return an unknown for each unread node, and each input that could change a node."""
     doubts: list[Value[object]] = [unknown(unread.reason) for unread in cluster.gaps.unread]
     for caveat in cluster.gaps.caveats:
         if caveat.is_invalid_file or "quorum" in caveat.requirements:
             doubts.append(unknown(caveat.reason))
+    for node in brokers(cluster):
+        if node.is_up.is_false:
+            doubts.append(unknown(phrase("migration.broker-down", node=node.name), node.anchor))
     return doubts
 
 

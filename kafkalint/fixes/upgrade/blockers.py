@@ -25,7 +25,7 @@ from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.authorization import ACL, AUTHORIZER_KEY, STANDARD, authorizer
 from kafkalint.model.facts.migration import migration_phase
 from kafkalint.model.facts.nodes import kafka_nodes
-from kafkalint.model.facts.settings import is_set
+from kafkalint.model.facts.settings import SYNONYMS, is_set
 from kafkalint.model.facts.upgrade import present_release, upgrade_target
 from kafkalint.syntax.placeholders import literal
 
@@ -162,5 +162,5 @@ def _unresolved_settings(cluster: Cluster) -> Iterator[Value[object]]:
             before = definition(key, release)
             after = definition(key, target)
             is_stricter = before and after and before.valid != after.valid and before.type != "list"
-            if is_stricter and literal(value).is_unknown:
+            if is_stricter and key not in SYNONYMS and literal(value).is_unknown:
                 yield literal(value)

@@ -44,9 +44,10 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners,
     protocol_map,
 )
-from kafkalint.model.facts.migration import is_migrating, zookeeper_brokers
+from kafkalint.model.facts.migration import zookeeper_brokers
 from kafkalint.model.facts.nodes import broker_id, controllers
 from kafkalint.model.facts.settings import effective, is_set
+from kafkalint.model.facts.upgrade import has_joined, names_quorum
 
 _FIRST_ID = 3000  # as in Kafka's migration manual
 _FIRST_PORT = 9093
@@ -204,9 +205,8 @@ def _jaas_section(broker: Node, name: str) -> Iterator[Edit]:
 def joining_brokers(cluster: Cluster) -> Iterator[Edit]:
     """Yield the settings that put the remaining brokers in migration mode."""
     members = zookeeper_brokers(cluster)
-    waiting = [node for node in members if not is_migrating(node).is_true]
-    joined = [node for node in members if is_migrating(node).is_true]
-    model = (joined or controllers(cluster))[0]
+    waiting = [node for node in members if not has_joined(node)]
+    model = [*filter(has_joined, members), *controllers(cluster), *filter(names_quorum, members)][0]
     name = next(iter(controller_listener_names(model).or_else(())), "<controller listener>")
     keys = written_keys([model], ("",))
     of_model = {key: copied_value([model], key, _AS_ON_CONTROLLERS) for key in keys}

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import filterfalse
+from operator import ne
 
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, known, unknown
+from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, derive, known, unknown
 from kafkalint.knowledge import platforms, versions
 from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY, Phase
 from kafkalint.model import Cluster, Node
@@ -135,6 +136,7 @@ def _phase_with_zookeeper_brokers(cluster: Cluster) -> Value[Phase]:
     has_kraft_brokers = len(members) < len(serving_brokers(cluster))
     needing_flag = [*read, *members] if has_kraft_brokers else read
     outsiders = [node for node in needing_flag if is_migrating(node).is_false]
+    outsiders += [node for node in read if _cannot_migrate(node, members[0])]
     if outsiders and is_operated(cluster):
         return unknown(phrase("migration.set-by-platform"), *anchors_of(outsiders))
     if outsiders:
@@ -146,6 +148,16 @@ def _phase_with_zookeeper_brokers(cluster: Cluster) -> Value[Phase]:
     if enabled:
         return known("controllers-waiting", *enabled)
     return known("zookeeper", *all_origins(map(is_kraft, members)))
+
+
+def _cannot_migrate(controller: Node, broker: Node) -> bool:
+    """Return whether a controller ignores its migration mode, or reads another cluster's path."""
+    has_other_path = derive(ne, _zookeeper_path(controller), _zookeeper_path(broker)).is_true
+    return has_other_path or versions.at_least(controller.version, "4.0").is_true
+
+
+def _zookeeper_path(node: Node) -> Value[str]:
+    return text_of(node, "zookeeper.connect").map(lambda text: text.partition("/")[2].strip("/"))
 
 
 def _is_unread(node: Node) -> bool:

@@ -26,7 +26,7 @@ from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.failure_formulas import quorum_continues
 from kafkalint.model.facts.listeners.container_ports import host_name
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.migration import migration_phase
+from kafkalint.model.facts.migration import migration_phase, zookeeper_brokers
 from kafkalint.model.facts.nodes import (
     anchors_of,
     brokers,
@@ -84,6 +84,8 @@ def _weak_migration_quorum(cluster: Cluster) -> Quorum | None:
     """Return the controllers if they elect the leaders beside ZooKeeper, and tolerate no loss."""
     if migration_phase(cluster).or_else(None) not in ("hybrid", "dual-write"):
         return None
+    if zookeeper_brokers(cluster) and 0 < len(zookeepers(cluster)) < 3 and not is_operated(cluster):
+        return None  # The ensemble does not either.
     voters = _operated_controllers(cluster) if is_operated(cluster) else _kraft_quorum(cluster)
     if voters is None or quorum_continues(voters.size.or_else(0), lost=1):
         return None

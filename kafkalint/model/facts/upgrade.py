@@ -11,17 +11,31 @@ from kafkalint.knowledge.upgrade_steps import (
     BRIDGE_RELEASE,
     OLDEST_UPGRADABLE,
     PROTOCOL_KEY,
+    Phase,
     StepId,
     UpgradeStep,
 )
 from kafkalint.model import Cluster, Node, platform_of
+from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.running_cluster import metadata_level, metadata_level_possible
-from kafkalint.model.facts.migration import migration_phase, needs_zookeeper, zookeeper_brokers
-from kafkalint.model.facts.nodes import brokers, is_kraft, is_msk, kafka_nodes, serving_brokers
+from kafkalint.model.facts.migration import (
+    is_migrating,
+    migration_phase,
+    needs_zookeeper,
+    zookeeper_brokers,
+)
+from kafkalint.model.facts.nodes import (
+    brokers,
+    controllers,
+    is_kraft,
+    is_msk,
+    kafka_nodes,
+    serving_brokers,
+)
 from kafkalint.model.facts.offered_versions import final_release, version_names
 from kafkalint.model.facts.settings import text_of
-from kafkalint.model.kubernetes.strimzi import described_kafka
+from kafkalint.model.kubernetes.strimzi import DescribedKafka, described_kafka
 
 NEWEST_OFFERED = "newest"
 """The target that stands for the newest release of each cluster's platform."""
@@ -58,8 +72,7 @@ def upgrade_target(cluster: Cluster) -> str:
     offered = newest_offered(cluster)
     if versions.is_later("4.0", than=offered):
         return versions.NEWEST
-    present = present_release(cluster).or_else(offered)
-    return max(offered, present, key=versions.release_numbers)
+    return max(offered, newest_release(cluster), key=versions.release_numbers)
 
 
 def format_version(node: Node) -> Value[str]:
@@ -111,6 +124,12 @@ def present_release(cluster: Cluster) -> Value[str]:
     return oldest
 
 
+def newest_release(cluster: Cluster) -> str:
+    """Return the newest minor release that a node is known to run, or ""."""
+    minors = (versions.minor(node.version.or_else("")) for node in kafka_nodes(cluster))
+    return max(minors, key=versions.release_numbers, default="")
+
+
 @once
 def metadata_version(cluster: Cluster) -> Value[str]:
     """Return a KRaft cluster's metadata version; absent if only the running cluster shows it."""
@@ -124,13 +143,16 @@ def metadata_version(cluster: Cluster) -> Value[str]:
 
 @once
 def has_outdated_protocol(cluster: Cluster) -> Value[bool]:
-    """Return whether a broker that uses ZooKeeper pins a protocol older than its release."""
+    """Return whether a ZooKeeper broker's protocol is older than its or a controller's release."""
     for node in zookeeper_brokers(cluster):
-        pinned = text_of(node, PROTOCOL_KEY)
-        if pinned.is_absent or versions.minor_of(pinned).need() == BRIDGE_RELEASE:
-            continue
-        if versions.is_later(node.version.need(), than=pinned.data):
-            return pinned.with_data(True)
+        protocol = format_version(node)
+        is_pinned = not text_of(node, PROTOCOL_KEY).is_absent
+        if is_pinned and versions.minor_of(protocol).need() != BRIDGE_RELEASE:
+            node.version.need()
+        if any(
+            versions.is_older(protocol, other.version) for other in (node, *controllers(cluster))
+        ):
+            return protocol.with_data(True)
     return known(False, cluster.anchor)
 
 
@@ -152,16 +174,46 @@ def _next_step_id(cluster: Cluster, target: str) -> StepId | None:
             return None
         case "kraft":
             return _next_step_in_kraft(cluster, target)
-        case "dual-write":
-            return "finalize"
-        case "hybrid" if described_kafka(cluster):
-            return "migrate"
-        case "hybrid":
-            return None if has_outdated_protocol(cluster).need() else "brokers-to-kraft"
-        case "controllers-waiting":
-            return "protocol-3.9" if has_outdated_protocol(cluster).need() else "copy-metadata"
         case "zookeeper":
             return _next_step_with_zookeeper(cluster)
+        case phase if kafka := described_kafka(cluster):
+            return _next_step_of_operator(cluster, kafka, phase)
+        case "dual-write":
+            return "finalize"
+        case phase:
+            return _next_step_of_migration(cluster, phase)
+
+
+def _next_step_of_operator(cluster: Cluster, kafka: DescribedKafka, phase: Phase) -> StepId | None:
+    """Return what the annotation for Strimzi's migration still needs to take effect."""
+    if kafka.has_inline_brokers:
+        return "node-pools"
+    if has_outdated_protocol(cluster).need():
+        return None
+    return "finalize" if phase == "dual-write" and controllers(cluster) else "migrate"
+
+
+def _next_step_of_migration(cluster: Cluster, phase: Phase) -> StepId | None:
+    """Return step 5 only if nothing shows that the metadata cannot have been copied."""
+    if has_outdated_protocol(cluster).need():
+        if phase == "hybrid":
+            return None
+        is_old = versions.at_least(present_release(cluster), BRIDGE_RELEASE).is_false
+        return "release-3.9" if is_old else "protocol-3.9"
+    members = zookeeper_brokers(cluster)
+    if not controllers(cluster) and not any(map(names_quorum, members)):
+        return "controllers"
+    return "brokers-to-kraft" if all(map(has_joined, members)) else "copy-metadata"
+
+
+def names_quorum(broker: Node) -> bool:
+    """Return whether a broker has, or may have, the addresses of controllers."""
+    return any(not text_of(broker, key).is_absent for key in QUORUM_KEYS)
+
+
+def has_joined(broker: Node) -> bool:
+    """Return whether a broker in ZooKeeper mode has what it needs to register with controllers."""
+    return is_migrating(broker).is_true and names_quorum(broker)
 
 
 def _next_step_with_zookeeper(cluster: Cluster) -> StepId:
@@ -199,13 +251,13 @@ def remaining_steps(cluster: Cluster, target: str) -> list[UpgradeStep]:
         return []
     first_id = upcoming.or_else(None) or _earliest_possible_step(cluster)
     first = next((step for step in steps if step.id == first_id), steps[0])
+    return [first, *(step for step in steps[first.number :] if not _is_skipped(step, phase))]
 
-    remaining = [step for step in steps if step.number >= first.number]
+
+def _is_skipped(step: UpgradeStep, phase: Phase) -> bool:
     if phase == "kraft":
-        return [step for step in remaining if step.phase == "kraft" or step.id in _BRIDGE_STEPS]
-    if phase == "controllers-waiting":
-        return [step for step in remaining if step.id != "controllers"]
-    return remaining
+        return step.phase != "kraft" and step.id not in _BRIDGE_STEPS
+    return phase == "controllers-waiting" and step.id == "controllers"
 
 
 def _earliest_possible_step(cluster: Cluster) -> StepId:
@@ -214,8 +266,8 @@ def _earliest_possible_step(cluster: Cluster) -> StepId:
             return "release"
         case "conflict":
             return "controllers"
-        case "hybrid":
-            return "copy-metadata"
+        case "hybrid" | "dual-write":
+            return "migrate" if described_kafka(cluster) else "copy-metadata"
         case None if all(is_kraft(node).is_true for node in serving_brokers(cluster)):
             return "finalize"
         case _:

@@ -8,11 +8,13 @@ authorization and storage follow its documentation.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.interpreters.containers.image_references import parse_image
+from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY
 from kafkalint.model import Cluster, Gaps, Node, RelatedService, Source, Topic
 from kafkalint.model.kinds import Separation, StorageKind
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
@@ -95,6 +97,7 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         reason = phrase("operator.other-brokers", key=_FIRST_ID)
     members = [kafka, quorum] if quorum else [kafka]
     nodes = tuple(_node(member, is_kraft) for member in members)
+    nodes = _with_migration(nodes, kafka, resources)
     return Cluster(
         kafka.name,
         nodes[0].anchor,
@@ -177,6 +180,21 @@ def _topic(resource: KubernetesObject, kafka: KubernetesObject) -> Topic:
         target=(namespace_selector(resource, kafka),),
         is_retained=known(resource.is_kept, origin),
     )
+
+
+def _with_migration(
+    nodes: tuple[Node, ...], kafka: KubernetesObject, resources: Sequence[KubernetesObject]
+) -> tuple[Node, ...]:
+    """Return the nodes with an unknown migration mode, if a job migrates them."""
+    for job in resources:
+        migrated = job.root.word("spec", "dependencies", "kafka", "name")
+        if job.kind == "KRaftMigrationJob" and migrated == kafka.name:
+            mode = {MIGRATION_KEY: unknown(phrase("migration.set-by-platform"), root(job).place)}
+            return tuple(
+                replace(node, settings=node.settings | mode) if node.software == "kafka" else node
+                for node in nodes
+            )
+    return nodes
 
 
 def _node(resource: KubernetesObject, is_kraft: bool) -> Node:
