@@ -46,7 +46,7 @@ problems:
     title: Nodes are in phases that do not fit together
     message: Some brokers use ZooKeeper, but other nodes run in KRaft mode outside the migration.
     why: The nodes do not share their metadata. Controllers need Kafka 3, migration mode and the brokers' ZooKeeper path.
-    fix: Give the controllers Kafka 3.9, migration mode and the brokers' ZooKeeper path. One that has started without those needs an empty directory again
+    fix: Restore the last settings that worked. If no metadata was copied yet, start the controllers again from empty directories
   broker-type:
     title: MSK does not migrate this broker type
     message: MSK does not migrate kafka.t3.small brokers to KRaft.
@@ -94,7 +94,7 @@ ko:
       title: 노드의 마이그레이션 상태가 서로 맞지 않습니다
       message: 일부 브로커는 ZooKeeper를 사용하지만 다른 노드는 마이그레이션 없이 KRaft 모드로 실행됩니다.
       why: 노드가 메타데이터를 공유하지 않습니다. 컨트롤러에는 Kafka 3, 마이그레이션 모드, 브로커와 같은 ZooKeeper 경로가 필요합니다.
-      fix: 컨트롤러에 Kafka 3.9, 마이그레이션 모드, 브로커의 ZooKeeper 경로를 적용합니다. 이 조건 없이 시작한 컨트롤러는 빈 디렉터리로 다시 시작해야 합니다
+      fix: 마지막으로 동작한 설정으로 되돌립니다. 메타데이터를 아직 복사하지 않았다면 컨트롤러를 빈 디렉터리로 다시 시작합니다
     broker-type:
       title: MSK는 이 브로커 유형을 마이그레이션하지 않습니다
       message: MSK는 kafka.t3.small 브로커를 KRaft로 마이그레이션하지 않습니다.
