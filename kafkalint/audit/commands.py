@@ -217,6 +217,7 @@ class _Commands:
             cluster.gaps,
             commands=(),
             operations=(*operations, *self._job_operations.get(cluster, ())),
+            alterations=tuple(effect.alteration for effect in effects if effect.alteration),
             acl_scripts=tuple(sorted(acl_scripts)),
             unread_overrides=_unread_overrides(starts),
         )

@@ -29,7 +29,7 @@ from kafkalint.core.limits import limit_processor_time, limited_memory
 from kafkalint.core.visible import visible
 
 _OUT_OF_MEMORY = "incomplete: this takes too much memory: name fewer files, or use --exclude"
-_READING_UNTRUSTED_FILES = frozenset({"check", "fix", "init", "upgrade"})
+_READING_UNTRUSTED_FILES = frozenset({"check", "fix", "init", "show", "upgrade"})
 
 
 def main() -> NoReturn:

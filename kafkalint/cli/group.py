@@ -23,6 +23,7 @@ _MAIN_COMMANDS = {
 _OTHER_COMMANDS = {
     "plan": "Write the steps that make a running cluster ready.",
     "upgrade": "Show the steps to Kafka 4, their blockers and the next edit.",
+    "show": "Show the topics or the settings of clusters, or how clusters differ.",
     "can-stop": "Check whether nodes or zones can be stopped now.",
     "access": "Show who can use a topic, or what a principal can do.",
     "rules": "List all rules with their severity and requirements.",

@@ -92,8 +92,12 @@ def command(ctx: click.Context, args: UpgradeArguments) -> ExitStatus:
         suppressions=False,
         upgrade_to=args.to or NEWEST_OFFERED,
     )
-    snapshots = [args.from_snapshot] if args.from_snapshot else []
-    report = audit_setup.audit_files_or_snapshots(ctx, args, selection, snapshots)
+    if not args.from_snapshot:
+        report = audit_setup.audit_files(ctx, args, selection)
+    elif audit_setup.has_paths(ctx):
+        raise click.UsageError("--from-snapshot replaces the files: remove it or PATH.")
+    else:
+        report = audit_setup.audit_snapshot(ctx, args, selection, args.from_snapshot)
     if args.to:
         _reject_downgrade(report, args.to)
 

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from kafkalint.core.requirement_ids import RequirementId
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, Value
+
+PARTITIONS = "partitions"
+"""Stands for the number of a topic's partitions among the keys of its settings."""
 
 
 @dataclass(frozen=True)
@@ -39,6 +43,28 @@ class Operation(NamedTuple):
     is_narrow_grant: bool = False
 
 
+class Alteration(NamedTuple):
+    """A call of a tool that changes settings after the files have set them.
+
+    Attributes:
+        topic: The topic; "" if it may be any, and None for the brokers.
+        keys: The settings, or `PARTITIONS`; None if they are unresolved.
+    """
+
+    program: str
+    origin: Origin
+    topic: str | None
+    keys: frozenset[str] | None
+
+    def changes(self, keys: Iterable[str]) -> bool:
+        """Return whether it may change one of the keys."""
+        return self.keys is None or not self.keys.isdisjoint(keys)
+
+    def is_source_of(self, value: Value[object]) -> bool:
+        """Return whether a reader has taken a value from this very call."""
+        return any(self.origin.contains(link) for origin in value.origins for link in origin.chain)
+
+
 @dataclass(frozen=True)
 class CommandEffect:
     """The resolved values of a command that bear on the requirements.
@@ -64,6 +90,7 @@ class CommandEffect:
         starts_quorum: Whether it does so on each node that runs it, instead of a selected one.
         runner: Identifies the container or host that starts that quorum; "" if it is unknown.
         operation: What it changes in a running cluster, for the comparison of two revisions.
+        alteration: The settings that it changes there, whose listed values are then unknown.
     """
 
     program: str
@@ -86,6 +113,7 @@ class CommandEffect:
     starts_quorum: bool = False
     runner: str = ""
     operation: Operation | None = None
+    alteration: Alteration | None = None
 
     def run_by(self, runner: str) -> CommandEffect:
         """Return the effect on one container or host. Most effects are the same on all."""

@@ -76,6 +76,8 @@ COMPUTED = {
     "register.": [*register._COLUMNS],
     "register.kind-": ["comment", "entry", "policy", "baseline", "setting"],
     "remedy.": ["heal", "lower-min-isr", "spread", "raise-replication", "add-brokers", "add-rack"],
+    "show-duration.": ["day", "hour", "minute", "second"],
+    "show-scope.": ["cluster", "brokers", "controllers"],
     "signal.": [name.replace(" ", "-") for name in REQUIRED_SIGNALS],
     "status.": [*Status],
     "unchecked.": ["lowered", "multiplied", "changed", "removed", "added"],

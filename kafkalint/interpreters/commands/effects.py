@@ -17,7 +17,7 @@ from kafkalint.interpreters.commands import (
     topics,
 )
 from kafkalint.interpreters.commands.calls import Call, is_resolved
-from kafkalint.interpreters.commands.operations import operation_of
+from kafkalint.interpreters.commands.operations import alteration_of, alters_brokers, operation_of
 from kafkalint.interpreters.commands.run import Script
 from kafkalint.model.commands import CommandEffect, ResourceName
 from kafkalint.syntax.placeholders import placeholder
@@ -73,7 +73,12 @@ def script_effects(
 
 def effect_of(call: Call, origin: Origin) -> CommandEffect | None:
     """Return the effect of a call, or None if it cannot affect a cluster."""
-    effect = CommandEffect(call.program, origin, operation=operation_of(call, origin))
+    effect = CommandEffect(
+        call.program,
+        origin,
+        operation=operation_of(call, origin),
+        alteration=alteration_of(call, origin),
+    )
     if call.program in ADMIN_TOOLS and call.is_cut:
         return replace(effect, breaks=ADMIN_REQUIREMENTS)
     return _with_arguments(effect, call) or (effect if effect.operation else None)
@@ -91,7 +96,7 @@ def _with_arguments(effect: CommandEffect, call: Call) -> CommandEffect | None:
         keys = frozenset(topics.settings(call))
         effect = replace(effect, overridden_keys=keys, server_file=next(operands, ""))
         return _with_broker_settings(effect, call)
-    if _alters_brokers(call):
+    if alters_brokers(call):
         return _with_broker_settings(effect, call)
     if call.program in ("kubectl", "oc"):
         return _with_kubernetes_edit(effect, call)
@@ -171,14 +176,6 @@ def _with_topic(effect: CommandEffect, call: Call) -> CommandEffect:
         replicas=_positive(topics.replication_factor(call)),
         min_isr=_positive(topics.settings(call).get(topics.MIN_ISR, "")),
     )
-
-
-def _alters_brokers(call: Call) -> bool:
-    if call.program != "kafka-configs":
-        return False
-    if "--broker-defaults" in call.arguments or call.value("--broker"):
-        return True
-    return call.value("--entity-type") == "brokers"
 
 
 def _with_broker_settings(effect: CommandEffect, call: Call) -> CommandEffect:

@@ -8,7 +8,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.interpreters.commands import topics
 from kafkalint.interpreters.commands.calls import Call, is_resolved
-from kafkalint.model.commands import Operation
+from kafkalint.model.commands import PARTITIONS, Alteration, Operation
 from kafkalint.model.fingerprint import digest
 
 CHANGING_TOOL = regex(
@@ -43,6 +43,36 @@ def operation_of(call: Call, origin: Origin) -> Operation | None:
     elif settings and all(key.startswith("SCRAM-") for key in settings):
         return operation._replace(user=call.value("--user", "--entity-name"))
     return operation
+
+
+def alteration_of(call: Call, origin: Origin) -> Alteration | None:
+    """Return the settings of topics or brokers that a call changes, if it changes any."""
+    if call.program not in ("kafka-topics", "kafka-configs") or "--alter" not in call.arguments:
+        return None
+    name = topics.topic_name(call)
+    if not name and not alters_brokers(call):
+        return None
+    topic = (name if topics.is_name(name) else "") if name else None
+
+    keys = set(topics.settings(call))
+    for listed in call.values("--delete-config"):
+        keys.update(listed.split(","))
+    if call.value("--partitions"):
+        keys.add(PARTITIONS)
+    entries = call.values("--add-config") + call.values("--config")
+    has_open_entry = any(not is_resolved(entry.partition("=")[0]) for entry in entries)
+    if not keys or has_open_entry or not all(map(is_resolved, keys)):
+        return Alteration(call.program, origin, topic, None)
+    return Alteration(call.program, origin, topic, frozenset(keys))
+
+
+def alters_brokers(call: Call) -> bool:
+    """Return whether it is a call of kafka-configs for one broker or for all."""
+    if call.program != "kafka-configs":
+        return False
+    if "--broker-defaults" in call.arguments or call.value("--broker"):
+        return True
+    return call.value("--entity-type") == "brokers"
 
 
 def _is_harmless(call: Call) -> bool:

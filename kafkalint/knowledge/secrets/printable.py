@@ -14,6 +14,26 @@ _HARMLESS = regex(r"(?i:true|false)|-?\d{1,3}|(?:[a-z]\w*+\.){2,}+[A-Z]\w*+")
 """A boolean, a small number or a class name."""
 
 
+def is_broker_key(key: str) -> bool:
+    """Return whether a broker or one of Kafka's own authorizers reads a key."""
+    return key in _AUTHORIZER_KEYS or kafka_settings.exists_in_any_version(key)
+
+
+def may_print_reason(key: str, scope: str = "broker") -> bool:
+    """Return whether Kafka defines a key, with another type than `password`.
+
+    Only then is the reason for an unknown value safe, because it may quote the value.
+    """
+    kind = "string" if key in _AUTHORIZER_KEYS else kafka_settings.type_of(key, scope)
+    return kind not in ("", "password") and not is_sensitive(key)
+
+
+def is_plain_list(text: str) -> bool:
+    """Return whether a text has only words, numbers, addresses or paths, or only principals."""
+    items = text.split(",") if text else ()
+    return all(map(is_plain_value, items)) or bool(_PRINCIPALS.fullmatch(text))
+
+
 def is_printable(key: str, text: str, scope: str = "broker") -> bool:
     """Return whether the key and the shape of a setting rule out that its value is a secret.
 
@@ -22,9 +42,7 @@ def is_printable(key: str, text: str, scope: str = "broker") -> bool:
         text: Its value.
         scope: "broker" or "topic".
     """
-    kind = "string" if key in _AUTHORIZER_KEYS else kafka_settings.type_of(key, scope)
-    if kind == "password" or is_sensitive(key):
-        return False
-    if not kind:
-        return bool(_HARMLESS.fullmatch(text))
-    return not text or is_plain_value(text) or bool(_PRINCIPALS.fullmatch(text))
+    if may_print_reason(key, scope):
+        return is_plain_list(text)
+    is_password = is_sensitive(key) or bool(kafka_settings.type_of(key, scope))
+    return not is_password and bool(_HARMLESS.fullmatch(text))

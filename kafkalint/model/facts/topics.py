@@ -235,12 +235,13 @@ def replication_factor(topic: Topic) -> Value[int]:
     if _is_not_created_yet(topic):
         configured = common_broker_value(topic.cluster, INTERNAL[topic.name].replication_factor)
         return _cap_legacy_replicas(topic, configured)
-    if _asks_for_default(topic.replicas):
+    if asks_for_default(topic.replicas):
         return _default_number(topic, "default.replication.factor")
     return topic.replicas
 
 
-def _asks_for_default(declared: Value[int]) -> bool:
+def asks_for_default(declared: Value[int]) -> bool:
+    """Return whether a declared number of partitions or replicas leaves it to the cluster."""
     return declared.is_absent or declared.or_else(None) == USE_BROKER_DEFAULT
 
 
@@ -322,11 +323,10 @@ def _default_unclean_election(cluster: Cluster, on_brokers: Value[bool]) -> Valu
 @fact
 def partition_count(topic: Topic) -> Value[int]:
     """Return the partition count; the cluster's default applies if it is -1 or not set."""
-    if not _asks_for_default(topic.partitions):
+    if not asks_for_default(topic.partitions):
         return topic.partitions
     if _is_not_created_yet(topic):
-        key = replication_key(topic).replace("replication.factor", "num.partitions")
-        return common_broker_value(topic.cluster, key)
+        return common_broker_value(topic.cluster, partitions_key(topic))
     return _default_number(topic, "num.partitions")
 
 
@@ -486,7 +486,9 @@ def _lowest(key: str, values: list[Value[Any]]) -> Value[Any]:
         return unknown(phrase("topic.brokers-differ", key=key), *values[0].origins)
     lowest = min(distinct)
     deciding = [value for value in values if value.data == lowest]
-    return Value(lowest, all_origins(deciding), deciding[0].provenance, deciding[0].reason)
+    first = deciding[0]
+    is_sensitive = any(value.sensitive for value in deciding)
+    return Value(lowest, all_origins(deciding), first.provenance, first.reason, is_sensitive)
 
 
 def _is_lowest_count_known(counts: list[Value[int]]) -> bool:
@@ -502,6 +504,13 @@ def replication_key(topic: Topic) -> str:
     if _is_not_created_yet(topic):
         return INTERNAL[topic.name].replication_factor
     return "default.replication.factor"
+
+
+def partitions_key(topic: Topic) -> str:
+    """Return the broker setting for its number of partitions."""
+    if _is_not_created_yet(topic):
+        return replication_key(topic).replace("replication.factor", "num.partitions")
+    return "num.partitions"
 
 
 @fact

@@ -1,0 +1,167 @@
+"""The topics of a cluster, with their effective values and the findings about them."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Literal, NamedTuple
+
+from kafkalint.core.values import Origin
+from kafkalint.engine import ordering
+from kafkalint.engine.findings import Finding
+from kafkalint.model import Topic
+from kafkalint.model.commands import PARTITIONS
+from kafkalint.model.facts.health.partition_state import topics_affected
+from kafkalint.model.facts.proven_values import REPLICAS, proven_topic_value
+from kafkalint.model.facts.topics import is_used, topics
+from kafkalint.reporters import localization
+from kafkalint.reporters.tables.cells import Cell, Cells
+
+MIN_ISR = "min.insync.replicas"
+COLUMNS = (PARTITIONS, REPLICAS, MIN_ISR, "retention.ms", "retention.bytes", "cleanup.policy")
+
+Status = Literal["at-risk", "unknown", "no-finding"]
+_STATUS_ORDER: tuple[Status, ...] = ("at-risk", "unknown", "no-finding")
+_THREATS = ("broken", "data-loss", "outage")
+
+
+@dataclass(frozen=True)
+class Risk:
+    """A finding, without the message that it shares with other topics."""
+
+    rule: str
+    severity: str
+    impact: str
+    title: str
+    location: str
+    accepted: bool
+
+
+@dataclass(frozen=True)
+class TopicRow:
+    """A topic, with its worst risk first and a value for each of `COLUMNS`."""
+
+    name: str
+    kind: str
+    location: str
+    status: Status
+    risks: list[Risk]
+    values: dict[str, Cell]
+
+
+class TopicTable(NamedTuple):
+    """The topics of a cluster, the worst first, and the risks that are about none in particular."""
+
+    topics: list[TopicRow]
+    risks: list[Risk]
+
+
+def topic_table(cells: Cells) -> TopicTable:
+    """Return the declared topics, the used internal ones and the brokers' defaults."""
+    report = cells.report
+    cluster = cells.cluster
+    reported = report.findings_of(cluster)
+    # A topic is at risk also where `check` prints only the cause, or only a failed requirement.
+    unlisted = [item for item in (*report.implied, *report.deselected) if item.cluster is cluster]
+    findings_by_topic = _by_topic([*reported, *unlisted])
+    undecided_names = _undecided_topics(cells)
+    uses = Counter(origin for topic in cluster.declared_topics for origin in set(_origins(topic)))
+    has_caveat = any(
+        "replication" in caveat.requirements or "min-isr" in caveat.requirements
+        for caveat in cluster.gaps.caveats
+    )
+
+    ranked = []
+    for topic in topics(cluster):
+        findings = findings_by_topic.get(topic.name, [])
+        if not findings and not is_used(topic):
+            continue
+        values = {key: topic_cell(cells, topic, key) for key in COLUMNS}
+        is_open = any(values[key].state == "unknown" for key in (REPLICAS, MIN_ISR))
+        status: Status = "no-finding"
+        if findings:
+            status = "at-risk"
+        elif is_open or has_caveat or topic.name in undecided_names:
+            status = "unknown"
+        row = TopicRow(
+            name=report.hide(topic.name),
+            kind="unnamed" if topic.unnamed else topic.kind,
+            location=cells.location(_primary_origin(topic, findings, uses)),
+            status=status,
+            risks=_risks(cells, findings),
+            values=values,
+        )
+        priority = ordering.priority(findings[0]) if findings else ()
+        ranked.append(((_STATUS_ORDER.index(status), priority, topic.kind != "declared"), row))
+    ranked.sort(key=lambda entry: (entry[0], entry[1].name))
+
+    shared = [item for item in reported if item.impact in _THREATS and not _topic_names(item)]
+    shared.sort(key=ordering.priority)
+    return TopicTable([row for _, row in ranked], _risks(cells, shared))
+
+
+def topic_cell(cells: Cells, topic: Topic, key: str) -> Cell:
+    """Return the cell of one of `COLUMNS`, or of any other setting."""
+    value = proven_topic_value(topic, key)
+    if key in (PARTITIONS, REPLICAS):
+        return cells.fact(value)
+    return cells.setting(key, value, "topic")
+
+
+def _undecided_topics(cells: Cells) -> set[str]:
+    names: set[str] = set()
+    for check in cells.report.undecided:
+        if check.cluster is cells.cluster and check.rule.kind == "topic":
+            names.update(entity.name for entity in check.entities)
+    return names
+
+
+def _origins(topic: Topic) -> list[Origin]:
+    """Return where it is declared, and where its values are written."""
+    values = (topic.partitions, topic.replicas, *topic.settings.values())
+    return [topic.anchor.source, *(value.origins[0].source for value in values if value.origins)]
+
+
+def _primary_origin(topic: Topic, findings: Sequence[Finding], uses: Counter[Origin]) -> Origin:
+    """Return the line of its worst risk, or else a line that is its own: a loop declares many."""
+    if topic.cluster.running is not None:
+        return topic.anchor
+    blamed = [finding.locations[0].source for finding in findings]
+    if topic.kind != "declared":
+        return next(iter(blamed), topic.anchor)
+    own = [origin for origin in _origins(topic) if uses[origin] == 1]
+    candidates = [*(origin for origin in blamed if origin in own), *own]
+    return next(iter(candidates), topic.anchor)
+
+
+def _topic_names(finding: Finding) -> set[str]:
+    names = {topic.name for topic in finding.entities("topic")}
+    for problem in finding.entities("partition-problem"):
+        names.update(topics_affected(problem).known_part or ())
+    return names
+
+
+def _by_topic(findings: Iterable[Finding]) -> dict[str, list[Finding]]:
+    threats = (finding for finding in findings if finding.impact in _THREATS)
+    by_name = defaultdict(list)
+    for finding in sorted(threats, key=ordering.priority):
+        for name in _topic_names(finding):
+            by_name[name].append(finding)
+    return by_name
+
+
+def _risks(cells: Cells, findings: Iterable[Finding]) -> list[Risk]:
+    """Return one risk for each problem code."""
+    risks: dict[str, Risk] = {}
+    for finding in findings:
+        if finding.name not in risks:
+            risks[finding.name] = Risk(
+                rule=finding.rule.id,
+                severity=finding.severity.word,
+                impact=finding.impact,
+                title=finding.rule.problem(finding.code, localization.current()).title,
+                location=cells.location(finding.locations[0]),
+                accepted=not finding.is_active,
+            )
+    return list(risks.values())
