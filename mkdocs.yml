@@ -18,6 +18,7 @@ nav:
       - guides/terraform.md
       - guides/pulumi.md
       - guides/kubernetes.md
+      - guides/show.md
       - guides/existing-repository.md
       - guides/github-action.md
       - guides/policy.md

@@ -2,8 +2,9 @@
 
     python bench/matrix.py [--shape NAME…] [--command NAME…] [--rounds N]
 
-Each figure is processor time as a multiple of `check --format json` on the same files. Prints a
-Markdown table, marks each missed bound with "!", and then exits with status 1.
+Each figure is processor time as a multiple of `check --format json` on the same files; for `show`,
+the multiple of its memory follows in parentheses. Prints a Markdown table, marks each missed bound
+with "!", and then exits with status 1.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from shapes import SHAPES, Files
-from speed import GIT, PYTHON, Command
+from speed import GIT, PYTHON, Command, Cost
 
 KAFKALINT = (*PYTHON, "-m", "kafkalint")
 REFERENCE = ("check", "--format=json")
@@ -26,10 +27,17 @@ COMPLETE = (0, 1)
 
 
 class Column(NamedTuple):
-    """The arguments of a command, and its bounds at the usual size and at ten times that."""
+    """The arguments of a command, and its bounds at the usual size and at ten times that.
+
+    Attributes:
+        bounds_memory: Whether the bounds are also those of its memory.
+        shapes: The only shapes on which it can run; () for all.
+    """
 
     arguments: str
     bounds: tuple[float, float] = (1.5, 1.5)
+    bounds_memory: bool = False
+    shapes: tuple[str, ...] = ()
 
 
 OTHER_FORMATS = ("concise", "sarif", "markdown", "github", "gitlab", "junit")
@@ -41,6 +49,13 @@ COLUMNS = {
     "since": Column("check --since=HEAD~1", (3, 6)),
     "explain": Column("explain replication .", (4, 6)),
     "upgrade": Column("upgrade", (2, 2)),
+    "topics": Column("show topics --full", bounds_memory=True),
+    "topics-json": Column("show topics --format=json", bounds_memory=True),
+    "topics-csv": Column("show topics --format=csv", bounds_memory=True),
+    "settings": Column("show settings --key=*", bounds_memory=True),
+    "diff": Column(
+        "show diff", bounds_memory=True, shapes=("environments", "overlays", "clusters")
+    ),
     "fix": Column("fix", (4, 5)),
     "fix-new": Column("fix --new", (5, 10)),
     "editor": Column("lsp", (3, 3)),
@@ -86,8 +101,8 @@ def editor_session(directory: Path) -> bytes:
     return b"".join(b"Content-Length: %d\r\n\r\n%s" % (len(body), body) for body in bodies)
 
 
-def measure(files: Files, names: Sequence[str], rounds: int) -> Iterator[float]:
-    """Yield the seconds of the JSON report, and then those of each column."""
+def measure(files: Files, names: Sequence[str], rounds: int) -> Iterator[Cost]:
+    """Yield the cost of the JSON report, and then those of each column."""
     with tempfile.TemporaryDirectory() as scratch:
         directory = Path(scratch).resolve() / "repository"
         directory.mkdir()
@@ -96,7 +111,17 @@ def measure(files: Files, names: Sequence[str], rounds: int) -> Iterator[float]:
         session.write_bytes(editor_session(directory))
         for arguments in (REFERENCE, *(COLUMNS[name].arguments.split() for name in names)):
             command = Command((*KAFKALINT, *arguments), [directory], COMPLETE, stdin=session)
-            yield min(command.run().processor for _ in range(rounds))
+            yield min((command.run() for _ in range(rounds)), key=lambda cost: cost.processor)
+
+
+def cell(column: Column, cost: Cost, reference: Cost, scale: int) -> str:
+    """Return the multiples of the reference, and "!" if one misses its bound."""
+    multiples = [cost.processor / reference.processor]
+    text = f"{multiples[0]:.1f}"
+    if column.bounds_memory:
+        multiples.append(cost.megabytes / reference.megabytes)
+        text += f" ({multiples[1]:.1f})"
+    return f"{text}!" if max(multiples) > column.bounds[scale] else text
 
 
 def main() -> int:
@@ -112,14 +137,15 @@ def main() -> int:
     status = 0
     for name in options.shape:
         shape = SHAPES[name]
+        names = [key for key in options.command if name in (COLUMNS[key].shapes or SHAPES)]
         for scale, size in enumerate((shape.usual_size, 10 * shape.usual_size)):
-            reference, *times = measure(shape.files(size), options.command, options.rounds)
-            cells = []
-            for column, seconds in zip(options.command, times, strict=True):
-                is_missed = seconds > COLUMNS[column].bounds[scale] * reference
-                status |= is_missed
-                cells.append(f"{seconds / reference:.1f}{'!' if is_missed else ''}")
-            print(f"| {name} | {size:,} | {reference:.1f} s |", " | ".join(cells), "|", flush=True)
+            reference, *costs = measure(shape.files(size), names, options.rounds)
+            cells = dict.fromkeys(options.command, "")
+            for key, cost in zip(names, costs, strict=True):
+                cells[key] = cell(COLUMNS[key], cost, reference, scale)
+            row = " | ".join(cells.values())
+            status |= "!" in row
+            print(f"| {name} | {size:,} | {reference.processor:.1f} s | {row} |", flush=True)
     return status
 
 

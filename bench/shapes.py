@@ -196,6 +196,12 @@ unclean.leader.election.enable=true
     return files
 
 
+def environments(size: int) -> Files:
+    """Return two root modules with half of the topics each."""
+    files = terraform_for_each(size // 2)
+    return {f"{name}/{path}": files[path] for name in ("prod", "staging") for path in files}
+
+
 class Shape(NamedTuple):
     """A generator of repositories, and a size that users commonly have."""
 
@@ -210,6 +216,7 @@ SHAPES = {
     "strimzi-files": Shape(strimzi_files, 200),
     "strimzi-documents": Shape(strimzi_documents, 200),
     "strimzi-users": Shape(strimzi_users, 100),
+    "environments": Shape(environments, 2000),
     "overlays": Shape(overlays, 4),
     "clusters": Shape(clusters, 5),
 }

@@ -16,6 +16,7 @@ import subprocess
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 from urllib.request import urlopen
 
 import pytest
@@ -25,6 +26,7 @@ from harness.installation import Kafka
 from harness.jvm import Jvm
 from harness.ports import LOOPBACK, free_port
 from harness.pytest_support import require_jmx_exporter
+from harness.releases import NEWEST
 from harness.tools import Tools
 from invocation import run_cli
 from ready_clusters import EXAMPLES
@@ -212,3 +214,54 @@ def test_cluster_meets_the_requirements_and_differs_only_in_hosts_ports_and_path
     assert keys == RELOCATED_KEYS
     (cluster,) = report["clusters"]
     assert {requirement["status"] for requirement in cluster["requirements"]} == {"met"}
+
+
+def described(site: Site, entity: str) -> dict[str, str]:
+    """Return the settings that kafka-configs.sh prints for a broker or a topic."""
+    server = site.address(1, CLIENT_PORT)
+    options = f"--bootstrap-server {server} --command-config secrets/admin.properties"
+    output = site.tools.run(f"kafka-configs.sh {options} --describe --all {entity}", site.directory)
+    return dict(re.findall(r"(?m)^  (\S+?)=(.*?) sensitive=false", output))
+
+
+def shown(view: str, *options: str) -> Any:
+    [cluster] = run_cli("show", view, "--format=json", *options).json["clusters"]
+    return cluster[view]
+
+
+def as_text(cell: Mapping[str, Any]) -> str:
+    return str(cell["value"]).lower() if isinstance(cell["value"], bool) else str(cell["value"])
+
+
+def test_show_agrees_with_kafka_for_the_files_and_a_snapshot(
+    site: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if site.directory.name != "vms":
+        pytest.skip("only this example's files are relocated")
+    site.client("admin", "admin-password").create_topics([NewTopic("plain")])["plain"].result(
+        TIMEOUT
+    )
+    broker = described(site, "--broker 1")
+    topic = described(site, "--topic plain")
+    monkeypatch.chdir(site.directory)
+    snapshot = tmp_path / "cluster.json"
+    client = "--command-config=secrets/admin.properties"
+    run_cli("live", site.address(1, CLIENT_PORT), client, "--no-probe", f"--snapshot={snapshot}")
+
+    for source in (f"--kafka-version={NEWEST.version}", f"--from-snapshot={snapshot}"):
+        rows = shown("settings", "--key=*", source)
+        values = {
+            row["key"]: as_text(row["cell"])
+            for row in rows
+            if row["scope"] == "brokers" and not row["names"] and row["cell"]["state"] == "known"
+        }
+        # Kafka leaves a duration null if a coarser unit sets it.
+        comparable = [key for key in values if broker.get(key, "null") != "null"]
+        assert len(comparable) > 200
+        assert {key: values[key] for key in comparable} == {key: broker[key] for key in comparable}
+
+        [defaults] = (row for row in shown("topics", source) if row["kind"] == "default")
+        settings = {key: as_text(cell) for key, cell in defaults["values"].items()}
+        assert settings.pop("partitions") == broker["num.partitions"]
+        assert settings.pop("replication.factor") == broker["default.replication.factor"]
+        assert settings.items() <= topic.items()

@@ -62,6 +62,16 @@ def test_upgrade_guide_shows_the_real_steps(checkout: Path, update: bool) -> Non
     assert_current(page, current, update)
 
 
+def test_show_guide_shows_the_real_tables(checkout: Path, update: bool) -> None:
+    page = checkout / "docs/guides/show.md"
+    git("init")  # Outside a repository, a module must be among the paths.
+
+    current = replay(page)
+
+    assert "Topics have a single replica" in current
+    assert_current(page, current, update)
+
+
 def test_adoption_guide_ends_with_a_passing_check(cli: Cli, checkout: Path, update: bool) -> None:
     page = checkout / "docs/guides/existing-repository.md"
 

@@ -118,7 +118,9 @@ def proven_topic_value(topic: Topic, key: str) -> Value[Any]:
         return unknown(phrase("unknown.brokers-missing"))
     if platform_of(cluster).hides_settings:
         return _chosen_by_platform(cluster) if is_assumed and not cluster.running else value
-    return _doubt_about_brokers(cluster, _broker_key(topic, key)) or value
+    on_brokers = _agreed_value(cluster, _broker_key(topic, key))
+    # A known value may be that of the controllers, or the one that a running topic reports.
+    return value if value.is_known and not on_brokers.is_unknown else on_brokers
 
 
 def _of_internal_topic(topic: Topic, key: str) -> Value[Any]:
@@ -145,15 +147,15 @@ def _broker_key(topic: Topic, key: str) -> str:
 
 
 @once_per_key
-def _doubt_about_brokers(cluster: Cluster, key: str) -> Value[Any] | None:
-    """Return an unknown if a command may change the brokers' value, or if they disagree."""
-    for alteration in _alterations(cluster, None):
-        if alteration.changes(units(key)):
-            return _altered(alteration)
+def _agreed_value(cluster: Cluster, key: str) -> Value[Any]:
+    """Return the value that all brokers have; absent if none of them was read."""
     values = [proven_setting(node, key) for node in _read(serving_brokers(cluster))]
+    for value in values:
+        if value.is_unknown:
+            return value
     if len({value.or_else(None) for value in values}) > 1:
         return unknown(phrase("topic.brokers-differ", key=key), *all_origins(values))
-    return None
+    return next(iter(values), absent())
 
 
 def _read(nodes: Iterable[Node]) -> list[Node]:
