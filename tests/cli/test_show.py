@@ -58,7 +58,7 @@ spec:
 
 
 def topic(name, replicas=3, config=""):
-    label = "".join(filter(str.isalnum, name.encode().hex()))
+    label = name.encode().hex()
     body = (
         f'name = "{name}"\npartitions = 6\nreplication_factor = {replicas}\nconfig = {{{config}}}'
     )

@@ -230,7 +230,9 @@ def shown(view: str, *options: str) -> Any:
 
 
 def as_text(cell: Mapping[str, Any]) -> str:
-    return str(cell["value"]).lower() if isinstance(cell["value"], bool) else str(cell["value"])
+    """Return a value as Java prints it."""
+    value = cell["value"]
+    return value if isinstance(value, str) else str(value).lower().replace("e+", "E")
 
 
 def test_show_agrees_with_kafka_for_the_files_and_a_snapshot(
@@ -238,9 +240,8 @@ def test_show_agrees_with_kafka_for_the_files_and_a_snapshot(
 ) -> None:
     if site.directory.name != "vms":
         pytest.skip("only this example's files are relocated")
-    site.client("admin", "admin-password").create_topics([NewTopic("plain")])["plain"].result(
-        TIMEOUT
-    )
+    admin = site.client("admin", "admin-password")
+    admin.create_topics([NewTopic("plain")])["plain"].result(TIMEOUT)
     broker = described(site, "--broker 1")
     topic = described(site, "--topic plain")
     monkeypatch.chdir(site.directory)

@@ -62,7 +62,10 @@ def test_upgrade_guide_shows_the_real_steps(checkout: Path, update: bool) -> Non
     assert_current(page, current, update)
 
 
-def test_show_guide_shows_the_real_tables(checkout: Path, update: bool) -> None:
+def test_show_guide_shows_the_real_tables(
+    checkout: Path, update: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("transcripts.COLUMNS", 100)
     page = checkout / "docs/guides/show.md"
     git("init")  # Outside a repository, a module must be among the paths.
 

@@ -11,7 +11,7 @@ from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.model.facts.storage.amounts import format_bytes, format_duration
 from kafkalint.reporters import Style
-from kafkalint.reporters.localization import environment_name, listed, say, subject_name
+from kafkalint.reporters.localization import environment_name, listed, say
 from kafkalint.reporters.tables.cells import Cell
 from kafkalint.reporters.tables.document import ClusterView, Document
 from kafkalint.reporters.tables.export import cell_text
@@ -191,7 +191,7 @@ def topic_cells(row: TopicRow, directory: str = "") -> list[str]:
         risk = risk_text(row.risks[0])
     if len(row.risks) > 1:
         risk += f" (+{len(row.risks) - 1})"
-    name = subject_name(row.name) if row.kind == "default" else row.name
+    name = say("show.defaults") if row.kind == "default" else row.name
     counts = [_value(key, row.values[key]) for key in COLUMNS[:3]]
     return [visible(name), *counts, _retention(row), row.location.removeprefix(directory), risk]
 
