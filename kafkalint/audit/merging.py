@@ -58,6 +58,7 @@ def merge_reports(reports: Mapping[str, Report], options: Options) -> Report:
         hide=partial(_apply_all, [part.hide for part in parts]),
         hide_prose=partial(_apply_all, [part.hide_prose for part in parts]),
         hide_finding=partial(_apply_all, [part.hide_finding for part in parts]),
+        is_secret=lambda value: any(part.is_secret(value) for part in parts),
         hide_line=partial(_hide_line, parts),
         # These serve comparisons with a baseline or a base revision.
         compose_default=None,

@@ -371,7 +371,9 @@ def collect[T](values: Iterable[Value[T]]) -> Value[list[T]]:
     reasons = [value.reason for value in operands if value.reason]
     if len(reasons) > 1:
         reasons = [joined("; ", dict.fromkeys(reasons))]
-    return Value(data, all_origins(operands), provenance, reasons[0] if reasons else NO_REASON)
+    reason = reasons[0] if reasons else NO_REASON
+    is_sensitive = any(value.sensitive for value in operands)
+    return Value(data, all_origins(operands), provenance, reason, is_sensitive)
 
 
 def all_origins(values: Iterable[Value[object]]) -> tuple[Origin, ...]:

@@ -15,7 +15,7 @@ from kafkalint.core.notices import INCOMPLETE_KINDS, Notice, first_per_chart
 from kafkalint.core.phrases import NO_REASON, Reason, joined, verbatim
 from kafkalint.core.record import Record
 from kafkalint.core.requirement_ids import RequirementId
-from kafkalint.core.values import Origin
+from kafkalint.core.values import Origin, Value
 from kafkalint.engine.findings import Environment, Finding
 from kafkalint.engine.register import Register
 from kafkalint.engine.requirements import Checklist
@@ -155,6 +155,7 @@ class Report(Record):
     hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
     hide_prose: Callable[[str], str] = str  # the same for text that a person wrote
     hide_finding: Callable[[Finding], Finding] = lambda finding: finding
+    is_secret: Callable[[Value[object]], bool] = lambda value: value.sensitive  # also if derived
 
     @property
     def all_clusters(self) -> tuple[Cluster, ...]:

@@ -1,14 +1,15 @@
 """Removal of secrets and control characters from reports.
 
-A known secret is masked wherever it occurs, unless it is an ordinary word, kafkalint's own wording
-or a part of a name that the report prints anyway. Those are masked only as the value of their key.
+A known secret is masked wherever it occurs, unless it is a number, kafkalint's own wording, or a
+word or name that the files also have in public. Their context would give those away, so they are
+hidden only where a message quotes the sensitive value or its key.
 Messages also lose what `_remainders` withholds; the lines of a diff do not, so that it applies.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass, replace
 from functools import cache, cached_property, partial
 from itertools import groupby
@@ -20,7 +21,7 @@ from kafkalint.core.phrases import Reason
 from kafkalint.core.quoting import split_value
 from kafkalint.core.record import Record
 from kafkalint.core.regex import regex
-from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
+from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value, all_origins
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import ComparisonDetails, Environment, Finding
 from kafkalint.engine.report import Report, UndecidedRule
@@ -35,7 +36,8 @@ from kafkalint.knowledge.secrets.detection import (
     resembles_sensitive,
 )
 from kafkalint.knowledge.secrets.key_names import is_sensitive
-from kafkalint.knowledge.secrets.own_wording import is_own_wording
+from kafkalint.knowledge.secrets.own_wording import WORD, is_own_word, is_own_wording
+from kafkalint.knowledge.secrets.places import SecretPlaces
 from kafkalint.model import Cluster, Container, Node, RelatedService, Topic, Variable
 from kafkalint.reporters import _remainders
 from kafkalint.syntax.crd_schemas import without_schemas
@@ -59,6 +61,7 @@ _OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
 _NOT_LINE_BREAK = regex(r"[^\r\n]")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
+_SHORT_WORD = regex(r"(?!\d+\Z)[^\W_]{3,11}")
 _JOINED = regex(r"\w[\w-]{3,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]\\]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
@@ -93,6 +96,7 @@ class Redaction:
 
     `content` returns the text of a loaded file. `contents` has the text of all files that a message
     may quote: it may quote too little of a URL or a key for the secret to be recognizable.
+    The values of the entities that come from `places` are marked as sensitive.
     """
 
     def __init__(
@@ -101,6 +105,7 @@ class Redaction:
         others: Mapping[str, str],
         content: Callable[[str], str | None] = lambda path: None,
         contents: Sequence[str] = (),
+        places: Collection[Origin] = (),
     ) -> None:
         self._content = content
         self._contents = contents
@@ -111,14 +116,16 @@ class Redaction:
         self._fragments: dict[str, list[str]] = {}
         self._url_passwords = _url_password_pattern(contents)
 
+        self._is_secret = SecretPlaces(places).is_secret
         self._records: list[Record] = []
         sensitive_values = []
-        for item in records_and_secrets(entities):
+        for item in records_and_secrets(entities, self._is_secret):
             if isinstance(item, Value):
+                item.sensitive = True  # in place, as every record that shares it must hide it
                 sensitive_values.append(item)
             else:
                 self._records.append(item)
-        self._spans = _spans_by_path(sensitive_values)
+        self._spans = _spans_by_path([*places, *all_origins(sensitive_values)])
 
         supplied = _supplied_replacements(others)
         self._names = {
@@ -140,6 +147,7 @@ class Redaction:
         for secret in self._replacements.keys() - self._names:
             self._replacements[self._named(secret)] = HIDDEN
         self._secrets = _any_of(self._replacements)
+        self._words = self._private_words(others, sensitive_values)
         self._withheld = _remainders.replacements(self._records, names, self._without_recognized)
         self._remainders = _any_of(self._withheld)
 
@@ -153,6 +161,16 @@ class Redaction:
         A name that a variable makes of a secret is written nowhere else, and stays hidden.
         """
         return secret in names and secret in self._public_text
+
+    def _private_words(
+        self, others: Mapping[str, str], values: Iterable[Value[object]]
+    ) -> set[str]:
+        """Return the secrets that are ordinary words and occur nowhere else, in lower case."""
+        texts = [text for text, replacement in others.items() if replacement == HIDDEN]
+        texts += [text for value in values for text in secret_texts(value.known_part)]
+        items = {item.strip().lower() for text in texts for item in text.split(",")}
+        words = {item for item in items if _SHORT_WORD.fullmatch(item) and not is_own_word(item)}
+        return words and words.difference(WORD.findall(self._public_text.lower()))
 
     @cached_property
     def _public_text(self) -> str:
@@ -169,13 +187,16 @@ class Redaction:
         """Redact secrets in a record's name and ID."""
         for field in ("name", "id"):
             text = vars(record).get(field)
-            if isinstance(text, str) and self._secrets.search(text):
+            if isinstance(text, str) and (self._words or self._secrets.search(text)):
                 # In place, so that no reference to the record can still show the secret.
                 object.__setattr__(record, field, self._without_secrets(text))
 
     def _without_secrets(self, text: str) -> str:
-        """Replace the known secrets that are distinguishable from ordinary words."""
-        return self._secrets.sub(lambda match: self._replacements[match[0]], self._named(text))
+        """Replace the known secrets that are distinguishable from the rest of a report."""
+        shown = self._secrets.sub(lambda match: self._replacements[match[0]], self._named(text))
+        if not self._words:
+            return shown
+        return WORD.sub(lambda word: HIDDEN if word[0].lower() in self._words else word[0], shown)
 
     def _named(self, text: str) -> str:
         """Replace user-supplied values with their variable names.
@@ -303,6 +324,7 @@ class Redaction:
             hide_prose=self._prose,
             hide_line=cache(self.line),
             hide_finding=self._finding,
+            is_secret=self._is_secret,
             findings=tuple([self._finding(finding) for finding in report.findings]),
             deselected=tuple(map(self._finding, report.deselected)),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
@@ -462,14 +484,13 @@ def _url_password_pattern(contents: Iterable[str]) -> re.Pattern[str]:
     return re.compile(f"(?:{literals})(?=@)" if literals else _NOTHING)
 
 
-def _spans_by_path(values: Iterable[Value[object]]) -> dict[str, list[Span]]:
+def _spans_by_path(origins: Iterable[Origin]) -> dict[str, list[Span]]:
     """Return where values are written, including the variables that supply them."""
     spans: dict[str, list[Span]] = {}
-    for value in values:
-        for origin in value.origins:
-            for location in (*origin.inputs, origin):
-                if location.span is not None:
-                    spans.setdefault(location.path, []).append(location.span)
+    for origin in origins:
+        for location in (*origin.inputs, origin):
+            if location.span is not None:
+                spans.setdefault(location.path, []).append(location.span)
     return spans
 
 
@@ -616,8 +637,10 @@ def _jaas_secrets(configuration: str) -> Iterator[str]:
                 yield text
 
 
-def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
-    """Return every record of the model, and every sensitive value that one holds."""
+def records_and_secrets(
+    entities: Iterable[Record], is_secret: Callable[[Value[object]], bool]
+) -> Iterator[Any]:
+    """Return every record of the model, and every secret value that one holds."""
     seen: set[int] = set()
     pending: list[Any] = [*entities]
     while pending:
@@ -626,7 +649,7 @@ def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
         if kind in _LEAVES:
             continue
         if kind is Value:
-            if item.sensitive:
+            if is_secret(item):
                 yield item
         elif kind is dict:
             pending += item.values()
@@ -638,7 +661,7 @@ def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
             yield item
             yield from _secrets_in_names([vars(item).get("name")])
             if isinstance(item, Variable) and _holds_secret(item):
-                yield item.value
+                yield item.value.as_secret()
             pending += [value for name, value in vars(item).items() if name != "memo"]
 
 

@@ -7,6 +7,7 @@ from typing import Protocol
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.phrases import Reason
+from kafkalint.core.values import Origin
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.doubts import Doubts
 from kafkalint.workspace.workspace import DeclaredInputs
@@ -95,6 +96,9 @@ class Workspace(Protocol):
     @property
     def concealed(self) -> Set[str]:
         """The values that were passed to `conceal`."""
+
+    def conceal_at(self, *places: Origin) -> None:
+        """Record where the files declare secrets, so that all that derives from them is hidden."""
 
     def mark_sensitive(self, variable: str) -> None:
         """Record the name of a variable that is declared as a secret, even if it is unused."""

@@ -22,6 +22,7 @@ class UsedFiles:
 
     Attributes:
         concealed: The values that the files declare as secrets.
+        secret_places: Where the files declare secrets.
         sensitive_variables: The names of the variables that the files declare as secrets.
     """
 
@@ -37,6 +38,7 @@ class UsedFiles:
         self.named_files = named_files
         self.context_files = context_files
         self.concealed = frozenset[str]().union(*(files.concealed for files in workspaces))
+        self.secret_places = {place for files in workspaces for place in files.secret_places}
         self.sensitive_variables = frozenset[str]().union(
             *(files.sensitive_variables for files in workspaces)
         )

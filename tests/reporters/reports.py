@@ -15,6 +15,7 @@ from kafkalint.engine.rules.rule import Rule
 from kafkalint.model import Cluster, Node
 from kafkalint.reporters import Style, load
 from kafkalint.reporters.redaction import Redaction
+from kafkalint.reporters.tables import document, export, text
 
 COMPOSE = """\
 services:
@@ -154,4 +155,22 @@ def render(report: Report, output_format: str, **style: Any) -> str:
     """Return the report in the format; `style` has the fields of `Style`."""
     stream = io.StringIO()
     load(output_format).write(report, stream, Style(**style))
+    return stream.getvalue()
+
+
+def render_tables(report: Report) -> str:
+    """Return each view of `kafkalint show` in each format, also with `--key '*'`, as one text."""
+    documents = [document.build(view, {report: ""}) for view in ("topics", "settings")]
+    documents.append(document.build("settings", {report: ""}, ["*"]))
+    # Beside a cluster that sets nothing, every setting is a difference.
+    other = Report("production", "", clusters=(cluster(node("other", 2)),))
+    documents.append(document.build("diff", {report: "", other: ""}))
+    stream = io.StringIO()
+    for shown in documents:
+        export.write_json(shown, stream)
+        export.write_csv(shown, stream)
+        if report.kafka_clusters:
+            stream.writelines(
+                f"{line}\n" for line in text.lines(shown, Style(width=200, full=True))
+            )
     return stream.getvalue()

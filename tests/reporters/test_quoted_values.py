@@ -16,7 +16,7 @@ from kafkalint.engine.report import Report
 from kafkalint.network.client.connection_settings import Sasl, Settings
 from kafkalint.network.credential_redaction import redact_error
 from kafkalint.reporters.redaction import Redaction
-from tests.reporters.reports import render
+from tests.reporters.reports import render, render_tables
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
@@ -42,7 +42,7 @@ services:
 
 def render_all_formats(files: dict[str, str]) -> str:
     report = audit_files(files)
-    return "".join(render(report, name) for name in reporters.FORMATS)
+    return "".join(render(report, name) for name in reporters.FORMATS) + render_tables(report)
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,7 @@ from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, withou
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.reporters.redaction import Redaction, redact_error, without_credentials
 from kafkalint.workspace.workspace import Files
-from tests.reporters.reports import render
+from tests.reporters.reports import render, render_tables
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
@@ -145,10 +145,10 @@ def misspelt(key: str, rng: random.Random) -> str:
 
 
 def render_all_formats(report: Report) -> str:
-    """Return the report in every format, with all optional sections, as one text."""
+    """Return the report in every format, with all optional sections and tables, as one text."""
     show = frozenset(reporters.SHOWABLE)
     outputs = [render(report, name, width=200, show=show) for name in reporters.FORMATS]
-    return "".join(outputs) + render(report, "text", width=200, full=True)
+    return "".join(outputs) + render(report, "text", width=200, full=True) + render_tables(report)
 
 
 def report_with_edits(options: Options | None = None, **files: str) -> Report:
@@ -970,6 +970,7 @@ def test_secret_in_unmapped_variable_is_redacted(tree: Tree, files: dict[str, st
     tree(files)
     report = audit_with_edits(["."], Options())
     shown = "".join(render(report, name) for name in reporters.FORMATS)
+    shown += render_tables(report)
 
     assert "is stored in plain text" in shown
     assert "Winter" not in shown
@@ -992,6 +993,7 @@ def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: 
     tree({"server.properties": f"{BROKER}{line}\n"})
     report = audit_with_edits(["."], Options())
     shown = "".join(render(report, name, full=True) for name in reporters.FORMATS)
+    shown += render_tables(report)
 
     assert "invalid-value" in shown
     assert "Winter" not in shown
@@ -1019,6 +1021,7 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
     tree({"main.tf": variable + cluster})
     report = audit_with_edits(["."], Options())
     shown = "".join(render(report, name, full=True) for name in reporters.FORMATS)
+    shown += render_tables(report)
 
     assert "msk-cluster-name-invalid" in shown
     assert "Winter" not in shown

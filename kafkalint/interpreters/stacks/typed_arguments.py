@@ -13,7 +13,12 @@ from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, quotable, unknown
 from kafkalint.interpreters.property_files.file import has_placeholder_in_key
-from kafkalint.interpreters.stacks.assembled_text import Encoded, LocatedText, format_scalar
+from kafkalint.interpreters.stacks.assembled_text import (
+    Encoded,
+    LocatedText,
+    format_scalar,
+    substitutions_of,
+)
 from kafkalint.interpreters.stacks.resource import Reference, Resource, walk_values
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.syntax import json as positioned
@@ -152,7 +157,7 @@ def _unusable(value: Value[object], problem: Reason) -> Value[Never]:
         text = str(value.data)
         shown = (
             phrase("value.this")
-            if split_value(text).remainder
+            if value.sensitive or split_value(text).remainder
             else quotable(repr(text), "this value")
         )
         reason = phrase("value.is", value=shown, problem=problem)
@@ -228,7 +233,23 @@ def _entry(entry: Property, value: Value[object]) -> Value[str]:
             inputs = inputs or (scripted,)
         return unknown(because(verbatim(entry.key), reason).with_inputs(inputs), *origins)
     provenance = value.provenance if value.is_known else Provenance.EXPLICIT
-    return Value(text, origins, provenance, sensitive=is_secret(entry.key, text))
+    return Value(text, origins, provenance, sensitive=_is_secret_entry(entry, value))
+
+
+def _is_secret_entry(entry: Property, value: Value[object]) -> bool:
+    """Return whether an entry of a text is a secret, has one inserted, or is a part of one."""
+    if is_secret(entry.key, properties.trimmed(entry.value)):
+        return True
+    if not value.sensitive:
+        return False
+    text = str(value.known_part)
+    secrets = [part for part in substitutions_of(value.known_part) if part.value.sensitive]
+    for start, end, _ in secrets:
+        first_line = text.count("\n", 0, start) + 1
+        last_line = text.count("\n", 0, end - 1) + 1
+        if first_line <= entry.line + len(entry.later_lines) and entry.line <= last_line:
+            return True
+    return not secrets
 
 
 def _has_placeholder(text: str, name: str) -> bool:

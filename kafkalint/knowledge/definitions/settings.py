@@ -19,7 +19,7 @@ from kafkalint.core.phrases import Argument, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to, kafka_release
 from kafkalint.core.unknown_reasons import invalid_value
-from kafkalint.core.values import Provenance, Value, absent, unknown
+from kafkalint.core.values import HIDDEN, Provenance, Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.syntax.placeholders import no_value
@@ -284,7 +284,8 @@ def parse(key: str, value: Value[str], scope: str = "broker") -> Value[Any]:
     try:
         data = parse_as(value.data, type_of(key, scope))
     except NotOfTypeError as problem:
-        return unknown(invalid_value(problem.reason, key), *value.origins)
+        reason = problem.reason.with_values(text=HIDDEN) if hidden else problem.reason
+        return unknown(invalid_value(reason, key), *value.origins)
     return Value(data, value.origins, value.provenance, value.reason, hidden)
 
 

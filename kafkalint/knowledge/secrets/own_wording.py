@@ -9,13 +9,25 @@ from __future__ import annotations
 from functools import cache
 
 from kafkalint.core.package_data import data_dir
+from kafkalint.core.regex import regex
 
 _DATA_FILES = ("phrases.yaml", "requirements.yaml")
+WORD = regex(r"[^\W_]+")
 
 
 def is_own_wording(text: str) -> bool:
     """Return whether text occurs, in exactly this spelling, in a built-in rule, phrase or step."""
     return text.encode(errors="replace") in _wording()
+
+
+def is_own_word(word: str) -> bool:
+    """Return whether a word occurs there on its own, in any case."""
+    return word.lower() in _words()
+
+
+@cache
+def _words() -> frozenset[str]:
+    return frozenset(WORD.findall(_wording().decode().lower()))
 
 
 @cache

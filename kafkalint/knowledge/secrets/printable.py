@@ -28,6 +28,11 @@ def may_print_reason(key: str, scope: str = "broker") -> bool:
     return kind not in ("", "password") and not is_sensitive(key)
 
 
+def is_password(key: str, scope: str = "broker") -> bool:
+    """Return whether the name or the type of a key says that any value of it is a secret."""
+    return is_sensitive(key) or kafka_settings.type_of(key, scope) == "password"
+
+
 def is_plain_list(text: str) -> bool:
     """Return whether a text has only words, numbers, addresses or paths, or only principals."""
     items = text.split(",") if text else ()
@@ -44,5 +49,4 @@ def is_printable(key: str, text: str, scope: str = "broker") -> bool:
     """
     if may_print_reason(key, scope):
         return is_plain_list(text)
-    is_password = is_sensitive(key) or bool(kafka_settings.type_of(key, scope))
-    return not is_password and bool(_HARMLESS.fullmatch(text))
+    return not is_password(key, scope) and bool(_HARMLESS.fullmatch(text))

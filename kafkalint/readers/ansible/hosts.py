@@ -22,6 +22,7 @@ from kafkalint.interpreters.jinja.variables import (
     unresolved,
 )
 from kafkalint.interpreters.property_files.file import PropertyFile
+from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.readers.ansible.extra_variables import extra_variables
 from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.readers.ansible.written_files import WrittenFiles
@@ -101,6 +102,9 @@ class Host(Variables):
     def value(self, name: str) -> Resolved:
         """Return a variable's value, which is a placeholder if a command may replace it."""
         value = super().value(name)
+        is_password = is_sensitive(name) and isinstance(value.data, str)  # not `create_secret`
+        if is_password or name.startswith("vault_"):
+            self.workspace.conceal_at(*value.origins[:1])
         inventory = self.site.inventory.path
         passed = extra_variables(self.workspace.unscoped).of(inventory, self._playbook)
         if not passed or self._special(name) is not None:

@@ -47,6 +47,7 @@ _STEPS_PER_LINE = 10
 
 _SECTIONS = ("services", "volumes", "networks", "secrets", "configs")
 
+_WITH_DEFAULT = regex(r"\$\{(\w+):?-")
 _ASSIGNED = regex(r"""(?<![\w.-])([\w.-]{1,200})=\\?["']?\$\{?(\w+)""")
 """An option within a text that gets a variable: -Djavax.net.ssl.keyStorePassword=${PIN}."""
 
@@ -102,6 +103,7 @@ class Project:
         self.options: dict[str, tuple[str, ...]] = {}
         self.inline: dict[str, Scalar] = {}
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
+        self._secret_variables: dict[Origin, str] = {}  # their names, by where they are set
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
 
     @property
@@ -116,6 +118,7 @@ class Project:
         for name, value in scope.variables.items():
             if is_sensitive(name):
                 self.documents.workspace.conceal(value.text)
+                self._secret_variables.update(dict.fromkeys(value.origins[:1], name))
         services = root.entries.get("services")
         if services is not None:
             self.headings[path] = Origin(services.key.path, services.key.span, "services")
@@ -142,11 +145,23 @@ class Project:
             if name in variables and is_sensitive(key):
                 self.documents.workspace.conceal(variables[name].text)
         value = self.interpolate(text, variables, node)
+        if self._inserts_secret(text, value):
+            self.documents.workspace.conceal_at(*origins[:1])
         is_literal = value.text in (text, text.replace("$$", "$"))
         provenance = Provenance.EXPLICIT if is_literal else Provenance.SUPPLIED
         if origins and is_one_reference(text):
             origins = (origins[0].supplied_by(value.origins), *origins[1:])
         return Value(value.text, (*origins, *value.origins), provenance)
+
+    def _inserts_secret(self, text: str, value: VariableValue) -> bool:
+        """Return whether a variable with a secret's name supplies anything but a password.
+
+        A password is hidden by its key, and the other options of its command need not be.
+        """
+        names = {self._secret_variables.get(origin, "") for origin in value.origins}
+        names.update(_WITH_DEFAULT.findall(text))
+        passwords = {name for key, name in _ASSIGNED.findall(text) if is_sensitive(key)}
+        return any(map(is_sensitive, names - passwords))
 
     def interpolate(
         self, text: str, variables: Variables, location: Node | Origin

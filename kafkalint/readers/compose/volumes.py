@@ -257,6 +257,9 @@ def _secret_or_config(project: Project, kind: MountKind, item: Node) -> Iterator
     directory = "/run/secrets/" if kind == "secret" else "/"
     path = target if target.startswith("/") else directory + (target or name)
     source = _content(project, kind, name, origin)
+    if kind == "secret" and source.is_known:
+        inline = project.inline.get(source.data)
+        project.documents.workspace.conceal_at(inline.origin if inline else Origin(source.data))
     yield Mount(kind, source, Value(path, (origin,)), origin, read_only=True)
 
 

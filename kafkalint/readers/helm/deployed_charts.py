@@ -136,7 +136,7 @@ def _flux_release(
         is_optional = source.get("ignoreMissingValuesFiles")
         for name in names:
             layers += _file(name, directory, directory, is_optional, workspace)
-    layers += _flux_values(spec, lambda item: _find_resource(item, namespace, workspace, built))
+    layers += _flux_values(spec, namespace, workspace, built)
     target = spec.get("targetNamespace").word
     default_name = f"{target}-{resource.get('metadata', 'name').word}".strip("-")
     unit = _unit(resource, path, target or namespace, layers)
@@ -186,7 +186,9 @@ def _flux_chart(source: Field, top: str, workspace: Workspace) -> ChartReference
     return with_local_source(chart, top, workspace)
 
 
-def _flux_values(spec: Field, find: Callable[[Field], Field | None]) -> list[Layer]:
+def _flux_values(
+    spec: Field, namespace: str, workspace: Workspace, built: Sequence[Text]
+) -> list[Layer]:
     """Return the layers of `valuesFrom` and `values`. A `targetPath` overwrites all others.
 
     Source: `ChartValuesFromReferences` in chartutil/values.go of fluxcd/pkg.
@@ -195,7 +197,7 @@ def _flux_values(spec: Field, find: Callable[[Field], Field | None]) -> list[Lay
     documents = []
     targeted = []
     for item in spec.get("valuesFrom").items():
-        layer = _values_from(item, find(item))
+        layer = _values_from(item, _find_resource(item, namespace, workspace, built), workspace)
         target = item.get("targetPath")
         if not target.word or target.node is None:
             documents.append(layer)
@@ -400,13 +402,15 @@ def _file(
     return [releases.load_layer(path, workspace)._replace(name=name)]
 
 
-def _values_from(reference: Field, resource: Field | None) -> Layer:
+def _values_from(reference: Field, resource: Field | None, workspace: Workspace) -> Layer:
     kind = reference.get("kind").word
     name = reference.get("name").word
     key = reference.get("valuesKey").word or "values.yaml"
     content = resource.get(_DATA.get(kind, ""), key).node if resource else None
     if not isinstance(content, Scalar):
         return Layer(f"{kind} {name}", None)
+    if kind == "Secret":
+        workspace.conceal_at(content.origin)
     if target := reference.get("targetPath").word:
         return releases.parameter(target, content, reference.get("literal").word == "true")
     return Layer(name, yaml.mapping(content.embedded_text()))

@@ -27,6 +27,7 @@ from kafkalint.interpreters.stacks.resource import (
     Resource,
     Stack,
     identities,
+    map_values,
     snake,
     supplied_to,
 )
@@ -58,6 +59,7 @@ def load_stack(path: str, project: Mapping, workspace: Workspace) -> Stack | Non
     program = _Program(path, project)
     resources = tuple(program.resources())
     workspace.conceal(*program.secrets)
+    workspace.conceal_at(*program.secret_places)
     if not resources:
         return None
     name = project.word("name") or posixpath.basename(posixpath.dirname(path))
@@ -82,6 +84,7 @@ class _Program:
 
     def __init__(self, path: str, project: Mapping) -> None:
         self.secrets: set[str] = set()
+        self.secret_places: set[Origin] = set()
         self._path = path
         self._project = project
         self._resources = project.mapping("resources") or Mapping(path, project.span)
@@ -202,7 +205,8 @@ class _Program:
                 secret = self._evaluate(entry.value, origins, depth + 1)
                 if isinstance(secret.known_part, str):
                     self.secrets.add(secret.known_part)
-                return secret.as_secret()
+                self.secret_places.add(entry.value.origin)
+                return map_values(secret, Value.as_secret)
             if name == "fn::toBase64":
                 text = self._evaluate(entry.value, origins, depth + 1)
                 if isinstance(text.known_part, str):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Literal
 
@@ -13,7 +13,12 @@ from kafkalint.core.values import HIDDEN, Origin, Provenance, Value
 from kafkalint.engine.report import Report
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.knowledge.secrets.detection import random_words
-from kafkalint.knowledge.secrets.printable import is_plain_list, is_printable, may_print_reason
+from kafkalint.knowledge.secrets.printable import (
+    is_password,
+    is_plain_list,
+    is_printable,
+    may_print_reason,
+)
 from kafkalint.model import Cluster, platform_of
 from kafkalint.model.facts.nodes import is_operated
 from kafkalint.reporters._locations import location
@@ -64,13 +69,17 @@ class Cells:
             return self._cell(value, is_allowed=False)
         if value.is_known:
             return self._cell(value, is_printable(key, _text(value.data), scope))
-        return self._cell(value, may_print_reason(key, scope))
+        if value.is_absent or may_print_reason(key, scope):
+            return self._cell(value, is_allowed=True)
+        cell = self._cell(value, is_allowed=not is_password(key, scope))
+        # The real reason may quote the value.
+        return replace(cell, reason=say("show.undetermined")) if cell.state == "unknown" else cell
 
     def _cell(self, value: Value[Any], is_allowed: bool) -> Cell:
         if value.is_absent:
             return NOT_SET
         source = self._source(value)
-        if value.sensitive or not is_allowed:
+        if not is_allowed or self.report.is_secret(value):
             return Cell("hidden", source=source)
         if value.is_unknown:
             return Cell("unknown", source=source, reason=self.reason(value.reason))

@@ -64,6 +64,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         resources = _without_strimzi_pods(_without_owned(resources), reading.notices)
         for applied in _deployments(resources):
             deployed = Resources(applied, reading.notices, directory_files[0].namespace)
+            workspace.conceal_at(*deployed.secret_places())
             clusters = _clusters(deployed)
             reading.clusters.extend(clusters or _configured_only(deployed, workspace))
     if any(file.text.built for file in files):  # generators load property files

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value, all_origins, known, unknown
+from kafkalint.core.values import Origin, Value, all_origins, known, unknown
 from kafkalint.model.kubernetes.objects import Field, KubernetesObject, root
 from kafkalint.model.nodes import SCALED_TO_ZERO
 from kafkalint.syntax.scalar import is_text
@@ -81,6 +81,14 @@ class Resources:
         exact = [resource for resource in named if resource.namespace == namespace]
         matches = exact or [resource for resource in named if _may_be_in(namespace, resource)]
         return matches[-1] if matches else None
+
+    def secret_places(self) -> Iterator[Origin]:
+        """Yield where the entries of the Secrets are written."""
+        for secret in (root(owner) for owner in self.objects if owner.kind == "Secret"):
+            for _, entry in (*secret.get("data").entries(), *secret.get("stringData").entries()):
+                yield entry.place
+                if entry.node is not None:
+                    yield entry.node.origin
 
     def selectors(self, kind: str, namespace: str) -> Iterator[Selector]:
         """Yield the selectors of the resources of `kind` in a namespace."""

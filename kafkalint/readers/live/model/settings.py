@@ -53,7 +53,7 @@ def _value(owner: str, key: str, config: Config) -> Value[str]:
         return unknown(_hidden(key), origin).as_secret()
     if _is_unapplied(key, config):
         return unknown(phrase("live.unapplied-setting", key=key), origin)
-    return Value(config.value, (origin,))
+    return Value(config.value, (origin,), sensitive=config.sensitive)
 
 
 def _is_unapplied(key: str, config: Config) -> bool:

@@ -229,6 +229,7 @@ def _nonsensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
 
 def _sensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
     scope.world.conceal(value)
+    scope.world.conceal_places(value)
     return map_values(value, Value.as_secret)
 
 

@@ -49,6 +49,9 @@ class EvaluationContext:
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings in `value` for redaction."""
 
+    def conceal_places(self, value: Value[Any]) -> None:
+        """Register where the parts of a value that is declared as a secret are written."""
+
     def secrets_in(self, texts: Iterable[str]) -> list[str]:
         """Return the registered secrets that occur in `texts`."""
         return []
