@@ -34,11 +34,12 @@ def with_commit(report: Report, checked: Sequence[str], options: Options) -> Rep
 
     try:
         commit = git.commit("HEAD", repository)
+        date = commit and git.commit_date(commit, repository)
         if commit and not all(_is_committed(path, repository, commit) for path in files):
             commit += "-dirty"
     except InputError:
         return report
-    return replace(report, register=report.register._replace(commit=commit))
+    return replace(report, register=report.register._replace(commit=commit, commit_date=date))
 
 
 def _is_committed(path: str, repository: str, commit: str) -> bool:

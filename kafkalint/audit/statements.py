@@ -1,12 +1,14 @@
 """The settings with which a repository narrows its audit.
 
 A *statement*, such as `exclude`, is one that kafkalint cannot verify. So it counts even under a
-policy, and reviewers and auditors must see it. No value is shown, as `variables` may be secret.
+policy, and reviewers and auditors must see it. Of `variables`, which may be secret, only the names
+are shown.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from typing import Any
 
 from kafkalint.audit.configuration import Configuration
 from kafkalint.audit.declarations import is_within
@@ -35,8 +37,16 @@ def register_rows(configuration: Configuration) -> list[Row]:
     rows = []
     for where in sorted(locations, key=configuration.source.line):
         line = configuration.source.line(where)
-        rows.append(Row("setting", None, None, _name(where), configuration.path, line))
+        value = _shown_value(configuration, where)
+        rows.append(Row("setting", None, None, _name(where), configuration.path, line, value=value))
     return rows
+
+
+def _shown_value(configuration: Configuration, where: checked_yaml.Path) -> object:
+    value: Any = configuration.written
+    for key in where:
+        value = value[key]
+    return list(value) if where[-1] == "variables" else value
 
 
 def changes(base: Configuration, head: Configuration) -> Iterator[Notice]:

@@ -19,6 +19,7 @@ class Row(NamedTuple):
         subject: What the result is about, or the key of the setting.
         path: The file with the comment, the entry or the setting.
         until: The last day on which it counts, as "2027-01-31".
+        value: The data of a setting. For `variables`, it is the list of their names.
     """
 
     kind: Literal["comment", "entry", "policy", "baseline", "setting"]
@@ -30,6 +31,7 @@ class Row(NamedTuple):
     reason: str | None = None
     owner: str | None = None
     until: str | None = None
+    value: object = None
 
 
 class Register(NamedTuple):
@@ -38,12 +40,14 @@ class Register(NamedTuple):
     Attributes:
         policy: The path of the policy, or "".
         commit: The ID of the audited commit, with "-dirty" if a file differs from it; or "".
+        commit_date: The day of that commit, as "2027-01-31"; or "".
         baseline: The path of the baseline, or "".
         rows: The settings, and the unknown results that the policy accepts. They are not redacted.
     """
 
     policy: str = ""
     commit: str = ""
+    commit_date: str = ""
     baseline: str = ""
     rows: tuple[Row, ...] = ()
 

@@ -39,21 +39,34 @@ def table(report: Report) -> list[list[str]]:
     """Return the cells of each row as unescaped text, in the language of the report."""
     names = {cluster.id: name for cluster, name in display_names(report.all_clusters).items()}
     lines = []
-    for row in rows(report):
+    # A baseline may have thousands of rows, and none of them has a reason.
+    for row in sorted(rows(report), key=lambda row: row.kind == "baseline"):
         cluster = report.hide(names.get(row.cluster or "", ""))
         location = f"{row.path}:{row.line}" if row.line else row.path
         kind = say(f"register.kind-{row.kind}")
-        cells = (kind, row.rule, cluster, row.subject, row.reason, row.owner, row.until, location)
+        subject = row.subject if row.value is None else f"{row.subject}: {_text(row.value)}"
+        cells = (kind, row.rule, cluster, subject, row.reason, row.owner, row.until, location)
         lines.append([cell or "" for cell in cells])
     return lines
 
 
 def sources(report: Report) -> Iterator[str]:
-    """Yield a line each for the policy and the commit, if the report has them."""
+    """Yield a line each for the policy, the commit and its date, if the report has them."""
     if report.register.policy:
         yield say("register.policy", path=report.register.policy)
     if report.register.commit:
         yield say("register.commit", commit=report.register.commit)
+    if report.register.commit_date:
+        yield say("register.commit-date", date=report.register.commit_date)
+
+
+def _text(value: object) -> str:
+    """Return the value of a setting on one line: "test (a/, b/); development (c/)"."""
+    if isinstance(value, dict):
+        return "; ".join(f"{key} ({_text(item)})" for key, item in value.items())
+    if isinstance(value, list):
+        return ", ".join(map(_text, value))
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def _row(finding: Finding, report: Report) -> Row | None:
@@ -71,4 +84,13 @@ def _redacted(row: Row, report: Report) -> Row:
         subject=report.hide(row.subject),
         reason=row.reason and report.hide_prose(row.reason),
         owner=row.owner and report.hide_prose(row.owner),
+        value=_redacted_value(row.value, report),
     )
+
+
+def _redacted_value(value: object, report: Report) -> object:
+    if isinstance(value, dict):
+        return {report.hide_prose(key): _redacted_value(value[key], report) for key in value}
+    if isinstance(value, list):
+        return [_redacted_value(item, report) for item in value]
+    return report.hide_prose(value) if isinstance(value, str) else value

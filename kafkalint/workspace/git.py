@@ -305,6 +305,13 @@ def commit(revision: str, repository: str = "") -> str:
     return (_run(repository or _root(), *words) or b"").decode().strip()
 
 
+def commit_date(commit_id: str, repository: str) -> str:
+    """Return the day of a commit in its committer's time zone, as "2027-01-31"; or ""."""
+    words = ("rev-list", "-1", "--format=%cs", "--end-of-options", commit_id, "--")
+    _header, _, date = (_run(repository, *words) or b"").decode().partition("\n")
+    return date.strip()
+
+
 def has_submodule(repository: str, revision: str, name: str) -> bool:
     """Return whether a path of a repository is a submodule in `revision`."""
     output = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""

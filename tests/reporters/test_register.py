@@ -42,6 +42,47 @@ def test_each_kind_has_its_source(cli: Cli) -> None:
     assert (granted["rule"], granted["owner"], granted["until"]) == (RULE, "payments", "2099-01-31")
 
 
+SETTINGS = """\
+exclude: [a/, b/]
+severity: {secret-in-plaintext: low}
+declared: {monitoring: 'Datadog, with password=hunter2hunter2'}
+clusters:
+  orders: {path: kafka.yaml, variables: {DB_PASSWORD: swordfish, SIZE: plentiful}}
+"""
+
+
+def test_setting_has_its_value_and_variables_only_their_names() -> None:
+    write(Path(), {POLICY: "{}", "kafka.yaml": PLAINTEXT, CONFIGURATION: SETTINGS})
+
+    assert {row["subject"]: row["value"] for row in check().json["exceptions"]} == {
+        "exclude": ["a/", "b/"],
+        "severity": {"secret-in-plaintext": "low"},
+        "declared": {"monitoring": "Datadog, with password=‹hidden›"},
+        "clusters.orders.variables": ["DB_PASSWORD", "SIZE"],
+    }
+
+
+@pytest.mark.parametrize("arguments", REGISTER_FORMATS)
+def test_table_has_values_without_secrets(cli: Cli, arguments: tuple[str, ...]) -> None:
+    write(Path(), {"kafka.yaml": PLAINTEXT, CONFIGURATION: SETTINGS})
+
+    page = cli("check", *arguments).stdout.replace("\\", "")
+
+    assert "exclude: a/, b/" in page
+    assert "severity: secret-in-plaintext (low)" in page
+    assert "variables: DB_PASSWORD, SIZE" in page
+    assert not any(secret in page for secret in ("hunter2", "swordfish", "plentiful"))
+
+
+def test_date_is_that_of_the_commit(cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("GIT_COMMITTER_DATE", "2021-03-04T23:30:00-05:00")
+    write(Path(), {POLICY: "{}", "kafka.yaml": PLAINTEXT})
+    commit()
+
+    assert check().json["commit_date"] == "2021-03-04"
+    assert "Commit date: 2021-03-04" in cli("check", "--format=html").stdout
+
+
 @pytest.mark.parametrize("arguments", REGISTER_FORMATS)
 def test_reason_and_owner_stay_text(cli: Cli, arguments: tuple[str, ...]) -> None:
     policy = entry("<script>a</script> | [b](https://example.org)", "<img src=x> @team")

@@ -72,6 +72,7 @@ def test_rows_are_translated() -> None:
 @pytest.mark.parametrize("name", ["text", "markdown", "html"])
 def test_state_precedes_the_checklist(name: str) -> None:
     text = render_snapshot(name)
+    text = text.rpartition("</header>")[2]  # HTML starts with the matrix.
 
     assert text.index("80% used on broker 1") < text.lower().index("quorum")
 

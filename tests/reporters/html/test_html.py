@@ -2,17 +2,37 @@
 
 from __future__ import annotations
 
+import re
 from html.parser import HTMLParser
 from pathlib import Path
 
 import pytest
-from invocation import Audit
+from invocation import Audit, Cli
 
 from kafkalint.engine.report import Report
 from tests.reporters import running
 from tests.reporters.reports import cluster, node, render, report
 
 VOID = {"meta", "input", "br", "wbr"}
+KAFKA = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: orders}
+spec:
+  kafka:
+    replicas: 3
+    config: {default.replication.factor: 3, min.insync.replicas: 2}
+    listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+    storage: {type: persistent-claim, size: 100Gi}
+  zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}
+"""
+TOPIC = """\
+---
+apiVersion: kafka.strimzi.io/v1beta2
+kind: KafkaTopic
+metadata: {name: t%d, labels: {strimzi.io/cluster: orders}}
+spec: {replicas: %d}
+"""
 
 
 class Page(HTMLParser):
@@ -111,7 +131,9 @@ def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(
     audited = audit(paths=[str(checkout / "examples/webshop/compose.yml")])
     (violation,) = audited.violations_of(audited.clusters[0], "zones")
     page = Page(audited)
-    summary = page.source.split(violation.message)[2].partition("</summary>")[0]
+    summary = (
+        page.source.partition("<main>")[2].split(violation.message)[2].partition("</summary>")[0]
+    )
 
     assert f"compose.yml:{violation.locations[0].line}" in summary
     assert violation.name in summary
@@ -123,6 +145,42 @@ def test_violation_has_its_row_and_then_an_entry_with_line_rule_and_fix(
 
 def test_total_counts_the_entries_as_problems_and_then_all_findings() -> None:
     assert "2 problems (1 critical, 1 high) · 3 findings" in Page(report()).text
+
+
+@pytest.mark.parametrize("language", ["en", "ko"])
+def test_problems_are_counted_as_in_the_terminal(cli: Cli, checkout: Path, language: str) -> None:
+    webshop = (checkout / "examples/webshop/compose.yml").read_text(encoding="utf-8")
+    files = {"a/compose.yml": webshop, "b/compose.yml": webshop}
+    files[".kafkalint.yaml"] = "severity: {authorizer-missing: low}"
+    result = cli("check", "--env=production", "--lang", language, "-o", "a.html", files=files)
+    total = result.stderr.splitlines()[1]
+
+    page = Path("a.html").read_text(encoding="utf-8")
+
+    assert f"<strong>{total}</strong>" in page
+    assert 'class="finding low"' in page
+
+
+def test_header_has_scope_matrix_and_exceptions_also_for_one_cluster(
+    cli: Cli, checkout: Path
+) -> None:
+    snapshot = str(checkout / "tests/stored/0.1.0/snapshot.json")
+    page = cli("live", "--from-snapshot", snapshot, "--format=html").stdout
+    header = page.partition("<header>")[2].partition("</header>")[0]
+
+    assert re.search(r"Scope:.*1 cluster.*Read on: \d{4}-.*Quorum.*no exceptions", header, re.S)
+
+
+def test_topics_at_risk_are_bounded_and_the_rest_is_counted(audit: Audit) -> None:
+    topics = (TOPIC % numbers for numbers in enumerate([1] * 53 + [3] * 2))
+    files = {"kafka.yaml": KAFKA + "".join(topics)}
+
+    page = Page(audit(files, environment="production"))
+
+    assert "55 topics in the files" in page.text
+    assert re.findall(r"\d+ of \d+ at risk", page.text) == ["53 of 57 at risk"]
+    assert page.source.count('<tr><td class="name">') == 50
+    assert "3 more at risk" in page.text
 
 
 def test_names_are_text_and_nothing_else() -> None:
