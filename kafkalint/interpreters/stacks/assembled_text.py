@@ -9,14 +9,14 @@ from __future__ import annotations
 import base64
 import re
 from collections.abc import Callable, Iterable, Sequence
-from functools import reduce
+from functools import cached_property, reduce
 from typing import Any, NamedTuple, Self
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value
 from kafkalint.interpreters.stacks.resource import Reference, map_values, supplied_to
-from kafkalint.syntax.text import Text
+from kafkalint.syntax.text import Text, split_lines
 from kafkalint.syntax.tree_node import Scalar
 
 _AFTER_BREAK = regex(r"(?<=\n)")
@@ -64,6 +64,11 @@ class LocatedText(AssembledText):
     def line(self, number: int, fallback: Origin) -> Origin:
         """Return the position of line `number` (from 1); `fallback` if it is not known."""
         return self.lines[number - 1] if 0 < number <= len(self.lines) else fallback
+
+    @cached_property
+    def widths(self) -> list[int]:
+        """The length of each line without its line break."""
+        return [len(line) for line in split_lines(self)]
 
     def at_lines(self, lines: Iterable[Origin]) -> LocatedText:
         """Return a copy with other positions."""

@@ -11,7 +11,7 @@ from kafkalint.core.phrases import NO_REASON, Reason, phrase, verbatim
 from kafkalint.core.quoting import split_value
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import because
-from kafkalint.core.values import Origin, Provenance, Value, absent, known, quotable, unknown
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, known, quotable, unknown
 from kafkalint.interpreters.property_files.file import has_placeholder_in_key
 from kafkalint.interpreters.stacks.assembled_text import (
     Encoded,
@@ -284,20 +284,39 @@ def read_json(value: Value[object]) -> Value[Any]:
         return unknown(value.reason or phrase("value.invalid-json"), *value.origins)
 
 
-def document(node: Node | None, text: Value[object], line: int = 0) -> Value[Any]:
-    """Convert a node parsed from `text` to nested Values located at their source lines."""
-    line_origins = text.known_part.lines if isinstance(text.known_part, LocatedText) else ()
-    origins = (line_origins[line - 1],) if 0 < line <= len(line_origins) else text.origins
+def document(node: Node | None, text: Value[object], key: Node | None = None) -> Value[Any]:
+    """Convert a node parsed from `text` to nested Values, located at their keys in the source."""
+    origins = text.origins
+    located = text.known_part
+    if key is not None and isinstance(located, LocatedText) and key.span.line <= len(located.lines):
+        is_entry = isinstance(node, Scalar) and node is not key
+        line = located.lines[key.span.line - 1]
+        origins = (_entry_origin(located, key, node) if node and is_entry else line,)
     data: Any = None
     if isinstance(node, Mapping):
-        data = {entry.key.text: document(entry.value, text, entry.key.span.line) for entry in node}
+        data = {entry.key.text: document(entry.value, text, entry.key) for entry in node}
     elif isinstance(node, Sequence):
-        data = tuple(document(item, text, item.span.line) for item in node)
+        data = tuple(document(item, text, item) for item in node)
     elif isinstance(node, Scalar):
         if text.is_unknown and "${" in node.text:
             return unknown(text.reason, *origins)
         data = scalar.data(node)
     return Value(data, origins, sensitive=text.sensitive)
+
+
+def _entry_origin(text: LocatedText, key: Node, value: Node) -> Origin:
+    """Return the position of `key: value`, or of its line if a template has moved the columns."""
+    number, column, _, _ = key.span
+    line = text.lines[number - 1]
+    is_inline = value.span.end_line == number and value.span.column > column
+    if line.span is None or line.path != key.path or not is_inline:
+        return line
+    if line.span.end_column - line.span.column != text.widths[number - 1]:
+        return line
+    shift = line.span.column - 1
+    return line._replace(
+        span=Span(line.line, column + shift, line.line, value.span.end_column + shift)
+    )
 
 
 def region(resource: Resource) -> Value[str]:
