@@ -65,6 +65,7 @@ _DEFEATS_REDACTION = frozenset(
     {
         *("basename", "dirname", "format", "jsondecode", "lower", "regex", "regexall"),
         *("replace", "split", "startswith", "trimspace", "upper", "yamldecode"),
+        *("trimprefix", "trimsuffix"),
         *("jsonencode", "yamlencode"),  # where they escape a character
     }
 )

@@ -594,6 +594,8 @@ _TEXTS = {
     "regexall": _regexall,
     "split": lambda separator, text: text.split(separator) if separator else [*text],
     "startswith": str.startswith,
+    "trimprefix": str.removeprefix,
+    "trimsuffix": str.removesuffix,
     "upper": lambda text: "".join(_single_letter(letter.upper(), letter) for letter in text),
 }
 _BY_KIND: dict[ArgumentKind, dict[str, Any]] = {
