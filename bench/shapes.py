@@ -118,6 +118,18 @@ def terraform_for_each(size: int) -> Files:
     }
 
 
+def terraform_yaml(size: int) -> Files:
+    """Return one resource for the topics in a YAML file."""
+    main = terraform_for_each(0)["main.tf"].replace('variable "topics" {}\n', "")
+    rows = (
+        f"events-{n}:\n  replicas: {_replicas(n)}\n  min_isr: {_min_isr(n)}\n" for n in range(size)
+    )
+    return {
+        "main.tf": main.replace("var.topics", 'yamldecode(file("topics.yaml"))'),
+        "topics.yaml": "".join(rows),
+    }
+
+
 def terraform_modules(size: int) -> Files:
     """Return a module call for each topic."""
     variables = "".join(f'variable "{name}" {{}}\n' for name in ("name", "replicas", "min_isr"))
@@ -212,6 +224,7 @@ class Shape(NamedTuple):
 SHAPES = {
     "terraform-resources": Shape(terraform_resources, 200),
     "terraform-for-each": Shape(terraform_for_each, 200),
+    "terraform-yaml": Shape(terraform_yaml, 200),
     "terraform-modules": Shape(terraform_modules, 200),
     "strimzi-files": Shape(strimzi_files, 200),
     "strimzi-documents": Shape(strimzi_documents, 200),

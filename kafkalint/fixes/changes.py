@@ -59,6 +59,7 @@ class Change(NamedTuple):
     new: str | None
     old: str = ""
     cluster: str = ""  # the id of its cluster: a service may be part of several
+    instance: str = ""  # see `instance_of`
 
     @property
     def is_retention(self) -> bool:
@@ -76,6 +77,11 @@ class Change(NamedTuple):
             return phrase("manual.renamed", old=str(self.old), new=self.new)
         separator = {"service": ": ", "argument": " = "}.get(self.target, "=")
         return verbatim(f"{self.key}{separator}{', '.join(self.new.splitlines())}")
+
+
+def instance_of(entity: Entity) -> str:
+    """Return the address of a topic in a stack, since those of a `for_each` share their anchor."""
+    return entity.declared_as if isinstance(entity, Topic) and entity.provisioned else ""
 
 
 def manual_step(assignment: Reason, owners: Iterable[str]) -> Reason:
@@ -187,7 +193,8 @@ class _EntryResolver:
             yield from self._default_changes(entry, topic)
             return
         if is_needed:
-            yield Change("topic", topic.anchor, topic.name, entry.key, entry.new)
+            instance = instance_of(topic)
+            yield Change("topic", topic.anchor, topic.name, entry.key, entry.new, instance=instance)
 
     def _default_changes(self, entry: RequestedChange, topic: Topic) -> Iterator[Change]:
         broker_entry = _inherited(topic, entry)

@@ -6,14 +6,14 @@ Candidates are heuristic and ordered best first. `proof` rejects any that has si
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import zip_longest
 from math import isclose
 from typing import NamedTuple
 
 from kafkalint.core.prefixes import common_prefix
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Provenance, Value
+from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import REPLICAS, Change, Process
 from kafkalint.fixes.editing import argument_edits, service_edits, yaml_additions, yaml_edits
 from kafkalint.fixes.editing.source_text import CandidateEdit, Replacement, SourceText, indent_of
@@ -28,6 +28,7 @@ from kafkalint.syntax.text import Text
 _MAX_SIBLINGS = 4
 """The number of existing entries that are tried as insertion points."""
 _EXPRESSION = regex(r"\{[{%]|\$[{(]|<%")
+_BRACE = regex(r"[$%]?\{|\}")
 _JINJA_BLOCK = regex(r"\{%[-+]?\s{0,20}((?:end)?(?:if|for))\b")
 
 _CHART_HEADINGS = {"overrideConfiguration:": ": ", "extraConfig: |": "="}
@@ -53,18 +54,45 @@ class _Sibling(NamedTuple):
     value: Value[str]
 
 
-def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[CandidateEdit]:
+IsShared = Callable[[Origin], bool]
+"""A test whether a location also gives a value to a topic that must stay as it is."""
+
+
+def never_shared(origin: Origin) -> bool:
+    """Leave it to the verification to find the other users of a location."""
+    return False
+
+
+def possible_edits(
+    change: Change, entity: Entity, source: Source, is_shared: IsShared = never_shared
+) -> Iterator[CandidateEdit]:
     """Yield candidate edits that apply a change to `entity`, best first.
 
     None of them replaces a template expression or keeps a comment that states the old value.
     """
-    for edit in _candidates(change, entity, source):
+    for edit in _candidates(change, entity, source, is_shared):
         parts = [(part, text) for part in edit if part.text and (text := source(part.path))]
+        if change.instance and any(_is_in_interpolation(*part) for part in parts):
+            continue
         if not any(_EXPRESSION.search(text.content, part.start, part.end) for part, text in parts):
             yield (*edit, *(gap for part in parts for gap in stale_comment_removals(*part)))
 
 
-def _candidates(change: Change, entity: Entity, source: Source) -> Iterator[CandidateEdit]:
+def _is_in_interpolation(part: Replacement, text: SourceText) -> bool:
+    """Return whether a replacement is inside `${...}` or `%{...}` in a file of `templatefile`."""
+    if part.path.endswith((".tf", ".tofu")):
+        return False
+    before = TextRange(text, part.start, part.end).before
+    depth = 0
+    for brace in _BRACE.findall(before):
+        if depth or brace in ("${", "%{"):
+            depth += -1 if brace == "}" else 1
+    return depth > 0
+
+
+def _candidates(
+    change: Change, entity: Entity, source: Source, is_shared: IsShared
+) -> Iterator[CandidateEdit]:
     if isinstance(entity, Node | Topic) and entity.cluster.source.scripts:
         return  # A script's later commands may depend on the exact text of a line.
     if change.target == "service" and isinstance(entity, Process):
@@ -74,15 +102,13 @@ def _candidates(change: Change, entity: Entity, source: Source) -> Iterator[Cand
     elif change.target == "argument" and isinstance(entity, Cluster | Node):
         yield from argument_edits.possible_edits(change, entity, source)
     elif isinstance(entity, Process | Topic):
-        yield from _setting_edits(change, entity, source)
+        yield from _setting_edits(change, entity, source, is_shared)
 
 
 def _setting_edits(
-    change: Change, entity: Process | Topic, source: Source
+    change: Change, entity: Process | Topic, source: Source, is_shared: IsShared
 ) -> Iterator[CandidateEdit]:
-    settings = dict(entity.settings)
-    if isinstance(entity, Topic):
-        settings[REPLICAS] = entity.replicas.map(str)
+    settings = _own_settings(entity, change.key, is_shared)
     present = settings.get(change.key)
     if present is not None and change.new is not None and _has_input(present):
         # An edit of the use would hard-code the value for every caller.
@@ -98,6 +124,21 @@ def _setting_edits(
             yield from _add_setting(change, entity, settings, source)
     elif change.new is not None:
         yield from _add_setting(change, entity, settings, source)
+
+
+def _own_settings(entity: Process | Topic, key: str, is_shared: IsShared) -> dict[str, Value[str]]:
+    """Return the settings at which an edit of `key` leaves other topics alone.
+
+    Its value is replaced where it is written, but it is added where another setting is used.
+    """
+    settings = dict(entity.settings)
+    if isinstance(entity, Topic):
+        settings[REPLICAS] = entity.replicas.map(str)
+    return {
+        name: value
+        for name, value in settings.items()
+        if not any(is_shared(use.source if name == key else use) for use in value.origins[:1])
+    }
 
 
 def _value_edits(present: Value[str], new: str | None, source: Source) -> Iterator[CandidateEdit]:

@@ -146,7 +146,7 @@ class TextRange(NamedTuple):
                 comma = "," if rest.lstrip().startswith(",") else ""
                 yield (text.inserted(number + 1, [f"{before}{new_entry}{comma}"]),)
             if not is_alone or text.line(number - 1).rstrip().endswith(("{", ",")):
-                between = f",\n{before}" if is_alone else ", "
+                between = f",{text.line_break()}{before}" if is_alone else ", "
                 yield (Replacement(text.path, self.end, self.end, f"{between}{new_entry}"),)
 
     def _add_env_item(self, name: str, value: str) -> Iterator[CandidateEdit]:
