@@ -100,19 +100,31 @@ def _altered(alteration: Alteration) -> Value[Any]:
 
 def proven_topic_value(topic: Topic, key: str) -> Value[Any]:
     """Return a topic's value of `PARTITIONS`, `REPLICAS` or a setting: its own, or inherited."""
-    cluster = topic.cluster
     is_implied = topic.kind == "internal" and topic.placement.is_absent
     if is_implied and key not in _TOPIC_FACTS:
         return _of_internal_topic(topic, key)
 
     value = _TOPIC_FACTS[key](topic) if key in _TOPIC_FACTS else topics.topic_setting(topic, key)
-    if cluster.gaps.alterations and topic.kind != "default":
-        for alteration in (*_alterations(cluster, topic.name), *_alterations(cluster, "")):
-            if alteration.changes([key]) and not alteration.is_source_of(value):
-                return _altered(alteration)
+    if alteration := _altering_command(topic, key, value):
+        return _altered(alteration)
     if value.is_unknown or not _is_inherited(topic, key):
         return value
+    return _inherited_value(topic, key, value)
 
+
+def _altering_command(topic: Topic, key: str, value: Value[object]) -> Alteration | None:
+    cluster = topic.cluster
+    if not cluster.gaps.alterations or topic.kind == "default":
+        return None
+    for alteration in (*_alterations(cluster, topic.name), *_alterations(cluster, "")):
+        if alteration.changes([key]) and not alteration.is_source_of(value):
+            return alteration
+    return None
+
+
+def _inherited_value(topic: Topic, key: str, value: Value[Any]) -> Value[Any]:
+    """Return what is proven of the value that a rule would let a topic inherit."""
+    cluster = topic.cluster
     is_assumed = value.is_absent or value.provenance is Provenance.KAFKA
     if not brokers(cluster) and is_assumed:
         return unknown(phrase("unknown.brokers-missing"))

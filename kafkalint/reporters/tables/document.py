@@ -56,14 +56,8 @@ def build(view: View, reports: Mapping[Report, str], patterns: Sequence[str] = (
     keys = KeyFilter(patterns)
     clusters = []
     for cells in sides:
-        name = cells.report.hide(reports[cells.report] or names[cells.cluster])
-        environment = cells.report.environment_of(cells.cluster).name
-        cluster = ClusterView(name, environment, _directory(cells.cluster))
-        if view == "topics":
-            cluster = cluster._replace(topics=topic_table(cells))
-        elif view == "settings":
-            cluster = cluster._replace(settings=list(setting_rows(cells, keys)))
-        clusters.append(cluster)
+        name = reports[cells.report] or names[cells.cluster]
+        clusters.append(_cluster_view(cells, name, view, keys))
 
     notes = [note for report in reports for note in _notices(report)]
     notes += [note for cells in sides for note in _unevaluated(cells)]
@@ -74,6 +68,16 @@ def build(view: View, reports: Mapping[Report, str], patterns: Sequence[str] = (
         differences=differences(sides) if view == "diff" and len(sides) > 1 else [],
         notes=list(dict.fromkeys(notes)),
     )
+
+
+def _cluster_view(cells: Cells, name: str, view: View, keys: KeyFilter) -> ClusterView:
+    environment = cells.report.environment_of(cells.cluster).name
+    cluster = ClusterView(cells.report.hide(name), environment, _directory(cells.cluster))
+    if view == "topics":
+        return cluster._replace(topics=topic_table(cells))
+    if view == "settings":
+        return cluster._replace(settings=list(setting_rows(cells, keys)))
+    return cluster
 
 
 def _directory(cluster: Cluster) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
@@ -64,41 +64,44 @@ def topic_table(cells: Cells) -> TopicTable:
     reported = report.findings_of(cluster)
     # A topic is at risk also where `check` prints only the cause, or only a failed requirement.
     unlisted = [item for item in (*report.implied, *report.deselected) if item.cluster is cluster]
-    findings_by_topic = _by_topic([*reported, *unlisted])
+    shared = [item for item in reported if item.impact in _THREATS and not _topic_names(item)]
+    shared.sort(key=ordering.priority)
+    return TopicTable(_rows(cells, _by_topic([*reported, *unlisted])), _risks(cells, shared))
+
+
+def _rows(cells: Cells, findings_by_topic: Mapping[str, list[Finding]]) -> list[TopicRow]:
+    cluster = cells.cluster
     undecided_names = _undecided_topics(cells)
     uses = Counter(origin for topic in cluster.declared_topics for origin in set(_origins(topic)))
-    has_caveat = any(
-        "replication" in caveat.requirements or "min-isr" in caveat.requirements
-        for caveat in cluster.gaps.caveats
-    )
-
     ranked = []
     for topic in topics(cluster):
         findings = findings_by_topic.get(topic.name, [])
         if not findings and not is_used(topic):
             continue
-        values = {key: topic_cell(cells, topic, key) for key in COLUMNS}
-        is_open = any(values[key].state == "unknown" for key in (REPLICAS, MIN_ISR))
         status: Status = "no-finding"
         if findings:
             status = "at-risk"
-        elif is_open or has_caveat or topic.name in undecided_names:
+        elif topic.name in undecided_names or _has_unknown_durability(topic):
             status = "unknown"
         row = TopicRow(
-            name=report.hide(topic.name),
+            name=cells.report.hide(topic.name),
             kind="unnamed" if topic.unnamed else topic.kind,
             location=cells.location(_primary_origin(topic, findings, uses)),
             status=status,
             risks=_risks(cells, findings),
-            values=values,
+            values={key: topic_cell(cells, topic, key) for key in COLUMNS},
         )
         priority = ordering.priority(findings[0]) if findings else ()
         ranked.append(((_STATUS_ORDER.index(status), priority, topic.kind != "declared"), row))
     ranked.sort(key=lambda entry: (entry[0], entry[1].name))
+    return [row for _, row in ranked]
 
-    shared = [item for item in reported if item.impact in _THREATS and not _topic_names(item)]
-    shared.sort(key=ordering.priority)
-    return TopicTable([row for _, row in ranked], _risks(cells, shared))
+
+def _has_unknown_durability(topic: Topic) -> bool:
+    for caveat in topic.cluster.gaps.caveats:
+        if "replication" in caveat.requirements or "min-isr" in caveat.requirements:
+            return True
+    return any(proven_topic_value(topic, key).is_unknown for key in (REPLICAS, MIN_ISR))
 
 
 def topic_cell(cells: Cells, topic: Topic, key: str) -> Cell:
