@@ -32,12 +32,14 @@ class Column(NamedTuple):
     Attributes:
         bounds_memory: Whether the bounds are also those of its memory.
         shapes: The only shapes on which it can run; () for all.
+        statuses: The exit statuses of a complete run.
     """
 
     arguments: str
     bounds: tuple[float, float] = (1.5, 1.5)
     bounds_memory: bool = False
     shapes: tuple[str, ...] = ()
+    statuses: tuple[int, ...] = COMPLETE
 
 
 OTHER_FORMATS = ("concise", "sarif", "markdown", "github", "gitlab", "junit")
@@ -48,7 +50,7 @@ COLUMNS = {
     "full": Column("check --full", (3, 3)),
     "since": Column("check --since=HEAD~1", (3, 6)),
     "explain": Column("explain replication .", (4, 6)),
-    "upgrade": Column("upgrade", (2, 2)),
+    "upgrade": Column("upgrade", (2, 2), statuses=(*COMPLETE, 3)),
     "topics": Column("show topics --full", bounds_memory=True),
     "topics-json": Column("show topics --format=json", bounds_memory=True),
     "topics-csv": Column("show topics --format=csv", bounds_memory=True),
@@ -109,8 +111,9 @@ def measure(files: Files, names: Sequence[str], rounds: int) -> Iterator[Cost]:
         write_repository(directory, files)
         session = directory.with_name("session")
         session.write_bytes(editor_session(directory))
-        for arguments in (REFERENCE, *(COLUMNS[name].arguments.split() for name in names)):
-            command = Command((*KAFKALINT, *arguments), [directory], COMPLETE, stdin=session)
+        for column in (Column(" ".join(REFERENCE)), *(COLUMNS[name] for name in names)):
+            words = (*KAFKALINT, *column.arguments.split())
+            command = Command(words, [directory], column.statuses, stdin=session)
             yield min((command.run() for _ in range(rounds)), key=lambda cost: cost.processor)
 
 

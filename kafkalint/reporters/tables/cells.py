@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Literal
@@ -83,7 +84,8 @@ class Cells:
             return Cell("hidden", source=source)
         if value.is_unknown:
             return Cell("unknown", source=source, reason=self.reason(value.reason))
-        if not isinstance(value.data, str | tuple):
+        is_finite = isinstance(value.data, float) and math.isfinite(value.data)  # JSON has no NaN.
+        if is_finite or isinstance(value.data, int):
             return Cell("known", value.data, source)
         text = _text(value.data)
         if self.report.hide(text) != text:
