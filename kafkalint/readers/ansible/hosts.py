@@ -26,6 +26,7 @@ from kafkalint.knowledge.secrets.key_names import is_sensitive
 from kafkalint.readers.ansible.extra_variables import extra_variables
 from kafkalint.readers.ansible.inventory import Inventory
 from kafkalint.readers.ansible.written_files import WrittenFiles
+from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Node, Scalar
 
 Layer = dict[str, Node]
@@ -105,6 +106,8 @@ class Host(Variables):
         is_password = is_sensitive(name) and isinstance(value.data, str)  # not `create_secret`
         if is_password or name.startswith("vault_"):
             self.workspace.conceal_at(*value.origins[:1])
+            if isinstance(value.data, str) and not placeholder(value.data):
+                self.workspace.conceal(value.data)  # A template may make it a part of any value.
         inventory = self.site.inventory.path
         passed = extra_variables(self.workspace.unscoped).of(inventory, self._playbook)
         if not passed or self._special(name) is not None:
