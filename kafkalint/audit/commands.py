@@ -213,11 +213,12 @@ class _Commands:
         added = [topic for topic in created if topic.name not in declared_names]
         acl_scripts = {effect.origin.path for effect in effects if effect.program == "kafka-acls"}
         operations = [effect.operation for effect in cluster.gaps.commands if effect.operation]
+        alterations = [effect.alteration for effect in effects if effect.alteration]
         gaps = replace(
             cluster.gaps,
             commands=(),
             operations=(*operations, *self._job_operations.get(cluster, ())),
-            alterations=tuple(effect.alteration for effect in effects if effect.alteration),
+            alterations=(*cluster.gaps.alterations, *alterations),
             acl_scripts=tuple(sorted(acl_scripts)),
             unread_overrides=_unread_overrides(starts),
         )

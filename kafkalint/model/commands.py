@@ -44,24 +44,28 @@ class Operation(NamedTuple):
 
 
 class Alteration(NamedTuple):
-    """A call of a tool that changes settings after the files have set them.
+    """A call of a tool, or a resource, that changes settings after the files have set them.
 
     Attributes:
         topic: The topic; "" if it may be any, and None for the brokers.
         keys: The settings, or `PARTITIONS`; None if they are unresolved.
+        is_conditional: Whether its script may run without it.
     """
 
     program: str
     origin: Origin
     topic: str | None
     keys: frozenset[str] | None
+    is_conditional: bool = False
 
     def changes(self, keys: Iterable[str]) -> bool:
         """Return whether it may change one of the keys."""
         return self.keys is None or not self.keys.isdisjoint(keys)
 
     def is_source_of(self, value: Value[object]) -> bool:
-        """Return whether a reader has taken a value from this very call."""
+        """Return whether a reader has taken a value from this very call, which always runs."""
+        if self.is_conditional:
+            return False
         return any(self.origin.contains(link) for origin in value.origins for link in origin.chain)
 
 

@@ -163,6 +163,98 @@ def test_value_that_a_command_alters_is_unknown(command, unknown):
     assert any("tune.sh:2" in note for note in show("topics")["notes"]) == bool(unknown)
 
 
+def test_conditional_command_does_not_prove_its_value():
+    script = (
+        "#!/bin/sh\nkafka-topics.sh --create --topic orders --config retention.ms=9000\n"
+        '[ "$1" ] && kafka-configs.sh --alter --topic orders --add-config retention.ms=5\n'
+    )
+    write_brokers("prod", "")
+    write(Path(), {"prod/topics.sh": script})
+
+    assert topics()["orders"]["values"]["retention.ms"]["state"] == "unknown"
+
+
+def test_altered_internal_topic_has_one_row():
+    script = "kafka-configs.sh --alter --topic __consumer_offsets --add-config segment.ms=9000\n"
+    write_brokers("prod", "")
+    write(Path(), {"prod/topics.sh": script})
+
+    names = [row["name"] for row in show("topics")["clusters"][0]["topics"]]
+
+    assert names.count("__consumer_offsets") == 1
+
+
+def test_resource_may_alter_the_settings_of_confluent_cloud():
+    config = """
+    resource "confluent_kafka_cluster_config" "this" {
+      kafka_cluster { id = confluent_kafka_cluster.this.id }
+      config = { "auto.create.topics.enable" = "true" }
+    }
+    """
+    write(Path(), {"main.tf": CONFLUENT_CLOUD + config})
+
+    assert ("auto.create.topics.enable", "unknown", None) in settings()
+
+
+def test_volumes_of_a_broker_add_up():
+    kafka = """\
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: orders}
+spec:
+  kafka:
+    replicas: 3
+    listeners: []
+    storage:
+      type: jbod
+      volumes:
+        - {id: 0, type: persistent-claim, size: 1Gi}
+        - {id: 1, type: persistent-claim, size: 1Gi}
+"""
+    write(Path(), {"kafka.yaml": kafka})
+
+    assert settings("--key=volume.bytes") == [("volume.bytes", "known", 2 * 1024**3)]
+
+
+def test_secret_of_ansible_is_hidden_within_a_longer_value():
+    template = BROKER.format(id=1, name="prod") + "super.users=User:{{ vault_user }}\n"
+    files = {
+        "hosts.ini": "[kafka]\nprod-1\n",
+        "group_vars/kafka.yml": "vault_user: walrus\n",
+        "site.yml": "- hosts: kafka\n  roles: [kafka]\n",
+        "roles/kafka/tasks/main.yml": "- template: {src: s.j2, dest: /etc/server.properties}\n",
+        "roles/kafka/templates/s.j2": template,
+    }
+    write(Path(), files)
+
+    assert settings("--key=super.users") == [("super.users", "hidden", None)]
+
+
+@pytest.mark.parametrize(
+    ("key", "values", "is_listed"),
+    [
+        ("group.consumer.assignors", ("uniform,range", "range,uniform"), True),
+        ("log.cleanup.policy", ("compact,delete", "delete,compact"), False),
+        ("super.users", ("User:a;User:b", "User:b;User:a"), False),
+    ],
+)
+def test_diff_minds_the_order_of_a_list_unless_it_is_a_set(key, values, is_listed):
+    write_brokers("prod", f"{key}={values[0]}")
+    write_brokers("staging", f"{key}={values[1]}")
+
+    assert (key in [row["key"] for row in show("diff")["differences"]]) == is_listed
+
+
+def test_diff_does_not_prove_a_topic_with_an_unresolved_count():
+    conditional = topic("orders").replace("name =", "count = var.wanted\nname =")
+    write(Path(), {"prod/main.tf": MSK + topic("orders")})
+    write(Path(), {"staging/main.tf": MSK + conditional + 'variable "wanted" {}'})
+
+    rows = [row for row in show("diff")["differences"] if row["key"] == "declared"]
+
+    assert [row["status"] for row in rows] == ["unknown"]
+
+
 def test_accepted_finding_is_still_a_risk():
     write(Path(), {"main.tf": MSK + topic("orders") + topic("refunds", replicas=1)})
     run_cli("check", "--write-baseline=baseline.json")

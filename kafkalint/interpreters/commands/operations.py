@@ -61,9 +61,9 @@ def alteration_of(call: Call, origin: Origin) -> Alteration | None:
         keys.add(PARTITIONS)
     entries = call.values("--add-config") + call.values("--config")
     has_open_entry = any(not is_resolved(entry.partition("=")[0]) for entry in entries)
-    if not keys or has_open_entry or not all(map(is_resolved, keys)):
-        return Alteration(call.program, origin, topic, None)
-    return Alteration(call.program, origin, topic, frozenset(keys))
+    is_open = not keys or has_open_entry or not all(map(is_resolved, keys))
+    changed = None if is_open else frozenset(keys)
+    return Alteration(call.program, origin, topic, changed, call.is_conditional)
 
 
 def alters_brokers(call: Call) -> bool:

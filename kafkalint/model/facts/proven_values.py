@@ -49,13 +49,11 @@ def finest_key(key: str) -> str:
 
 def proven_setting(node: Node, key: str) -> Value[Any]:
     """Return a node's typed value of a `finest_key`, converted from whichever key sets it."""
-    factors = units(key)
-    for alteration in _alterations(node.cluster, None):
-        if alteration.changes(factors):
-            return _altered(alteration)
+    if alteration := _altering_brokers(node.cluster, key):
+        return _altered(alteration)
 
     value: Value[Any] = absent(node.anchor)
-    for name, factor in factors.items():
+    for name, factor in units(key).items():
         value = kafka_settings.scaled(effective(node, name), factor)
         if not value.is_absent:
             break
@@ -92,6 +90,10 @@ def _alterations(cluster: Cluster, topic: str | None) -> list[Alteration]:
     return [item for item in cluster.gaps.alterations if item.topic == topic]
 
 
+def _altering_brokers(cluster: Cluster, key: str) -> Alteration | None:
+    return next((item for item in _alterations(cluster, None) if item.changes(units(key))), None)
+
+
 def _altered(alteration: Alteration) -> Value[Any]:
     origin = alteration.origin
     reason = phrase("show.altered", program=alteration.program, path=origin.path, line=origin.line)
@@ -109,7 +111,9 @@ def proven_topic_value(topic: Topic, key: str) -> Value[Any]:
         return _altered(alteration)
     if value.is_unknown or not _is_inherited(topic, key):
         return value
-    return _inherited_value(topic, key, value)
+    inherited = _inherited_value(topic, key, value)
+    # Every topic has a value for each setting, even if a snapshot does not list it.
+    return unknown(phrase("show.undetermined")) if inherited.is_absent else inherited
 
 
 def _altering_command(topic: Topic, key: str, value: Value[object]) -> Alteration | None:
@@ -129,6 +133,8 @@ def _inherited_value(topic: Topic, key: str, value: Value[Any]) -> Value[Any]:
     if not brokers(cluster) and is_assumed:
         return unknown(phrase("unknown.brokers-missing"))
     if platform_of(cluster).hides_settings:
+        if alteration := _altering_brokers(cluster, _broker_key(topic, key)):
+            return _altered(alteration)
         return _chosen_by_platform(cluster) if is_assumed and not cluster.running else value
     on_brokers = _agreed_value(cluster, _broker_key(topic, key))
     # A known value may be that of the controllers, or the one that a running topic reports.

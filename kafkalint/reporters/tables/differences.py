@@ -25,6 +25,17 @@ _IDENTITIES = frozenset(
     "ssl.truststore.location".split()
 )
 """The keys that differ between any two clusters. `protocols` and `zones` stand for them."""
+_SEPARATORS_OF_SETS = {
+    "cleanup.policy": ",",
+    "log.cleanup.policy": ",",
+    "process.roles": ",",
+    "sasl.enabled.mechanisms": ",",
+    "ssl.enabled.protocols": ",",
+    "metric.reporters": ",",
+    "group.coordinator.rebalance.protocols": ",",
+    "super.users": ";",
+}
+"""The lists whose order has no meaning. In others, such as the assignors, the first one counts."""
 
 Status = Literal["different", "unknown"]
 
@@ -58,16 +69,16 @@ def differences(sides: Sequence[Cells]) -> list[Difference]:
     )
     rows = []
     for scope, name, key, values in comparisons:
-        if status := _status(values):
+        if status := _status(key, values):
             rows.append(Difference(scope, name, key, status, values))
     return rows
 
 
-def _status(values: Sequence[list[Cell]]) -> Status | None:
+def _status(key: str, values: Sequence[list[Cell]]) -> Status | None:
     """Return "different" only if known values prove it, and None only if they prove equality."""
     sides = [side for side in values if side]
     certain = [side for side in sides if all(cell.state in ("known", "not-set") for cell in side)]
-    if len({frozenset(map(_canonical, side)) for side in certain}) > 1:
+    if len({frozenset(_canonical(key, cell) for cell in side) for side in certain}) > 1:
         return "different"
     has_secret = any(cell.state == "hidden" for side in sides for cell in side)
     if has_secret and [NOT_SET] in sides:
@@ -75,8 +86,11 @@ def _status(values: Sequence[list[Cell]]) -> Status | None:
     return "unknown" if len(certain) < len(sides) else None
 
 
-def _canonical(cell: Cell) -> object:
-    return frozenset(cell.value.split(",")) if isinstance(cell.value, str) else cell.value
+def _canonical(key: str, cell: Cell) -> object:
+    separator = _SEPARATORS_OF_SETS.get(kafka_settings.base_key(key))
+    if separator is None or not isinstance(cell.value, str):
+        return cell.value
+    return frozenset(item.strip() for item in cell.value.split(separator))
 
 
 def _cluster_comparisons(sides: Sequence[Cells]) -> Iterator[_Comparison]:
@@ -178,6 +192,8 @@ def _setting_comparisons(
 def _presence(cells: Cells, topic: Topic) -> Cell:
     if topic.unnamed:
         return cells.fact(unknown(topic.unnamed, topic.anchor))
+    if topic.provisioned is not None and topic.provisioned.is_uncertain:
+        return cells.fact(unknown(phrase("show.may-not-exist"), topic.anchor))
     return Cell("known", True, cells.location(topic.anchor))
 
 

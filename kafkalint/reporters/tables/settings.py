@@ -10,7 +10,7 @@ from typing import Any, Literal
 
 from kafkalint.checks.operations.runtime import memory_limit
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import Value, unknown
+from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.secrets.printable import is_broker_key
 from kafkalint.model import Cluster, Node, Topic
@@ -110,7 +110,7 @@ def cluster_values(cluster: Cluster) -> dict[str, list[Value[Any]]]:
         "voters": [voters.size] if voters else [],
         "zones": [zones] if zones.is_known or has_racks else [],
         "protocols": [listener.protocol for node in members for listener in listeners(node)],
-        "volume.bytes": [directory.total for node in members for directory in directories(node)],
+        "volume.bytes": [size for node in members for size in _capacities(node)],
         "memory.bytes": [memory_limit(node) for node in members],
     }
     if managed := cluster.managed:
@@ -119,6 +119,15 @@ def cluster_values(cluster: Cluster) -> dict[str, list[Value[Any]]]:
         for method, is_enabled in managed.authentication.items():
             values[f"authentication.{method}"] = [is_enabled]
     return values
+
+
+def _capacities(node: Node) -> list[Value[int]]:
+    """Return the sum of a broker's volumes, or the size of each if they cannot be added up."""
+    sizes = [directory.total for directory in directories(node) if not directory.total.is_absent]
+    may_share_volume = node.cluster.running is not None
+    if may_share_volume or not sizes or not all(size.is_known for size in sizes):
+        return sizes
+    return [known(sum(size.data for size in sizes), *all_origins(sizes))]
 
 
 def _release(node: Node) -> Value[str]:

@@ -14,7 +14,7 @@ from kafkalint.model import Topic
 from kafkalint.model.commands import PARTITIONS
 from kafkalint.model.facts.health.partition_state import topics_affected
 from kafkalint.model.facts.proven_values import REPLICAS, proven_topic_value
-from kafkalint.model.facts.topics import is_used, topics
+from kafkalint.model.facts.topics import is_used, topics, topics_by_name
 from kafkalint.reporters import localization
 from kafkalint.reporters.tables.cells import Cell, Cells
 
@@ -78,6 +78,8 @@ def _rows(cells: Cells, findings_by_topic: Mapping[str, list[Finding]]) -> list[
         findings = findings_by_topic.get(topic.name, [])
         if not findings and not is_used(topic):
             continue
+        if topic.kind == "internal" and topics_by_name(cluster).get(topic.name, topic) is not topic:
+            continue  # The files declare or alter it, which has a row of its own.
         status: Status = "no-finding"
         if findings:
             status = "at-risk"

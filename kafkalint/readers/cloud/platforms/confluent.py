@@ -10,16 +10,26 @@ from kafkalint.core.phrases import phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.interpreters.stacks.resource import Reference, Resource, Stack, of_type
-from kafkalint.interpreters.stacks.typed_arguments import belongs_to, integer, name, paths, text
+from kafkalint.interpreters.stacks.typed_arguments import (
+    belongs_to,
+    integer,
+    name,
+    paths,
+    read_settings,
+    text,
+)
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.platforms import PlatformName
 from kafkalint.model import Cluster, Gaps, RelatedService, Topic
+from kafkalint.model.commands import Alteration
 from kafkalint.model.managed import Credential, Grant, Managed
 from kafkalint.readers.cloud.platforms import _kafka
 
+_CLUSTER_CONFIG = "confluent_kafka_cluster_config"
 _NAMED_BY = {
     "confluent_kafka_topic": "kafka_cluster",
     "confluent_kafka_acl": "kafka_cluster",
+    _CLUSTER_CONFIG: "kafka_cluster",
     "confluent_api_key": "managed_resource",
     "confluent_role_binding": "",
 }
@@ -33,7 +43,7 @@ _SECRET_ARGUMENTS: dict[str, list[tuple[str, ...]]] = {
         ("config_nonsensitive", "kafka.api.secret"),
     ],
     "confluent_kafka_acl": [_SECRET],
-    "confluent_kafka_cluster_config": [_SECRET],
+    _CLUSTER_CONFIG: [_SECRET],
     "confluent_kafka_mirror_topic": [("kafka_cluster", *_SECRET)],
     "confluent_kafka_topic": [_SECRET],
     "confluent_schema": [_SECRET],
@@ -73,7 +83,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
                 attached.append(part)
         left = [part for part in left if part not in attached]
         yield _cluster(stack, cluster, attached)
-    if left:
+    if any(part.type != _CLUSTER_CONFIG or _api_secrets(part) for part in left):
         title = "a Confluent Cloud cluster that is described elsewhere"
         yield Cluster(
             **_kafka.external_cluster_fields(stack, title, _SERVICE, left),
@@ -101,7 +111,10 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         files=paths((resource, *parts)),
         **_topics_and_acls(parts),
         related_services=tuple(_secret_holders(parts)),
-        gaps=Gaps(unknown_acls_reason=stack.incomplete_reason or _kafka.MORE_ACLS),
+        gaps=Gaps(
+            unknown_acls_reason=stack.incomplete_reason or _kafka.MORE_ACLS,
+            alterations=tuple(map(_alteration, of_type(parts, _CLUSTER_CONFIG))),
+        ),
         managed=Managed(
             _SERVICE,
             tier=tier,
@@ -118,6 +131,13 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         ),
     )
     return _kafka.with_listener(cluster, "SASL_SSL", 9092, phrase("platform.confluent-listener"))
+
+
+def _alteration(resource: Resource) -> Alteration:
+    """Return the settings of the brokers that a resource changes once the cluster exists."""
+    config = read_settings(resource.value("config"), phrase("part.its-settings"))
+    keys = None if config.incomplete_reason else frozenset(config.settings)
+    return Alteration(resource.type, resource.anchor, None, keys)
 
 
 def _tier(resource: Resource) -> Value[str]:
