@@ -137,7 +137,7 @@ def test_topics_that_share_a_variable_have_a_quick_fix(tree: Tree) -> None:
 
     lines = asyncio.run(asyncio.wait_for(_quick_fixes(directory / "main.tf", 2), 300))
 
-    assert "  replication_factor = 3\n" in lines
+    assert lines.count("  replication_factor = 3\n") == 2  # The variable is raised for both.
 
 
 def test_low_violations_in_development_get_no_diagnostic(tree: Tree) -> None:
