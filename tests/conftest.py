@@ -149,4 +149,4 @@ def pytest_collection_finish() -> None:
 def low_size_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     """Lower the size limit of files to 1 MB, so that one above it is quick to write and to read."""
     monkeypatch.setattr("kafkalint.workspace.disk.MAX_BYTES", 1_000_000)
-    monkeypatch.setattr("kafkalint.cli.check.MAX_BYTES", 1_000_000)
+    monkeypatch.setattr("kafkalint.cli.audit_setup.MAX_BYTES", 1_000_000)

@@ -571,26 +571,38 @@ examples:
       before/kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
         kind: Kafka
-        metadata: {name: orders, annotations: {strimzi.io/kraft: disabled}}
+        metadata:
+          name: orders
+          annotations: {strimzi.io/node-pools: enabled, strimzi.io/kraft: disabled}
         spec:
           kafka:
             listeners: [{name: tls, port: 9093, type: internal, tls: true}]
-            replicas: 3
             version: 3.9.0
             config: {inter.broker.protocol.version: "3.8"}
           zookeeper: {replicas: 3}
+        ---
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: KafkaNodePool
+        metadata: {name: kafka, labels: {strimzi.io/cluster: orders}}
+        spec: {replicas: 3, roles: [broker]}
       kafka.yaml: |
         apiVersion: kafka.strimzi.io/v1beta2
         kind: Kafka
-        metadata: {name: orders, annotations: {strimzi.io/kraft: migration}}
+        metadata:
+          name: orders
+          annotations: {strimzi.io/node-pools: enabled, strimzi.io/kraft: migration}
         spec:
           kafka:
             listeners: [{name: tls, port: 9093, type: internal, tls: true}]
-            replicas: 3
             version: 3.9.0
             # finding: old-protocol
             config: {inter.broker.protocol.version: "3.8"}
           zookeeper: {replicas: 3}
+        ---
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: KafkaNodePool
+        metadata: {name: kafka, labels: {strimzi.io/cluster: orders}}
+        spec: {replicas: 3, roles: [broker]}
   - bad: compose.yml
     name: controllers in other files
     files:
