@@ -94,7 +94,8 @@ def test_wheel_produces_the_same_report(installed: Path, checkout: Path, tmp_pat
     here: Any = json.loads(run_program(sys.executable, *command, cwd=checkout))
     there = json.loads(run_program(installed, *command, cwd=tmp_path))
     assert here["findings"]
-    here.pop("commit", None)  # The copy is in no repository.
+    for key in ("commit", "commit_date"):  # The copy is in no repository.
+        here.pop(key, None)
     assert there == here
 
 

@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 from kafkalint.core.values import Origin
 from kafkalint.engine import ordering
 from kafkalint.engine.findings import Finding
+from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Topic
 from kafkalint.model.commands import PARTITIONS
 from kafkalint.model.facts.health.partition_state import topics_affected
@@ -23,7 +24,7 @@ COLUMNS = (PARTITIONS, REPLICAS, MIN_ISR, "retention.ms", "retention.bytes", "cl
 
 Status = Literal["at-risk", "unknown", "no-finding"]
 _STATUS_ORDER: tuple[Status, ...] = ("at-risk", "unknown", "no-finding")
-_THREATS = ("broken", "data-loss", "outage")
+_THREATS: tuple[Impact, ...] = ("broken", "data-loss", "outage")
 
 
 @dataclass(frozen=True)
