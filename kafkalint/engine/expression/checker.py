@@ -5,8 +5,8 @@ Values of type `any` are checked at run time.
 
 from __future__ import annotations
 
-import inspect
 import sys
+from annotationlib import Format, get_annotations
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
@@ -85,7 +85,7 @@ def field_types(kind: type) -> dict[str, Type]:
     for base in reversed(kind.__mro__):
         for name, function in facts.FACTS.get(base.__name__, {}).items():
             home = getattr(function, "__wrapped__", function).__globals__
-            types[name] = annotation_type(function.__annotations__.get("return"), home)
+            types[name] = annotation_type(field_access.return_annotation(function), home)
     return types
 
 
@@ -93,7 +93,9 @@ def _home(kind: type, name: str) -> dict[str, Any]:
     """Return the globals of the module that annotates an attribute."""
     owners = (*kind.__mro__, *field_access.groups(kind).values())
     owner = next(
-        owner for owner in owners if name in inspect.get_annotations(owner) or name in vars(owner)
+        owner
+        for owner in owners
+        if name in get_annotations(owner, format=Format.STRING) or name in vars(owner)
     )
     return vars(sys.modules[owner.__module__])
 
@@ -103,7 +105,7 @@ def subject_type(kind: str) -> Type | None:
     function = facts.SUBJECTS.get(kind)
     if function is None:
         return None
-    listed = annotation_type(function.__annotations__.get("return"), function.__globals__)
+    listed = annotation_type(field_access.return_annotation(function), function.__globals__)
     return listed.item
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import inspect
+from annotationlib import Format, get_annotations
 from collections.abc import Callable
 from functools import cache
 from operator import attrgetter
@@ -51,14 +51,19 @@ def attributes(kind: type) -> dict[str, Any]:
     """Return the public attributes and properties of a class, with their annotations."""
     fields: dict[str, Any] = {}
     for base in reversed(kind.__mro__):
-        fields.update(inspect.get_annotations(base))
+        fields.update(get_annotations(base, format=Format.STRING))
         for name, member in base.__dict__.items():
             if isinstance(member, property) and member.fget is not None:
-                fields[name] = member.fget.__annotations__.get("return")
+                fields[name] = return_annotation(member.fget)
     for name, group in groups(kind).items():
         del fields[name]
         fields.update(attributes(group))
     return {name: kind for name, kind in fields.items() if name[0] != "_" and name not in HIDDEN}
+
+
+def return_annotation(function: Callable[..., Any]) -> Any:
+    """Return the annotation of a function's result, or None if it has none."""
+    return get_annotations(function, format=Format.STRING).get("return")
 
 
 def setting(entity: Any, key: str) -> Any:

@@ -9,6 +9,7 @@ in `for:`. This package has the shared ones; the others are beside their checks.
 
 from __future__ import annotations
 
+from annotationlib import Format, get_annotations
 from collections.abc import Callable, Iterable
 from functools import wraps
 from typing import Any
@@ -50,7 +51,7 @@ def fact[F: Callable[[Any], Any]](function: F) -> F:
     Its return annotation is its type in rules: `Value[int]`, `Value[tuple[str, ...]]`,
     an entity, an optional entity or a tuple of entities. A value may raise Undecided, nothing else.
     """
-    owner = str(next(iter(function.__annotations__.values())))
+    owner = next(iter(get_annotations(function, format=Format.STRING).values()))
     name = function.__name__
     FACTS.setdefault(owner, {})[name] = memoized = _memoize(function, name)
     return memoized
