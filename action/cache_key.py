@@ -1,7 +1,5 @@
 """Print a name that changes whenever this interpreter would download other wheels."""
 
-from __future__ import annotations
-
 import hashlib
 import platform
 import sys

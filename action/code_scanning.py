@@ -3,8 +3,6 @@
 Reads TOKEN from the environment, and sets the output `available`.
 """
 
-from __future__ import annotations
-
 import os
 import urllib.error
 import urllib.request

@@ -5,8 +5,6 @@ environment. Each scope has its own comment, so that jobs for different director
 each other. A failure to comment, as in pull requests from forks, is reported but fails no job.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

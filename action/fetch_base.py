@@ -4,8 +4,6 @@ Reads the event and TOKEN from the environment. The output `since` is the base, 
 the base of a change that is not merged yet. kafkalint itself reports a base that is missing.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import os

@@ -7,8 +7,6 @@ that can be read, the exit status of the job is never 0.
 The output `scope` is a hash of SCOPE_INPUTS. It identifies the comment and the SARIF category.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

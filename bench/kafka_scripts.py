@@ -1,7 +1,5 @@
 """Kafka's command-line tools, started with the same JVM options as the scripts in `bin/`."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

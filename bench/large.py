@@ -1,7 +1,5 @@
 """Generated repositories in which most of the content has nothing to do with Kafka."""
 
-from __future__ import annotations
-
 from itertools import product
 from pathlib import Path
 

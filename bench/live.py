@@ -9,8 +9,6 @@ be at least 10 times as fast as Kafka's own scripts, and may use at most 300 MB.
 1 if a target is missed, or if kafkalint and the bare calls read different data.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -6,8 +6,6 @@ The responses are decoded, counted and dropped. Independent requests are sent co
 broker at a time.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter

@@ -3,8 +3,6 @@
 It runs on loopback with the tests' harness (`tests/kafka/harness`).
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ FILE receives JSON with `memory`, the peak resident memory in megabytes, and `re
 of requests of each type.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import resource

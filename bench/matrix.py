@@ -7,8 +7,6 @@ the multiple of its memory follows in parentheses. Prints a Markdown table, mark
 with "!", and then exits with status 1.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

@@ -3,8 +3,6 @@
 Every tenth topic has one replica, and every fifth has `min.insync.replicas=1`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ The cluster runs Kafka 4.1 in three racks. By default it has about 10,000 topics
 every second one, ACLs for their applications, and a few misconfigured or under-replicated topics.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator, Sequence
 from functools import cache

@@ -10,8 +10,6 @@ multiples of kafkalint's elapsed time and of its processor time. Prints a Markdo
 with status 1 if a goal is missed.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil

@@ -1,7 +1,5 @@
 """A generated repository without Kafka."""
 
-from __future__ import annotations
-
 from itertools import islice
 from pathlib import Path
 

@@ -5,8 +5,6 @@ hold for any input whose configuration has no selection, severities, baseline or
 tests and `ecosystem.py` both use them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

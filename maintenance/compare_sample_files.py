@@ -7,8 +7,6 @@ tests cannot compare these files, because Kafka's Maven artifacts lack them.
 The exit status is 1 if a file or a line differs.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 import sys

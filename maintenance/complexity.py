@@ -6,8 +6,6 @@ ruff's C901 counts only statements. radon also counts `and`, `or`, conditional e
 clauses of comprehensions, so it finds the functions that are short but dense.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from pathlib import Path

@@ -8,8 +8,6 @@ also have the properties of `coherence.py`. With --fix, one build must have thos
 Exit status: 0 no difference; 1 differences or contradictions; 2 an unusable build or repository.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

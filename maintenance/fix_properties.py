@@ -4,8 +4,6 @@ Every finding that it counts as fixed is gone, no finding of medium severity or 
 second run changes nothing.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import tempfile

@@ -3,8 +3,6 @@
 Usage: fix_recorder.py RECORD.json ARGUMENT...
 """
 
-from __future__ import annotations
-
 import json
 import runpy
 import sys

@@ -1,7 +1,5 @@
 """Write the tables of docs/reference/outputs.md from schemas/data/cloud/output-names.json."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path

@@ -3,8 +3,6 @@
 The built-in contracts match no part of a name, and ruff's PLC2701 ignores imports within a project.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from grimp import ImportGraph

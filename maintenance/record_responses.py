@@ -9,8 +9,6 @@ Run it again when kafkalint's requests change. It needs Maven and JDK 17, and wr
 tests/network/recordings.
 """
 
-from __future__ import annotations
-
 import argparse
 import socket
 import sys

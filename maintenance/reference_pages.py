@@ -4,8 +4,6 @@ They are the command line, the keys of `.kafkalint.yaml`, the Action's inputs an
 requirements and the Kafka releases. Each stands between two markers in its page.
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections import defaultdict

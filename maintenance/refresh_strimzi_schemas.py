@@ -13,8 +13,6 @@ all that have the definition. A field starts with the name of its own definition
 Of a resource, only `spec` is kept. Rules in CEL (`x-kubernetes-validations`) are left out.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

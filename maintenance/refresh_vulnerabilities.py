@@ -10,8 +10,6 @@ cannot be parsed, or an entry of the table has none, it writes nothing and exits
 The description of each entry is in schemas/data/phrases.yaml, which this script does not change.
 """
 
-from __future__ import annotations
-
 import argparse
 import datetime
 import json

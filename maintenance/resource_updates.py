@@ -12,8 +12,6 @@ Both show only whether a resource is replaced, not what the service does with an
 It prints the rows that it could not confirm, and then exits with status 1.
 """
 
-from __future__ import annotations
-
 import copy
 import importlib
 import json

@@ -1,7 +1,5 @@
 """A hook of mkdocs: the pages that are made from the rules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import groupby
 from pathlib import Path

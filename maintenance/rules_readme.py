@@ -1,7 +1,5 @@
 """Write rules/README.md from the rule files and the requirements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 from pathlib import Path

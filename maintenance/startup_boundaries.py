@@ -9,8 +9,6 @@ Needs Maven, Git and JDK 17, and runs one JVM at a time on loopback. The exit st
 disagrees with kafkalint or with the table, 3 if a release cannot be fetched, and otherwise 0.
 """
 
-from __future__ import annotations
-
 import argparse
 import base64
 import io

@@ -14,8 +14,6 @@ An "unknown" answer is counted, but is not a wrong prediction. If the quorum is 
 report that, but its partitions are only a lower bound: no controller elects leaders any more.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

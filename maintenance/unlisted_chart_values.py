@@ -6,8 +6,6 @@ It reads values.yaml and the templates of every supported version in the history
 The exit status is 1 if a value is missing from the table.
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

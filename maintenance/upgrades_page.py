@@ -1,7 +1,5 @@
 """Print docs/reference/upgrades.md from the table of version boundaries."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Commands for a Compose project. All of them start in the directory in which kafkalint runs."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """The certificates and passwords of the security plan: their locations and their commands."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Findings quote it, and `fix` writes it.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Any
 

@@ -5,8 +5,6 @@ listener gets a successor on its own port, and is removed when nothing uses it a
 cluster that does not run yet, the successor takes over the port at once.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

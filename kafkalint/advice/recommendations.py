@@ -5,8 +5,6 @@ proposed only if the topic survives the loss afterwards by the formulas of `fail
 min.insync.replicas is never lowered to 1, so that two replicas acknowledge each write.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Literal, NamedTuple, get_args
 

@@ -4,8 +4,6 @@ The wording is in `rules/authentication/no-client-authentication.yaml`. Properti
 `_settings` are `key=value` lines, and those that end in `_argument` are quoted for a shell.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass

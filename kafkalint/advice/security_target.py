@@ -1,7 +1,5 @@
 """The security plan without a migration, which findings show and `fix --new` writes."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Host names decide where both sides have them. Many ZooKeeper files name no host,
 also match by their directories if no address contradicts that.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence, Set
 from posixpath import dirname

@@ -3,8 +3,6 @@
 Such a file has no model, so its path and keywords decide. A wrong guess only makes results unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from posixpath import basename, dirname, join

@@ -6,8 +6,6 @@ if they use the same ensemble, define different nodes and are near each other. C
 other environments repeat node IDs and stay separate.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

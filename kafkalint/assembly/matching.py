@@ -1,7 +1,5 @@
 """The files that describe a running cluster: those of its brokers, its topics and its ACLs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import reduce
 from itertools import filterfalse

@@ -1,7 +1,5 @@
 """Link property files to the containers and machines that use them, but are not read as nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from posixpath import basename

@@ -1,7 +1,5 @@
 """The precedence of a cluster's own files over the outputs of its stack."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from kafkalint.model import Cluster, platform_of

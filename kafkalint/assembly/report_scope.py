@@ -1,7 +1,5 @@
 """The scope of a report: files that the user named, and what belongs to no Kafka cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ Each broker may name only the server on its own machine. The `server.N` lines th
 these servers form one ensemble.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 from posixpath import dirname
 

@@ -4,8 +4,6 @@ Kafka hides the values of some settings, and a node may be down, deny the reques
 The files never replace anything that the cluster reports.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The relation between a stack that only manages topics and the clusters that it may be for."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 

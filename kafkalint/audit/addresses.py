@@ -1,7 +1,5 @@
 """Addresses for locations in rendered manifests, whose lines are in no file that people edit."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

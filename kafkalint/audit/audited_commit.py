@@ -1,7 +1,5 @@
 """The Git commit that a report is about."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from dataclasses import replace

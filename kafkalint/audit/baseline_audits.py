@@ -1,7 +1,5 @@
 """The further audits with which a baseline's entries are matched, or proven to be fixed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The meaning of `--cluster`: declared names, and all clusters of an environment."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A command belongs to the cluster that runs it or whose files hold it, otherwise 
 by directory, unless its script sets up a broker of its own. It never creates a cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """The containment of a stage's crashes, so that one cluster never loses the report of others."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalint.core import crashes

@@ -3,8 +3,6 @@
 Each cluster is read again, alone, with some of the doubts about its inputs applied.
 """
 
-from __future__ import annotations
-
 import posixpath
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence

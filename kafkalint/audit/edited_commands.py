@@ -1,7 +1,5 @@
 """What the edit of a file changes in its lines and its commands, and which paths those name."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter

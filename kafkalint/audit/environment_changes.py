@@ -4,8 +4,6 @@ A cluster is checked for the stricter of its environments before and after the m
 change could both relax the check and use that, or promote a cluster that no check has covered.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase

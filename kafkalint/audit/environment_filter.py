@@ -3,8 +3,6 @@
 An environment can depend on the other clusters, so all are read and linked before any is left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple

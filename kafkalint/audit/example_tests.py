@@ -1,7 +1,5 @@
 """The comparison of a custom rule's verdicts with those that its examples state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Clusters in generated files, such as plans, which Git cannot compare with the base."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """What to do after an audit that found no cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.audit import input_hints

@@ -4,8 +4,6 @@ Unlike those in `unsupported_formats`, these files need not show any sign of Kaf
 mentioned only if the whole audit finds nothing.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The lines of `--verbose` that describe the options of an audit and the results of its stages."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable, Sequence
 

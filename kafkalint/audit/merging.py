@@ -1,7 +1,5 @@
 """One report for running clusters that were audited separately."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import chain

@@ -5,8 +5,6 @@ An observer counts for the clusters that it selects, or else for the nearest one
 the configuration include it too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Sequence
 from itertools import zip_longest
 

@@ -1,7 +1,5 @@
 """The caveats for values that may be passed to a local chart, and that would change its answers."""
 
-from __future__ import annotations
-
 import posixpath
 from dataclasses import replace
 from functools import cache, partial

@@ -3,8 +3,6 @@
 A declaration answers for what the files never had, so it must not hide such a removal.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.checks.monitoring.collection import REPLICA_SIGNALS

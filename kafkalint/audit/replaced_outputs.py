@@ -1,7 +1,5 @@
 """Notices for stack outputs that contradict the files which replace them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.assembly.outputs import describes

@@ -1,7 +1,5 @@
 """The clusters that a pull request moves into or out of the environments of `--cluster`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The steps that add solutions to the findings of a report, before it is written."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import replace

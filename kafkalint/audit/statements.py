@@ -5,8 +5,6 @@ policy, and reviewers and auditors must see it. Of `variables`, which may be sec
 are shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

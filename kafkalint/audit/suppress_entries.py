@@ -1,7 +1,5 @@
 """The entries of `suppress` in a configuration file or a policy."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.audit.configuration_types import SuppressEntry

@@ -3,8 +3,6 @@
 docs/reference/changes.md says which these are. Each is an `unchecked` difference of its cluster.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, cached_property

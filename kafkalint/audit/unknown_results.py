@@ -3,8 +3,6 @@
 They make a check incomplete. Otherwise a repository could pass by hiding a value.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import replace

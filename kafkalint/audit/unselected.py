@@ -1,7 +1,5 @@
 """The search for the clusters that a selection leaves out, and for edits that change them."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A rule file refers to a check by its path below this package, for example `check
 zookeeper.ensemble_config`. Facts that only the rules of one module use are defined in that module.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Checks that writes and the quorum survive the loss of a broker or a zone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalint.checks import Problem, Problems, check

@@ -1,7 +1,5 @@
 """Checks of clusters, API keys and topics in Confluent Cloud."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.comparison import differs
 from kafkalint.core.phrases import phrase

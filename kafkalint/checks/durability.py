@@ -1,7 +1,5 @@
 """Checks that topics have enough replicas, and the replication that fixes suggest."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import product
 

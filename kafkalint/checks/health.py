@@ -1,7 +1,5 @@
 """Checks of a running cluster's brokers, disks, partitions, voters, consumer groups and canary."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Checks that a KRaft quorum is either static or dynamic (KIP-853), and that it can form."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check, swarm
 from kafkalint.checks.kubernetes import pods
 from kafkalint.core.values import absent, all_origins

@@ -1,7 +1,5 @@
 """Checks of Amazon MSK, with the limits and ports from its developer guide."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 

@@ -6,8 +6,6 @@ of apache/kafka's docker/jvm/Dockerfile, which give it the directories below. Th
 image starts as root and hands its directories over.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter, defaultdict
 

@@ -1,7 +1,5 @@
 """Checks of Swarm services: the placement, data and DNS name of each replica."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check

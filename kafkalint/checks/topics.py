@@ -3,8 +3,6 @@
 Source: Topic.validate and LogConfig.validate of Kafka 2.8 to 4.4.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable

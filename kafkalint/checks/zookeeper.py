@@ -3,8 +3,6 @@
 Defaults: ZooKeeper 3.9 administrator's guide (zookeeperAdmin, "Configuration Parameters").
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 

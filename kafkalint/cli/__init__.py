@@ -10,8 +10,6 @@ logger, and escapes each line. `core/log.py` states what a message may contain.
 discovery skipped, and takes clusters and notices from the redacted report.
 """
 
-from __future__ import annotations
-
 import gc
 import io
 import os

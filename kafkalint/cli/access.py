@@ -1,7 +1,5 @@
 """`kafkalint access`: the effective permissions on a running cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple

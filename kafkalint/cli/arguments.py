@@ -5,8 +5,6 @@ shared options from the records here and in `running_cluster`. `tests/cli/test_a
 the names and types of the fields against click's declarations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import wraps
 

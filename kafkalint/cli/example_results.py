@@ -1,7 +1,5 @@
 """`kafkalint rules --test`: the results of the examples of custom rules."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """`kafkalint explain`: documentation of rules, requirements, settings and subjects."""
 
-from __future__ import annotations
-
 import click
 
 from kafkalint.cli import options

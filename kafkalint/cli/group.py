@@ -1,7 +1,5 @@
 """The command `kafkalint` and its subcommands, each imported when it is used."""
 
-from __future__ import annotations
-
 import importlib
 
 import click

@@ -1,7 +1,5 @@
 """`kafkalint init`: a first configuration."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence

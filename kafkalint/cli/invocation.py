@@ -1,7 +1,5 @@
 """The command line as the user typed it, for commands that repeat its paths and options."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """`kafkalint live`: audit a running cluster, a snapshot, or every configured cluster."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

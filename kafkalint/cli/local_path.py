@@ -1,7 +1,5 @@
 """The type of every command-line parameter that is a path."""
 
-from __future__ import annotations
-
 import click
 
 from kafkalint.core import paths

@@ -3,8 +3,6 @@
 Documents are audited as by `kafkalint check`, using the editor's unsaved text.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import re

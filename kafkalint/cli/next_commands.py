@@ -13,8 +13,6 @@ They repeat the user's paths and options, so that they can be pasted. The first 
 After it, a finding about the Kafka release or ZooKeeper adds `upgrade`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath

@@ -1,7 +1,5 @@
 """`kafkalint plan`: write the procedure that takes a running cluster to the requirements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

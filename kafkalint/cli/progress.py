@@ -1,7 +1,5 @@
 """A transient progress line on the terminal."""
 
-from __future__ import annotations
-
 import signal
 import sys
 import threading

@@ -1,7 +1,5 @@
 """The options that select and reach a running cluster, and the loading of its model."""
 
-from __future__ import annotations
-
 import logging
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple

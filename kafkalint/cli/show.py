@@ -1,7 +1,5 @@
 """`kafkalint show`: the effective values of topics and settings, and how clusters differ."""
 
-from __future__ import annotations
-
 import sys
 from typing import Literal, get_args
 

@@ -1,7 +1,5 @@
 """The terminal or pipe that is written to: colours, width, encoding."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import json

@@ -1,7 +1,5 @@
 """`kafkalint upgrade`: the steps from a cluster's present state to Kafka 4."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 import click

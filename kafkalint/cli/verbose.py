@@ -1,7 +1,5 @@
 """`--verbose`: the log of kafkalint on standard error."""
 
-from __future__ import annotations
-
 import logging
 import sys
 from collections.abc import Iterator

@@ -10,8 +10,6 @@ each of its k repetitions without an upper bound (`*`, `+`) can end at any of n 
 fixed budget. `compile_for_text` knows its text, and so has a closer bound.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """What the variables of GitHub Actions and GitLab CI say about the job that runs kafkalint."""
 
-from __future__ import annotations
-
 import os
 
 _EVENTS_AFTER_REVIEW = ("push", "merge_group")

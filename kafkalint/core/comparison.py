@@ -1,7 +1,5 @@
 """Comparison of two states: files and a running cluster, two snapshots or two revisions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 

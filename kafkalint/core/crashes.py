@@ -1,7 +1,5 @@
 """Containment of unexpected exceptions: each becomes a notice, and the audit continues."""
 
-from __future__ import annotations
-
 import os
 import sys
 import traceback

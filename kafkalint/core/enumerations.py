@@ -1,7 +1,5 @@
 """Lists of names within a sentence: "a, b and c", "brokers 1 to 3"."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Sequence
 
 from kafkalint.core.generated_names import GeneratedName, korean_name, parse_name

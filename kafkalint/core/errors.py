@@ -14,8 +14,6 @@ A `ReasonError` never reaches the command. If it or any other exception does, th
 kafkalint, which exits with 70.
 """
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterable, Sequence
 from typing import Self

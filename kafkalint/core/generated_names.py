@@ -4,8 +4,6 @@ Fingerprints, suppressions and rule expressions refer to these names, so the mod
 English strings. `schemas/data/names.ko.yaml` lists their forms, and only Korean reports load it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """Graph algorithms."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Sequence
 
 

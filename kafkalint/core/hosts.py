@@ -1,7 +1,5 @@
 """Names and addresses of machines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from ipaddress import ip_address
 

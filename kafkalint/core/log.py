@@ -5,8 +5,6 @@ and counts. It must not contain the contents of a file, the value of a variable 
 or the text of an exception, unless that has been redacted.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Iterator

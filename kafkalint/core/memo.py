@@ -4,8 +4,6 @@ Readers do not know of each other, so several of them ask the same question abou
 results are dropped with the audit, so that the language server keeps no closed or deleted file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar

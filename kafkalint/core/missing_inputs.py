@@ -1,7 +1,5 @@
 """The variables and files that would make an unknown value known."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
 

@@ -4,8 +4,6 @@ Readers describe the obstacle, and `Obstacle.offer` alone chooses the advice. It
 command that would stop where kafkalint did.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from kafkalint.core import render_commands

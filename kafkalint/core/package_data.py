@@ -1,7 +1,5 @@
 """Where `rules/` and `schemas/` are: inside the package in a wheel, beside it in a checkout."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import cache

@@ -8,8 +8,6 @@ The functions of `posixpath` that only split, join or normalize text work on the
 that use the working directory do not. Paths in containers and on other machines are POSIX paths.
 """
 
-from __future__ import annotations
-
 import os
 import posixpath
 import unicodedata

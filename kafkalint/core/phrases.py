@@ -1,7 +1,5 @@
 """Reasons as data, and their wording in `schemas/data/phrases.yaml`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache

@@ -1,7 +1,5 @@
 """Common prefixes of paths and keys. Python 3.15 deprecates `os.path.commonprefix`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 

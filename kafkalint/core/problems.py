@@ -1,7 +1,5 @@
 """Problems, which checks return as data, and the effects that a change can have."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from enum import StrEnum

@@ -4,8 +4,6 @@ Text after a value, a second assignment and the query of a URL can hold a secret
 as one. So only values of a few simple shapes are quoted.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.core.regex import regex

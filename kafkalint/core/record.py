@@ -1,7 +1,5 @@
 """Base classes that make their subclasses dataclasses with identity equality."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, fields
 from typing import dataclass_transform
 

@@ -1,7 +1,5 @@
 """Regular expressions that are compiled on first use, which shortens the start-up."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, AnyStr, cast
 

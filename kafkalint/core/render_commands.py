@@ -3,8 +3,6 @@
 They run in the working directory. A word in capitals stands for what the files do not show.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

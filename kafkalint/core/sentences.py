@@ -1,7 +1,5 @@
 """Formatting of names and reasons within messages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.phrases import Argument, Reason, joined, phrase

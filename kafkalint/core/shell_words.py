@@ -1,7 +1,5 @@
 """Quoting of untrusted text that is safe in sh, bash, zsh and fish."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Common reasons for an unknown value, with the inputs that would make it known."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.missing_inputs import InputKind, MissingInput

@@ -8,8 +8,6 @@ A value is in one of three states:
   is not among them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from enum import Enum
 from typing import Any, Generic, NamedTuple, Never, TypeVar, overload

@@ -1,7 +1,5 @@
 """Escaping of untrusted text, so that it cannot control a terminal, a CI job or a viewer."""
 
-from __future__ import annotations
-
 import unicodedata
 from typing import Any
 

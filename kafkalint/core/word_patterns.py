@@ -4,8 +4,6 @@
 `find` passes over a gigabyte in a second.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from functools import cached_property, lru_cache

@@ -1,7 +1,5 @@
 """The names of clusters in reports and commit trailers."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ A report is shared, and a line can hold anything beside the setting that an edit
 other settings, or the rest of a command. So a report shows only the changed words with their keys.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import accumulate

@@ -6,8 +6,6 @@ without `kafka`, `msk` and `cluster` (so `kafka-dev` counts, and `dev-tools` doe
 that containers run on servers. The paths of alerts and topics are no evidence.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

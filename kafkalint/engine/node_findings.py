@@ -5,8 +5,6 @@ critical severity in production. The user's selection, suppressions and baseline
 accept a finding for a report, not for a restart.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """The reading order of findings."""
 
-from __future__ import annotations
-
 from kafkalint.engine.findings import Finding
 from kafkalint.engine.rules.problem_type import IMPACTS, Severity
 from kafkalint.model import platform_of

@@ -14,8 +14,6 @@ the words for them. docs/reference/report.md describes them for users. The first
 - Heading of a change: a status other than 0; harm; a part that was not evaluated; notes; passed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import Enum, StrEnum, auto

@@ -1,7 +1,5 @@
 """The register of exceptions: what an audit accepts, and where that is written."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 from kafkalint.engine.suppression import Match

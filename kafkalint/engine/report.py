@@ -1,7 +1,5 @@
 """The report of an audit: its findings, its undecided and passed checks, and its gaps."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The readiness requirements with their wording, statuses and verdicts."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The names and the syntax with which the files of a deployment set Kafka settings."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The edits, commands and manual changes that fix a finding."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable, Sequence
 from itertools import groupby

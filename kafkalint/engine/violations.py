@@ -1,7 +1,5 @@
 """Decides which requirements a failure violates, by `violated-by` in `requirements.yaml`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cache

@@ -1,7 +1,5 @@
 """The reviews of verified edits, made for as many findings at once as their results allow."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

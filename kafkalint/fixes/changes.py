@@ -1,7 +1,5 @@
 """The key changes on nodes, topics and services that a finding's fix requires."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import Literal, NamedTuple
 

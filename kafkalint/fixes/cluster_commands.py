@@ -1,7 +1,5 @@
 """Kafka CLI commands that fix findings on a running cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The subjects that the review of an edit has to evaluate."""
 
-from __future__ import annotations
-
 from copy import copy
 
 from kafkalint.fixes.loads import Load

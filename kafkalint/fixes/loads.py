@@ -1,7 +1,5 @@
 """The clusters of edited files, which proofs, reviews and later rounds share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """The clusters that a run of `fix` was not given, but whose files it may edit."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from kafkalint.model import Cluster

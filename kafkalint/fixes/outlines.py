@@ -1,7 +1,5 @@
 """Solutions that need no verification: commands for a running cluster, and manual steps."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.phrases import Reason, joined, verbatim

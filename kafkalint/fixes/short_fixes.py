@@ -3,8 +3,6 @@
 Unlike an edit, it is not verified: it follows from the rule and the origins of the present value.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Source: SourceConnectorConfig and TopicCreationGroup. The group "default" always
 have a replication factor. The other groups inherit that and its partitions, but no topic settings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from kafkalint.core.phrases import phrase

@@ -13,8 +13,6 @@ An unlisted key is open for all requirements, unless it begins with `x-`. The ta
 `ignores-unlisted`, because Helm ignores the values that no template uses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase

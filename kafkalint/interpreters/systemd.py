@@ -4,8 +4,6 @@ The order of precedence follows systemd.exec(5): `Environment=`, then `Environme
 command can override both.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

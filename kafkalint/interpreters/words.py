@@ -1,7 +1,5 @@
 """Quote removal and the expansion of plain variables (POSIX Shell Command Language, 2.2, 2.6)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple

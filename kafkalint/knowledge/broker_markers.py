@@ -4,8 +4,6 @@ They serve for text that is not evaluated, so a match proves no cluster. The con
 sources of regular expressions, for use in larger ones.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """The PEM certificates that settings contain or refer to."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache

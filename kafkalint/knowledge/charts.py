@@ -4,8 +4,6 @@ The data is in `charts/<chart>.json`. An inexact chart version is treated as a r
 differs within the range is unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """File names for Kafka's tools, and safely quoted arguments for kafka-configs.sh."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core import shell_words

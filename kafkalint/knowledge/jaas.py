@@ -4,8 +4,6 @@ Source: JaasConfig of Kafka (a StreamTokenizer: words, quoted texts, // and /* *
 the syntax of com.sun.security.auth.login.ConfigFile, which adds `Section { … };` around it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple

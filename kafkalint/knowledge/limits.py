@@ -1,7 +1,5 @@
 """The settings that limit what Kafka keeps or accepts, and how their values compare."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping
 from functools import cache

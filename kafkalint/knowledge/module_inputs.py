@@ -1,7 +1,5 @@
 """The inputs through which published Terraform modules configure a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

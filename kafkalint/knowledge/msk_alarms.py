@@ -4,8 +4,6 @@ Metrics, dimensions and thresholds: Amazon MSK developer guide, "Metrics details
 "Best practices".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.knowledge.targets import fragment

@@ -3,8 +3,6 @@
 Source: Amazon MSK developer guide, the metrics of Standard brokers, Express brokers and Serverless.
 """
 
-from __future__ import annotations
-
 from kafkalint.knowledge.platforms import Platform
 
 ACTIVE_CONTROLLER = "ActiveControllerCount"

@@ -4,8 +4,6 @@ Each has one file, `schemas/data/platforms/<name>.json`, whose keys are the fiel
 The key `like` inherits from another file. Settings that a file omits have Kafka's default.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache

@@ -4,8 +4,6 @@ Source: SslPrincipalMapper, Kafka 2.4 and later. Only the syntax that Java and P
 alike is evaluated.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import NamedTuple

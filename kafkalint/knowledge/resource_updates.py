@@ -5,8 +5,6 @@ Terraform never sends it, because the AWS provider plans a replacement instead (
 internal/service/kafka/cluster.go). Each row of the table has its own source.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 A path is dotted and has no list indexes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from functools import cache

@@ -1,7 +1,5 @@
 """The monitoring signals defined in `schemas/data/alerts.yaml`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from functools import cache, lru_cache

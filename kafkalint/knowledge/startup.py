@@ -1,7 +1,5 @@
 """The conditions on which a start script or a program exits."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal

@@ -7,8 +7,6 @@ The CRD fields are in `operators/strimzi_schemas.json`. `maintenance/refresh_str
 generates that file and describes its format.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace

@@ -6,8 +6,6 @@ user can provide. Both contain placeholders such as `@{name}`; `defaults` has va
 An instruction is a line of text, followed by its indented commands. `ko` translates that line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache

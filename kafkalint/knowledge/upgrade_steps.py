@@ -3,8 +3,6 @@
 Their order and sources are in `changes/upgrade.json`, and their wording in `phrases.yaml`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Literal, NamedTuple
 

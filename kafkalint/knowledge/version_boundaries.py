@@ -1,7 +1,5 @@
 """The version boundaries of Kafka and of the charts, modules, operators and images around it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache

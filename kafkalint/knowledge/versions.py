@@ -5,8 +5,6 @@ A version here is a minor one, "3.9"; for 0.x that is "0.10" and "0.11".
 The defects are in schemas/data/kafka/vulnerabilities.json and faults.json.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 from functools import cache, lru_cache

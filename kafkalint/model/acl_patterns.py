@@ -1,7 +1,5 @@
 """The ACL pattern that matches what a name with `*` was meant to match."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase

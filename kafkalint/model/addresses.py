@@ -1,7 +1,5 @@
 """Hosts and ports in settings and command lines, and where a client's addresses lead."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Set
 from re import Match
 from typing import Final, NamedTuple

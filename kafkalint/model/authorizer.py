@@ -3,8 +3,6 @@
 Kafka: StandardAuthorizerData.authorize and findResult, AclEntry.supportedOperations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_network

@@ -4,8 +4,6 @@ A client with unusable settings is audited even if its brokers are described els
 cluster discovery and the connection check use this module.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """What a command may do to a cluster. Its text is not kept, because it may hold secrets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import NamedTuple

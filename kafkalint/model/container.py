@@ -1,7 +1,5 @@
 """How Docker or Kubernetes runs a node: its image, mounts, ports, limits and definition."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Images, charts and operators in versions for which kafkalint has no data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.notices import Notice

@@ -1,7 +1,5 @@
 """Base classes for the subjects of rules, and for the parts of a cluster."""
 
-from __future__ import annotations
-
 from dataclasses import field
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 

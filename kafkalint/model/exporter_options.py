@@ -4,8 +4,6 @@ Options are its only way to switch on TLS and SASL. It takes just the password a
 settings from variables. Source: kafka_exporter.go in 1.2.0 to 1.9.0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalint.core.record import Record

@@ -1,7 +1,5 @@
 """The logging, restarts and tasks of a broker, as Log4j files and playbooks declare them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple

@@ -5,8 +5,6 @@ values count, because placeholders are identical in every environment. A blank f
 in, such as `<zookeeper host>`, may be the same host as any other blank.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Managed cloud clusters with their network rules, policies and credentials."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import field
 

@@ -1,7 +1,5 @@
 """The alerts, scrape targets and collectors that watch a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import field
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Brokers, controllers and ZooKeeper servers: their machines, directories, listeners and quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from collections.abc import Container as Keys
 from dataclasses import field, replace

@@ -1,7 +1,5 @@
 """Merging of topics and ACLs into the cluster for which they are declared."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A Prometheus server that a configuration file sets up, rather than the Prometheus Operator."""
 
-from __future__ import annotations
-
 from kafkalint.core.record import Record
 from kafkalint.core.values import Value
 from kafkalint.model.container import Container

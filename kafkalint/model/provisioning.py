@@ -1,7 +1,5 @@
 """The stacks and resources of infrastructure as code that create a cluster or its parts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import field
 from fnmatch import fnmatchcase

@@ -1,7 +1,5 @@
 """Single settings, and the certificates and secrets in them, as subjects of rules."""
 
-from __future__ import annotations
-
 from dataclasses import field
 
 from kafkalint.core.values import Value, absent

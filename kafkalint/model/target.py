@@ -1,7 +1,5 @@
 """How a topic, an ACL or a user selects its cluster, and a deployment what it is applied to."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 from kafkalint.core.values import Origin

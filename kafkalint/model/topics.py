@@ -1,7 +1,5 @@
 """The topics, ACLs and consumer groups of a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import field
 

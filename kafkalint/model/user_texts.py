@@ -1,7 +1,5 @@
 """The free text that users wrote, which reports must not translate."""
 
-from __future__ import annotations
-
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once

@@ -1,7 +1,5 @@
 """The canary, which is the only code that writes to a cluster, and its preconditions."""
 
-from __future__ import annotations
-
 import json
 import logging
 import time

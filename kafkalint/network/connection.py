@@ -4,8 +4,6 @@ Each address is tested in steps: DNS, TCP, TLS, ApiVersions, authentication and 
 failure has several possible causes, another connection distinguishes them.
 """
 
-from __future__ import annotations
-
 import ssl
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait

@@ -1,7 +1,5 @@
 """Messages and advice for connection failures."""
 
-from __future__ import annotations
-
 import errno
 import re
 import ssl

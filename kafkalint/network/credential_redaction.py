@@ -1,7 +1,5 @@
 """Hides the credentials of an audit where a broker or a library repeats them."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """Probes of a listener's TLS versions, cipher suites and certificates."""
 
-from __future__ import annotations
-
 import ssl
 import warnings
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ not among them, as a broker creates `__consumer_offsets` to answer it: the broke
 is its coordinator.)
 """
 
-from __future__ import annotations
-
 import ssl
 import time
 from collections import Counter, defaultdict

@@ -1,7 +1,5 @@
 """The release of threads that a hung peer may still block."""
 
-from __future__ import annotations
-
 from _thread import start_new_thread
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress

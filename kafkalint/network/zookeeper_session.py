@@ -4,8 +4,6 @@ Four-letter words are mostly switched off, so they cannot show whether a server 
 are those of zookeeper.jute, each after its length.
 """
 
-from __future__ import annotations
-
 import socket
 import struct
 

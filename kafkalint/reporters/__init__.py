@@ -24,8 +24,6 @@ new kind of name. Commands, settings, locations and what the user wrote (`model/
 not translated. Parser errors and most notices stay English.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO

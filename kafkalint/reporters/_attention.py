@@ -1,7 +1,5 @@
 """The words for why a passing change needs a reviewer's attention."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.engine import outcome

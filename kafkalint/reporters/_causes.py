@@ -1,7 +1,5 @@
 """Merging of the entries that have one cause: into one fix, or into an ordered plan."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from operator import itemgetter

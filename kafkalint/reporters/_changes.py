@@ -1,7 +1,5 @@
 """The effects of a change in a few words."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 

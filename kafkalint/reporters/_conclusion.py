@@ -1,7 +1,5 @@
 """The end of a report in words: the total, and the heading with its reason."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The entries that an earlier cluster of the text report has in the same words."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby

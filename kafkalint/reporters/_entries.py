@@ -1,7 +1,5 @@
 """Grouping of findings into the entries of a report: one for each rule, code and harm."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The locations of findings, and the settings that reports quote from there."""
 
-from __future__ import annotations
-
 import os
 from typing import NamedTuple
 

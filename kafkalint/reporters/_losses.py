@@ -1,7 +1,5 @@
 """What the loss of a broker, machine or zone does to a cluster, in words."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -16,8 +16,6 @@ the worst fits on a screen, the default report folds them; `--full`, JSON and SA
   findings are only counted, unless they fail the run.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 

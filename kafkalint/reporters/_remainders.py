@@ -5,8 +5,6 @@ the text is removed from finished messages, and no rule has to do it. The value 
 and the separator, which show what is wrong with it: "num.io.threads=8 # ‹hidden›".
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from kafkalint.core.quoting import SplitValue, split_value

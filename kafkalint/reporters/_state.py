@@ -1,7 +1,5 @@
 """The current state, canary results and recent changes of a running cluster, in words."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from operator import itemgetter

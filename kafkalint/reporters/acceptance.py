@@ -1,7 +1,5 @@
 """How to accept the results that fail a check: commands with trailers, and entries to paste."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """One line for each finding, for editors, scripts and agents."""
 
-from __future__ import annotations
-
 from typing import TextIO
 
 from kafkalint.core.visible import visible, visible_name

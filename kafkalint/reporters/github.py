@@ -4,8 +4,6 @@ GitHub shows ten errors, ten warnings and ten notices of a step. Where there are
 one kind, those of one rule and code are one annotation, and the worst come first.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from typing import TextIO

@@ -1,7 +1,5 @@
 """GitLab's code quality report, which its merge requests show."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator

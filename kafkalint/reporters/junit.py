@@ -1,7 +1,5 @@
 """JUnit's XML: a test suite for each cluster, in which every requirement and rule is a test."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Literal, TextIO

@@ -3,8 +3,6 @@
 Texts are looked up by key in `phrases.yaml` and `ko.yaml`. What is missing there stays English.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

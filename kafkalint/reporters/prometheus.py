@@ -1,7 +1,5 @@
 """Metrics of running clusters, for the textfile collector of Prometheus' node exporter."""
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 from typing import TextIO

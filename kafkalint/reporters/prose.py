@@ -1,7 +1,5 @@
 """Prose and the lines of configuration in it, as rules' `why` and `fix` hold them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import groupby
 from operator import itemgetter

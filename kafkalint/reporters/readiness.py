@@ -1,7 +1,5 @@
 """The description, checklist and verdict of clusters in words, shared by all formats."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace

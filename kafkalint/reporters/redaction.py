@@ -6,8 +6,6 @@ hidden only where a message quotes the sensitive value or its key.
 Messages also lose what `_remainders` withholds; the lines of a diff do not, so that it applies.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass, replace

@@ -1,7 +1,5 @@
 """The register of exceptions, for the formats that auditors read."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 
 from kafkalint.engine.cluster_names import display_names

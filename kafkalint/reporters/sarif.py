@@ -1,7 +1,5 @@
 """The report as SARIF 2.1.0, as code scanning takes it."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Loading and schema validation of kafkalint's YAML files, with located errors."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Removal of comments from text that is searched for words instead of being parsed."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.regex import regex

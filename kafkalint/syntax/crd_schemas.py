@@ -4,8 +4,6 @@ They are most of the YAML in a repository that holds an operator, and their desc
 keywords of every reader.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

@@ -3,8 +3,6 @@
 docs.datadoghq.com/api/latest/monitors, section on the syntax of queries.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex

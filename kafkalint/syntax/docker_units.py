@@ -1,7 +1,5 @@
 """Sizes and durations as Docker and Compose write them."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 
 _SIZE = regex(r"(?i)\s*([0-9]{0,18}\.?[0-9]{1,18})\s*([kmgtp]?)i?b?\s*\Z")

@@ -4,8 +4,6 @@ dockerfile-parse is not used because it reports no columns, treats heredoc lines
 needs a writable file.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

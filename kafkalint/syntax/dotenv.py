@@ -4,8 +4,6 @@ Like compose-go, it accepts `KEY: value` and multi-line quoted values. `docker r
 Compose's `format: raw` use a simpler syntax.
 """
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.errors import SyntaxProblem

@@ -3,8 +3,6 @@ r"""Escapes of YAML, JSON and HCL, undone without parsing.
 A search for words must not miss what they spell: `"\x6bafka"` is kafka to every tool.
 """
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from collections.abc import Iterable

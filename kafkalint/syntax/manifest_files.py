@@ -1,7 +1,5 @@
 """File names of Kubernetes manifests and kustomizations, and the directories that they name."""
 
-from __future__ import annotations
-
 from kafkalint.core import paths
 from kafkalint.core.regex import regex
 

@@ -3,8 +3,6 @@
 Source: Amazon CloudWatch User Guide, "Query components and syntax in CloudWatch Metrics Insights".
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from kafkalint.core.errors import SyntaxProblem

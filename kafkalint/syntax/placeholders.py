@@ -6,8 +6,6 @@ Control tags and comments are blanked. Output tags (`{{ name }}`) are mapped to 
 characters, which YAML treats as letters, and the parser restores them.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Extraction of metrics and thresholds from PromQL alert expressions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ The javaproperties library handles escapes, continuations and separators. Positi
 from the source text that it keeps for each element.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.core.errors import SyntaxProblem

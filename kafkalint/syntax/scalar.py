@@ -4,8 +4,6 @@ Follows YAML 1.2's core schema and, like Compose and Kubernetes, also accepts YA
 quoted numbers and booleans. Conversions return None for text of another type.
 """
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.regex import regex

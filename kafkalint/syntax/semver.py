@@ -4,8 +4,6 @@ Helm's `semverCompare` and `--version` use the Go library Masterminds/semver. Th
 its release 3.5.0 (`constraints.go` and `version.go`), which Helm 4.2 is built with.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import takewhile

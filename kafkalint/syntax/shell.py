@@ -1,7 +1,5 @@
 """Split shell scripts into simple commands with tree-sitter-bash, without running them."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

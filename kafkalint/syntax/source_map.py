@@ -4,8 +4,6 @@ During rendering, marks in the text record the origin of what follows. Marks are
 characters, so they survive indentation and concatenation.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from functools import cached_property
 from itertools import accumulate

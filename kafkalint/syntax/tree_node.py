@@ -4,8 +4,6 @@ Mappings, sequences and scalars, each with its span. A reader may hand over two 
 place of a span: most nodes are never asked where they are, so the span is made on demand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple, Protocol
 

@@ -1,7 +1,5 @@
 """The interface through which readers and interpreters access files."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Sequence, Set
 from typing import Protocol
 

@@ -5,8 +5,6 @@ Every path is therefore checked after resolving links. A path outside the bounda
 opened nor listed, and whether it exists does not affect the report.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable, Mapping
 

@@ -1,7 +1,5 @@
 """The files in which the working tree differs from a commit, and their two versions."""
 
-from __future__ import annotations
-
 import errno
 import os
 from collections.abc import Mapping

@@ -4,8 +4,6 @@ The member `log/values.yaml` of `charts/log-1.0.tgz` has the path `charts/log-1.
 No file on disk can have that path, so no fix can edit it.
 """
 
-from __future__ import annotations
-
 import gzip
 import io
 import tarfile

@@ -4,8 +4,6 @@ All paths of the commit are listed, and content is read on demand. A listed file
 cannot be supplied is unavailable, which is never the same as absent.
 """
 
-from __future__ import annotations
-
 import errno
 import io
 import os

@@ -1,7 +1,5 @@
 """The interface through which readers tell discovery how their platform arranges its files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.workspace.boundary import Boundary

@@ -3,8 +3,6 @@
 Every file is read once, and is kept only if a reader claims it by its name and content.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The inputs that a command may replace, and whether one reading takes them as unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Set
 from typing import Literal, NamedTuple
 

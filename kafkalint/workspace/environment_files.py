@@ -1,7 +1,5 @@
 """Environments that paths name, and the conventional locations of their values files."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import lru_cache

@@ -4,8 +4,6 @@ The built-in exclusions do not apply to command-line paths. `build`, `target` an
 skipped only next to a build file, because people also keep deployments under these names.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Sequence
 from typing import TYPE_CHECKING, Protocol

@@ -1,7 +1,5 @@
 """The search for files of a workspace, by path or by content."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The bytes and listings of the files that an audit may read, on disk and in memory."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence

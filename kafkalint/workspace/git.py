@@ -5,8 +5,6 @@ hooks, file system monitors, transports and pagers disabled, and never fetches a
 Every query raises UnavailableError if Git does not answer in time.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import os

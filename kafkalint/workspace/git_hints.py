@@ -3,8 +3,6 @@
 None of them has `--depth`, which would truncate the history of a full clone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core import shell_words

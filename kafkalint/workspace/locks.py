@@ -4,8 +4,6 @@ It is a file beside the locked one, as in Git. A lock on the file itself would n
 rename that replaces it, and would prevent that rename on Windows.
 """
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The files near a script or template that refer to it by name."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterator

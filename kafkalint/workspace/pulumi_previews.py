@@ -1,7 +1,5 @@
 """The command that previews the production stack of a Pulumi project."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 

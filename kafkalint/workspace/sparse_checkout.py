@@ -1,7 +1,5 @@
 """The tracked files that a checkout omits: by being sparse, or by lacking a submodule."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple

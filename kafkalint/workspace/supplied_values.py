@@ -1,7 +1,5 @@
 """The placeholders that replace the values of user-supplied variables in reports."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The decoded files of an audit, which are also its record of the files that it used."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from kafkalint.core.errors import InputError

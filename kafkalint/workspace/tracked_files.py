@@ -1,7 +1,5 @@
 """Which files Git tracks and ignores, for the files that `disk` shows."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable
 from functools import cache

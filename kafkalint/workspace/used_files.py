@@ -1,7 +1,5 @@
 """The files and secrets of all units of an audit, for their common report."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core import paths as local_paths

@@ -3,8 +3,6 @@
 Each directory is entered once, and linked directories last, so that links cannot cause cycles.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ New content is complete on disk before it takes a file's place, so neither a ful
 interruption leaves a part of it.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

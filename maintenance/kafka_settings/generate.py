@@ -10,8 +10,6 @@ read from the newest patch that Maven found when the cache was filled. The earli
 asked which settings of brokers and topics they lack.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -7,8 +7,6 @@ Every DIRECTORY with a main.tf gets plan.json (`terraform show -json` of its pla
 of it), in directories of their own beside it. See README.md for what it needs.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -8,8 +8,6 @@ leaves out, defaults and attributes both optional and computed, is in `schema_mo
 the provider's documentation.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -6,8 +6,6 @@ CFN_LINT is an unpacked wheel of `cfn-lint` from PyPI, which ships CloudFormatio
 schemas; SCHEMA.json is what schema.py wrote of Terraform's provider.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

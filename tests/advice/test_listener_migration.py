@@ -1,7 +1,5 @@
 """The suggested steps for securing a listener are valid, skip finished work, and secure it."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

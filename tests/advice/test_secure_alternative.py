@@ -1,7 +1,5 @@
 """The fix for an unauthenticated listener moves its clients to an existing secure listener."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

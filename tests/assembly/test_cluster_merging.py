@@ -1,7 +1,5 @@
 """Descriptions of one cluster in several files are merged; possibly distinct ones are not."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A ZooKeeper ensemble in its own files is attached only to the Kafka cluster that uses it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

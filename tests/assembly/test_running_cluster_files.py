@@ -1,7 +1,5 @@
 """A comparison takes every file that describes the running cluster, and names all others."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

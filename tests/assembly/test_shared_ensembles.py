@@ -1,7 +1,5 @@
 """Brokers that each name their own server of one ZooKeeper ensemble are one cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 HOSTS = {1: "alpha", 2: "beta", 3: "gamma"}

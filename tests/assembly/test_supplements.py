@@ -1,7 +1,5 @@
 """A live audit takes settings from files only if the running cluster does not report them."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

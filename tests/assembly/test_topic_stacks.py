@@ -1,7 +1,5 @@
 """Topics that Terraform creates apart from their cluster are attached, or withhold its ticks."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

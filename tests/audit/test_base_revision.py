@@ -1,7 +1,5 @@
 """`check --since` works in sparse checkouts and partial clones, or reports the missing files."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

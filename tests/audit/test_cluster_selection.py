@@ -1,7 +1,5 @@
 """`--cluster` selects several declared clusters, and the clusters of an environment."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

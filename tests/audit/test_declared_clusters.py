@@ -3,8 +3,6 @@
 Input from a pipe is audited without the files of the working directory.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """`declared.monitoring` in .kafkalint.yaml covers absent alerts, but not broken or removed ones."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, commit
 from invocation import Audit, Cli

@@ -1,7 +1,5 @@
 """A pull request is checked for the stricter environment, and cannot release a cluster itself."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 The guide is "Kafka 클러스터 구성 가이드", the source of the requirements (see README.md).
 """
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from directories import Tree

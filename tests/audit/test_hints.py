@@ -1,7 +1,5 @@
 """An audit that finds no cluster suggests a command that renders the deployment."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

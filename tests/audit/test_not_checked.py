@@ -1,7 +1,5 @@
 """A deployment that was not read is never called ready, passed or unaffected."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

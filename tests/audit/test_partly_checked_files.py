@@ -1,7 +1,5 @@
 """If a file has findings, the warning about its skipped part does not call the file skipped."""
 
-from __future__ import annotations
-
 from directories import Tree
 from invocation import Audit
 

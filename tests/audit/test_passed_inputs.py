@@ -1,7 +1,5 @@
 """What commands pass to a deployment: its hints, its edits and the exit status."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """For three nodes' properties files, the report has the right quorum hint and outage summary."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

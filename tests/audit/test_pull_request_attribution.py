@@ -1,7 +1,5 @@
 """A pull request fails its check only for problems that it introduces."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Findings, statuses and the exit status do not depend on the wording of any message."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import tempfile

@@ -1,7 +1,5 @@
 """Stack outputs that other files replace are named if they show a problem that those do not."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

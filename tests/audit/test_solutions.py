@@ -1,7 +1,5 @@
 """Suggested edits are verified before a report is written, and only if the report shows them."""
 
-from __future__ import annotations
-
 import io
 import json
 from pathlib import Path

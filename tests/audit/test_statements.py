@@ -1,7 +1,5 @@
 """Under a policy, reviewers see each setting that kafkalint cannot verify."""
 
-from __future__ import annotations
-
 import pytest
 from policies import CONFIGURATION, ENCRYPTED, check_change, commit_base
 

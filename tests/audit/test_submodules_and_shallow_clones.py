@@ -1,7 +1,5 @@
 """`check --since` compares what the clone has, and says what it lacks."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -1,7 +1,5 @@
 """A file that cannot be loaded or parsed is reported, and is never taken as absent or empty."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from textwrap import indent

@@ -1,7 +1,5 @@
 """A changed file that no model used needs a review if it may steer a production cluster."""
 
-from __future__ import annotations
-
 import pytest
 from deployed_examples import APPLY, BUS, CHART, INSTALL, STACK
 from ready_clusters import example

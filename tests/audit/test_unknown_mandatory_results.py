@@ -1,7 +1,5 @@
 """What a policy makes mandatory does not pass while it is unknown."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """`check --since` audits the base revision only if a changed file can affect the results."""
 
-from __future__ import annotations
-
 from unittest import mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Checks of ACLs: hosts, overly broad grants, and the topics and groups that they cover."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Whether clients and other brokers can reach a broker at its advertised listeners."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

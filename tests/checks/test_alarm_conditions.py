@@ -1,7 +1,5 @@
 """kafkalint reports alarms that cannot fire when they should, or that fire constantly."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks.monitoring.alerts import alert_condition

@@ -1,7 +1,5 @@
 """Detection of the condition that an alert monitors, and of recommended but missing alerts."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks.monitoring.alerts import missing_alarms

@@ -1,7 +1,5 @@
 """Checks of client authentication, authorizers, super users and inter-broker access."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka, zookeeper
 

@@ -1,7 +1,5 @@
 """The advice to publish a port on loopback must not cut a controller off from its quorum."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.audit import Options, read_clusters

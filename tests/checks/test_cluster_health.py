@@ -1,7 +1,5 @@
 """Health checks of a running cluster: partitions, quorum voters, consumer lag and balance."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks import health

@@ -1,7 +1,5 @@
 """Detection of settings whose values differ between the brokers of one cluster."""
 
-from __future__ import annotations
-
 from model_builders import cluster, kafka
 
 from kafkalint.checks.settings.values import common_value, config_drift

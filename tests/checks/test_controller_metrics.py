@@ -1,7 +1,5 @@
 """kafkalint counts an offline-partitions alert only if a KRaft controller's metrics reach it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

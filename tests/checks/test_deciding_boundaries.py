@@ -1,7 +1,5 @@
 """Checks on both sides of the number or the condition that decides them."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit

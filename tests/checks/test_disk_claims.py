@@ -1,7 +1,5 @@
 """A disk alert for a Strimzi cluster must match the claims of its pools of brokers."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 from ready_strimzi import resource, write_example_with

@@ -1,7 +1,5 @@
 """TLS checks of listeners: protocols, ciphers, client certificates, stores and host names."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, cluster, kafka, mount
 

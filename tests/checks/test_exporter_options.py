@@ -1,7 +1,5 @@
 """kafka_exporter needs the TLS and SASL options of its listener, however it is deployed."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 from monitored_strimzi import monitoring_status

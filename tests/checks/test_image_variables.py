@@ -1,7 +1,5 @@
 """How Kafka images map environment variables to settings, and which variables they ignore."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, cluster, explicit_value, mount
 

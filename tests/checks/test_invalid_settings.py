@@ -1,7 +1,5 @@
 """Checks of broker settings with invalid values, or with unknown, removed or deprecated keys."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka
 

@@ -1,7 +1,5 @@
 """Passwords in JAAS files, which are reported if the repository contains them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

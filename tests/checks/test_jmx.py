@@ -1,7 +1,5 @@
 """Remote JMX without authentication, in containers and on machines."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 

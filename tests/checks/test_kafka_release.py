@@ -1,7 +1,5 @@
 """A cluster gets one finding about its Kafka release, for the most serious known problem."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import audit_files

@@ -1,7 +1,5 @@
 """Checks that compare nodes or listeners take linear, not quadratic, time on large clusters."""
 
-from __future__ import annotations
-
 from model_builders import cluster, kafka
 
 from kafkalint.checks.authorization import authorizers

@@ -1,7 +1,5 @@
 """Listener configurations with which Kafka fails to start."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, cluster, explicit_value, kafka, problem_summary, zookeeper
 

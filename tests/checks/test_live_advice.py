@@ -1,7 +1,5 @@
 """The advice for a running cluster fits the state of a certificate or of a consumer group."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 from vm_snapshots import running_vms

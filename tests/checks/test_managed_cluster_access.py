@@ -1,7 +1,5 @@
 """Access checks for MSK: IAM policies, cluster policies, security groups and SCRAM secrets."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks import CheckResult

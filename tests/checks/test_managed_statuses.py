@@ -3,8 +3,6 @@
 For example, IAM authentication does not protect an MSK cluster's plaintext port.
 """
 
-from __future__ import annotations
-
 import pytest
 from checklists import checklists_of, statuses_of
 from invocation import Audit

@@ -1,7 +1,5 @@
 """For each image, `env-var-not-mapped` reports ignored variables and suggests the right name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import pytest

@@ -1,7 +1,5 @@
 """An alert works only if its metric is exposed, exported and scraped, and its rule is loaded."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Cli

@@ -1,7 +1,5 @@
 """The `monitoring` requirement is met only if alerts are deployed and their metrics exported."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`monitoring` is unknown if an exporter, selector or scrape job may drop an alert's metric."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Cli

@@ -1,7 +1,5 @@
 """Findings and advice for clusters that are between ZooKeeper and KRaft."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

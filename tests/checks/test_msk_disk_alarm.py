@@ -1,7 +1,5 @@
 """Missing MSK storage autoscaling is reported only if alarms exist and none covers disk usage."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint applies the stop, restart and network defaults of Compose, Swarm and Kubernetes."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, kafka
 

@@ -1,7 +1,5 @@
 """Checks of broker settings whose value contains an unresolved Terraform variable."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

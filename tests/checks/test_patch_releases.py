@@ -1,7 +1,5 @@
 """Checks whose result depends on Kafka's patch release, such as 4.2.1 against 4.2.2."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

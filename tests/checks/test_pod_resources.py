@@ -1,7 +1,5 @@
 """Checks of Kafka pods' liveness probes, volume sizes, spreading and memory limits."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import audit_files

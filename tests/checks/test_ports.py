@@ -1,7 +1,5 @@
 """Which service listens on a container's published port, and from where it is reachable."""
 
-from __future__ import annotations
-
 import pytest
 from container_builders import cluster_of, node, port, related_service, variables
 from model_builders import HERE, explicit_value, mount

@@ -1,7 +1,5 @@
 """Prometheus has to load the rule file, and to reach the ports of the exporters."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 from monitored_strimzi import monitoring_status, statuses

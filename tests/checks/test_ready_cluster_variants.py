@@ -1,7 +1,5 @@
 """Changes to a production-ready cluster are reported only if they keep it from starting."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit, audit_files

@@ -1,7 +1,5 @@
 """kafkalint reports an invalid manifest only if its deployment tool, such as Flux, rejects it."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Listener, quorum and id values that Kafka rejects; tests/kafka checks them on real Kafka."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka, problem_summary
 

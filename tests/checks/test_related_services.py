@@ -1,7 +1,5 @@
 """Checks of Kafka clients in containers, such as consoles: truststores and credentials."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, explicit_value
 

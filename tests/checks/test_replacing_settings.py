@@ -1,7 +1,5 @@
 """The key and value that a fix writes in place of a misspelt or removed broker setting."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks.settings.keys import removable_key, replacing_keys, replacing_value

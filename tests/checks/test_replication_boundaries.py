@@ -1,7 +1,5 @@
 """Durability and availability rules do not repeat each other's findings."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """`live --against` reports files that lock out the running nodes or their administrator."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

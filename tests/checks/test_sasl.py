@@ -1,7 +1,5 @@
 """SASL checks: enabled mechanisms, JAAS configuration and OAUTHBEARER token verification."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 from model_builders import HERE, cluster, kafka

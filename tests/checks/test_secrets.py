@@ -1,7 +1,5 @@
 """Detection of plaintext secrets and well-known passwords in settings, variables and commands."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import HERE, cluster, kafka, zookeeper
 

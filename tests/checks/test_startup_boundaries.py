@@ -3,8 +3,6 @@
 maintenance/startup_boundaries.py starts the real releases and records the results.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The hosts of a Strimzi listener are compared with the names of its cert-manager Certificate."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit

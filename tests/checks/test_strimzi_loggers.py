@@ -1,7 +1,5 @@
 """A Log4j 2 logger needs a name, from the resource or from Strimzi's defaults."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit

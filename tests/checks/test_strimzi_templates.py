@@ -1,7 +1,5 @@
 """A field of the Kafka resource's template is reported if no node gets it."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit

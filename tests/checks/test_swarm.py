@@ -1,7 +1,5 @@
 """The replicas, placement and volumes of Swarm services."""
 
-from __future__ import annotations
-
 import pytest
 from container_builders import cluster_of, node
 from invocation import Audit

@@ -1,7 +1,5 @@
 """Topic-level settings that Kafka rejects, by Kafka version."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka, topic
 

@@ -1,7 +1,5 @@
 """An unresolved value must not cause a finding or meet a requirement, where a literal would."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """A cluster that its clients can use is not said to be broken."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

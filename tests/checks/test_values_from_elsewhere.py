@@ -1,7 +1,5 @@
 """A value supplied at deployment time must not cause a finding or meet a requirement."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import pytest

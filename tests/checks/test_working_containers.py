@@ -1,7 +1,5 @@
 """A container is said not to work only if that holds for its tag and its whole command."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Checks that ZooKeeper authenticates its clients and that brokers set ACLs on the metadata."""
 
-from __future__ import annotations
-
 from model_builders import cluster, kafka, zookeeper
 
 from kafkalint.checks import CheckResult

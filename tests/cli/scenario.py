@@ -21,8 +21,6 @@ repository. `status`, `stdout` and `stderr` belong to the `run` above them; they
 to no output. `{version}` stands for kafkalint's version.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import shlex

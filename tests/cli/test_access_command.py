@@ -1,7 +1,5 @@
 """`kafkalint access` shows who may do what, and agrees with a brute-force ACL authorizer."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """The report explains each step of adopting kafkalint in a repository that has findings."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, commit
 from invocation import Cli

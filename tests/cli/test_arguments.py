@@ -1,7 +1,5 @@
 """Each command's class of arguments has the same fields and types as its click parameters."""
 
-from __future__ import annotations
-
 import inspect
 from functools import partial
 from typing import Any, Literal, get_type_hints

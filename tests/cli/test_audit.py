@@ -1,7 +1,5 @@
 """The audit pipeline: which clusters the given paths select, and what the report contains."""
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Reports show a pull request's effects, such as data loss, and a commit trailer accepts them."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import subprocess

@@ -1,7 +1,5 @@
 """The kafkalint process: crashes, signals, broken pipes and output encodings."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

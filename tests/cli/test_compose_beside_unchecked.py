@@ -3,8 +3,6 @@
 The Compose cluster stays production if that deployment does not make the check fail.
 """
 
-from __future__ import annotations
-
 import pytest
 
 COMPOSE = "services: {kafka: {image: 'apache/kafka:4.1.1'}}\n"

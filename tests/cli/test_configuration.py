@@ -1,7 +1,5 @@
 """`.kafkalint.yaml`: how it is found, what its keys do, and how errors in it are reported."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

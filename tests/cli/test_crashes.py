@@ -1,7 +1,5 @@
 """A crash loses only the affected part of the audit; the report is still written."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The outputs of `kafkalint check`, and how standard error explains its exit status."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Low-severity violations in a development cluster neither fail nor annotate a CI run."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

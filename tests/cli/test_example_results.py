@@ -1,7 +1,5 @@
 """`kafkalint rules --test` runs the examples of custom rules."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`kafkalint explain KIND` lists the fields that custom rules can use, such as a listener's."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

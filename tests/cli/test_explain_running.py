@@ -1,7 +1,5 @@
 """`explain REQUIREMENT PATH` lists the steps for a running cluster in a safe order."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`kafkalint explain KEY` describes a Kafka setting or a container image's variable."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A write that fails midway leaves every file as it was, and no new one."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

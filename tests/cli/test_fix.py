@@ -1,7 +1,5 @@
 """`kafkalint fix`: its diff, the edits that it writes, and the manual steps that it lists."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

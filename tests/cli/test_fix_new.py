@@ -1,7 +1,5 @@
 """`fix --new` makes only the edits that readiness requires, and lists the remaining steps."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from pathlib import Path

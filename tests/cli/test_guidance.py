@@ -1,7 +1,5 @@
 """Examples and suggestions in help, errors and hints work when they are followed."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

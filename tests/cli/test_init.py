@@ -1,7 +1,5 @@
 """`kafkalint init` saves a check's assumptions in .kafkalint.yaml without changing its result."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Following the suggested commands takes a VM, MSK or Compose deployment toward READY."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Unchanged sample files of a Kafka release are skipped only if there is another cluster."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit, audit_files

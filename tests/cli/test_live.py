@@ -1,7 +1,5 @@
 """`kafkalint live`: its options, reports, snapshots and exit status."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The argument of `kafkalint live` is a declared cluster or a list of brokers."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Cli

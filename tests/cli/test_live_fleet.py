@@ -1,7 +1,5 @@
 """`kafkalint live` with --all, --since and --format prometheus."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

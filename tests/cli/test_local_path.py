@@ -1,7 +1,5 @@
 """Paths on the command line are converted to "/" before any command sees them."""
 
-from __future__ import annotations
-
 import ntpath
 import os
 from types import SimpleNamespace

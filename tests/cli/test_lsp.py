@@ -1,7 +1,5 @@
 """`kafkalint lsp`, tested with a real LSP client over standard input and output."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The next commands that a text report suggests can be pasted, and each makes progress."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

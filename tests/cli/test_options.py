@@ -1,7 +1,5 @@
 """Command-line options: environment variables, shell completion, help and output files."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

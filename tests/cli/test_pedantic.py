@@ -1,7 +1,5 @@
 """Pedantic checks run only with `--pedantic`, or if options or configuration ask for them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

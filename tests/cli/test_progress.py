@@ -1,7 +1,5 @@
 """Progress appears on one temporary line of standard error, and only on a terminal."""
 
-from __future__ import annotations
-
 import io
 import sys
 import time

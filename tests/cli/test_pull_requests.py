@@ -1,7 +1,5 @@
 """A pull request cannot bypass its check or leak the files of the CI runner."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,7 +1,5 @@
 """`TOOL | kafkalint check -`, with sample output and with the output of the real tools."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """kafkalint reports the effects, such as replacement, of cloud resource edits and of plans."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Revoking access fails a pull request only if a program that stays deployed needs it."""
 
-from __future__ import annotations
-
 import pytest
 from directories import commit
 

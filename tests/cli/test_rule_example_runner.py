@@ -1,7 +1,5 @@
 """The runner of rule examples reports each example whose result is not the expected one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The list that `kafkalint rules` prints."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Cli
 from rich.cells import cell_len

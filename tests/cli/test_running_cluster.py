@@ -1,7 +1,5 @@
 """The connection options `--connect-to`, `--timeout` and `--bootstrap-controller`."""
 
-from __future__ import annotations
-
 import json
 import re
 import socket

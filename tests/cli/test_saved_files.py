@@ -1,7 +1,5 @@
 """Files as editors save them give the same result as clean ones, or a message with the cause."""
 
-from __future__ import annotations
-
 import unicodedata
 from pathlib import Path
 

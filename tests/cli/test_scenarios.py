@@ -1,7 +1,5 @@
 """Each file in scenarios/ gives the exit status and the output that it expects."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`kafkalint show` prints what the inputs prove, and nothing that a rule only assumes."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`--since` compares complete audits of both revisions, and reports only new findings."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

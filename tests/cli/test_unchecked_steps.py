@@ -1,7 +1,5 @@
 """Upgrading a module or chart to a major version unknown to kafkalint is reported as unchecked."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, commit
 from invocation import Cli

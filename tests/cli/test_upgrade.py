@@ -1,7 +1,5 @@
 """`kafkalint upgrade` finds the phase and the next step, and claims no more than it can prove."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """kafkalint reads variables from `--var-file` files and from TF_VAR_ environment variables."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """`--verbose` explains an audit on standard error, and changes nothing else."""
 
-from __future__ import annotations
-
 import logging
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """How a deployment's Kafka version is determined, and what is reported if it is unknown."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint rates readiness only for files that describe a deployed Kafka cluster."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Control characters and line breaks in audited files cannot manipulate a terminal or a report."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

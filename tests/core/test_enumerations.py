@@ -1,7 +1,5 @@
 """Formatting a list of names for use in a sentence."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.enumerations import enumeration

@@ -1,7 +1,5 @@
 """Generated names such as "topic orders" are translated to Korean, except the user's part."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

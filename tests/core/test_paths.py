@@ -1,7 +1,5 @@
 """Paths have "/" as their separator on every system."""
 
-from __future__ import annotations
-
 import ntpath
 import os
 from pathlib import PureWindowsPath

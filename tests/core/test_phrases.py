@@ -1,7 +1,5 @@
 """The keys and placeholders of phrases.yaml agree with the code and between the languages."""
 
-from __future__ import annotations
-
 import ast
 import copy
 import json

@@ -1,7 +1,5 @@
 """A `Reason` keeps its key in phrases.yaml and its values, and becomes text only when rendered."""
 
-from __future__ import annotations
-
 import inspect
 import re
 from dataclasses import FrozenInstanceError

@@ -1,7 +1,5 @@
 """Every lazily compiled regular expression is valid, and fast on repetitive input."""
 
-from __future__ import annotations
-
 import importlib
 import pkgutil
 import re

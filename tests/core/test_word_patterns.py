@@ -3,8 +3,6 @@
 The texts are the repository's own. Set KAFKALINT_CORPUS to a directory to use its files instead.
 """
 
-from __future__ import annotations
-
 import importlib
 import os
 import pkgutil

@@ -1,7 +1,5 @@
 """kafkalint applies its built-in data on images and charts only to versions the data covers."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit, audit_files
 

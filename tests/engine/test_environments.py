@@ -1,7 +1,5 @@
 """The environment that `--env auto` chooses for a cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Full access for all users violates `acls`, and unsigned tokens violate `authentication`."""
 
-from __future__ import annotations
-
 import pytest
 from checklists import statuses_of
 

@@ -1,7 +1,5 @@
 """A report lists severe findings first, and risks of data loss before risks of exposure."""
 
-from __future__ import annotations
-
 from itertools import groupby
 
 from invocation import Audit

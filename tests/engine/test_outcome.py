@@ -1,7 +1,5 @@
 """The verdicts, the exit status and the heading of a run, for each kind of situation."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """kafkalint bases requirement statuses and findings only on values certain to be deployed."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

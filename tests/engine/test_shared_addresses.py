@@ -1,7 +1,5 @@
 """kafkalint treats brokers that bind to one address as one machine, even if their racks differ."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import pytest

@@ -1,7 +1,5 @@
 """Comments and `.kafkalint.yaml` suppress findings, unless they lack a reason or have expired."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Findings decide a requirement's status; `--select` and `--ignore` accept a requirement's id."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, replace
 from pathlib import Path

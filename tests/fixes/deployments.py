@@ -1,7 +1,5 @@
 """Build deployments for testing fixes from the violating examples that each rule includes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Advice refers to the input that sets a value, such as a module argument or a Helm value."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

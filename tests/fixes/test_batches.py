@@ -1,7 +1,5 @@
 """The work of verifying edits does not grow with the number of topics."""
 
-from __future__ import annotations
-
 import runpy
 from collections.abc import Callable
 from pathlib import Path

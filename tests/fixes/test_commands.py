@@ -1,7 +1,5 @@
 """The Kafka CLI commands that kafkalint suggests for findings in a running cluster."""
 
-from __future__ import annotations
-
 import io
 import json
 import shlex

@@ -1,7 +1,5 @@
 """`fix` edits each topic of a `for_each` in the file that Terraform takes it from."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

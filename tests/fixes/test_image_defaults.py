@@ -1,7 +1,5 @@
 """Fixes for the apache/kafka image restate its defaults, which setting any variable discards."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A fix must not cause another finding, even where one setting affects several rules."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

@@ -1,7 +1,5 @@
 """An edit is applied only if it resolves the finding that it was proposed for."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """Each rule's automatic fix resolves the rule's violating examples, and causes no new finding."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 

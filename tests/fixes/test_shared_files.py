@@ -1,7 +1,5 @@
 """kafkalint edits a shared Terraform file only if every environment that uses it needs the edit."""
 
-from __future__ import annotations
-
 from directories import Tree
 from reports_with_edits import audit_with_edits
 

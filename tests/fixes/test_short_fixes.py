@@ -1,7 +1,5 @@
 """A finding's short fix uses the key and syntax of the user's file, and keeps any warning."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """kafkalint gives manual steps, not a file edit, for a fix that needs several rolling restarts."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from reports_with_edits import audit_with_edits

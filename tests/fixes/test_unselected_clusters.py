@@ -1,7 +1,5 @@
 """`fix --new` changes no cluster outside the paths and clusters that it was given."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`fix --write` applies all fixes at once to complete, realistic deployments."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -4,8 +4,6 @@ A key table lists each key as evaluated, irrelevant, or "open": not evaluated, a
 change whether a requirement is met.
 """
 
-from __future__ import annotations
-
 from fnmatch import fnmatchcase
 
 import pytest

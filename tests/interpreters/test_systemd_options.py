@@ -1,7 +1,5 @@
 """kafkalint reads a broker's Java options and JAAS file from the systemd unit that starts it."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit

@@ -1,7 +1,5 @@
 """Fixtures that provide real Kafka releases, Kafka's command-line tools and a shared cluster."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Broker configurations to start Kafka with: the files in properties/, and random settings."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Node configurations that may fail to start: valid ones with one or a few settings changed."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """`kafkalint access` predicts which operations real Kafka allows each client to perform."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import Future
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The alerts that kafkalint proposes use real broker metrics, and fire when a broker is killed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import partial
 from pathlib import Path

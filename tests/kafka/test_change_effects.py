@@ -4,8 +4,6 @@ The tests predict each change's effect from the previous files (`check --since`)
 running cluster (`live --against`), and then apply the change while clients produce and consume.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import chdir

@@ -1,7 +1,5 @@
 """The harness runs secured clusters and dedicated controllers, and handles failing JVMs."""
 
-from __future__ import annotations
-
 import signal
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The cluster has two brokers and a dedicated controller, and some settings are on
 files. kafkalint's model of the three files must match how real topics behave.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path

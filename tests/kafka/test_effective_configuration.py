@@ -1,7 +1,5 @@
 """Compare kafkalint's effective value of each setting with a real broker's DescribeConfigs."""
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter
 from collections.abc import Iterator

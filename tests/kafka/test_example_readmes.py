@@ -5,8 +5,6 @@ root or the internet are stubs. The harness starts each server with the properti
 exporter agent from its start command.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

@@ -5,8 +5,6 @@ no rack, and eligible leader replicas. The first test follows the plans up to th
 the later tests stop nodes. The tests share the cluster, and run in order.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

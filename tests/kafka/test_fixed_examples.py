@@ -4,8 +4,6 @@ The inputs are the rules' examples of bad configurations. Each is fixed once by 
 belongs to, and once by all rules together.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping
 from contextlib import closing

@@ -6,8 +6,6 @@ kafkalint's security runbook from PLAINTEXT to SASL_SSL with ACLs. Two tests sta
 the files that `fix --new` writes.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import socket

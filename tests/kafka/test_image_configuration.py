@@ -4,8 +4,6 @@ KafkaDockerWrapper, which is in Kafka's jars, builds server.properties from a mo
 environment and the image's default file. The tests run it and compare the result.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import subprocess

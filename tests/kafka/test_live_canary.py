@@ -1,7 +1,5 @@
 """kafkalint's canary writes and reads a record per partition on real Kafka, or reports why not."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """kafkalint connects with a Java client.properties file, for each authentication method."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Each failure to connect to a real cluster is reported with its cause, without a long wait."""
 
-from __future__ import annotations
-
 import socket
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """kafkalint reports drift between a real cluster and its files only if one of them has changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import chdir
 from pathlib import Path

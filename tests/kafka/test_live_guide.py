@@ -1,7 +1,5 @@
 """The reports in docs/guides/live.md match what kafkalint prints for a real cluster."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

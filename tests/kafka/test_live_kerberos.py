@@ -1,7 +1,5 @@
 """kafkalint authenticates to real Kafka with Kerberos, or reports why authentication failed."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable, Iterator
 from importlib.util import find_spec

@@ -5,8 +5,6 @@ rule, because one finding lists all affected brokers or topics. No rule of a gro
 another rule of that group.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Container, Iterable, Iterator
 from contextlib import ExitStack, closing, contextmanager

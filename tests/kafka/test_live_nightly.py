@@ -1,7 +1,5 @@
 """`kafkalint live --all` exports metrics, even of an unreachable cluster, and reports changes."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The cluster is secured and has a dynamic quorum of dedicated controllers. A read
 it. Every fix command is run as printed, and must resolve its finding.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

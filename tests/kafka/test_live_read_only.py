@@ -1,7 +1,5 @@
 """The broker's logs show that an audit sends only read requests, and no output has a secret."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

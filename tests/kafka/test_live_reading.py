@@ -3,8 +3,6 @@
 The snapshot is compared with the cluster's known setup, or with the view of another client.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

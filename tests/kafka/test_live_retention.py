@@ -1,7 +1,5 @@
 """kafkalint reports records that a real broker deletes too early or never deletes."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The cluster has four nodes in three racks. Rack `a` has two brokers, one of whic
 controller.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import time

@@ -3,8 +3,6 @@
 It has three ZooKeeper servers and three brokers with RF 2. The tests share it, and run in order.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

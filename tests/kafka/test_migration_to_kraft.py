@@ -1,7 +1,5 @@
 """Take a secured cluster from ZooKeeper to the newest Kafka with what `upgrade` prints."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -5,8 +5,6 @@ replication factors and min.insync.replicas. One broker is killed, and then the 
 After each step, every partition is written with acks=all and read.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """The commands of `kafkalint plan` run as printed on a real cluster, and no write fails."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

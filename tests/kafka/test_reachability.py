@@ -5,8 +5,6 @@ a TCP forwarder stands in for Docker's published port. The finding must state th
 client's error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

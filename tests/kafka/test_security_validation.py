@@ -4,8 +4,6 @@ KafkaConfig accepts every tested value; Kafka rejects the wrong ones only when i
 kafkalint must also map certificate subjects to principals as Kafka's SslPrincipalMapper does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import closing
 from pathlib import Path

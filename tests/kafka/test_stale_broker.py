@@ -4,8 +4,6 @@ Broker 1 reaches the controller through a forwarder. Once that closes, the broke
 still reports itself as in sync. The user has only the permissions that the guide asks for.
 """
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 from contextlib import closing

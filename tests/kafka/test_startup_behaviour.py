@@ -3,8 +3,6 @@
 Each configuration is really started, and the outcome must match kafkalint's prediction.
 """
 
-from __future__ import annotations
-
 import socket
 import ssl
 from collections.abc import Iterator, Mapping

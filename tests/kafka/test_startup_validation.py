@@ -6,8 +6,6 @@ false alarm, and none is allowed. An error that kafkalint does not predict is a 
 allowed.
 """
 
-from __future__ import annotations
-
 import random
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """`kafkalint can-stop` predicts the damage of killing nodes of a real three-node cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

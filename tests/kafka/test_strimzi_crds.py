@@ -1,7 +1,5 @@
 """kafkalint reports the Strimzi resources that a real API server with Strimzi's CRDs rejects."""
 
-from __future__ import annotations
-
 import subprocess
 import textwrap
 from collections.abc import Iterator

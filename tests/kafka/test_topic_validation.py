@@ -1,7 +1,5 @@
 """Compare kafkalint's validation of topic settings with a real broker's CreateTopics."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import Future
 from dataclasses import replace

@@ -4,8 +4,6 @@ Every key of a release is tested with dozens of values, and keys that Kafka vali
 other are tested in combination. kafkalint must report an error exactly if Kafka does.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Valid and invalid values to compare with Kafka: for single keys, and for related keys."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 

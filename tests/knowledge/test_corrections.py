@@ -1,7 +1,5 @@
 """Suggesting the intended value for a setting value that Kafka rejects."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

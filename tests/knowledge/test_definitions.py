@@ -1,7 +1,5 @@
 """kafkalint's table of Kafka settings has the right types and defaults for each Kafka version."""
 
-from __future__ import annotations
-
 import builtins
 import io
 import json

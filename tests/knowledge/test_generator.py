@@ -1,7 +1,5 @@
 """The maintenance script that merges the setting definitions of Kafka releases into one table."""
 
-from __future__ import annotations
-
 import importlib.util
 import json
 from pathlib import Path

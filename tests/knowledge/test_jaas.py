@@ -1,7 +1,5 @@
 """Parsing JAAS configurations from `sasl.jaas.config` values and from JAAS files."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Classifying unknown broker keys as another component's settings or as misspellings."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

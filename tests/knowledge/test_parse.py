@@ -1,7 +1,5 @@
 """Parsing a setting's text into its Kafka type."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.phrases import verbatim

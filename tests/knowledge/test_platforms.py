@@ -1,7 +1,5 @@
 """kafkalint knows the default settings of managed Kafka platforms, and cites their sources."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.missing_inputs import InputKind

@@ -1,7 +1,5 @@
 """Which words of a line may be credentials, although no key says so."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge.secrets import possible_credentials

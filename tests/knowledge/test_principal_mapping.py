@@ -3,8 +3,6 @@
 tests/kafka/test_security_validation.py compares the supported rules with real Kafka.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge.principal_mapping import mapped_name

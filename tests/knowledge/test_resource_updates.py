@@ -1,7 +1,5 @@
 """kafkalint derives the processor architecture of an EC2 instance type from its family."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge.resource_updates import architecture

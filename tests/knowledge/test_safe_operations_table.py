@@ -1,7 +1,5 @@
 """The table of safe operations agrees with that of the arguments that replace a resource."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.checks.changes.operations import KeyEdit, is_safe

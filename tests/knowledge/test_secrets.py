@@ -1,7 +1,5 @@
 """Recognizing the Kafka settings whose values are secrets."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge import versions

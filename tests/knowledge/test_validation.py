@@ -1,7 +1,5 @@
 """kafkalint detects setting values that Kafka rejects. tests/kafka verifies it on real Kafka."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge.definitions import validation

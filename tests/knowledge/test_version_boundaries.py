@@ -1,7 +1,5 @@
 """Version ranges match upgrade constraints, and docs/reference/upgrades.md is up to date."""
 
-from __future__ import annotations
-
 import runpy
 from pathlib import Path
 

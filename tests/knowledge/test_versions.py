@@ -1,7 +1,5 @@
 """Parsing and comparing Kafka version numbers."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

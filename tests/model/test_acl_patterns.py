@@ -1,7 +1,5 @@
 """For an ACL that matches no resource, kafkalint suggests the intended name and pattern type."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Cli
 

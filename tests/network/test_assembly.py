@@ -1,7 +1,5 @@
 """Merging partial snapshots in any order keeps every known value."""
 
-from __future__ import annotations
-
 import itertools
 
 from kafkalint.network.cluster_reading import merge_snapshots

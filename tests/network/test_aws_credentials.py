@@ -1,7 +1,5 @@
 """`kafkalint live --msk` with profiles that botocore cannot use."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

@@ -1,7 +1,5 @@
 """The safeguards and reports of `live --canary`, tested against librdkafka's mock cluster."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

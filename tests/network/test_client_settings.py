@@ -1,7 +1,5 @@
 """Parsing connection settings from client.properties, with Java or librdkafka key names."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import sys

@@ -4,8 +4,6 @@
 store), `trust.jks` and `trust.p12` with its certificate, `own-is-pkcs12.jks` and `own.jceks`.
 """
 
-from __future__ import annotations
-
 import ssl
 import warnings
 from pathlib import Path

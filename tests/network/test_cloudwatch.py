@@ -1,7 +1,5 @@
 """Reading an MSK cluster's health from CloudWatch (moto) when its brokers are unreachable."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Collecting a snapshot of a large cluster takes few requests, by paging and batching."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any, ClassVar
 

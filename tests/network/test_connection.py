@@ -3,8 +3,6 @@
 tests/kafka covers connections to real brokers.
 """
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading

@@ -1,7 +1,5 @@
 """A hostile cluster cannot make kafkalint connect to arbitrary addresses."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading

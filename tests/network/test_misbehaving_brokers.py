@@ -3,8 +3,6 @@
 The brokers are fakes, because real ones do not hang, send garbage or die on demand.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

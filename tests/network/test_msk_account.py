@@ -1,7 +1,5 @@
 """`kafkalint live --msk` on canned AWS API responses, including denied requests."""
 
-from __future__ import annotations
-
 import json
 from base64 import b64encode
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 Operations that moto does not implement are denied, as AWS denies a call without permission.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import re

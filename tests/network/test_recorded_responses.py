@@ -3,8 +3,6 @@
 `maintenance/record_responses.py` describes the cluster, and records it again.
 """
 
-from __future__ import annotations
-
 from contextlib import closing
 from functools import cache
 from unittest.mock import patch

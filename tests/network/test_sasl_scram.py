@@ -3,8 +3,6 @@
 The server is a fake that implements the whole exchange of RFC 5802.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

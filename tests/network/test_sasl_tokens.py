@@ -1,7 +1,5 @@
 """Getting OAUTHBEARER tokens from an endpoint, a file or AWS IAM without leaking secrets."""
 
-from __future__ import annotations
-
 import base64
 import json
 import socket

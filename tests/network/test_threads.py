@@ -1,7 +1,5 @@
 """An abandoned pool blocks nobody, and releases its threads."""
 
-from __future__ import annotations
-
 import re
 import sys
 import threading

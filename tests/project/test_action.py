@@ -1,7 +1,5 @@
 """The GitHub Action, on a simulated runner that installs this checkout and checks a project."""
 
-from __future__ import annotations
-
 import base64
 import copy
 import json

@@ -1,7 +1,5 @@
 """The Action's comment when GitHub's API fails, as "Troubleshooting the REST API" describes it."""
 
-from __future__ import annotations
-
 import runpy
 import time
 from collections.abc import Iterator

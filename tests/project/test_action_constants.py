@@ -1,7 +1,5 @@
 """The Action's scripts cannot import kafkalint, so their copies of its constants are compared."""
 
-from __future__ import annotations
-
 import re
 import runpy
 from pathlib import Path

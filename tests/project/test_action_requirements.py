@@ -3,8 +3,6 @@
 If one of these tests fails, run maintenance/refresh_constraints.sh.
 """
 
-from __future__ import annotations
-
 import re
 import tomllib
 from collections.abc import Iterable

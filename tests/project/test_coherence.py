@@ -1,7 +1,5 @@
 """The checklist, the findings, all output formats and the exit status agree with each other."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

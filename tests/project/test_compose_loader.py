@@ -1,7 +1,5 @@
 """The wrapper of Docker Compose's loader reports errors, and skips tests if Go is missing."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import compose_loader

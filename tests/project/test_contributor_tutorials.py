@@ -4,8 +4,6 @@ A code block with a `title` is added to that file, a `diff` block is applied, an
 `sh` block is a pytest or Python command that must pass. A `text` block is a part of their output.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

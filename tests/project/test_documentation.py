@@ -1,7 +1,5 @@
 """The manual has no stale page and no dead link, and its site builds without warnings."""
 
-from __future__ import annotations
-
 import os
 import re
 import runpy

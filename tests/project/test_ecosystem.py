@@ -1,7 +1,5 @@
 """The script that compares the findings of two kafkalint builds on pinned repositories."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

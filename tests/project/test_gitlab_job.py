@@ -1,7 +1,5 @@
 """The GitLab job of docs/guides/ci.md, in a clone like the runner's and with GitLab's variables."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The tutorial and the guides show real output. The live guide is tested in tests/kafka."""
 
-from __future__ import annotations
-
 import re
 import runpy
 import shutil

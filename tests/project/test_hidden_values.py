@@ -4,8 +4,6 @@ Each value of a deployment is replaced in turn by an unresolved variable. That m
 audit, change a requirement's status to anything but unknown, or add a high-severity finding.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

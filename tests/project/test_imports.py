@@ -1,7 +1,5 @@
 """kafkalint's CLI commands, such as `check` and `--help`, import only the modules they need."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The tests that need real Kafka are skipped with a reason if it is unavailable, and fail in CI."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The wheel contains all rules and schemas, and gives the same output as the checkout."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """kafkalint's pre-commit hook, run by the real pre-commit."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """The picture, commands, tables and links in the READMEs match the real behaviour."""
 
-from __future__ import annotations
-
 import io
 import re
 import runpy

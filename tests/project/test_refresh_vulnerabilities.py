@@ -1,7 +1,5 @@
 """The script that compares the table of vulnerabilities with the public CVE records."""
 
-from __future__ import annotations
-
 import importlib
 import json
 from pathlib import Path

@@ -3,8 +3,6 @@
 A stub replaces GitHub's `gh` command.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The example rule in docs/reference/rule-files.md is valid and behaves as described there."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

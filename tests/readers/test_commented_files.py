@@ -1,7 +1,5 @@
 """Comments change no cluster, environment, status or finding."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

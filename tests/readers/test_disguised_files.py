@@ -1,7 +1,5 @@
 """Readers recognise a deployment despite unusual quoting, escapes, tags and anchors."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 from resource_usage import measure_cpu_time

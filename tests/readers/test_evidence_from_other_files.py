@@ -1,7 +1,5 @@
 """A file counts as evidence for a cluster if, and only if, it belongs to that cluster."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit

@@ -4,8 +4,6 @@ Each directory is read twice: with the prefilter, and with every file given to e
 runs must find the same clusters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import chdir, contextmanager
 from pathlib import Path

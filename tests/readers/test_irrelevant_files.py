@@ -1,7 +1,5 @@
 """kafkalint's readers skip files that contain only CRDs, and compiled programs."""
 
-from __future__ import annotations
-
 from kafkalint import readers
 from kafkalint.readers import alerts
 

@@ -1,7 +1,5 @@
 """A limit or a caught error in a reader leaves unknown what the skipped part may break."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from textwrap import dedent
 

@@ -1,7 +1,5 @@
 """Files that cannot involve Kafka are not parsed, and indirect references are still followed."""
 
-from __future__ import annotations
-
 import runpy
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """kafkalint does not audit client applications, but other containers can disprove a finding."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit, audit_files
 

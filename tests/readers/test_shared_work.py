@@ -1,7 +1,5 @@
 """Work that is skipped or shared in a large repository changes no answer."""
 
-from __future__ import annotations
-
 import gc
 import weakref
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Thousands of topics are read, and a small file that expands to as many is rejected."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

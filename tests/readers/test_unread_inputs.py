@@ -1,7 +1,5 @@
 """An input that kafkalint cannot read hides only the findings that the input could change."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit

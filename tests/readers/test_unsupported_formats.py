@@ -1,7 +1,5 @@
 """kafkalint reports a file that deploys Kafka in an unsupported format as not checked."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

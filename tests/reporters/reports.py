@@ -1,7 +1,5 @@
 """A sample report of a two-broker Compose file, and a function that renders reports."""
 
-from __future__ import annotations
-
 import io
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A snapshot and a report of a running cluster with four brokers in three racks."""
 
-from __future__ import annotations
-
 from kafkalint import audit
 from kafkalint.engine.report import Report
 from kafkalint.readers.live import model, notices

@@ -1,7 +1,5 @@
 """A pull request comment's heading and a text report's last line state a change's worst effect."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The CI formats: GitHub annotations, GitLab Code Quality, JUnit XML and Markdown comments."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Among clusters with the same verdict, the likeliest production leads the report."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """The `concise` format, which prints one line for each finding."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalint.core.values import Origin

@@ -1,7 +1,5 @@
 """A report shows the settings that an edit changes, and no other text of their lines."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

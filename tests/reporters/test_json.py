@@ -1,7 +1,5 @@
 """The content of the JSON report, and its conformance to `schemas/report.schema.json`."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Korean reports: translations, the fallback to English, line width and choice of language."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Korean checklists, hints and messages contain no English prose, on any platform."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The text report shows the partitions that a broker, machine or rack failure takes offline."""
 
-from __future__ import annotations
-
 from msgspec import structs
 
 from kafkalint.readers.live import model

@@ -1,7 +1,5 @@
 """Splitting a rule's text into paragraphs and blocks of configuration."""
 
-from __future__ import annotations
-
 from kafkalint.reporters.prose import first_sentence, markdown, parts
 
 

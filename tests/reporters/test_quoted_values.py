@@ -1,7 +1,5 @@
 """Reports hide possible secrets after a setting's value, without garbling names or messages."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

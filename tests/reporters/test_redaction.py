@@ -1,7 +1,5 @@
 """No report or error message contains a secret, wherever the input files have one."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,7 +1,5 @@
 """The register tells an auditor who accepted what, and until when."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

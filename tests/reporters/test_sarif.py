@@ -1,7 +1,5 @@
 """The SARIF report is valid, and has the fields that GitHub code scanning needs."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What comes from a sensitive variable or a Secret is hidden, however ordinary it looks."""
 
-from __future__ import annotations
-
 import json
 from base64 import b64encode
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Reports show a running cluster's state, and no check passes on data that was not read."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

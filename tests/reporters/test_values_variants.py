@@ -1,7 +1,5 @@
 """The report's summary merges Helm values files that render the same topics and no brokers."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Fixes mention only versions, settings and resource kinds that the installed release supports."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Advice for a Helm dependency puts its values under the key of the dependency."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.rules.test_advice_fits_release import findings

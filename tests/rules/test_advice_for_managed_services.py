@@ -1,7 +1,5 @@
 """Fixes for a managed service mention only settings that its users can change."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.rules.test_advice_fits_release import findings

@@ -1,7 +1,5 @@
 """Built-in rules satisfy stricter constraints than the schema imposes on custom rules."""
 
-from __future__ import annotations
-
 import pytest
 from jsonschema import Draft202012Validator
 

@@ -1,7 +1,5 @@
 """In development, kafkalint omits harmless Compose misconfigurations and exposure by default."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """Security settings that have no effect are not reported."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

@@ -1,7 +1,5 @@
 """A finding's message shows the affected brokers or topics and the values, and labels defaults."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

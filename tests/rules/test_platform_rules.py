@@ -1,7 +1,5 @@
 """MSK rules are not listed as passed for a self-managed or Confluent Cloud cluster."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

@@ -1,7 +1,5 @@
 """In promtool, alerts that kafkalint calls ineffective miss an outage, and its own alerts fire."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The readiness checklist marks a requirement as not met if and only if a finding violates it."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

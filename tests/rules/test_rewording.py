@@ -1,7 +1,5 @@
 """Rewording kafkalint's messages changes no finding's fingerprint, severity, location or edits."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Any

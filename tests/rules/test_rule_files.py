@@ -1,7 +1,5 @@
 """Every built-in rule file is valid, follows the conventions, and passes its examples."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

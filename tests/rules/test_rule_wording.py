@@ -1,7 +1,5 @@
 """Rule files contain all wording, in every language, and no logic that depends on it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

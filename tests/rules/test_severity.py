@@ -1,7 +1,5 @@
 """Built-in rules keep to the limits in "Choosing a severity" of docs/dev/built-in-rules.md."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.engine import requirements

@@ -1,7 +1,5 @@
 """Following the advice of a storage finding resolves the finding without causing a new one."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

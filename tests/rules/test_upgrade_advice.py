@@ -1,7 +1,5 @@
 """Kafka 4 has no ZooKeeper mode, so advice to upgrade must start with the migration."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

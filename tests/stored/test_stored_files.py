@@ -5,8 +5,6 @@ for `tests/deployments` and for the `deployments` beside this file. Never regene
 failure here means that an upgrade breaks the users' own files.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

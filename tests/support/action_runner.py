@@ -5,8 +5,6 @@ steps are only recorded, with their inputs. Each step's standard output, and the
 error, is scanned for workflow commands.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

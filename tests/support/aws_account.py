@@ -4,8 +4,6 @@ Each response is validated against botocore's model of the service, so a test ca
 response that AWS could not send.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Certificates for fake TLS servers."""
 
-from __future__ import annotations
-
 import ipaddress
 from datetime import datetime, timedelta
 

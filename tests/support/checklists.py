@@ -1,7 +1,5 @@
 """Audit files in the working directory, and return the status of each readiness requirement."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from invocation import audit_files

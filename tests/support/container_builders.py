@@ -1,7 +1,5 @@
 """Builders of model objects for nodes that run in containers."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from model_builders import HERE, explicit_value

@@ -1,7 +1,5 @@
 """A ready chart and a ready root module, whose input `copies` is the replication factor."""
 
-from __future__ import annotations
-
 from ready_clusters import example
 
 STRIMZI = example("strimzi")

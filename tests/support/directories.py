@@ -1,7 +1,5 @@
 """Write test files, commit them to Git, and select the files that a reader recognises."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path

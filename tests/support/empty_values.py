@@ -1,7 +1,5 @@
 """Find report texts in which a placeholder was filled with an empty value."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -10,8 +10,6 @@ overrides the response to one request type. It is either a function from the req
 * DIE: close all connections and stop listening.
 """
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

@@ -1,7 +1,5 @@
 """Exclusive locks between processes, which last until the locked file is closed."""
 
-from __future__ import annotations
-
 import sys
 import time
 from typing import IO

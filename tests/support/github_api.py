@@ -1,7 +1,5 @@
 """A fake of GitHub's API on the loopback interface."""
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Iterator, Mapping

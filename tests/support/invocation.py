@@ -4,8 +4,6 @@ Tests get these functions as the fixtures `audit` and `cli`. A module's own help
 directly, and the module then needs `pytestmark = pytest.mark.usefixtures("tree")`.
 """
 
-from __future__ import annotations
-
 import io
 import json
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Snapshots of healthy KRaft clusters, whose nodes run on kafka-1, kafka-2 and so on."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from kafkalint.readers.live import snapshot

@@ -1,7 +1,5 @@
 """Terraform files and plans for EC2 instances whose user data sets up Kafka with TLS."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Builders of small model objects (nodes, topics, clusters) for tests that need no files."""
 
-from __future__ import annotations
-
 from kafkalint.checks import CheckResult
 from kafkalint.core.phrases import NO_REASON, Reason, verbatim
 from kafkalint.core.values import Origin, Span, Value, absent, known, unknown

@@ -1,7 +1,5 @@
 """The manifests of a Strimzi cluster that meets the monitoring requirement."""
 
-from __future__ import annotations
-
 from invocation import audit_files
 
 from kafkalint.engine.requirements import Status

@@ -1,7 +1,5 @@
 """Snapshots of provisioned MSK clusters. They are reconstructed, not recorded from AWS."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from kraft_snapshots import NOW, configs

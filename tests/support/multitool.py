@@ -3,8 +3,6 @@
 The npm package is about 100 MB, so it is installed once, into the user's cache.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """Access to the files that `kafkalint plan` writes."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A cluster that meets `tls`, its variants, and checks under a policy outside the repository."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Write one description of a cluster as the input files of each supported platform."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 If promtool is not on the path, it is downloaded from Debian or built with Go, and cached.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Load the examples that meet every requirement, and find the requirements that edits break."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from invocation import audit_files

@@ -1,7 +1,5 @@
 """Build and audit variants of `examples/strimzi`, which meets all nine readiness requirements."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 With pytest-xdist, each worker sends its part of the summary to the controller when it finishes.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

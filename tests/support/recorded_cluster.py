@@ -1,7 +1,5 @@
 """Brokers that replay the responses which `maintenance/record_responses.py` recorded."""
 
-from __future__ import annotations
-
 import base64
 import re
 import zlib

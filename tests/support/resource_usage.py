@@ -4,8 +4,6 @@ Load from other processes inflates CPU time too, because cores share caches and 
 A fixed calibration loop, run before and after the code, scales the time to that of an idle machine.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

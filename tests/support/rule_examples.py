@@ -1,7 +1,5 @@
 """Run the examples in a rule's file, and compare the findings with the expected ones."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

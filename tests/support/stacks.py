@@ -1,7 +1,5 @@
 """Accessors for the stacks that the Terraform, CloudFormation and Pulumi readers return."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from kafkalint.core.notices import Notice

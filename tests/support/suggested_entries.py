@@ -1,7 +1,5 @@
 """Apply the `suppress` and `exclude` entries that a pull request comment suggests."""
 
-from __future__ import annotations
-
 import re
 import textwrap
 from pathlib import Path

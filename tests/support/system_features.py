@@ -1,7 +1,5 @@
 """Marks that skip a test where the operating system lacks a feature."""
 
-from __future__ import annotations
-
 import os
 import sys
 import tempfile

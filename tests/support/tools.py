@@ -1,7 +1,5 @@
 """External programs that the conformance tests compare kafkalint with."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from typing import NoReturn

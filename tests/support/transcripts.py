@@ -5,8 +5,6 @@ is one kafkalint command and its whole output, which `pytest --update` rewrites.
 line `...`, it is an excerpt: its lines must occur in the output, and are updated manually.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import re

@@ -1,7 +1,5 @@
 """Strimzi deployments that are not ready, as input for `fix --new`."""
 
-from __future__ import annotations
-
 import textwrap
 from pathlib import Path
 

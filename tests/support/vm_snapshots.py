@@ -1,7 +1,5 @@
 """A snapshot of the cluster that `examples/vms` describes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kraft_snapshots import configs, kraft

@@ -1,7 +1,5 @@
 """Convert parsed YAML nodes to plain Python values for comparison."""
 
-from __future__ import annotations
-
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 

@@ -1,7 +1,5 @@
 """Extract the source text of a location, to check the locations that parsers report."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.values import Origin, Span

@@ -1,7 +1,5 @@
 """The removal of comments from text that is searched for words."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.syntax.comments import without_comments

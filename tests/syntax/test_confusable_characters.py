@@ -1,7 +1,5 @@
 """A character that only looks like a space or a quote is named, and is not trimmed."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Cli

@@ -1,7 +1,5 @@
 """Decoding a file's bytes to text."""
 
-from __future__ import annotations
-
 import codecs
 
 import pytest

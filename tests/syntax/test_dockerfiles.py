@@ -1,7 +1,5 @@
 """Parsing a Dockerfile into the base image, variables and files of its final stage."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """Parsing `.env` files as Docker Compose does."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """The output of a named Go template is cached until its context changes."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.limits import MAX_CHARACTERS, Budget, BudgetExceeded

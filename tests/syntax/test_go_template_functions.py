@@ -1,7 +1,5 @@
 """Template functions give the result that Helm gives, or an unknown value."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

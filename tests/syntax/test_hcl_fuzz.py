@@ -1,7 +1,5 @@
 """For any input, the HCL parser returns nodes with valid locations or an error with the path."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

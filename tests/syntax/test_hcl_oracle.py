@@ -1,7 +1,5 @@
 """Compare kafkalint's HCL parser with HashiCorp's (pygohcl) on blocks, attributes and literals."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

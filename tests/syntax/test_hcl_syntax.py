@@ -1,7 +1,5 @@
 """Parsing HCL into a syntax tree, with the source location of each node."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """Parsing JSON into nodes that have source locations and the same values as `json.loads`."""
 
-from __future__ import annotations
-
 import json as python_json
 
 import pytest

@@ -1,7 +1,5 @@
 """For any input, the file parsers return nodes with valid locations or an error with the path."""
 
-from __future__ import annotations
-
 import string
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Distinguishing placeholders such as `${NAME}` from literal text."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.syntax.placeholders import partition, placeholder, split_list

@@ -1,7 +1,5 @@
 """Parsing Java .properties files into keys and values with their source locations."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """Interpreting a YAML scalar's text as a boolean, an integer or a float."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Span

@@ -1,7 +1,5 @@
 """Version constraints, and their agreement with Helm's `semverCompare`."""
 
-from __future__ import annotations
-
 import json
 import random
 import subprocess

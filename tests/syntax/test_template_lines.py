@@ -1,7 +1,5 @@
 """Parsing YAML that contains template tags by masking the tags, which preserves all locations."""
 
-from __future__ import annotations
-
 import pytest
 from nodes import plain
 from spans import text_at

@@ -1,7 +1,5 @@
 """YAML anchors, aliases and merge keys, with the locations of the definition and of each use."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """The source locations of YAML nodes. Lines and columns start at 1 and count code points."""
 
-from __future__ import annotations
-
 import pytest
 from spans import text_at
 

@@ -1,7 +1,5 @@
 """Parsing YAML into nodes that keep each scalar's text without converting its type."""
 
-from __future__ import annotations
-
 import pytest
 from nodes import plain
 

@@ -1,7 +1,5 @@
 """`kafkalint check` reads no file outside the repository, whatever its files and links refer to."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

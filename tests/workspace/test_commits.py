@@ -1,7 +1,5 @@
 """Reading files from a Git commit matches a checkout of it, regardless of the working tree."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """kafkalint finds the files to audit in the given paths, and reads sibling files as context."""
 
-from __future__ import annotations
-
 import os
 import random
 import socket

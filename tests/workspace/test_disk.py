@@ -1,7 +1,5 @@
 """All access to the user's files goes through `workspace.disk`, and `writing` writes safely."""
 
-from __future__ import annotations
-
 import ast
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Querying Git for files never runs a program that the repository's configuration names."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

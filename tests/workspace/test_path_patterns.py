@@ -1,7 +1,5 @@
 """Path patterns match like the pathspec library's, and no path makes matching slow."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """The workspace lists and reads files, reads each only once, and accepts only regular files."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

@@ -5,8 +5,6 @@ Its patterns and paths are relative to its directory. `source` and `entries` ser
 the defaults of the command line from it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Parsing of the entries of `clusters`."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

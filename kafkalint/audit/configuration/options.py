@@ -1,7 +1,5 @@
 """The defaults that a configuration file sets for options of the command line."""
 
-from __future__ import annotations
-
 from kafkalint.audit.configuration import NAME, Configuration
 from kafkalint.audit.configuration_types import OptionDefaults
 from kafkalint.core import paths as local_paths

@@ -4,8 +4,6 @@ The settings come from the trusted revision, so that a change cannot relax its o
 revision supplies its clusters and its suppressions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Set
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 The nearest file above the audited paths applies, up to the repository root.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The text of a configuration file, in which errors are located and from which paths start."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Checks of how brokers verify OAuth tokens."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import (

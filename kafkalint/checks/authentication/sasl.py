@@ -3,8 +3,6 @@
 Kafka: KafkaConfig.validateValues and JaasContext.loadServerContext.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import product
 from posixpath import basename

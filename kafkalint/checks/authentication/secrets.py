@@ -5,8 +5,6 @@ Confluent, the images of Bitnami and Lenses, Java's keystores (changeit), and li
 passwords.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The principals that ACLs name, and whether consumers have all the ACLs that they need."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 

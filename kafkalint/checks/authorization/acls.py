@@ -1,7 +1,5 @@
 """The resources of ACLs: their names, their breadth, and the commands that remove them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

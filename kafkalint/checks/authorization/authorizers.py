@@ -1,7 +1,5 @@
 """Which nodes have an authorizer, and whom it sees as anonymous."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalint.checks import Problem, Problems, check

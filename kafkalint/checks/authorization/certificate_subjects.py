@@ -1,7 +1,5 @@
 """The principals into which a listener turns the subjects of certificates."""
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import (

@@ -1,7 +1,5 @@
 """Whether brokers and voters are authorized to make their own requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 

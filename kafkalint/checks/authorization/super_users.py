@@ -1,7 +1,5 @@
 """Entries of `super.users` that match nobody, and the corrected list."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Checks that clients keep their credentials and permissions after a change."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 

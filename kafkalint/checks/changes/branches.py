@@ -3,8 +3,6 @@
 The variables of production are often set outside the repository, so it may select them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 
 from kafkalint.core.values import Origin

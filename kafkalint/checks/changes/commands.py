@@ -4,8 +4,6 @@ An added or edited call acts on the running cluster, and removing one undoes not
 not prove that a call runs, so a deleted topic or a shorter retention is only possible.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

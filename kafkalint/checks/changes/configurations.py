@@ -5,8 +5,6 @@ a resource before it updates those that refer to it, unless one of them has `cre
 (docs/destroying.md in its source). CloudFormation deletes it last.
 """
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem
 from kafkalint.core.comparison import differs
 from kafkalint.core.values import Value, absent

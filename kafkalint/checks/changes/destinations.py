@@ -5,8 +5,6 @@ namespace it prunes them and creates them again. After a change of the server it
 and leaves the previous ones unmanaged: https://github.com/argoproj/argo-cd/issues/1640
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

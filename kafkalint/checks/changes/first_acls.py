@@ -4,8 +4,6 @@
 or operation (Kafka: StandardAuthorizerData.authorize).
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 
 from kafkalint.checks import Problem, Problems

@@ -5,8 +5,6 @@ such as `kafka_disks` (but not `kafka_ui`), and any other that manages disks or 
 directory. They are compared as they are rendered for each host.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator
 
 from kafkalint.checks.changes.keys import Difference, Fields, changed_keys

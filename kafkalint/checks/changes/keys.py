@@ -1,7 +1,5 @@
 """Compares the keys of two versions of an object, and returns the edits that are not safe."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set

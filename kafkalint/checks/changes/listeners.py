@@ -1,7 +1,5 @@
 """Checks that clients and nodes can still connect after a change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain, islice, product
 

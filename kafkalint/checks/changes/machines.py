@@ -1,7 +1,5 @@
 """Checks of what a change does to the machines of a stack, and to their volumes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem

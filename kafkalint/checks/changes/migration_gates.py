@@ -4,8 +4,6 @@ Each gate looks for an edit, and asks whether the phase of the cluster permits i
 the locations of the edit, if no possible phase does. It is unknown if only some do.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalint.checks.changes.transitions import node_pairs, strimzi_kafka, working_pairs

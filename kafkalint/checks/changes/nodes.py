@@ -1,7 +1,5 @@
 """Checks of changes that add, remove or restart nodes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

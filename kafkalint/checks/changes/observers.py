@@ -3,8 +3,6 @@
 Adding or tuning them is safe. The rules of `monitoring` see only the loss of a required signal.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterator, Sequence
 
 from kafkalint.checks.changes.keys import Difference, changed_keys

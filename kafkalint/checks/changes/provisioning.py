@@ -1,7 +1,5 @@
 """What a provisioning tool does with deployed resources when their declarations change."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.core.values import Value, absent

@@ -5,8 +5,6 @@ what selects or refers to the cluster, and what applies to its whole namespace. 
 clients, and are not among them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 

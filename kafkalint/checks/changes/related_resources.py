@@ -5,8 +5,6 @@ what refers to the cluster, their secrets, and the rules for its network. Applic
 and are not among them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from kafkalint.knowledge.platforms import cluster_types

@@ -1,7 +1,5 @@
 """Finds the renamed resources that are the only reason to replace a cluster or its machines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

@@ -4,8 +4,6 @@
 way, and includes the sources whose results the files do not show.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Checks of what provisioning tools and managed services do with changed resources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem, Problems, check

@@ -4,8 +4,6 @@ A running cluster hides super.users, so the two lists cannot be compared. Its ce
 it allows the auditing user, show who has access now.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems

@@ -1,7 +1,5 @@
 """Checks that a change does not separate a cluster from its data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.checks import Problem, Problems, check

@@ -1,7 +1,5 @@
 """Compares the Kubernetes objects and the resources of a stack that are around a cluster."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Mapping
 from functools import lru_cache

@@ -4,8 +4,6 @@ The target of a declaration is what selects its cluster: a cluster ID, a service
 namespace and a label. One name can be on several targets, and then denotes several things.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Checks of changes that delete, replace, resize or reconfigure topics."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

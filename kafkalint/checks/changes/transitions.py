@@ -1,7 +1,5 @@
 """The subjects of the rules for changes, their corresponding parts, and the nodes that worked."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Mapping
 
 from kafkalint.checks.listeners.startup import inter_broker_config, listener_config

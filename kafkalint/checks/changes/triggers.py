@@ -4,8 +4,6 @@ A whole resource fires if it is updated or replaced, and an attribute if its val
 is only created or deleted does not (`EvaluateReplaceTriggeredBy` in Terraform's source).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

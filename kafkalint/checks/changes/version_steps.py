@@ -1,7 +1,5 @@
 """Checks of upgrades, downgrades and the migration from ZooKeeper to KRaft."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import partial

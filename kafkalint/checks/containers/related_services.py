@@ -1,7 +1,5 @@
 """Checks of Connect workers, clients of Strimzi clusters and systemd units."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent, all_origins
 from kafkalint.knowledge import versions

@@ -1,7 +1,5 @@
 """Checks that a container starts, reads its mounted files and passes its health check."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator

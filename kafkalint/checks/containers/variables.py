@@ -3,8 +3,6 @@
 The mappings are in `kafkalint.knowledge.images`; variables of unknown images are not checked.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import field

@@ -4,8 +4,6 @@ The operator adds no names to the certificate of `brokerCertChainAndKey`. Names 
 HostnameChecker: a wildcard stands for one label, and an IP address needs an entry of its own kind.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from ipaddress import ip_address

@@ -3,8 +3,6 @@
 Kafka: DefaultSslEngineFactory.createKeystore and createTruststore. Java opens PKCS12 as JKS.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime

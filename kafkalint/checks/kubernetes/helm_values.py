@@ -1,7 +1,5 @@
 """Checks of the values of a Helm chart."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Origin
 from kafkalint.model import DeclaredResource

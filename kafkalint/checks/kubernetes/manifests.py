@@ -1,7 +1,5 @@
 """Checks of what Kustomize or the Kubernetes API rejects, whichever platform a manifest is for."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.resources import DuplicateKeys, NodeWorkload

@@ -1,7 +1,5 @@
 """Checks of how Kubernetes starts, names, probes, replaces and evicts pods."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ The schemas of at least some releases accept these values. They are rejected by 
 CEL rule of the CRD, or by Kubernetes in the pod or volume claim that the operator creates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from kafkalint.checks import Problem

@@ -5,8 +5,6 @@ name (PropertiesConfigurationBuilder.createLogger, Log4j 2.25). The operator add
 its defaults (LoggingUtils.loggingConfiguration, Strimzi 1.2).
 """
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems
 from kafkalint.checks.kubernetes.strimzi_schema import is_complete
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """Checks for Strimzi resources that are valid, but do not fit the cluster that they are for."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.kubernetes.strimzi_templates import hidden_templates
 from kafkalint.core.regex import regex

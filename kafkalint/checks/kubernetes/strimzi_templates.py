@@ -1,7 +1,5 @@
 """The check of the parts of `spec.kafka.template` that node pools replace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.checks import Problem, Problems

@@ -1,7 +1,5 @@
 """Checks of what the Strimzi operator rejects or ignores."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems, check

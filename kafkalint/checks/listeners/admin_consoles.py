@@ -4,8 +4,6 @@ Defaults: docs.confluent.io (Connect 8083, Schema Registry 8081, REST Proxy 8082
 the documentation of each console; none of those listed here requires a login by default.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex

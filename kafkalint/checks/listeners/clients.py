@@ -4,8 +4,6 @@ A client asks its bootstrap address for the cluster's metadata, and then connect
 listener that answered advertises. Both addresses have to work from the client's container.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from re import Match

@@ -5,8 +5,6 @@ controllers connect with the protocol that their own listener.security.protocol.
 of controller listeners may differ: a static quorum of Kafka 4.4 still starts.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Selection of the root cause among several problems of one listener or address."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.checks import Problem, Problems

@@ -4,8 +4,6 @@ A failed probe alone proves nothing, because a firewall or an internal CA may ex
 does if the same probe succeeds on the other nodes.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

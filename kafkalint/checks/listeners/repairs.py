@@ -7,8 +7,6 @@ the present port, now advertised by the container's name. Clients on the host ke
 published port, which then leads to a listener of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -12,8 +12,6 @@ and validateValues (brokers): the name needs a protocol and has to be advertised
 brokers look for the listener that is called like the protocol, and speak that protocol to it.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections import Counter
 from itertools import chain

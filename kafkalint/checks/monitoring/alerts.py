@@ -4,8 +4,6 @@ MSK's metrics by monitoring level are in schemas/data/platforms, from the develo
 (metrics-details and metrics-details-express).
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Checks of how the metrics and logs of brokers are exposed and collected."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from kafkalint.checks import Problem, Problems, check

@@ -4,8 +4,6 @@ A broker without the controller role has no `KafkaController` metrics. Every con
 from the metadata log (`ControllerMetadataMetricsPublisher`), so one is enough for an alert.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from kafkalint.checks.monitoring.collection import host_names, may_scrape, working_targets

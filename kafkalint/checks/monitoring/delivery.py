@@ -1,7 +1,5 @@
 """Whether an exporter reaches the brokers, and whether Prometheus reaches the exporter."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems
 from kafkalint.checks.listeners.clients import bootstrap_failure
 from kafkalint.checks.monitoring.collection import (

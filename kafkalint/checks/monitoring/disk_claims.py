@@ -4,8 +4,6 @@ A claim is called data[-VOLUME]-CLUSTER-POOL-NODE (PersistentVolumeClaimUtils an
 Strimzi 1.4). Without node pools, POOL is "kafka".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from kafkalint.checks import Problem, Problems

@@ -3,8 +3,6 @@
 An exporter may run anywhere, so the lack of one in the files is unknown rather than a problem.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Remote JMX as Java configures it (sun.management.jmxremote.ConnectorBootstrap)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from kafkalint.core.hosts import is_loopback

@@ -5,8 +5,6 @@ searches for them anywhere in a name (kafka_exporter.go). Those of Extra Metrics
 must match the whole name (Strimzi's CHANGELOG.md, 1.4.0).
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.checks.monitoring.collection import strimzi_lag_exporter

@@ -4,8 +4,6 @@ Prometheus resolves `rule_files` against the directory of its configuration, and
 Go's `filepath.Glob`. It starts without complaint if a pattern matches nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from posixpath import basename, dirname, join, normpath

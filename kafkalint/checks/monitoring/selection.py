@@ -3,8 +3,6 @@
 Source: prometheus-operator.dev/docs, API reference, PrometheusSpec.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Cluster

@@ -4,8 +4,6 @@ One upgrade resolves all three, so each check yields only its most serious probl
 `about-release` keeps the more severe of the two.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Checks of the images that nodes run, and of unfinished upgrades."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalint.checks import Problem, Problems, check

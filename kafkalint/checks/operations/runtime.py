@@ -4,8 +4,6 @@ Kafka's documentation on its operating system has the system limits. Java raises
 open files to the hard one when it starts, so only the hard one counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import field
 from typing import Any

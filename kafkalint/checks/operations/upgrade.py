@@ -1,7 +1,5 @@
 """The preconditions of an upgrade to Kafka 4 that no rule about settings covers."""
 
-from __future__ import annotations
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """Checks of the IDs of nodes and clusters."""
 
-from __future__ import annotations
-
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from itertools import chain
 

@@ -1,7 +1,5 @@
 """Checks of the number of voters, and of the losses that the quorum survives."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ Kafka: KafkaConfig.validateValues, QuorumConfig.parseVoterConnections and parseB
 The checks match the config classes of 3.1 to 4.4; before 3.1, KRaft was a preview.
 """
 
-from __future__ import annotations
-
 import string
 from collections import Counter
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 `schemas/data/kafka/hazards.json` has the bounds: numbers, or other settings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import field
 from functools import cache

@@ -3,8 +3,6 @@
 They are misspelled, settings of other programs or of topics, or have been removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.checks import Problem, Problems, check

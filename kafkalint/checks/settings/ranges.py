@@ -1,7 +1,5 @@
 """The ranges that managed services allow for the settings of brokers and topics."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems

@@ -8,8 +8,6 @@ Combinations: KafkaConfig.validateValues, GroupCoordinatorConfig, ShareGroupConf
 Kafka 2.8 to 4.4. The tests compare these checks with those classes.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable
 from functools import lru_cache

@@ -6,8 +6,6 @@ reference itself for the value. Other tools fill in `${NAME}` and `${NAME:-defau
 `${name:default}`, so only what none of them writes counts as a reference.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import field
 

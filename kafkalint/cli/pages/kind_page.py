@@ -4,8 +4,6 @@ Their text comes from the model's docstrings: the summary of a fact or a propert
 an attribute under "Attributes:".
 """
 
-from __future__ import annotations
-
 import inspect
 import re
 from collections.abc import Iterator, Mapping

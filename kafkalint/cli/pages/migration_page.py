@@ -3,8 +3,6 @@
 It has no advice of its own. It puts the rules' fixes and runbooks in an order that is safe.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass

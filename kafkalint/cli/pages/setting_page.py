@@ -1,7 +1,5 @@
 """The pages of `kafkalint explain` for a setting and for an image's environment variable."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Marks the findings that a baseline accepts, and reports its stale entries."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace

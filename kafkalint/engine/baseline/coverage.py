@@ -4,8 +4,6 @@ The absence of a finding proves nothing by itself: its file, cluster or rule may
 checked, or the result may be unknown.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import cache, cached_property

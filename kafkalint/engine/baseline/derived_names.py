@@ -5,8 +5,6 @@ and "topic orders in kafka1". The same subjects in a lone cluster are "listener 
 server.properties" and "topic orders".
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kafkalint.core import paths as local_paths

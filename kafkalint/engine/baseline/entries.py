@@ -1,7 +1,5 @@
 """The content of a baseline, and the fields of an entry for a finding."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import field
 from itertools import chain

@@ -4,8 +4,6 @@ A later release or a further file can show that several clusters are one. A base
 their findings under the units and names that they had on their own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from posixpath import basename
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A baseline lists the findings of the whole cluster, and does not say which files
 listed files that may be its other parts are audited too, and only if an answer depends on them.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from functools import cached_property

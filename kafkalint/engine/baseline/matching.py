@@ -1,7 +1,5 @@
 """Finds the entries of a baseline that are about a finding."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The clusters to which the entries of a baseline belong."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 from functools import cached_property

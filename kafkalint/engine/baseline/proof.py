@@ -4,8 +4,6 @@
 finding may have had others: a version, variables or values that are not in the files.
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 
 from kafkalint.engine.baseline.coverage import Coverage

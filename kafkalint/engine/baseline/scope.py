@@ -1,7 +1,5 @@
 """What an audit was asked to check, which limits what it shows about a baseline."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Sequence
 from typing import Protocol
 

@@ -1,7 +1,5 @@
 """Reads and writes baseline files."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The content of a baseline after it is written or pruned."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

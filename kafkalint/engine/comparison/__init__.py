@@ -32,8 +32,6 @@ text. `coverage` finds the production clusters of which the head checks less tha
 `unchecked` decides what the files that cannot be evaluated mean for the change.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field

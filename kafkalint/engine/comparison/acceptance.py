@@ -4,8 +4,6 @@ Effects and an incomplete check happen once, so trailers in commit messages acce
 persist, so they are accepted in files, and get an entry of `suppress` to paste.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The clusters and listeners that a pull request adds, which have no clients to migrate."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalint.core.comparison import differs

@@ -3,8 +3,6 @@
 Such a gap makes the check of a pull request incomplete: the absence of findings proves nothing.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from pathlib import PurePath

@@ -3,8 +3,6 @@
 The passwords of both revisions are compared in memory. Nothing that is derived from them is stored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple

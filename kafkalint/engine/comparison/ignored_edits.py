@@ -1,7 +1,5 @@
 """The edits of a cluster that its provisioning tool is told not to apply."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.checks.changes.arguments import ChangedArgument, ignored_arguments

@@ -1,7 +1,5 @@
 """Decides whether a finding of the head already existed in the base."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Pairing of the clusters of two revisions: which are kept, removed and added."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass

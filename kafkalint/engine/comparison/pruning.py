@@ -4,8 +4,6 @@ Only a manifest that one of them applied in the base counts. Any other may be ap
 these files.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.model import Cluster, Entity

@@ -1,7 +1,5 @@
 """The added topics and listeners that only repeat a problem which their cluster already has."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ A stopped cluster has no number of brokers, so rules that depend on it are undec
 single node. Their findings after a start are as old as the settings that cause them.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.engine.comparison import Comparison, input_paths

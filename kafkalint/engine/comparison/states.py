@@ -7,8 +7,6 @@ A resource is *refused* if a finding proves that the platform rejects it, so no 
 - If the problem code is `name-invalid`, the subject has never existed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 

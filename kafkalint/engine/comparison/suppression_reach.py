@@ -4,8 +4,6 @@ A comment in a shared file may have been written for staging, while production o
 If a pull request removes that override, nobody has accepted the finding for production.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import replace
 from functools import cache

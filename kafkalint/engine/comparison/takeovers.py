@@ -4,8 +4,6 @@ Only known targets are compared. What a deployment already shared in the base is
 something outside the files, such as a workspace or a context, evidently separates the two.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

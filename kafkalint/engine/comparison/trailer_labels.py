@@ -1,7 +1,5 @@
 """Short labels for commit trailers. A label is the text between the key and the reason."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Derives how deploying the head changes the clusters that the base has deployed."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ Only what the change adds makes its check incomplete. The rest is a notice, whic
 change edits those files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import PurePath
 

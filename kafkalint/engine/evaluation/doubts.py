@@ -3,8 +3,6 @@
 A report states only what the inputs prove. See `UnreadInput` in `kafkalint.model`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 

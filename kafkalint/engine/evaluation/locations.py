@@ -1,7 +1,5 @@
 """The order of a finding's locations: first the line that its owner edits."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from kafkalint.core.values import Origin, Span

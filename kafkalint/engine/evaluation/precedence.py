@@ -1,7 +1,5 @@
 """Decides which failures yield to others, by `yields-to` and `about-release` in rule files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.engine.evaluation.outcomes import Failure

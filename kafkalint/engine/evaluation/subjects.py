@@ -1,7 +1,5 @@
 """The subjects of rules: their names in reports, and their identities across runs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple

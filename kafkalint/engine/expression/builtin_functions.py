@@ -4,8 +4,6 @@ A function is given plain data or not-known `Value`s and gives the same. `raw` o
 given the `Value` itself, with its provenance; their argument is a field or a setting.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Literal, NamedTuple
 

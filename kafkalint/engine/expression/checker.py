@@ -3,8 +3,6 @@
 Values of type `any` are checked at run time.
 """
 
-from __future__ import annotations
-
 import sys
 from annotationlib import Format, get_annotations
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence

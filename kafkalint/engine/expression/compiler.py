@@ -4,8 +4,6 @@ A closure returns plain data if its result is known, and a `Value` only if it is
 Origins are not collected here: `Expression.evidence` finds them for the few results that are shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

@@ -5,8 +5,6 @@ for which it fails, `exists` by those for which it holds, and an unknown result 
 operands.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Fields of what is in the model, as rules see them: attributes, properties and facts."""
 
-from __future__ import annotations
-
 from annotationlib import Format, get_annotations
 from collections.abc import Callable
 from functools import cache

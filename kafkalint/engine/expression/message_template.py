@@ -1,7 +1,5 @@
 """Texts with `{expression}` in them: the messages and fixes of rules."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Iterator, Sequence
 from typing import NamedTuple

@@ -5,8 +5,6 @@ A mistake that CEL would call an error (a wrong type, an overflow, a division by
 makes the result unknown, with the reason.
 """
 
-from __future__ import annotations
-
 import math
 import operator
 from collections.abc import Callable

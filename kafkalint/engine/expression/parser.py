@@ -11,8 +11,6 @@ member     = primary {"." name ["(" arguments ")"] | "[" expression "]"}
 primary    = literal | name ["(" arguments ")"] | "(" expression ")" | "[" [list] "]"
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any, NamedTuple, get_args
 

@@ -1,7 +1,5 @@
 """The syntax tree of an expression, and errors at its positions."""
 
-from __future__ import annotations
-
 import typing
 from collections.abc import Callable, Iterable
 from dataclasses import field

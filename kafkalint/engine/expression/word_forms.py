@@ -4,8 +4,6 @@
 `{PLACEHOLDER:one|several}` follows the length of the list in any placeholder of the text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

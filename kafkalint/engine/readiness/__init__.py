@@ -4,8 +4,6 @@
 decide an unknown one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from kafkalint.core import crashes

@@ -1,7 +1,5 @@
 """How to decide an unknown requirement. Hints are keys of `hints` in requirements.yaml."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Container, Iterable, Sequence

@@ -12,8 +12,6 @@ The requirements, their sections of the guide, and the texts for the evidence an
 here are in `schemas/data/requirements.yaml`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace

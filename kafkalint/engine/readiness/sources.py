@@ -3,8 +3,6 @@
 Qualifiers are keys of `qualifiers` in requirements.yaml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 

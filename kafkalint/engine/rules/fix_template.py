@@ -1,7 +1,5 @@
 """The `fix` of a problem: instructions, and the changes that `fixes` writes into the files."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from copy import copy
 from dataclasses import dataclass

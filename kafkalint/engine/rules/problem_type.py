@@ -1,7 +1,5 @@
 """The severity, wording and fix that a rule file gives to one problem code."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import IntEnum

@@ -4,8 +4,6 @@ A built-in rule is parsed on demand: the keys that its evaluation needs when the
 to check, and the rest when it finds a problem. Its check is imported when it applies.
 """
 
-from __future__ import annotations
-
 import copy
 import re
 from functools import cached_property

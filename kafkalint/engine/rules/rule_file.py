@@ -1,7 +1,5 @@
 """Access to the fields of a rule file, with errors that point at their location."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 The file need not fit its schema. Values of the wrong type are skipped: the schema reports them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from difflib import get_close_matches
 

@@ -4,8 +4,6 @@ Conditions and templates are evaluated for each Kafka node, with the variables `
 (its `SecurityPlan`), `node` and `change` (its `NodePlan`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

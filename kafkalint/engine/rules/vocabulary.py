@@ -1,7 +1,5 @@
 """The facts and subjects that rules can name, from all packages that define them."""
 
-from __future__ import annotations
-
 import importlib
 import pkgutil
 from collections.abc import Callable, Iterable

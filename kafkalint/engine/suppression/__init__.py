@@ -9,8 +9,6 @@ reason, the comment counts up to that day. A comment works at the input that sup
 value, at its use, and on the call of a Terraform module.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Parsing of the comments that suppress findings."""
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The `until` date in the reason of a suppression, after which it no longer counts."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from kafkalint.core.phrases import NO_REASON, Reason, phrase

@@ -1,7 +1,5 @@
 """The comparison of long files that repeat the same lines, such as a list of topics."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from difflib import Match, SequenceMatcher

@@ -1,7 +1,5 @@
 """Edits of a resource's arguments, in Terraform, CloudFormation and Pulumi's YAML."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from itertools import chain

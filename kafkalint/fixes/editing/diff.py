@@ -4,8 +4,6 @@ The diff must suit `git apply` without options. Its rules are in apply.c of Git 
 context lines in `apply_one_fragment`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher

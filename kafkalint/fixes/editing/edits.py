@@ -3,8 +3,6 @@
 Candidates are heuristic and ordered best first. `proof` rejects any that has side effects.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from itertools import zip_longest

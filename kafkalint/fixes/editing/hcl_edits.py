@@ -1,7 +1,5 @@
 """Structural edits of HCL blocks and objects, and the alignment that `terraform fmt` applies."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from textwrap import indent
 

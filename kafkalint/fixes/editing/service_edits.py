@@ -1,7 +1,5 @@
 """Edits of Compose service attributes: image, restart, environment, volumes and ports."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """Editable text that keeps its encoding and line endings."""
 
-from __future__ import annotations
-
 import codecs
 import json
 from bisect import bisect_right

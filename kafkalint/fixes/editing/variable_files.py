@@ -4,8 +4,6 @@ These files are where secrets are kept, under any name and in any form. So a val
 do not change is shown only if it is known to be no secret.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial

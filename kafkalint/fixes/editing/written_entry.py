@@ -1,7 +1,5 @@
 """Format-independent editing of key-value entries such as `KEY: "3"` and `key = 3`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Additions to YAML mappings as small replacements, which can be combined with other edits."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from itertools import takewhile
 

@@ -11,8 +11,6 @@ edit inside a collection that has an anchor also reaches its aliases.
 Unlike `syntax.yaml`, this keeps aliases and merge keys unresolved, as an editor needs them.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

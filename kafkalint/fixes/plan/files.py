@@ -1,7 +1,5 @@
 """The files of a plan, and their directory."""
 
-from __future__ import annotations
-
 import itertools
 import json
 from collections import Counter

@@ -1,7 +1,5 @@
 """The nodes that a plan adds to a quorum, and the addresses by which all nodes find it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal

@@ -5,8 +5,6 @@ max(missing replicas, missing racks) copies. Copying to unused racks, and removi
 that share a rack, reaches this bound. Balance only decides between such placements.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence

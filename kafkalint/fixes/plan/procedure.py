@@ -1,7 +1,5 @@
 """The steps of a plan. Their order and wording are in `README.md.jinja`."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The shell script that creates a new cluster's certificates and passwords when it is run."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Sequence

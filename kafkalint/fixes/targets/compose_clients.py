@@ -1,7 +1,5 @@
 """Client settings for the health checks and services of a Compose project with mutual TLS."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """The zones and the lag alert of a Confluent Cloud cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The instructions that take a new self-managed cluster from its files to a first audit."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """The settings that an image discards as soon as the other steps add a variable."""
 
-from __future__ import annotations
-
 from kafkalint.core.requirement_ids import RequirementId
 from kafkalint.engine.rules.fix_template import image_defaults_note
 from kafkalint.engine.settings_syntax import fragile_defaults, node_with_fragile_defaults

@@ -1,7 +1,5 @@
 """The choice of an inter-broker listener, on which replication and security depend."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.advice.security_target import INTER_BROKER_NAME, INTER_BROKER_PROTOCOL

@@ -1,7 +1,5 @@
 """Exporters, scrape jobs and alerting rules for self-managed clusters."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase

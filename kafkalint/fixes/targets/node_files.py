@@ -1,7 +1,5 @@
 """Edits of the settings, variables and mounts of processes in property files and Compose files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from kafkalint.core.regex import regex

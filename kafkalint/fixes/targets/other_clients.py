@@ -1,7 +1,5 @@
 """The notice that the security steps disconnect the clients which they do not configure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.fixes.editing.draft import Draft

@@ -1,7 +1,5 @@
 """A first rule file for self-managed platforms whose exporters `fix` does not write."""
 
-from __future__ import annotations
-
 from posixpath import basename, dirname, join, normpath
 from textwrap import indent
 

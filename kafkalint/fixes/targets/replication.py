@@ -1,7 +1,5 @@
 """The replication settings that cannot be written until the user adds brokers."""
 
-from __future__ import annotations
-
 from textwrap import indent
 
 from kafkalint.engine.settings_syntax import format_settings

@@ -1,7 +1,5 @@
 """The target settings of nodes that a script sets up, which the user must write into it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """The target configuration of a Strimzi cluster."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

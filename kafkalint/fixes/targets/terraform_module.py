@@ -1,7 +1,5 @@
 """The Terraform module that declares a cluster, as an editable syntax tree."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Container, Iterator, Sequence

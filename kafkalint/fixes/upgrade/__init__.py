@@ -7,8 +7,6 @@ A cluster is ready only if nothing that could block it is unknown. While an inpu
 is offered that can lose data if it is taken too early.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 

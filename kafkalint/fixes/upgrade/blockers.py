@@ -1,7 +1,5 @@
 """The findings that a cluster would get with the releases of its remaining steps."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

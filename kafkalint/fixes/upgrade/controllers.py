@@ -4,8 +4,6 @@ The controllers secure their listener as the brokers secure theirs between each 
 a PLAIN login. They also connect to that listener of the brokers, until those use KRaft (KIP-866).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import count, islice
 

@@ -1,7 +1,5 @@
 """An instruction of an upgrade step, with its settings in the syntax of the platform."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """What to do for a step on each platform, and what the inputs of an upgrade cannot show."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.phrases import Reason, phrase

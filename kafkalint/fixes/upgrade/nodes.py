@@ -1,7 +1,5 @@
 """The edits of each step for nodes that no operator or chart configures."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase

@@ -3,8 +3,6 @@
 Source: "Migrating to KRaft mode" and "Upgrading Strimzi" in the deploying guide of Strimzi 0.45.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase

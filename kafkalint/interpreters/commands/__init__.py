@@ -20,8 +20,6 @@ It claims no files, so a script never creates a cluster.
    configuration.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """Recognition of scripts that set up a broker, as opposed to those that operate a known one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from posixpath import basename
 

@@ -1,7 +1,5 @@
 """The requirements of a cluster that commands may break."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import product
 from posixpath import basename, dirname, join, normpath

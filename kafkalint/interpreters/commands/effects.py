@@ -1,7 +1,5 @@
 """The effects of shell commands on the requirements. Unresolved values have no effect."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Which files hold commands, and in which language."""
 
-from __future__ import annotations
-
 from posixpath import basename
 from typing import Literal
 

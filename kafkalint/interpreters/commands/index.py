@@ -1,7 +1,5 @@
 """The calls of deployment tools in a repository, and the inputs that any text passes to them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence, Set

@@ -1,7 +1,5 @@
 """Whether a command replaces an input of a root module, a playbook or a template."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

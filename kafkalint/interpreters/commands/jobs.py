@@ -1,7 +1,5 @@
 """The scripts in a file of any format, with what their jobs and targets give them."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import replace

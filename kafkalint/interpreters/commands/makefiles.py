@@ -1,7 +1,5 @@
 """The recipes of Make and just, with their variables expanded."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property

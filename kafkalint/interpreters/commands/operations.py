@@ -1,7 +1,5 @@
 """The calls of Kafka's tools that change what a running cluster already has."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from kafkalint.core.regex import regex

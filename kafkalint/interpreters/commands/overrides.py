@@ -1,7 +1,5 @@
 """The `--override key=value` options of kafka-server-start, which outrank the broker's file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache

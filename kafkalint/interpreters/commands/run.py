@@ -4,8 +4,6 @@ It follows no condition. A variable that a branch sets has a placeholder after t
 values of the branches as guesses. The interpreter of machines, in `scripts`, decides conditions.
 """
 
-from __future__ import annotations
-
 import posixpath
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence

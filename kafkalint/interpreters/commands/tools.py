@@ -1,7 +1,5 @@
 """The programs that deploy Kafka with inputs from their command lines."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.regex import regex

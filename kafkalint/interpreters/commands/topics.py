@@ -1,7 +1,5 @@
 """The topics that kafka-topics (TopicCommand) and kafka-configs (ConfigCommand) create or alter."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial

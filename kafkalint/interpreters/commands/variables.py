@@ -1,7 +1,5 @@
 """The variables of a script in which any branch may run."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import count

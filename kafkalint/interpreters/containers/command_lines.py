@@ -3,8 +3,6 @@
 Brokers, topic-creating jobs and shells share one image, so only the command distinguishes them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """Build clusters from the containers of a deployment."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence

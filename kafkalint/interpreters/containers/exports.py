@@ -1,7 +1,5 @@
 """The environment variables that a container's start command passes to its server."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 from functools import lru_cache
 from posixpath import basename

@@ -1,7 +1,5 @@
 """Files that are mounted into a container, declared inline, or copied by its build."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Parse image references of the form "registry/repository:tag@digest"."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The topics and other effects of the commands that a container runs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Containers as cluster members, grouped by the addresses in their settings."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Build the node and effective configuration of a Kafka or ZooKeeper container."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from posixpath import dirname

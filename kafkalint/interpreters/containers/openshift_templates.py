@@ -1,7 +1,5 @@
 """Recognition of brokers in OpenShift Templates, whose images are usually parameters."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from kafkalint.core.errors import InputError

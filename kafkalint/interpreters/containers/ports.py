@@ -1,7 +1,5 @@
 """Published ports, as `docker run -p` and Compose write them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Services related to a cluster: Connect, Schema Registry, UIs, exporters, jobs and clients."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core.closed_sets import parse_member

@@ -1,7 +1,5 @@
 """Kafka-related containers on any platform: brokers, ZooKeeper servers and related services."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Literal, NamedTuple, get_args

@@ -1,7 +1,5 @@
 """The result of `written_files`, which is imported only for a container with a start command."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Source: `configure` and `ensure` of confluentinc/kafka-images, ClusterStatus and
 confluentinc/common-docker, start-kafka.sh of wurstmeister/kafka-docker.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """What a container's start command does to the file of its server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import basename
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Recognition of Ansible's inventories, and of its templates for servers."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """The playbooks, inventories and templates of the Ansible project around a file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from copy import copy

@@ -1,7 +1,5 @@
 """Plays and roles, flattened to the tasks that set variables, write files or restart services."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from copy import copy
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@ They are Python plugins (filter_plugins/filters.py), which kafkalint never runs.
 which releases give different results raises LookupError or TypeError, so the result is unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 _Listener = Mapping[str, object]

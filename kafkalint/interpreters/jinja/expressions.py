@@ -4,8 +4,6 @@ No code is compiled or run. An unknown part of a text stays in it as a `{{ place
 Such a text can be written, joined and concatenated; any other use is unresolved.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Nothing is evaluated: without an inventory, any play of the same playbook may ru
 hosts. The order of precedence is that of Ansible's `VariableManager.get_vars`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field

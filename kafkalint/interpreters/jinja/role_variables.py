@@ -10,8 +10,6 @@ play vars, role vars, task vars, `include_vars`, `set_fact`, role parameters and
 Source: Ansible's playbook guide, "Understanding variable precedence".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cached_property, lru_cache
 from pathlib import PurePosixPath

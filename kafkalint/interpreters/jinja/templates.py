@@ -11,8 +11,6 @@ Ansible removes the line break after a statement, which can make the next line a
 previous one. If that depends on an undecided condition, the setting on that line is unknown.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Evaluation of Ansible variables, with the locations of their definitions."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 Ansible: TemplateOverrides and the `template` action of ansible-core 2.19.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, fields, replace
 
 _HEADER = "#jinja2:"

@@ -5,8 +5,6 @@ a broker's file can have any name. Clients, Connect, MirrorMaker, Streams, Schem
 and ksqlDB share many keys with brokers.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from posixpath import basename

@@ -1,7 +1,5 @@
 """The settings of a property file, built entry by entry."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from kafkalint.core.notices import Notice

@@ -1,7 +1,5 @@
 """Recognition of property files by their names and their bytes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Recognition of zoo.cfg and zookeeper.properties by their keys."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 

@@ -1,7 +1,5 @@
 """The evaluation of a straight-line shell script against a table of files."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

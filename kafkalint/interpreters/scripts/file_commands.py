@@ -1,7 +1,5 @@
 """The programs that print, copy or edit text, as steps of a table of files."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace

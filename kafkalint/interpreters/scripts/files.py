@@ -1,7 +1,5 @@
 """A table from path to text, and the steps that change it."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Calls of programs, the wrappers around them, and the programs that are not evaluated."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from posixpath import basename, dirname

@@ -1,7 +1,5 @@
 """The `s` command of sed (POSIX, with the escapes of GNU sed), with bounded patterns."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass

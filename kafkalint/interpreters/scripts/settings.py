@@ -1,7 +1,5 @@
 """The settings of a property file that steps have written."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from kafkalint.core.errors import InputError

@@ -1,7 +1,5 @@
 """The text of a script with the locations of its parts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Nodes and clusters built from broker and controller property files."""
 
-from __future__ import annotations
-
 from collections import ChainMap, Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -6,8 +6,6 @@ series with one quorum (`broker1/`, `broker2/`), a repeated ID is instead an err
 the hosts, the addresses or the number of files show that they are different nodes.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Sequence

@@ -1,7 +1,5 @@
 """The commands that run on a broker's host: those of its units and tasks, and their scripts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from posixpath import basename

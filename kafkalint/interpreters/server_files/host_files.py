@@ -4,8 +4,6 @@ Each file becomes a related service with the relevant lines as settings, so that
 treat it like any other service. A script that edits the broker's file makes its settings unknown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

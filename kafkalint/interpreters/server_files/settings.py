@@ -1,7 +1,5 @@
 """Parsing of broker, controller and ZooKeeper property files into settings."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError

@@ -1,7 +1,5 @@
 """The settings of a property file that is a template."""
 
-from __future__ import annotations
-
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex

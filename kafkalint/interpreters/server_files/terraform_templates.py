@@ -1,7 +1,5 @@
 """The variables that Terraform's `templatefile` passes to a template of properties."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Servers built from ZooKeeper configuration files."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator
 from functools import cached_property
 

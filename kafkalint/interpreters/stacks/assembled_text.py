@@ -4,8 +4,6 @@ Unknown parts stay in the text as placeholders (`${KafkaVersion}`). The value is
 has the text as its partial data, so that the known parts can be checked.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Callable, Iterable, Sequence

@@ -5,8 +5,6 @@ Values, a dict of Values, or a `Reference`. A nested block is a tuple of dicts, 
 time it is written, as in Terraform's own JSON.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache

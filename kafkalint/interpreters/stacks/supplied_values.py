@@ -1,7 +1,5 @@
 """Format-independent selection of variable values from files near a template."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Conversion of arguments to numbers, booleans, texts, lists, settings and JSON documents."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, NamedTuple, Never

@@ -1,7 +1,5 @@
 """Suggested corrections for values that Kafka rejects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from decimal import Decimal
 

@@ -6,8 +6,6 @@ that changed the key to its definition, or to null for a removal. A minor versio
 newest patch, and `patch_additions.json` lists the keys that its earlier patches lack.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import cache, lru_cache

@@ -4,8 +4,6 @@ Source: DefaultSslEngineFactory of Kafka 4.4 on Java 17. A security provider may
 protocols and cipher suites, so only misspellings of the standard names are rejected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Final
 

@@ -4,8 +4,6 @@
 keys with that prefix. Versions come from `settings`, except for keys older than its data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache, lru_cache
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ Source: ConfigDef.parseType, Range, ValidString, ValidList and similar validator
 4.4. Tests compare the results with Kafka's classes.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import NamedTuple
 

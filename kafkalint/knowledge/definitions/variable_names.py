@@ -4,8 +4,6 @@ Each function is one image's own algorithm, taken from its start script; it gets
 without the prefix ("MIN_INSYNC_REPLICAS") and gives the key ("min.insync.replicas").
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from kafkalint.core.regex import regex

@@ -3,8 +3,6 @@
 ZooKeeper has no ConfigDef, so the keys come from the image data and `meanings.json`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 from kafkalint.knowledge.definitions import settings

@@ -8,8 +8,6 @@ What is known of an image is data in `schemas/data/images/` and, where it comput
 `behaviours`, imported when such an image is met.
 """
 
-from __future__ import annotations
-
 import importlib
 from collections.abc import Iterable, Mapping
 from functools import cache

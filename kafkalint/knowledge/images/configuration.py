@@ -1,7 +1,5 @@
 """The configuration that an image builds from a container's variables and files."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Iterable, Mapping
 from contextlib import suppress

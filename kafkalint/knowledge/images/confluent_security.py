@@ -5,8 +5,6 @@ for the text "SSL://" and "SASL_…://" in KAFKA_ADVERTISED_LISTENERS, that is, 
 of listeners; a listener called EXTERNAL never counts, whatever its protocol is.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.knowledge.images.configuration import ImageConfiguration

@@ -1,7 +1,5 @@
 """Image defaults, found by simulating each image without variables."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ line is a key of its own, with an empty value. `paths` has the file at each path
 releases that it was compared with.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache

@@ -5,8 +5,6 @@ loaded on the first use of that family. They are JSON because the static check m
 milliseconds on them, and parsing YAML is too slow for that.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Mapping

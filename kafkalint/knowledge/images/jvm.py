@@ -1,7 +1,5 @@
 """The options of the Java process: written ones, and those that start scripts add."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """Reverse mapping from setting keys to environment variables."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.regex import regex

@@ -4,8 +4,6 @@ Rules use the exact `key_names.is_sensitive`. `is_secret` is used for redaction 
 of hiding values of unknown keys.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache, lru_cache

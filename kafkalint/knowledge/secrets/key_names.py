@@ -1,7 +1,5 @@
 """The names of settings and variables whose values are secrets."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

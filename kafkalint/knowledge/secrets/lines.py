@@ -3,8 +3,6 @@
 A secret key covers the rest of its line and all continuation lines.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise, takewhile

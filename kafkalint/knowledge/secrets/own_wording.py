@@ -4,8 +4,6 @@ Masking a weak password that is one of them would garble every sentence that has
 sentence would give the password away.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 from kafkalint.core.package_data import data_dir

@@ -3,8 +3,6 @@
 A conversion or a count can drop the mark of a sensitive value, but it keeps the origins.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cache
 

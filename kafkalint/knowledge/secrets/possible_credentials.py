@@ -4,8 +4,6 @@ No pattern recognises every password, so this goes the other way: a word is harm
 form of a number, a name, an address or a path. The limits are our choice.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

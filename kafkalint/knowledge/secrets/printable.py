@@ -1,7 +1,5 @@
 """The values of settings that are proven not to be secrets, so that a command may list them."""
 
-from __future__ import annotations
-
 from kafkalint.core.quoting import is_plain_value
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings as kafka_settings

@@ -7,8 +7,6 @@ in `for:`. This package has the shared ones; the others are beside their checks.
 `engine.rules.vocabulary` discovers them all.
 """
 
-from __future__ import annotations
-
 from annotationlib import Format, get_annotations
 from collections.abc import Callable, Iterable
 from functools import wraps

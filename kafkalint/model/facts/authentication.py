@@ -6,8 +6,6 @@ Kafka: KafkaConfig.validateValues (inter-broker mechanism), JaasContext.loadServ
 a server's JAAS configuration comes from), SaslChannelBuilder.createServerCallbackHandlers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 

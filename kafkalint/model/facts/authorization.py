@@ -6,8 +6,6 @@ DefaultKafkaPrincipalBuilder (the principal of a connection). AclAuthorizer, for
 reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was removed in 3.0.
 """
 
-from __future__ import annotations
-
 from operator import ne
 
 from kafkalint.core.phrases import phrase

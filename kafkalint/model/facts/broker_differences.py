@@ -6,8 +6,6 @@ differ during a rolling upgrade (versions, protocol versions) are left out. Duri
 ZooKeeper, those that depend on the mode are compared only between brokers of one mode.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import field
 from itertools import combinations

@@ -5,8 +5,6 @@ file (KIP-226). A value that differs was therefore either changed in the cluster
 file without a restart of the broker.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@ Values are parsed, and in the unit of the topic's setting. None stands for an un
 harmful direction of each setting is in `changes/topic-settings.json`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Literal
 

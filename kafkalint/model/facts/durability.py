@@ -1,7 +1,5 @@
 """Zone redundancy, and the topics of other applications."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.phrases import phrase

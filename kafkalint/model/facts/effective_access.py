@@ -1,7 +1,5 @@
 """The effective permissions of principals on a running cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from kafkalint.model import Acl, Cluster, Node

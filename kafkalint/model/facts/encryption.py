@@ -4,8 +4,6 @@ Kafka: SslConfigs, DefaultSslEngineFactory, SslFactory (only clients verify host
 BrokerSecurityConfigs (ssl.client.auth), ChannelBuilders.create (SASL_SSL ignores that key).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalint.core.hosts import is_loopback

@@ -1,7 +1,5 @@
 """The listeners that an exporter reaches, and whether kafka_exporter has the options for them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from kafkalint.core.hosts import is_loopback

@@ -4,8 +4,6 @@
 acks=all, and that all replicas are in sync before the failure.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
 from typing import NamedTuple

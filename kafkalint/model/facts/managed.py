@@ -1,7 +1,5 @@
 """Defaults and access control of managed clusters, and the versions that are supported."""
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.unknown_reasons import is_about

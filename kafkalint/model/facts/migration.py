@@ -3,8 +3,6 @@
 Source: https://kafka.apache.org/39/operations/kraft/#zookeeper-to-kraft-migration
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import filterfalse
 from operator import ne

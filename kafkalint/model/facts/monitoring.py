@@ -1,7 +1,5 @@
 """Metrics collection, JMX exposure and alert coverage."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple

@@ -4,8 +4,6 @@ All advice that names a version takes it from here, so that it fits the installe
 image or service.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal

@@ -1,7 +1,5 @@
 """The placement of nodes in Docker Swarm, and what advice needs for Strimzi and Helm charts."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A rule may assume more: the worst of brokers that disagree, Kafka's default wher
 a value, or that no command changes it later. Here, all of those are unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Voters and node IDs of the controller quorum or the ZooKeeper ensemble."""
 
-from __future__ import annotations
-
 import string
 from collections.abc import Iterable
 from dataclasses import replace

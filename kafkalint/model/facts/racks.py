@@ -1,7 +1,5 @@
 """Racks (zones) and machines of the brokers."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from fnmatch import fnmatchcase

@@ -1,7 +1,5 @@
 """The patch releases of Kafka that a node runs or may run."""
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge import images, versions

@@ -1,7 +1,5 @@
 """Effective settings of a node: written, set by the image, or defaults of Kafka."""
 
-from __future__ import annotations
-
 from typing import Any, overload
 
 from kafkalint.core.phrases import Reason, phrase

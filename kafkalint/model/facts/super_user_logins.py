@@ -4,8 +4,6 @@ Kafka: PlainServerCallbackHandler (only the users of the JAAS entry exist), SslP
 subject that no rule matches is rejected), DefaultKafkaPrincipalBuilder.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import principal_mapping
 from kafkalint.model import Cluster, Listener

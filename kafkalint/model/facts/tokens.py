@@ -4,8 +4,6 @@ Kafka: OAuthBearerValidatorCallbackHandler, DefaultJwtValidator and BrokerJwtVal
 `maintenance/startup_boundaries.yaml` records what the releases do with each configuration.
 """
 
-from __future__ import annotations
-
 from typing import Final, Literal
 
 from kafkalint.core.phrases import phrase

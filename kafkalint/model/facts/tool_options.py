@@ -1,7 +1,5 @@
 """The options with which Kafka's command-line tools connect to a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

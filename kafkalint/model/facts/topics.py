@@ -5,8 +5,6 @@ internal topics have keys of their own (GroupCoordinatorConfig, TransactionLogCo
 ShareCoordinatorConfig).
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import chain
 from typing import Any, Final, NamedTuple, overload

@@ -1,7 +1,5 @@
 """The steps that are left between a cluster's present state and a Kafka release."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.phrases import Reason, phrase

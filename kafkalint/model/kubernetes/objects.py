@@ -1,7 +1,5 @@
 """Parsed Kubernetes resources, and their fields: written, absent, or decided by a template."""
 
-from __future__ import annotations
-
 import math
 import posixpath
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Kubernetes resources and Helm releases as subjects of checks."""
 
-from __future__ import annotations
-
 from dataclasses import field
 from typing import Any, NamedTuple, Self
 

@@ -1,7 +1,5 @@
 """Label selectors of Kubernetes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from kafkalint.core.values import Value, all_of, any_of, derive, known, negate, unknown

@@ -1,7 +1,5 @@
 """Strimzi resources, and their assignment to a `Kafka` by label, namespace and proximity."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple

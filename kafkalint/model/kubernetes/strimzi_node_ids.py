@@ -4,8 +4,6 @@ A new node takes the next unused ID of its pool's `strimzi.io/next-node-ids`, or
 free one, and keeps it (NodeIdAssignor, Strimzi 0.36 to 1.2). Without pools, the IDs count from 0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, count, islice
 from typing import NamedTuple

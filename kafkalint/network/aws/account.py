@@ -1,7 +1,5 @@
 """`kafkalint live --msk`: an account's MSK clusters, their resources and reachable brokers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """AWS sessions and read-only API calls, with pagination and error classification."""
 
-from __future__ import annotations
-
 import json
 import logging
 import threading

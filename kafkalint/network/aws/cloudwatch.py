@@ -1,7 +1,5 @@
 """Collection of the CloudWatch metrics that show the state of an MSK cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 

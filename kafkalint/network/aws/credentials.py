@@ -1,7 +1,5 @@
 """Messages and advice for AWS profiles, credentials and regions that botocore cannot use."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from traceback import walk_tb

@@ -1,7 +1,5 @@
 """The resources of one MSK cluster, as the APIs of AWS describe them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace

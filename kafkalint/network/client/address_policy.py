@@ -4,8 +4,6 @@ Brokers name hosts of their choice: in the metadata, in their listeners, in zook
 Without limits, a hostile one could have the operator's machine scan a network.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 from collections import Counter

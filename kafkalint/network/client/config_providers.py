@@ -4,8 +4,6 @@ Source: AbstractConfig, ConfigTransformer, AllowedPaths and the providers of Kaf
 reference that it cannot resolve, and sends it as the password. Here that is an error.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 Secrets live in these records alone, in memory, and nothing prints them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """Reading of the files that client settings refer to."""
 
-from __future__ import annotations
-
 import errno
 import os
 from pathlib import Path

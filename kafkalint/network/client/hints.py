@@ -1,7 +1,5 @@
 """Hints at errors in client properties that may explain a failure. They never show a value."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """Loading of client properties from `--command-config` and `-X`, with Java or librdkafka names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import get_close_matches

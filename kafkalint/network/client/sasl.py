@@ -1,7 +1,5 @@
 """The SASL mechanisms SCRAM, GSSAPI (RFC 4752) and OAUTHBEARER."""
 
-from __future__ import annotations
-
 import base64
 import http.client
 import json

@@ -1,7 +1,5 @@
 """From a client's properties, Java's or librdkafka's, to settings."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 Unlike a full client, it raises a distinct exception for each cause of failure.
 """
 
-from __future__ import annotations
-
 import base64
 import logging
 import os

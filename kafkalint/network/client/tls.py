@@ -3,8 +3,6 @@
 A store's format is detected from its content: Java tools write PKCS12 to files named `.jks`.
 """
 
-from __future__ import annotations
-
 import ssl
 import warnings
 from collections.abc import Callable, Iterable

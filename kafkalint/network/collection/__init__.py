@@ -8,8 +8,6 @@ Read the fields of a response directly, so that a wrong name raises. For a field
 version lacks, kafka-python returns the default of Kafka's schema.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Requests for brokers and their settings, logs and producers, the quorum and reassignments."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Set
 from heapq import nlargest

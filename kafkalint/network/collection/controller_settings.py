@@ -5,8 +5,6 @@ the cluster (ControllerApis.handleDescribeCluster, as of 4.4). A read-only user 
 IDs and addresses come from the brokers instead, and DescribeConfigs is the only request.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The broker that lists a group is its coordinator and is queried for it, many groups at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from time import sleep
 from typing import Any

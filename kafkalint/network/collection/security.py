@@ -1,7 +1,5 @@
 """ACLs and client quotas."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import kafka.errors as kafka_errors

@@ -1,7 +1,5 @@
 """Reader for Prometheus, Grafana and Datadog alerts and Prometheus scrape targets."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Traits, reader
 

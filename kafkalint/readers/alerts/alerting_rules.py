@@ -4,8 +4,6 @@ Sources: prometheus.io/docs/alerting/latest/configuration and
 grafana.com/docs/grafana/latest/alerting, file provisioning.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

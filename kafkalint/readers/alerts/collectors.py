@@ -3,8 +3,6 @@
 Source for Datadog: docs.datadoghq.com/containers, "Integrations" for Kubernetes and for Docker.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

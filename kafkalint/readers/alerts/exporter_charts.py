@@ -4,8 +4,6 @@ Sources: templates/deployment.yaml of prometheus-community's prometheus-kafka-ex
 kafka-exporter in the exporter's own repository.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalint.core.regex import regex

@@ -3,8 +3,6 @@
 Source: JmxCollector in github.com/prometheus/jmx_exporter.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

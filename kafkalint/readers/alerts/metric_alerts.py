@@ -1,7 +1,5 @@
 """Expansion of an alert expression into one alert per metric."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 

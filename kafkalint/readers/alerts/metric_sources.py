@@ -1,7 +1,5 @@
 """The targets of Prometheus's scrape jobs and monitors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Literal

@@ -1,7 +1,5 @@
 """Resources of the Prometheus Operator: servers, and the monitors and rules that they select."""
 
-from __future__ import annotations
-
 import posixpath
 
 from kafkalint.core import paths

@@ -1,7 +1,5 @@
 """Reader for Ansible inventories, with the roles or the Confluent collection that they apply."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.jinja.ansible_files import is_inventory, is_server_template
 from kafkalint.readers.interface import reader

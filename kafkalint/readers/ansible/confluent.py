@@ -3,8 +3,6 @@
 The defaults are those of its role `variables` in releases 7 and 8.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from posixpath import dirname, join

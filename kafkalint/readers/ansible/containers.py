@@ -1,7 +1,5 @@
 """The containers that tasks start on a host, with the paths of that host that they mount."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from posixpath import join, normpath

@@ -4,8 +4,6 @@ systemd reads the section [Install] only for `systemctl enable` (systemd.unit(5)
 does not start after a reboot.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from functools import partial

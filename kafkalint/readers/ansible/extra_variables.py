@@ -3,8 +3,6 @@
 Source: the options of `ansible-playbook`.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from fnmatch import fnmatchcase

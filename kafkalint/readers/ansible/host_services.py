@@ -1,7 +1,5 @@
 """The units, archives and restarts of brokers, from the plays that run on their hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The variables of a host in Ansible's order of precedence, while its plays run."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from posixpath import dirname, join

@@ -4,8 +4,6 @@ A value is a Python literal, or else text: `2  # note` is a number, and `false  
 with its comment. Source: `_parse_value` in Ansible's plugins/inventory/ini.py.
 """
 
-from __future__ import annotations
-
 import ast
 import shlex
 import warnings

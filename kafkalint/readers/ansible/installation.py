@@ -1,7 +1,5 @@
 """The service files and archives that tasks install on a host, and the services they restart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The groups, hosts and variables of an Ansible inventory."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase

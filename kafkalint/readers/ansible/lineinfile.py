@@ -1,7 +1,5 @@
 """The modules `lineinfile` and `replace`, as ansible-core 2.19 defines them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The container that reads a broker's file, found by a mount's source and the task's `dest`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from posixpath import dirname, normpath

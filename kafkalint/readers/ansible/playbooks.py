@@ -1,7 +1,5 @@
 """The playbooks that install a file, where no inventory or role leads to them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase

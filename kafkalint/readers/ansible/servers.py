@@ -1,7 +1,5 @@
 """Clusters built from Ansible inventories, with one node for each server on each host."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Which of the server files on a host its tasks, units and containers start."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The commands that tasks run, with the variables of a host."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace

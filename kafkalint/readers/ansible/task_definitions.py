@@ -3,8 +3,6 @@
 They are rendered for one host, and have one form where Ansible accepts several.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from posixpath import basename, dirname

@@ -4,8 +4,6 @@ Source: the modules of the collection stephensorriaux.ansible_kafka_admin. They 
 from any host, so their playbook need not be the one that installs the brokers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from posixpath import dirname, join

@@ -4,8 +4,6 @@ The table has the lines that `lineinfile` searches. The settings are kept beside
 rendering knows more about a template than its lines show. An edit updates those that it changes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace

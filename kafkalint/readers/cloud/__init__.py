@@ -5,8 +5,6 @@ the schema of the Terraform providers, and `platforms` converts it to clusters. 
 deployment therefore gives the same cluster from every source.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.platforms import keywords
 from kafkalint.syntax.escapes import has_keyword

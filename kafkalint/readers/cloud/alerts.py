@@ -3,8 +3,6 @@
 Only references within the stack are resolved here. `assembly` links the alerts to their clusters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

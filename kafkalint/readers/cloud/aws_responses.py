@@ -3,8 +3,6 @@
 Responses are adjusted to match CloudFormation properties, then converted by `aws_shapes`.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterable, Mapping

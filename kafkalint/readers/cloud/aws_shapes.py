@@ -5,8 +5,6 @@ table `cloud/cloudformation.json` lists the exceptions by property path. Its sou
 resource schemas of CloudFormation and of the AWS provider 6.25.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

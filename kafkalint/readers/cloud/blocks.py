@@ -1,7 +1,5 @@
 """The resources of a stack as plain fields, in which a comparison looks for safe operations."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress

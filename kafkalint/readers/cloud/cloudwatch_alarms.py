@@ -1,7 +1,5 @@
 """CloudWatch alarms on the metrics of Amazon MSK."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator
 from dataclasses import replace
 

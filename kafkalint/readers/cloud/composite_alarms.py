@@ -1,7 +1,5 @@
 """The composite alarms of CloudWatch, and the alarms that their rules refer to."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Fast parsing of large JSON documents, with positions for selected objects only."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """The source of the unresolved values in a CloudFormation template or a Pulumi program."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 

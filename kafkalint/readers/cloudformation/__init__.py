@@ -1,7 +1,5 @@
 """Reader for AWS CloudFormation templates, including CDK and SAM output."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.readers.interface import reader

@@ -1,7 +1,5 @@
 """The branches of `Fn::If` and the entries of `Mappings` that properties may select."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Literals are strings, as in CloudFormation. Values that need a deployment are un
 https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

@@ -3,8 +3,6 @@
 Sources: `aws cloudformation deploy`, `create-stack` and `update-stack`, and `sam deploy`.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from fnmatch import fnmatchcase

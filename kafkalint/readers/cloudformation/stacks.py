@@ -1,7 +1,5 @@
 """Conversion of CloudFormation stacks to Terraform provider resources, and those to clusters."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

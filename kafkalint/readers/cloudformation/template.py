@@ -4,8 +4,6 @@ https://docs.aws.amazon.com/cli/latest/reference/cloudformation/deploy/
 https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-config.html
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 import tomllib

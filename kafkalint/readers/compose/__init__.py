@@ -1,7 +1,5 @@
 """Docker Compose projects, Swarm stacks, and containers that Ansible starts."""
 
-from __future__ import annotations
-
 import codecs
 import posixpath
 import re

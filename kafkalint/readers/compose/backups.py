@@ -1,7 +1,5 @@
 """Compose files that were renamed to disable them or to keep a copy."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands.files import may_be_pipeline
 from kafkalint.workspace.access import Workspace

@@ -1,7 +1,5 @@
 """Images that a project builds itself: the Dockerfile of a service."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from dataclasses import replace

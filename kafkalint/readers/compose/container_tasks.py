@@ -4,8 +4,6 @@ Source: the documentation of community.docker.docker_container and
 containers.podman.podman_container.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 

@@ -1,7 +1,5 @@
 """Compose files, and the Ansible tasks and GitHub workflows that translate into them."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Sequence
 

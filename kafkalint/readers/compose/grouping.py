@@ -1,7 +1,5 @@
 """Group Compose files that run together: base files, overrides, overlays and connected stacks."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

@@ -5,8 +5,6 @@ string, but scripts and CI often set such variables. `a$X` becomes `a${X-}`, bec
 sign may be a literal part of a password.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Compose files that hold the brokers of several machines, each of which starts its own service."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalint.core.hosts import is_local

@@ -1,7 +1,5 @@
 """A Compose project: the files that are run together, merged into one tree of services."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property, reduce

@@ -1,7 +1,5 @@
 """The Prometheus servers of a Compose project."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from posixpath import basename, normpath
 

@@ -1,7 +1,5 @@
 """The names by which a service refers to other parts of its Compose project."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Such a project may be a fragment that another file completes. An error is theref
 but a caveat for every requirement. Only certain errors count.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

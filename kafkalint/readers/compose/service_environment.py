@@ -1,7 +1,5 @@
 """Resolve a service's variables from `env_file` and `environment`, which takes precedence."""
 
-from __future__ import annotations
-
 import posixpath
 from typing import NamedTuple
 

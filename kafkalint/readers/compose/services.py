@@ -1,7 +1,5 @@
 """A Compose or Swarm service as a container: its options, ports, DNS names and host."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property

@@ -5,8 +5,6 @@ replaces a value. Lists are appended, except commands and health checks, which a
 `!reset` removes a value and `!override` replaces it. Entries keep their source locations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.regex import regex

@@ -1,7 +1,5 @@
 """Parse a service's mounts: volumes, binds, tmpfs, secrets and configs."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Helm charts of Kafka: values files, and the inline values of Argo CD and Flux."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.readers.interface import SourceFile, reader

@@ -7,8 +7,6 @@ If another such chart installs it, it is rendered with the values that this char
 https://argo-cd.readthedocs.io/en/stable/operator-manual/cluster-bootstrapping/
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@ configmap.yaml of each role; before chart 24, templates/statefulset.yaml and _he
 (kafka.listenerType).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ Source: statefulset.yaml and scripts-configmap.yaml of bitnami/kafka and bitnami
 kafka_initialize and zookeeper_initialize of their images.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: the chart's templates/metrics.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

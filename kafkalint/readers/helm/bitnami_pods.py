@@ -6,8 +6,6 @@ Source: statefulset.yaml and hpa.yaml of each role; common.labels.standard and
 common.affinities.pods of Bitnami's common chart.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The Kubernetes APIs that a chart can rely on in `.Capabilities.APIVersions.Has`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core import memo

@@ -1,7 +1,5 @@
 """Recognition of known charts and those that bundle them, and their values with defaults."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from kafkalint.core.package_data import json_table

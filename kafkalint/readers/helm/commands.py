@@ -4,8 +4,6 @@ Sources: the flags of `helm install` and `helm upgrade` in Helm 3 and 4, `helmfi
 `argocd app create`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

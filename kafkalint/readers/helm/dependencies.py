@@ -1,7 +1,5 @@
 """Local Helm charts and the charts in the repository that they depend on."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from fnmatch import fnmatchcase

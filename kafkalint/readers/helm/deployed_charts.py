@@ -6,8 +6,6 @@ https://fluxcd.io/flux/components/source/helmcharts/#values-files
 https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generators/
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

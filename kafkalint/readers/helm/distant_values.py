@@ -5,8 +5,6 @@ keys that the chart reads, one of which no other chart has. Tests, examples and 
 environment do not count.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator
 from functools import cache

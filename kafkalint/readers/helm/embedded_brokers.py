@@ -1,7 +1,5 @@
 """Values that enable and size the Kafka brokers of a chart that is not in the repository."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

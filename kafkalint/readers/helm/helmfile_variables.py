@@ -3,8 +3,6 @@
 They are searched in the source, because they matter most where that cannot be rendered.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Sequence
 

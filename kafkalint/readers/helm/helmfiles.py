@@ -3,8 +3,6 @@
 https://helmfile.readthedocs.io/en/latest/
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

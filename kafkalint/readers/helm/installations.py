@@ -1,7 +1,5 @@
 """Matching of values files to charts by their releases, scripts and keys."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ These are Helm's own commands, `argocd app`, Fleet, Helmsman, Skaffold, Ansible,
 and Terraform's `helm_release` and `argocd_application`.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 import tomllib

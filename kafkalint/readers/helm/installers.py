@@ -4,8 +4,6 @@ An `Installer` shows which values files a local chart gets, and whether that con
 that a convention chose. `installer_search` finds them.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Source for cp-helm-charts: charts/cp-kafka/templates/statefulset.yaml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

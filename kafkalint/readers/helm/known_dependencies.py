@@ -1,7 +1,5 @@
 """Known charts that a local chart depends on or copies, and the values that switch Kafka on."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Rendering of local Helm charts, equivalent to `helm template`."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress

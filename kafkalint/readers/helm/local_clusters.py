@@ -6,8 +6,6 @@ an option such as `minikube start --keep-context` prevents that.
 https://kind.sigs.k8s.io/docs/user/quick-start/#interacting-with-your-cluster
 """
 
-from __future__ import annotations
-
 from kafkalint.core.values import Origin
 from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.interpreters.commands.calls import MESSAGE, Call

@@ -3,8 +3,6 @@
 They are found by rendering the chart again without that `null`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 

@@ -1,7 +1,5 @@
 """The obstacles of Helm releases, from which `Obstacle.offer` chooses the next step."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache

@@ -1,7 +1,5 @@
 """The values that the repository may pass to a local chart, beyond those of its release."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence, Set

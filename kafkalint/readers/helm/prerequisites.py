@@ -1,7 +1,5 @@
 """What `helm template` needs in order to render a local chart as an installation would."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ A value such as `offsetsTopicReplicationFactor: 1` is clear without the template
 settings are unknown. The templates may transform a value, so none is reported as invalid.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 

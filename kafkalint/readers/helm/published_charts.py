@@ -1,7 +1,5 @@
 """What a repository shows of a published chart: its source, and the URL of its chart repository."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable
 

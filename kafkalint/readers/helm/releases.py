@@ -1,7 +1,5 @@
 """Helm releases, and the values files that belong to a local chart by convention."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The pipeline stage that turns Helm releases into manifests and clusters."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The results in a rendered template that only Helm can compute."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.errors import InputError

@@ -6,8 +6,6 @@ could be slow accept any value.
 Source: https://helm.sh/docs/topics/charts/#schema-files, and `helm template` of Helm 4.2.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Iterator, Sequence

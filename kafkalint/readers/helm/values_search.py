@@ -1,7 +1,5 @@
 """The search for a file with the values that the templates of a local chart lack."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator
 from itertools import islice

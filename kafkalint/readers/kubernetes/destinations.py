@@ -3,8 +3,6 @@
 https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/#applications
 """
 
-from __future__ import annotations
-
 from kafkalint.model.inputs import Destination
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Node

@@ -1,7 +1,5 @@
 """The chart or helmfile to which a manifest belongs."""
 
-from __future__ import annotations
-
 import os
 
 from kafkalint.core import paths as local_paths

@@ -1,7 +1,5 @@
 """The parts of nodes that operators and charts generate, and the placement of their pods."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Building of Kustomize overlays, in which every value keeps its source position."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache

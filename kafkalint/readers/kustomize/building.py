@@ -1,7 +1,5 @@
 """The steps of `kustomize build`, in Kustomize's order."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ A *tree* is a kustomization with the Flux Kustomizations that it deploys, direct
 that is not part of another one stands for one Kubernetes cluster.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """The Flux and Argo CD resources that apply the files of a cluster."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -7,8 +7,6 @@ be included again below an excluded directory.
 Source: the package `sourceignore` of fluxcd/pkg, and `reconcileArtifact` in source-controller.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Kustomization files and the sources of Flux and Argo CD, and the files to which they refer."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The manifests of a cluster that pass through Kustomize, which is stricter than kubectl."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """The obstacle of an overlay that was not fully built."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.core import paths as local_paths

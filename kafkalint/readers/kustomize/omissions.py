@@ -6,8 +6,6 @@ users are. One without users may be applied from outside these files, so it is o
 is a component, or if the kustomization above it shows that it is left out.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """Strategic merge patches, JSON patches (RFC 6902) and replacements."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial

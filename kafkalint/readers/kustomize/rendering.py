@@ -1,7 +1,5 @@
 """The pipeline stage that builds Kustomize overlays, if any may concern Kafka."""
 
-from __future__ import annotations
-
 import posixpath
 from dataclasses import replace
 from functools import cache

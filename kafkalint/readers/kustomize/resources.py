@@ -3,8 +3,6 @@
 Every edit returns a copy, because overlays share their bases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The directories that Flux Kustomizations and Argo CD Applications apply, with their options."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

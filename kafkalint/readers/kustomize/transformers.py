@@ -3,8 +3,6 @@
 Generated names get no hash of the content, so that findings keep their identity when it changes.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from base64 import b64encode

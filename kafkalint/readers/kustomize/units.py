@@ -1,7 +1,5 @@
 """Selection of the applied kustomizations, and their builds as input for manifest readers."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress

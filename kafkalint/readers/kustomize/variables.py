@@ -4,8 +4,6 @@ Source: kustomize/kustomize_varsub.go in fluxcd/pkg. `substitute` overrides `sub
 which a later object overrides an earlier one. All objects are in the Kustomization's namespace.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from functools import cache

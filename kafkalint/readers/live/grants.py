@@ -5,8 +5,6 @@ matches it (Kafka: StandardAuthorizerData.authorize). An ACL on `*` therefore cl
 of its type, whereas one more ACL on a pattern that has some changes nothing for other clients.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

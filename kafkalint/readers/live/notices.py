@@ -1,7 +1,5 @@
 """Notices for failed and denied requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ Sources of the permissions: the table of operations and resources in Kafka's doc
 ("Authorization and ACLs") and KafkaApis; of the versions: the KIPs that brought the calls.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Set
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Comparison of two snapshots of one cluster. Data that was not read is never a difference."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from typing import Literal, NamedTuple

@@ -8,8 +8,6 @@ Only a script makes a machine a node: names, tags and ports prove nothing. If on
 is not read, none is, and a notice gives the reason.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.broker_markers import may_run_broker
 from kafkalint.readers.unsupported_formats.patterns import SCRIPT_PATH

@@ -1,7 +1,5 @@
 """The clusters that the machines of a stack form, and notices for those that are not read."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The disks of a machine that can outlive it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The containers of Kafka and ZooKeeper that a machine starts with `docker run`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from posixpath import dirname

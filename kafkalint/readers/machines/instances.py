@@ -1,7 +1,5 @@
 """The machines of a stack, each with the servers that its script starts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Reader for the scripts that write a broker's file and start it, and that no machine runs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """Grouping of machines by their resource and by the quorum that their settings name."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 from typing import NamedTuple
 

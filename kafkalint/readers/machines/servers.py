@@ -1,7 +1,5 @@
 """The nodes that the script of one machine sets up."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from posixpath import basename, join

@@ -1,7 +1,5 @@
 """The servers that a machine's script starts: directly, as a service or in a container."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from posixpath import basename, dirname, join

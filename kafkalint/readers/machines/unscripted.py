@@ -1,7 +1,5 @@
 """The notice for machines that are named for Kafka, and whose image may make them brokers."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core.notices import Notice

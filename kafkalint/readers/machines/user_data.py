@@ -1,7 +1,5 @@
 """The user data of a machine as a script, with placeholders for what is unknown or secret."""
 
-from __future__ import annotations
-
 import base64
 from bisect import bisect_right
 from collections.abc import Collection, Mapping

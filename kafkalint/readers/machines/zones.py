@@ -1,7 +1,5 @@
 """The zones of machines, as far as a stack shows which are the same and which differ."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Pulumi: programs in YAML, previews, and exported stacks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.notices import Notice

@@ -3,8 +3,6 @@
 A resource has inputs and, once deployed, outputs. Sentinels mark secrets and unknown values.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@ Functions (`fn::…`) and stack configuration stay unknown; `pulumi preview --js
 them. See https://www.pulumi.com/docs/iac/languages-sdks/yaml/yaml-language-reference/.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Selection of the reader for each Pulumi file, and conversion of the stacks to clusters."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from itertools import chain

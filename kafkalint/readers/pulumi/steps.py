@@ -4,8 +4,6 @@ Sources: pkg/resource/deploy/step.go and step_generator.go, and `ShowPreviewDige
 pkg/backend/display/json.go of Pulumi 3.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -4,8 +4,6 @@ Pulumi's names are Terraform's in camelCase. A block that can occur once is an o
 can occur several times is a list with a plural name.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.core.package_data import json_table

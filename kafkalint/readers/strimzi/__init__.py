@@ -1,7 +1,5 @@
 """Resources of the Strimzi operator: Kafka clusters on Kubernetes."""
 
-from __future__ import annotations
-
 from kafkalint.core.word_patterns import OnLinesWith
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS

@@ -1,7 +1,5 @@
 """The fields of Strimzi's resources that are not evaluated, and may break a requirement."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

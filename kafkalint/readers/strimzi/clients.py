@@ -1,7 +1,5 @@
 """Connect, MirrorMaker 2, the bridge and other known clients of a Strimzi cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple

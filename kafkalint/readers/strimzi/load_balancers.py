@@ -7,8 +7,6 @@ Sources: KafkaCluster.generatePerPodServices, ListenersUtils.brokerAnnotations a
 ServiceUtils.createService, Strimzi 1.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import IPv4Network
 from operator import eq, ge

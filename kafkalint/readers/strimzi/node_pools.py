@@ -1,7 +1,5 @@
 """The nodes of a Strimzi cluster, one for each pool, with their settings and listeners."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial

@@ -5,8 +5,6 @@ channel. An operator in the directory tree of another Kafka cluster does not cou
 the status of an exported resource does.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The Helm values with which the Strimzi operator is installed. Only a comparison uses them."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """Clusters built from `Kafka` resources with their node pools, topics and users."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain

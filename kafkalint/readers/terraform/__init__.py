@@ -1,7 +1,5 @@
 """Terraform and OpenTofu: root modules with the modules that they call."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.readers.cloud import mentions_kafka
 from kafkalint.readers.interface import Traits, reader

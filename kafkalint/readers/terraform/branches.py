@@ -1,7 +1,5 @@
 """The branches of conditionals and the entries of maps that a resource's arguments may select."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import fields

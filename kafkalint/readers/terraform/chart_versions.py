@@ -1,7 +1,5 @@
 """The versions of a chart that `helm_release` resources install."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The clusters of other root modules that a root module looks up by name with a data source."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Assignment of topics and ACLs to the cluster of a Terragrunt dependency or of a data source."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Evaluated arguments as YAML trees, for the readers of Helm values and of manifests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.core.errors import InputError

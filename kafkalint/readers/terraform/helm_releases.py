@@ -1,7 +1,5 @@
 """Charts of Kafka that `helm_release` resources install."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The topics that a stack creates through Kubernetes objects and containers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ Variable files are in the module's directory or below it, or in a directory such
 beside the module or beside its parent.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass

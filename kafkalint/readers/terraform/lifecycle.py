@@ -1,7 +1,5 @@
 """The `lifecycle` block of a resource."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.values import Value

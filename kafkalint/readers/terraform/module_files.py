@@ -1,7 +1,5 @@
 """Loading and merging of the files of one Terraform module."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Sequence
 

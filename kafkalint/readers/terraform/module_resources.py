@@ -1,7 +1,5 @@
 """The resources that a root module creates, including clusters that a variable switches on."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Hashable, Iterable, Iterator, Sequence, Set
 from contextlib import suppress

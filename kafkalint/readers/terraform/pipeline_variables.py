@@ -3,8 +3,6 @@
 Sources: the options of `terraform plan` and `apply`, and "Variable Definition Precedence".
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence, Set
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The calls of Kafka's tools in a module's strings, and the provisioners that change machines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

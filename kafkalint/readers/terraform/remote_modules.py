@@ -4,8 +4,6 @@ The source of a published module is never shown. Values from it are module defau
 at the module call.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Discovery of Terraform root modules and their conversion to clusters."""
 
-from __future__ import annotations
-
 import posixpath
 import sys
 from collections.abc import Hashable, Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The `rendered` attribute of the data sources of the template and cloudinit providers."""
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.interpreters.stacks.assembled_text import LocatedText

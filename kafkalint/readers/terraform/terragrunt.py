@@ -6,8 +6,6 @@ environment variables and command output are unknown.
 Sources: https://terragrunt.gruntwork.io/docs/reference/hcl/ and plans of Terragrunt 1.0.6.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The names of the workspaces that a root module's expressions distinguish."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Topics as code: the files of topicctl, Jikkou and NAIS."""
 
-from __future__ import annotations
-
 from kafkalint.readers.interface import reader
 from kafkalint.syntax.manifest_files import is_named_manifest
 

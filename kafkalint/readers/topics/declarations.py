@@ -1,7 +1,5 @@
 """The topics of topicctl, Jikkou and NAIS documents, grouped by cluster."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

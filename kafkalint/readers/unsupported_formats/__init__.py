@@ -5,8 +5,6 @@ machine or container that uses a script, and `coverage` drops the notices about 
 another reader has audited. This module is the reader, and answers the queries of other readers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The unsupported formats, in the order in which a file is tested against them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

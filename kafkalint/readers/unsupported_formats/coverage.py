@@ -1,7 +1,5 @@
 """Revision of the notices about files whose cluster another reader has audited."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """The description of an unsupported format, and the notices for a file in it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

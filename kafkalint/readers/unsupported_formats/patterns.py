@@ -1,7 +1,5 @@
 """The paths and markers that formats share with the search for their users."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The stack, machine or container that uses a script, and whether the script starts a broker."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The texts of a report without the options of kafkalint, which an auditor does not run."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The parts of a pull request comment: effects, gaps and acceptance."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Escaping of untrusted text, so that it becomes no markup, link or mention."""
 
-from __future__ import annotations
-
 import re
 
 from kafkalint.core.regex import regex

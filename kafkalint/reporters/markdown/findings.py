@@ -1,7 +1,5 @@
 """Findings as list items with their message, location, rule and fix."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote

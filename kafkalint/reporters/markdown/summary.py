@@ -1,7 +1,5 @@
 """The summary of a report without a base revision: the checklist or the matrix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.engine.report import Report

@@ -1,7 +1,5 @@
 """Values as they may be printed."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, replace
 from functools import cache

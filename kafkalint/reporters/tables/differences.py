@@ -1,7 +1,5 @@
 """What differs between clusters, and what cannot be shown to be the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple

@@ -1,7 +1,5 @@
 """One view of the clusters of several reports, ready to be written."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal, NamedTuple
 

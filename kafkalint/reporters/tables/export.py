@@ -1,7 +1,5 @@
 """A view as JSON or CSV."""
 
-from __future__ import annotations
-
 import csv
 import json
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The size of a cluster, and the settings of its nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase

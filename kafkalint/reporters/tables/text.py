@@ -1,7 +1,5 @@
 """A view for a terminal, in the report language."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """The topics of a cluster, with their effective values and the findings about them."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The terminal report: the findings by cluster, and then the summary with the verdict."""
 
-from __future__ import annotations
-
 from typing import TextIO
 
 from kafkalint.engine.report import Report

@@ -1,7 +1,5 @@
 """The rows of one cluster's checklist."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from rich.text import Text

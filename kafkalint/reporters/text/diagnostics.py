@@ -1,7 +1,5 @@
 """The entries of the terminal report, laid out like a compiler's diagnostics."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, groupby

@@ -1,7 +1,5 @@
 """The end of the terminal report: `--show` sections, notices, next commands and the result."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from rich.text import Text

@@ -1,7 +1,5 @@
 """The order of the parts of the terminal report: the entries by cluster, and then the summary."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, starmap, takewhile
 

@@ -1,7 +1,5 @@
 """The matrix of clusters and requirements."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """The parts of the terminal report that describe a cluster: its header, state and losses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from rich.table import Table

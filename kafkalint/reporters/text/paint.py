@@ -1,7 +1,5 @@
 """Styling and wrapping of terminal text, on top of rich."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

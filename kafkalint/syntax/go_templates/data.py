@@ -1,7 +1,5 @@
 """Template values: Python types, and subclasses that carry source marks."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from typing import Any

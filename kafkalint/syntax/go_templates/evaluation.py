@@ -1,7 +1,5 @@
 """Rendering of parsed templates. Unsupported operations raise TemplateError."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The functions of Go's templates, of the Sprig library and of Helm that charts use."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

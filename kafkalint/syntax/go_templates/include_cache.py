@@ -1,7 +1,5 @@
 """The output of named templates, which some charts include thousands of times with one context."""
 
-from __future__ import annotations
-
 from kafkalint.core.limits import Budget
 
 _MEMBERS_PER_STEP = 16

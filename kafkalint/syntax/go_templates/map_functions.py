@@ -1,7 +1,5 @@
 """Template functions for lists and maps."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.syntax.go_templates.data import DependencyValues, Function, is_true, is_unresolved

@@ -1,7 +1,5 @@
 """Template functions for arithmetic, comparisons and semantic versions."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from decimal import ROUND_HALF_UP, Context, Decimal

@@ -1,7 +1,5 @@
 """Template functions for paths and URLs, which Sprig takes from Go's `path` and `net/url`."""
 
-from __future__ import annotations
-
 import posixpath
 from urllib.parse import unquote, urlsplit
 

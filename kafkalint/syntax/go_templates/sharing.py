@@ -4,8 +4,6 @@ A manifest is rendered for an installation and for an upgrade, to find what depe
 Most manifests and named templates read nothing that differs, so one rendering of them is enough.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, ItemsView, Iterator, Mapping, ValuesView
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Parser for Go templates."""
 
-from __future__ import annotations
-
 import re
 import typing
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """String functions of templates."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable

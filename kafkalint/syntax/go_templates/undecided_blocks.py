@@ -1,7 +1,5 @@
 """Placeholders for the output of a block whose condition is unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from kafkalint.core.regex import regex

@@ -5,8 +5,6 @@ string matters because `tpl` may parse the output as a template. Unlike in Helm,
 folded and digits in keys are sorted as text, which does not change the data.
 """
 
-from __future__ import annotations
-
 import json
 from functools import lru_cache
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Parser for HCL, the language of Terraform and OpenTofu, with source positions."""
 
-from __future__ import annotations
-
 from kafkalint.syntax.hcl.reader import read, read_expression, read_template
 
 __all__ = ["read", "read_expression", "read_template"]

@@ -4,8 +4,6 @@ Every element knows its file, so each file needs a tree of its own. Unpickling o
 times as fast as parsing it. No pickle leaves the process.
 """
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Callable
 from dataclasses import dataclass

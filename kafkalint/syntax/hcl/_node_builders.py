@@ -1,7 +1,5 @@
 """Conversion of tree-sitter nodes to the HCL syntax tree."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Literal, NamedTuple

@@ -3,8 +3,6 @@
 Elements store offsets and compute lines and columns on demand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from kafkalint.core.record import Syntax

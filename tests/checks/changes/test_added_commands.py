@@ -1,7 +1,5 @@
 """A command that an init service or a job gains acts on the running cluster."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

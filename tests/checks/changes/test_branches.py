@@ -1,7 +1,5 @@
 """Editing a branch that the known variables do not select is reported as unchecked."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

@@ -1,7 +1,5 @@
 """Bitnami's chart generates all client passwords anew when the number of users changes."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

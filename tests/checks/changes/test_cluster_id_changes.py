@@ -1,7 +1,5 @@
 """Kafka stores a cluster ID without its unused bits up to 3.6, and as written from 3.7."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

@@ -1,7 +1,5 @@
 """The data of a Compose node stays only if its volume keeps its name and its subpath."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

@@ -1,7 +1,5 @@
 """An omitted argument or setting of a topic on Confluent Cloud has that service's default."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

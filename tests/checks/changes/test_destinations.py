@@ -1,7 +1,5 @@
 """kafkalint reports that a new Argo CD destination leaves a Kafka cluster's data behind."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

@@ -1,7 +1,5 @@
 """The effects of new voters and of ephemeral storage give their cause."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

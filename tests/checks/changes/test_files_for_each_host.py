@@ -1,7 +1,5 @@
 """A play that copies a property file to each host belongs to the nodes of those files."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """Edits of systemd units, Ansible tasks and Compose networks, as reported for pull requests."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

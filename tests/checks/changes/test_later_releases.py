@@ -1,7 +1,5 @@
 """A release after the last one in a table lacks what that one removed, and is never a safe step."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Terraform's `lifecycle` block and the versions of its providers decide what a change does."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

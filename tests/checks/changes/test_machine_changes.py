@@ -1,7 +1,5 @@
 """Data loss on virtual machines, as reported for pull requests and Terraform plans."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 from invocation import Cli

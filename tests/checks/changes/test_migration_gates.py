@@ -1,7 +1,5 @@
 """Each step from ZooKeeper to Kafka 4 passes the check of a change, and each shortcut fails it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 

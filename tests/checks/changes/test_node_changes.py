@@ -1,7 +1,5 @@
 """`check --since` reports whether a change to nodes or storage restarts them or deletes data."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, commit, git
 from invocation import Cli

@@ -1,7 +1,5 @@
 """Some operations are safe in only one direction, or only in some states of the cluster."""
 
-from __future__ import annotations
-
 import pytest
 from ready_clusters import example
 

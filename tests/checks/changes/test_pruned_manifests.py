@@ -1,7 +1,5 @@
 """A manifest that Flux or Argo CD ceases to apply is pruned, and its alerts are not deployed."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 from checklists import statuses_of

@@ -1,7 +1,5 @@
 """A relative `log.dirs` in a file is compared with the absolute path that a broker reports."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 

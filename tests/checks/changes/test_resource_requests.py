@@ -1,7 +1,5 @@
 """Kubernetes rejects a container whose request is above its limit."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """A pull request passes without a remark only if each of its edits is a safe operation."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint reports restarts and replacements from Terraform, CloudFormation or Pulumi edits."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from textwrap import indent

@@ -1,7 +1,5 @@
 """The effects of moving Strimzi's brokers into a first node pool, and of upgrading to 1.0."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 from invocation import Cli

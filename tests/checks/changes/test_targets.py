@@ -1,7 +1,5 @@
 """A topic, an ACL or a user belongs to the cluster that its declaration selects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Removing a managed topic deletes it, unless the brokers forbid that during the whole change."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """kafkalint reports a pull request's production edits as unchecked if their effect is unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

@@ -1,7 +1,5 @@
 """A baseline accepts its findings even after they move, and hides no new finding."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

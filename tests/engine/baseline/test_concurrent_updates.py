@@ -1,7 +1,5 @@
 """Runs that update one baseline at the same time lose no entry."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A baseline holds when the same nodes are grouped differently, but not for another cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """An entry is fixed only if the run had its files and the inputs on which it may rest."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The entries of clusters that have become one accept their findings, and no others."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A check of some files of a cluster uses the entries of the whole, and removes none of them."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

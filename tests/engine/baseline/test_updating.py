@@ -1,7 +1,5 @@
 """Writing or pruning a baseline removes only the entries that the run shows to be fixed."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

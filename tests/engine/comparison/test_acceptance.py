@@ -1,7 +1,5 @@
 """A suggested `Kafkalint-Accept` commit trailer is short, and accepts only the reported changes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from pathlib import Path

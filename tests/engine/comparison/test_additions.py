@@ -1,7 +1,5 @@
 """A new listener or cluster has no clients yet, so its findings' fixes have no migration steps."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

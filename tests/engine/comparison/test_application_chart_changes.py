@@ -1,7 +1,5 @@
 """Pull requests against a cluster that a chart of Argo CD Applications installs."""
 
-from __future__ import annotations
-
 import pytest
 from app_of_apps import DEFAULTS, REPOSITORY
 from checked_changes import CheckChange

@@ -1,7 +1,5 @@
 """Bumping a local Helm chart's version, or a release's pin of it, adds no new findings."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

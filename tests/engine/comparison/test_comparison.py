@@ -1,7 +1,5 @@
 """Comparison of the reports of two revisions."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """`check --since` exits with 3 if a change leaves less of a production cluster checked."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

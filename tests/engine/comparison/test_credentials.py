@@ -1,7 +1,5 @@
 """A further password in a text that already has one is a new finding, and is never printed."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A finding is matched by what its subject is, and not by its name in reports or its position."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 import pytest

@@ -1,7 +1,5 @@
 """An edit that `ignore_changes` hides has no effect, and a note says that it is not applied."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 from invocation import run_cli

@@ -1,7 +1,5 @@
 """The exceptions by which a finding of the head is not new, each at its limit."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """Replacing a violation with a milder one is not a new finding, but the reverse is."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

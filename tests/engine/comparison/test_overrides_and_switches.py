@@ -1,7 +1,5 @@
 """Pull requests that change a cluster through a script, or through OpenTofu's `enabled`."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 from ready_clusters import example

@@ -1,7 +1,5 @@
 """How `check --since` matches the clusters of the base revision with those of the head."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A pull request passes with a note if a new topic or listener only repeats an existing problem."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

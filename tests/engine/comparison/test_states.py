@@ -1,7 +1,5 @@
 """`check --since` considers whether an edited resource is deployed, rejected or stopped."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import ChangeResult, CheckChange
 

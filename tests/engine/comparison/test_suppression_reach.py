@@ -1,7 +1,5 @@
 """An exception for one cluster does not accept a finding in another."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Suppressions that a pull request adds, including the entries that its comment suggests."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

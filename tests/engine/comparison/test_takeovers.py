@@ -1,7 +1,5 @@
 """A deployment outside production that gets a production cluster's target may harm it."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

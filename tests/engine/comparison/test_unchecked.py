@@ -1,7 +1,5 @@
 """Edits beside a deployment that kafkalint cannot read are reported as unchecked, except docs."""
 
-from __future__ import annotations
-
 import pytest
 from checked_changes import CheckChange
 

@@ -1,7 +1,5 @@
 """How `check --since` treats downloaded Terraform modules and untracked generated files."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

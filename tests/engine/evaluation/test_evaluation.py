@@ -1,7 +1,5 @@
 """How kafkalint evaluates a rule, and chooses the severity and location of its finding."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

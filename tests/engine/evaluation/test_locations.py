@@ -1,7 +1,5 @@
 """If a variable supplies a bad value, the finding points first at the line that sets it."""
 
-from __future__ import annotations
-
 import json
 import textwrap
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Build values located at a given line, to test which lines an expression's result cites."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.core.phrases import verbatim

@@ -3,8 +3,6 @@
 Known inputs give the same result in both. Where CEL returns an error, kafkalint returns unknown.
 """
 
-from __future__ import annotations
-
 import math
 from typing import Any
 

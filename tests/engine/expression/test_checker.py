@@ -1,7 +1,5 @@
 """The type checker validates the names, fields and types of rule expressions."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Value

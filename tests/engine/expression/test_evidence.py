@@ -1,7 +1,5 @@
 """An expression's result cites the locations of only those values that determined it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

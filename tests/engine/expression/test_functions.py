@@ -1,7 +1,5 @@
 """The functions of the rule language, and the limits that keep regular expressions fast."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

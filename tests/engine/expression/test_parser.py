@@ -1,7 +1,5 @@
 """Parsing rule expressions: precedence, literals, size limits and the positions of errors."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Rendering a rule's message and fix templates: placeholders, lists and plural forms."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

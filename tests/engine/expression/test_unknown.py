@@ -1,7 +1,5 @@
 """How unknown and absent values propagate through rule expressions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """If a missing variable or file leaves a requirement unknown, a hint says how to supply it."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

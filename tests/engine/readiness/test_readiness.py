@@ -1,7 +1,5 @@
 """`check` reports requirement statuses and overall readiness for edited copies of `examples/`."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Sequence

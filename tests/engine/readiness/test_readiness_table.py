@@ -1,7 +1,5 @@
 """A cluster gets the same requirement statuses on every platform that can describe it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """The evidence shown for each requirement states exactly what kafkalint found."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """If a running cluster's snapshot leaves a requirement unknown, a hint says what to do."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """`acls` is not met if the authorizer restricts nobody."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`storage` covers the data of a ZooKeeper that is in the files."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Loading and selecting built-in and custom rules, and the errors for invalid rule files."""
 
-from __future__ import annotations
-
 import contextlib
 import tempfile
 from pathlib import Path

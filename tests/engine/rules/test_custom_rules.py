@@ -1,7 +1,5 @@
 """A custom rule needs only four keys, and one run reports all errors in its file."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from pathlib import Path

@@ -3,8 +3,6 @@
 A rule that detects several problems gives each a code, which users write as `rule-id/code`.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

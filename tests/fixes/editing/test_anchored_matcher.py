@@ -1,7 +1,5 @@
 """The diff of a long, repetitive file has only the edited lines."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

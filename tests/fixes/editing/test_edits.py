@@ -1,7 +1,5 @@
 """Edits are written at the right location of a file, and follow the file's existing style."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping

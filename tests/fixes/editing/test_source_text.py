@@ -1,7 +1,5 @@
 """kafkalint converts text replacements to line edits, and rejects overlaps and duplicate keys."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.fixes.editing.source_text import Replacement, SourceText, edits

@@ -1,7 +1,5 @@
 """The YAML editor changes the addressed value and nothing else."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.fixes.editing.draft import Draft, EditError

@@ -1,7 +1,5 @@
 """The steps that `kafkalint plan` writes for growing a KRaft controller quorum."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`kafkalint plan` places replicas, orders its steps and writes its output directory safely."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

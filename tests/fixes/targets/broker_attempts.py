@@ -1,7 +1,5 @@
 """Typical first drafts of a cluster, in property files and Compose, as input for `fix --new`."""
 
-from __future__ import annotations
-
 SECURITY = "tls,authentication,acls"
 """The selection without which `fix --new` does not secure a Compose project."""
 

@@ -1,7 +1,5 @@
 """Typical first drafts of an MSK cluster in Terraform, as input for `fix --new`."""
 
-from __future__ import annotations
-
 SUBNETS = '["subnet-1", "subnet-2", "subnet-3"]'
 GROUP = 'resource "aws_security_group" "kafka" {\n  name = "kafka"\n%s}\n'
 ATTACHED = """

@@ -1,7 +1,5 @@
 """`fix --new` verifies each configuration step before applying it; a step may create files."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """`fix --new` and the snippets in findings secure brokers in property files and Compose."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from textwrap import dedent

@@ -1,7 +1,5 @@
 """`fix --new` writes a create-certificates.sh that issues certificates, unless the file exists."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

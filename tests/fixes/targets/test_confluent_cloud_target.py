@@ -1,7 +1,5 @@
 """`fix --new` and `explain` make a Confluent Cloud cluster meet all nine requirements."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

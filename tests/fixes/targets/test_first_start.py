@@ -1,7 +1,5 @@
 """`fix --new` prints all manual steps for starting a new cluster, in the order to run them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`fix` writes exporters, scrape jobs and alerts that meet the monitoring requirement."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any

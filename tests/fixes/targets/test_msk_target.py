@@ -6,8 +6,6 @@ The test with the AWS provider needs `terraform` and a large download, so it run
     AWS_PROVIDER_PREFIX=DIR pytest tests/fixes/targets/test_msk_target.py -k provider
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """`fix --new` makes typical first drafts of a Strimzi cluster meet all nine requirements."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """`fix --new` adapts security changes to how a cluster is started, and lists affected clients."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`fix --new` edits the value passed to a Terraform variable, not the code that reads it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`fix --new` prints manual steps instead of edits whose safety depends on unknown values."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The settings of new controllers, for each way in which brokers secure their own listener."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

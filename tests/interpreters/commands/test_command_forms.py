@@ -4,8 +4,6 @@ In a form, @P is the program, @A its first arguments and @B the harmful ones; @L
 @Q, @S and @E are options with a semicolon in quotes, a pipe in a substitution, and an `echo`.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

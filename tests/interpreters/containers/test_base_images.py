@@ -1,7 +1,5 @@
 """A Dockerfile based on any image that kafkalint knows is audited without a crash."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 

@@ -1,7 +1,5 @@
 """The variables that a start command exports to Kafka match those that bash exports."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

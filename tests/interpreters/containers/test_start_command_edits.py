@@ -1,7 +1,5 @@
 """kafkalint applies the edits that start commands and init containers make to broker settings."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from checklists import statuses_of

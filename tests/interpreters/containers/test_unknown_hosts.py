@@ -1,7 +1,5 @@
 """kafkalint treats a computed host name, or a placeholder such as `<host>`, as an unknown host."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

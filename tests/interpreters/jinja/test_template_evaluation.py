@@ -1,7 +1,5 @@
 """kafkalint evaluates Jinja includes, filters and loops in an Ansible role with no inventory."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

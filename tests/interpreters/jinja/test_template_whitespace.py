@@ -1,7 +1,5 @@
 """Whitespace around Jinja tags is kept or removed as ansible-core does it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

@@ -3,8 +3,6 @@
 Each script runs below a temporary root directory, with stubs for all other programs.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Looking up a resource's nested arguments by path, including absent and unknown ones."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

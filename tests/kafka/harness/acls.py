@@ -1,7 +1,5 @@
 """Build the ACL bindings and filters that confluent-kafka's admin client takes."""
 
-from __future__ import annotations
-
 from confluent_kafka.admin import (
     AclBinding,
     AclBindingFilter,

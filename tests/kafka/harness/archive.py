@@ -1,7 +1,5 @@
 """Create the JVM's class data sharing archive, which makes Kafka start faster."""
 
-from __future__ import annotations
-
 import contextlib
 import tempfile
 from pathlib import Path

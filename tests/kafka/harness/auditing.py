@@ -1,7 +1,5 @@
 """Take snapshots of a running cluster and audit them, as `kafkalint live` does."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable
 from pathlib import Path

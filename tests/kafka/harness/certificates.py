@@ -1,7 +1,5 @@
 """A certificate authority for tests, which writes PEM files for brokers and clients."""
 
-from __future__ import annotations
-
 import ipaddress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

@@ -3,8 +3,6 @@
 In their texts, <NAME> stands for a value that is known only when the broker runs.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from harness.identity_provider import SECRET

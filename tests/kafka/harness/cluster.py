@@ -1,7 +1,5 @@
 """A Kafka cluster of real processes on loopback, one JVM for each node."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

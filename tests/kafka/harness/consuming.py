@@ -1,7 +1,5 @@
 """Produce records and join consumer groups, so that a cluster has groups to audit."""
 
-from __future__ import annotations
-
 from confluent_kafka import Consumer, Producer
 
 from harness.cluster import TIMEOUT, Cluster, wait_until

@@ -1,7 +1,5 @@
 """Create a data directory that kafkalint does not report as temporary, as it does `tmp_path`."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

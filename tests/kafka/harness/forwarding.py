@@ -1,7 +1,5 @@
 """Forward a loopback port to another, as Docker's published ports or a network link do."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

@@ -1,7 +1,5 @@
 """A production-grade cluster: three racks, encryption, authentication and authorization."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path

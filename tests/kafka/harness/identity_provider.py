@@ -1,7 +1,5 @@
 """An OAuth token endpoint on loopback, whose tokens a broker can verify."""
 
-from __future__ import annotations
-
 import base64
 import json
 import threading

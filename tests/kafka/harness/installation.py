@@ -1,7 +1,5 @@
 """Download Kafka's jars with Maven, verify their checksums, and cache them."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Control a JVM that runs Kafka's classes on command (see `Driver.java`)."""
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import queue

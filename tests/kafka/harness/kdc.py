@@ -1,7 +1,5 @@
 """An MIT Kerberos KDC on loopback."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

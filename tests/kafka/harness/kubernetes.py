@@ -1,7 +1,5 @@
 """A Kubernetes API server with its etcd on loopback. It has no controllers and no nodes."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import ssl

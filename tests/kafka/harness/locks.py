@@ -1,7 +1,5 @@
 """File locks that coordinate concurrent test processes, including those of other checkouts."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager

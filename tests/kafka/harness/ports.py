@@ -1,7 +1,5 @@
 """Allocate free loopback ports that concurrent test processes cannot also get."""
 
-from __future__ import annotations
-
 import random
 import socket
 from collections.abc import Iterator

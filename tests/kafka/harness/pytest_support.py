@@ -1,7 +1,5 @@
 """Provide Kafka to tests, skip them if it is unavailable, and add lines to pytest's summary."""
 
-from __future__ import annotations
-
 import os
 from functools import cache
 from pathlib import Path

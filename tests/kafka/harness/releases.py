@@ -1,7 +1,5 @@
 """The versions and Maven coordinates of Kafka and of the other Java software that tests run."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

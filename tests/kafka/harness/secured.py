@@ -1,7 +1,5 @@
 """A single-node cluster with TLS, SASL and ACLs, and users with different permissions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path

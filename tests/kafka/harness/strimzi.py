@@ -1,7 +1,5 @@
 """Strimzi's CRDs, produced by its own generator from the model classes of a release."""
 
-from __future__ import annotations
-
 import subprocess
 from functools import cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Run Kafka's command-line tools through a shell, as an operator would."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

@@ -1,7 +1,5 @@
 """Context managers that run KRaft clusters of common topologies, without security."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path

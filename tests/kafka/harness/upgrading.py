@@ -1,7 +1,5 @@
 """Follow `kafkalint upgrade` on a running cluster, with no settings but those that it prints."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """An `acks=all` producer and a consumer that keep running while a test changes the cluster."""
 
-from __future__ import annotations
-
 import json
 import threading
 import time

@@ -1,7 +1,5 @@
 """Run ZooKeeper servers and ZooKeeper-mode brokers from the class path of Kafka 3.9."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager

@@ -1,7 +1,5 @@
 """Compute the configuration that a Kafka or ZooKeeper image generates from its variables."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.core.phrases import verbatim

@@ -1,7 +1,5 @@
 """kafkalint derives apache/kafka's settings from mounted files, variables and image defaults."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import line, run_container, texts
 

@@ -1,7 +1,5 @@
 """kafkalint predicts the broker settings that bitnami/kafka and bitnamilegacy/kafka generate."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import line, run_container, startup_errors, texts
 

@@ -1,7 +1,5 @@
 """kafkalint predicts the broker settings that Confluent's images, such as cp-kafka, generate."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import SERVICE, line, run_container, startup_errors, texts
 

@@ -1,7 +1,5 @@
 """kafkalint knows the sample files that each Apache Kafka release ships in `config/`."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import run_container
 

@@ -1,7 +1,5 @@
 """kafkalint predicts each Kafka image's settings when only its required variables are set."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import run_container
 

@@ -1,7 +1,5 @@
 """Recognizing an image as a Kafka broker, a ZooKeeper server, or a tool with a similar name."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Deriving the Kafka version from an image tag."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.knowledge.images import kafka_version, recognise

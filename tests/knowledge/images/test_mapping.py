@@ -3,8 +3,6 @@
 Each image's conversion is reimplemented here from its start script, as an independent reference.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from functools import cache

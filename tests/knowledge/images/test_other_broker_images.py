@@ -3,8 +3,6 @@
 The known images here are wurstmeister, Debezium, fast-data-dev and Strimzi.
 """
 
-from __future__ import annotations
-
 import pytest
 from image_container import SERVICE, line, run_container, startup_errors, texts
 

@@ -1,7 +1,5 @@
 """How each Kafka image converts an environment variable's name to a setting key."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Value

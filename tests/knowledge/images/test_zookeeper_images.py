@@ -1,7 +1,5 @@
 """kafkalint predicts the zoo.cfg that each ZooKeeper image generates from its variables."""
 
-from __future__ import annotations
-
 import pytest
 from image_container import line, run_container, texts
 

@@ -1,7 +1,5 @@
 """kafkalint predicts which controllers can stop, given those that each broker's settings list."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 from invocation import Audit

@@ -1,7 +1,5 @@
 """kafkalint takes a topic's default from the controllers' settings wherever Kafka does."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka, topic
 

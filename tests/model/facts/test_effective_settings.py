@@ -1,7 +1,5 @@
 """A node's effective value of a setting: explicit, from a synonym, or the default."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import kafka
 

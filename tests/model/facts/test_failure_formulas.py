@@ -1,7 +1,5 @@
 """The formulas that predict availability after replicas or quorum voters fail."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

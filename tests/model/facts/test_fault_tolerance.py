@@ -1,7 +1,5 @@
 """Which broker and zone failures a cluster survives, according to its configuration."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, combined, kafka, topic, zookeeper
 

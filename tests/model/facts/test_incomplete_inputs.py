@@ -1,7 +1,5 @@
 """A missing or unresolved input affects only the requirements that depend on it."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """kafkalint resolves the names, protocols, addresses and purposes of listeners as Kafka does."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The effects of losing a broker, host or rack of a running cluster, and the proposed fixes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 import pytest

@@ -1,7 +1,5 @@
 """Inferring a node's roles from its other settings when process.roles is unknown."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka, problem_summary
 

@@ -1,7 +1,5 @@
 """Resolving a node's data directories and the storage that holds them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """If brokers disagree on a topic default, kafkalint uses the lowest value or reports unknown."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka
 

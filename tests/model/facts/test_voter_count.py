@@ -1,7 +1,5 @@
 """Counting the voters of a static quorum whose list has placeholders."""
 
-from __future__ import annotations
-
 import pytest
 from model_builders import cluster, kafka
 

@@ -1,7 +1,5 @@
 """kafkalint links an alert to the cluster that it selects, even across stacks or directories."""
 
-from __future__ import annotations
-
 import json
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """kafkalint links Prometheus, Grafana and Datadog alerts to their clusters and receivers."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

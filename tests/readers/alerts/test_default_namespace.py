@@ -1,7 +1,5 @@
 """Monitoring is met only if Prometheus searches the namespace where Argo CD installs Kafka."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from monitored_strimzi import KAFKA, MONITOR, RULES, monitoring_status

@@ -1,7 +1,5 @@
 """kafkalint checks that Prometheus scrape jobs target a deployment's metrics exporters."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Each Ansible inventory is a deployment, whose broker template is rendered for each host."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

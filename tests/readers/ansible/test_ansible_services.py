@@ -1,7 +1,5 @@
 """kafkalint finds broker restarts, systemd units and Kafka downloads in Ansible tasks."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.audit import Options, read_clusters

@@ -1,7 +1,5 @@
 """Values in an INI inventory are Python literals, or else text."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.readers.ansible.inventory import Inventory

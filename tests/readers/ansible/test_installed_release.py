@@ -1,7 +1,5 @@
 """A template for ZooKeeper mode has Kafka 4 only if the tasks install both."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

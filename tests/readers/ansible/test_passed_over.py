@@ -1,7 +1,5 @@
 """kafkalint ignores Ansible input that sets no broker setting, and warns if it may matter."""
 
-from __future__ import annotations
-
 import pytest
 from checklists import statuses_of
 from invocation import audit_files

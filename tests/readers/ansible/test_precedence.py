@@ -1,7 +1,5 @@
 """A role's default counts only if nothing with a higher precedence replaces it."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.audit import Options, read_clusters

@@ -1,7 +1,5 @@
 """A server file that Ansible installs is a node only if the cluster may run on it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Only the variables of the hosts and groups that run Kafka or ZooKeeper matter."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

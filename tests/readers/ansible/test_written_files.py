@@ -1,7 +1,5 @@
 """Ansible's `copy`, `lineinfile` and `replace` give the same settings as in ansible-core."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Build in-memory stacks of cloud resources, with a distinct source line for each argument."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from kafkalint.core.phrases import verbatim

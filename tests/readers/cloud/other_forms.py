@@ -1,7 +1,5 @@
 """Convert YAML sources to the JSON that the CDK and the Pulumi CLI would print for them."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Helpers that build and audit the outputs of Terraform and Pulumi stacks."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """An empty default stands for a value that whoever deploys must supply."""
 
-from __future__ import annotations
-
 import pytest
 
 MODULE = """\

@@ -11,8 +11,6 @@ If a format lacks the data for a rule, the rule must be undecided there, and is 
 `UNDECIDABLE_RULES`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory

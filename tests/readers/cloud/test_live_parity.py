@@ -4,8 +4,6 @@ The fake API responses are those that AWS would give after each deployment, with
 omitted arguments. Every response is validated against botocore's model of its service.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The model and the findings of Amazon MSK clusters, built from in-memory resources."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What the files around an MSK cluster prove, and the advice that they get."""
 
-from __future__ import annotations
-
 import pytest
 
 STACK = """\

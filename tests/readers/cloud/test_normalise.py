@@ -3,8 +3,6 @@
 `shapes.json` holds the published schemas of both (see `maintenance/terraform_plans`).
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

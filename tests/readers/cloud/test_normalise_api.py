@@ -1,7 +1,5 @@
 """AWS API responses are converted to the resources of Terraform's AWS provider."""
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterator

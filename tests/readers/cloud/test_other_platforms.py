@@ -1,7 +1,5 @@
 """Findings for Confluent Cloud, Aiven, unsupported services and the Mongey/kafka provider."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -3,8 +3,6 @@
 It also audits plans, states and stack exports from which the metadata was removed.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

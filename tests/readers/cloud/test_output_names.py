@@ -1,7 +1,5 @@
 """Stack outputs that kafkalint recognises by their name, such as `broker_count`."""
 
-from __future__ import annotations
-
 import json
 import runpy
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Audits of the JSON that `terraform output` and `pulumi stack output` print."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from pathlib import Path

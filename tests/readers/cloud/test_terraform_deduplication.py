@@ -1,7 +1,5 @@
 """A Terraform configuration, its plan and its state in one directory are audited only once."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Topics of the Mongey/kafka provider belong to the cluster that `bootstrap_servers` names."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

@@ -1,7 +1,5 @@
 """A builder of CloudFormation templates for tests."""
 
-from __future__ import annotations
-
 HEAD = 'AWSTemplateFormatVersion: "2010-09-09"\n'
 
 

@@ -1,7 +1,5 @@
 """A fixture that parses CloudFormation templates."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 import pytest

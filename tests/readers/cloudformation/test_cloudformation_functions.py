@@ -1,7 +1,5 @@
 """Evaluation of CloudFormation's intrinsic functions, in their long and short forms."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Callable
 

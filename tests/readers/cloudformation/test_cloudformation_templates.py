@@ -1,7 +1,5 @@
 """CloudFormation templates: detection, conditions, deletion policies, nested stacks, errors."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

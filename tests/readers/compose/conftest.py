@@ -1,7 +1,5 @@
 """Fixtures that write Compose files and run the Compose reader on them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from textwrap import dedent
 

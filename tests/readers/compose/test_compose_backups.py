@@ -1,7 +1,5 @@
 """A renamed Compose file is checked only if something selects it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """How Compose services are grouped into clusters, within one file and across files."""
 
-from __future__ import annotations
-
 from textwrap import dedent
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint gives a broker the same environment variables as Docker Compose's own loader."""
 
-from __future__ import annotations
-
 import compose_loader
 import pytest
 from directories import Tree

@@ -1,7 +1,5 @@
 """kafkalint reads a broker's image, version and runtime options from its Compose service."""
 
-from __future__ import annotations
-
 import pytest
 
 

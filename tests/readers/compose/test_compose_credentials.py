@@ -1,7 +1,5 @@
 """kafkalint finds a container's JAAS file, and distinguishes literal passwords from variables."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Provenance

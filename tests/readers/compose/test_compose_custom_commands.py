@@ -1,7 +1,5 @@
 """kafkalint reads a Compose broker's settings from its properties file or its Dockerfile."""
 
-from __future__ import annotations
-
 import pytest
 
 FILE = "node.id=4\nprocess.roles=broker,controller\nmin.insync.replicas=2\nlog.dirs=/data\n"

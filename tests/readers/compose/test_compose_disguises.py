@@ -1,7 +1,5 @@
 """A broker is detected however its Compose file, image or variables are written."""
 
-from __future__ import annotations
-
 import pytest
 
 SERVICE = "  queue:\n    image: apache/kafka:4.1.0\n"

@@ -1,7 +1,5 @@
 """Containers of Ansible tasks and GitHub workflows are read as Compose services."""
 
-from __future__ import annotations
-
 from directories import Tree
 from invocation import Audit
 

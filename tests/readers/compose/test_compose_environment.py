@@ -1,7 +1,5 @@
 """kafkalint reads a Compose broker's environment from a mapping, a list or env files."""
 
-from __future__ import annotations
-
 import pytest
 
 

@@ -1,7 +1,5 @@
 """kafkalint interpolates `${VAR}` as Compose does, and keeps variables that it cannot resolve."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Compose files that expand exponentially are read within limits, and the limit is reported."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core import limits

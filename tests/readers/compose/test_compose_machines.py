@@ -1,7 +1,5 @@
 """A Compose file's brokers share one host, unless their addresses suggest several hosts."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """kafkalint joins Compose files into one cluster if their Kafka services connect."""
 
-from __future__ import annotations
-
 BROKER = """\
 services:
   broker:

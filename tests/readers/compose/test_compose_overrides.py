@@ -1,7 +1,5 @@
 """kafkalint merges Compose files through overrides, overlays, `include` and `extends`."""
 
-from __future__ import annotations
-
 from textwrap import dedent
 
 import pytest

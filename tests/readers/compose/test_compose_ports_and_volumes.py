@@ -1,7 +1,5 @@
 """kafkalint parses the ports and volumes of Compose services, in short and long syntax."""
 
-from __future__ import annotations
-
 import pytest
 
 

@@ -1,7 +1,5 @@
 """A server behind a profile counts only if it starts together with the others."""
 
-from __future__ import annotations
-
 import pytest
 from yaml import safe_dump
 

@@ -1,7 +1,5 @@
 """kafkalint detects Compose files and templates, and warns about those it cannot parse."""
 
-from __future__ import annotations
-
 from textwrap import dedent
 
 import pytest

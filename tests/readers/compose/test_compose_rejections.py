@@ -1,7 +1,5 @@
 """A project that Docker rejects is evaluated, but meets no requirement, and is incomplete."""
 
-from __future__ import annotations
-
 import compose_loader
 import pytest
 from directories import Tree

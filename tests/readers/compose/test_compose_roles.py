@@ -1,7 +1,5 @@
 """Brokers and ZooKeeper servers are distinguished from similar Compose services."""
 
-from __future__ import annotations
-
 from textwrap import indent
 
 import pytest

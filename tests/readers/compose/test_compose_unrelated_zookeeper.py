@@ -1,7 +1,5 @@
 """ZooKeeper servers that only other software uses are skipped."""
 
-from __future__ import annotations
-
 import pytest
 
 ZOOKEEPER = "  zk: {image: 'zookeeper:3.9'}\n"

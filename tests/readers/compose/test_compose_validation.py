@@ -1,7 +1,5 @@
 """kafkalint reports settings that an image's startup script rejects, unless startup is custom."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint uses a mounted configuration file only if the image reads it from that path."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """kafkalint detects the directories that a broker container's command deletes at every start."""
 
-from __future__ import annotations
-
 import pytest
 
 

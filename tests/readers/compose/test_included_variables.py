@@ -1,7 +1,5 @@
 """An included Compose file gets the variables that `docker compose config` gives it."""
 
-from __future__ import annotations
-
 import pytest
 
 BROKER = """\

@@ -1,7 +1,5 @@
 """A chart of Argo CD Applications is rendered with its defaults, unless it may get other values."""
 
-from __future__ import annotations
-
 import pytest
 from app_of_apps import APPLICATIONS, DEFAULTS, REPOSITORY, TEMPLATE
 from directories import Tree

@@ -3,8 +3,6 @@
 The expected values are those that `helm template` renders for charts 24.0.0 to 32.4.3.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

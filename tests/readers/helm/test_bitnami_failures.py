@@ -1,7 +1,5 @@
 """Older versions of bitnami/kafka accept ports and security contexts that break their pods."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

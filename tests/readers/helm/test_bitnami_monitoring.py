@@ -1,7 +1,5 @@
 """Alert rules in bitnami/kafka's values count as monitoring only if the chart deploys them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """kafkalint derives the pods' number, zones, volumes and settings from bitnami/kafka's values."""
 
-from __future__ import annotations
-
 import pytest
 from checklists import statuses_of
 from invocation import Audit

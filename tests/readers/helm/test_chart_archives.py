@@ -1,7 +1,5 @@
 """kafkalint renders Helm subcharts that are vendored as archives, and never edits an archive."""
 
-from __future__ import annotations
-
 import io
 import tarfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """kafkalint renders local charts with their dependencies, and audits partly rendered charts."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

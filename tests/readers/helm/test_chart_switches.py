@@ -1,7 +1,5 @@
 """No setting of a supported chart causes a crash, in any chart version that kafkalint knows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Helm values and their defaults are interpreted for the installed version of the chart."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit

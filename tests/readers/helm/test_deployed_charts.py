@@ -1,7 +1,5 @@
 """Argo CD and Flux merge Helm values from several sources, and all of them are audited."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A local chart is checked with the values that Flux, Argo CD or a command really gives it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A Helm release is found despite comments, unused keys, unusual spelling or invalid values."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

@@ -1,7 +1,5 @@
 """Helm charts with very many releases are audited up to a limit, which a notice names."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

@@ -1,7 +1,5 @@
 """Malicious Helm templates cannot read files outside their chart or make an audit slow."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

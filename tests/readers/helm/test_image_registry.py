@@ -1,7 +1,5 @@
 """kafkalint reports bitnami/kafka's images as withdrawn only if they come from Docker Hub."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

@@ -1,7 +1,5 @@
 """The values file that a script or Terraform passes to a local chart counts."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from monitored_strimzi import statuses

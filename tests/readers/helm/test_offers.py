@@ -1,7 +1,5 @@
 """If kafkalint cannot check a Helm release, it suggests a command that makes the check work."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 from typing import Any

@@ -1,7 +1,5 @@
 """Charts are found and rendered in the repository layouts and wrappers that organisations use."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Values that may be passed to a local chart withdraw only the answers that they change."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

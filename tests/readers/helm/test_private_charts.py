@@ -1,7 +1,5 @@
 """Values for a chart that is not in the repository are recognised by Kafka's setting names."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit, audit_files
 

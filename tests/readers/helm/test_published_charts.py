@@ -1,7 +1,5 @@
 """kafkalint renders a release of a published chart from the chart's source in the repository."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree
 from invocation import Audit, Cli

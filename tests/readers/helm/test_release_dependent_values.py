@@ -1,7 +1,5 @@
 """kafkalint renders templates as Helm does; values that depend on `.Release` are unknown."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """One Helm release's values and rendered resources do not affect another release."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

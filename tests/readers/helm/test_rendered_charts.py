@@ -1,7 +1,5 @@
 """Local charts get the same findings as their output from `helm template`."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

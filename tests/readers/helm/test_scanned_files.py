@@ -1,7 +1,5 @@
 """kafkalint looks for secrets to redact in files that a chart renders, not in vendored CRDs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Kafka charts that are not evaluated are reported with the reason."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

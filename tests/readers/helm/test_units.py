@@ -1,7 +1,5 @@
 """Each release of a chart is one cluster, wherever its values are."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

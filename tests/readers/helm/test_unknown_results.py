@@ -1,7 +1,5 @@
 """A Helm function that kafkalint does not implement makes only the dependent settings unknown."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """Chart output is unknown if it depends on other Kubernetes APIs or on a missing subchart."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """No values are guessed for a chart that kafkalint can neither render nor look up in its data."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

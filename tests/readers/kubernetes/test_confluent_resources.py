@@ -1,7 +1,5 @@
 """kafkalint reads Confluent for Kubernetes resources; operator-computed values are unknown."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

@@ -1,7 +1,5 @@
 """kafkalint audits the brokers that Koperator's `KafkaCluster` resource defines."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

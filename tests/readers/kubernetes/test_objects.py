@@ -1,7 +1,5 @@
 """Parsing of Kubernetes manifests into objects."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.readers.kubernetes.objects import read

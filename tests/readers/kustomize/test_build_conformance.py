@@ -1,7 +1,5 @@
 """kafkalint builds overlays to the same resources as `kustomize build`, apart from name hashes."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from typing import Any

@@ -1,7 +1,5 @@
 """Flux's `substituteFrom` variables are resolved only from objects known to be deployed."""
 
-from __future__ import annotations
-
 from textwrap import indent
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint applies Argo CD's and Flux's patches and options, or treats the result as unknown."""
 
-from __future__ import annotations
-
 import pytest
 from checklists import checklists_of, statuses_of
 

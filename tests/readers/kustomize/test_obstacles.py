@@ -1,7 +1,5 @@
 """If kafkalint cannot build an overlay, it suggests `kustomize build` only if that would work."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

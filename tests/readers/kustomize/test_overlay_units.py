@@ -1,7 +1,5 @@
 """Each Kustomize overlay is audited as a cluster, with locations in its source files."""
 
-from __future__ import annotations
-
 import subprocess
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """A finding about a field that a patch removes points at that patch."""
 
-from __future__ import annotations
-
 from textwrap import indent
 
 import pytest

@@ -1,7 +1,5 @@
 """Generate the JSON schema of snapshot files from the `Snapshot` class."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

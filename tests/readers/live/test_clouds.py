@@ -1,7 +1,5 @@
 """Live audits of cloud Kafka services do not report what the provider guarantees as a problem."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

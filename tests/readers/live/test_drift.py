@@ -1,7 +1,5 @@
 """Drift between a running cluster and its files is reported once, with its cause and its fix."""
 
-from __future__ import annotations
-
 import html
 import io
 import json

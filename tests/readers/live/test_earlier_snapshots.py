@@ -3,8 +3,6 @@
 Older snapshots lack the fields `Refusal.permission` and `Refusal.inferred`.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

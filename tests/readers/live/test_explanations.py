@@ -1,7 +1,5 @@
 """The report on a running cluster draws only conclusions that the brokers' responses prove."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

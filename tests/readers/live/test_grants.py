@@ -1,7 +1,5 @@
 """The commands that grant an auditor's permissions never give a resource its first ACL."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 from msk_snapshots import HIDDEN, msk

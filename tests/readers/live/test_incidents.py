@@ -1,7 +1,5 @@
 """kafkalint reports a running cluster correctly while nodes are down or replicas are moving."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

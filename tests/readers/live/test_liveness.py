@@ -1,7 +1,5 @@
 """Detecting nodes that are down although the metadata lists them, in KRaft and ZooKeeper mode."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """The work of a live audit grows linearly, not quadratically, with the cluster's size."""
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

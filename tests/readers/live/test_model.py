@@ -1,7 +1,5 @@
 """Converting a cluster snapshot to kafkalint's model: settings, nodes, topics and ACLs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """If a cluster withholds data, kafkalint reports the permission or Kafka version that it needs."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

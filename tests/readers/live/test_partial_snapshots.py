@@ -1,7 +1,5 @@
 """A snapshot that lacks any one field is still audited."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 from typing import Any

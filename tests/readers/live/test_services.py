@@ -1,7 +1,5 @@
 """Live audits of MSK and Confluent Cloud ignore settings and topics that the service manages."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Saving a cluster snapshot as JSON keeps all collected data and includes no secrets."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

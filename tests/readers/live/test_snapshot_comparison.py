@@ -1,7 +1,5 @@
 """Reporting the changes between two snapshots of a running cluster."""
 
-from __future__ import annotations
-
 from dataclasses import astuple
 from typing import Any
 

@@ -1,7 +1,5 @@
 """kafkalint derives a cluster's zones, size and storage from Terraform or CloudFormation VMs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

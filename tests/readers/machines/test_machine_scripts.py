@@ -1,7 +1,5 @@
 """Which Kafka servers a VM's boot script starts, and why some scripts cannot be evaluated."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Origin

@@ -1,7 +1,5 @@
 """kafkalint finds the same cluster on VMs, whatever their IaC format and user data encoding."""
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable

@@ -5,8 +5,6 @@ in that directory, and prints the mutation count, the crashes, the longest time 
 `--only NUMBER` repeats one mutation and keeps its files in the working directory.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import io

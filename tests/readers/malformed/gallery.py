@@ -4,8 +4,6 @@ As a program, it takes the name of a malicious file, parses that file, and print
 the peak memory in megabytes and the error message.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from typing import NamedTuple

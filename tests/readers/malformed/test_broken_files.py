@@ -1,7 +1,5 @@
 """Each file in gallery.py is parsed or rejected with a helpful error, within resource limits."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

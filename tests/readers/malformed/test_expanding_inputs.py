@@ -1,7 +1,5 @@
 """A small repository cannot make a check take much memory or time."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Randomly mutated deployments never crash an audit or a reporter."""
 
-from __future__ import annotations
-
 from itertools import islice
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """kafkalint reports a template variable as unset only if Terraform does not pass it."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

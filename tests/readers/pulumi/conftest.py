@@ -1,7 +1,5 @@
 """A fixture that parses Pulumi programs, previews and exported stacks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 import pytest

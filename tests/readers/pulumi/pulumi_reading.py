@@ -1,7 +1,5 @@
 """A builder of Pulumi YAML programs for tests."""
 
-from __future__ import annotations
-
 
 def program_with_name(expression: str, *sections: str) -> str:
     """Return a program with `sections` and one cluster whose name is `expression`."""

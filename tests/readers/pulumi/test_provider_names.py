@@ -4,8 +4,6 @@ The names are those of pulumi-aiven 6.62, pulumi-confluentcloud 2.87, pulumi-kaf
 pulumi-aws 7.51.
 """
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint reads resources from Pulumi previews and exported stacks, and hides their secrets."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Any

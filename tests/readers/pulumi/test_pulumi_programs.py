@@ -1,7 +1,5 @@
 """kafkalint evaluates the variables, interpolations and resources of Pulumi YAML programs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

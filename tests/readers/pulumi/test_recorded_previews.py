@@ -4,8 +4,6 @@ The recordings used a fake AWS plugin. Steps that were not recorded are derived 
 ones, following Pulumi's source.
 """
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 from pathlib import Path

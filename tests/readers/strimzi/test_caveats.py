@@ -1,7 +1,5 @@
 """kafkalint evaluates each Strimzi field, lists it as irrelevant, or reports an unknown result."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

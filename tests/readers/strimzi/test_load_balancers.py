@@ -1,7 +1,5 @@
 """kafkalint treats a Strimzi listener as private only if all its load balancers are internal."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

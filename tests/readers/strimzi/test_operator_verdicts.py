@@ -4,8 +4,6 @@ The cases come from the source of Strimzi 1.2.0, grouped by the class that check
 only causes a warning is named after the warning's reason.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What Strimzi has changed since 1.0 applies only to the releases that have the change."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

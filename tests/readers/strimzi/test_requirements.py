@@ -1,7 +1,5 @@
 """How the fields of Strimzi resources decide the statuses of the checklist requirements."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """How Strimzi resources are combined into a cluster, and which values stay unknown."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit
 

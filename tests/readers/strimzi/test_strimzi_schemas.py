@@ -1,7 +1,5 @@
 """Strimzi resources are validated against the CRDs of the operator that is installed for them."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import Audit, audit_files
 

@@ -1,7 +1,5 @@
 """Fixtures that evaluate Terraform modules and expressions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Evaluate Terraform files, and look up the resulting resources."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any

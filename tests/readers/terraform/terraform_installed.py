@@ -1,7 +1,5 @@
 """Run the installed `terraform`, if there is one, to compare kafkalint's results with it."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """A Terraform directory can be a root module although another module calls it."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, commit
 from invocation import Audit, Cli

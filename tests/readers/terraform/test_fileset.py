@@ -1,7 +1,5 @@
 """Terraform's `fileset` matches the same files as in OpenTofu, or its result is unknown."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 

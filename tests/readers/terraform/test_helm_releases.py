@@ -1,7 +1,5 @@
 """The values of a Terraform `helm_release` are audited like a values file, with locations."""
 
-from __future__ import annotations
-
 import pytest
 from checklists import statuses_of
 from invocation import Audit

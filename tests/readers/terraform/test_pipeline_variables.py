@@ -1,7 +1,5 @@
 """A variable that a script or a CI job replaces has the value that it passes, or is unknown."""
 
-from __future__ import annotations
-
 import pytest
 from deployed_examples import APPLY, STACK
 from directories import Tree, commit

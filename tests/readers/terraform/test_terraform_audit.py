@@ -1,7 +1,5 @@
 """Whole audits of Terraform directories: their clusters, findings and notices."""
 
-from __future__ import annotations
-
 import pytest
 from directories import git
 from invocation import Audit

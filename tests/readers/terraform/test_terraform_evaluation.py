@@ -1,7 +1,5 @@
 """kafkalint tracks unknown values, secrets and source locations through Terraform expressions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@
 of them, with the results of Terraform 1.11.4. An installed `terraform` verifies them again.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

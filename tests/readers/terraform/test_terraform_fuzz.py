@@ -1,7 +1,5 @@
 """Random and hostile Terraform modules are evaluated quickly, to resources or to a notice."""
 
-from __future__ import annotations
-
 import tempfile
 import time
 from collections.abc import Iterator

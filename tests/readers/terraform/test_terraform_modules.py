@@ -1,7 +1,5 @@
 """Evaluation of Terraform root modules, module calls, variables and resources."""
 
-from __future__ import annotations
-
 import random
 import re
 from contextlib import chdir

@@ -1,7 +1,5 @@
 """Well-known registry modules, such as the MSK modules, are evaluated to their resources."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 from terraform_directories import Read

@@ -1,7 +1,5 @@
 """Type conversions of variables, and module outputs, have the same values as in Terraform."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

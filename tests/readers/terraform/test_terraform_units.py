@@ -1,7 +1,5 @@
 """kafkalint audits each deployment of a module, such as a tfvars file, with its own inputs."""
 
-from __future__ import annotations
-
 import pytest
 from directories import Tree, git
 from invocation import Audit, audit_files

@@ -3,8 +3,6 @@
 A module variable's default is used only if all inputs in the terragrunt.hcl are known.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """A Terraform workspace can be named. The one for production is suggested, but never assumed."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path

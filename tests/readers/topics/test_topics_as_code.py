@@ -1,7 +1,5 @@
 """kafkalint audits the topics that topicctl, Jikkou and NAIS files define."""
 
-from __future__ import annotations
-
 import pytest
 from invocation import audit_files
 

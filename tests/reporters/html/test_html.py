@@ -1,7 +1,5 @@
 """The HTML report is well-formed, self-contained and escaped, and shows clusters and findings."""
 
-from __future__ import annotations
-
 import re
 from html.parser import HTMLParser
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The layout of the HTML report for `examples/`, as Chromium computes it."""
 
-from __future__ import annotations
-
 import html
 import json
 import os

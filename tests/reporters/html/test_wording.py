@@ -1,7 +1,5 @@
 """The HTML report refers to no option of kafkalint."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

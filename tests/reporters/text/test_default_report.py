@@ -1,7 +1,5 @@
 """The default text report shows each finding with its fix, a readiness checklist and a verdict."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The `--full` text report quotes each finding's setting, hides secrets and fits the terminal."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The text report fits the terminal, and Markdown, JUnit and SARIF have the readiness checklist."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

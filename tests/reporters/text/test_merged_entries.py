@@ -1,7 +1,5 @@
 """The text report merges findings with one cause into one entry, whose fix resolves them all."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

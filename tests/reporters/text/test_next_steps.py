@@ -1,7 +1,5 @@
 """The default report names what its reader has to change or decide next."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A cluster's heading in the text report shows the number of brokers if it is known."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.phrases import verbatim

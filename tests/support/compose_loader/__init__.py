@@ -3,8 +3,6 @@
 `main.go` is built once, with modules from the Go proxy, and kept in the user's cache.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

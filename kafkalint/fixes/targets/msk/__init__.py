@@ -1,7 +1,5 @@
 """The steps for Amazon MSK in Terraform."""
 
-from __future__ import annotations
-
 from kafkalint.fixes.editing.draft import TargetStep
 from kafkalint.fixes.targets.msk import access, alarms, configuration
 from kafkalint.model import Cluster

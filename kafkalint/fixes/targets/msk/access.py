@@ -1,7 +1,5 @@
 """Encryption, authentication and the security group's ports of an MSK cluster."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """CloudWatch alarms for the required signals and the disks of an MSK cluster."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The `aws_msk_configuration` of a cluster, and the settings in it."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Mapping

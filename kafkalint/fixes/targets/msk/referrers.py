@@ -1,7 +1,5 @@
 """The Terraform blocks that receive the addresses of an MSK cluster's brokers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalint.fixes.editing import hcl_edits

@@ -6,8 +6,6 @@ variables appended; else the variables alone; else, where there is neither, the 
 or the one that is mounted over it.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import variable_names

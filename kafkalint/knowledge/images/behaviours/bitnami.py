@@ -12,8 +12,6 @@ kafka/setup.sh, kafka_initialize) edit Kafka's sample file and keep the settings
 overrides. They reject plaintext listeners unless ALLOW_PLAINTEXT_LISTENER allows them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from kafkalint.core.phrases import phrase

@@ -4,8 +4,6 @@ Source: bitnami/containers, bitnami/zookeeper/3.5 to 3.9: scripts/libzookeeper.s
 (zookeeper_generate_conf), zookeeper-env.sh.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value

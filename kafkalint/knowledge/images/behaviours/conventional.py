@@ -4,8 +4,6 @@ Most images read KAFKA_* by the conventions of apache/kafka, or KAFKA_CFG_* by b
 such an image writes by itself is not known, so everything that is not written stays unknown.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.unknown_reasons import unrendered
 from kafkalint.core.values import Value

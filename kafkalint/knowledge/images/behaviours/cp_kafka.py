@@ -5,8 +5,6 @@ and ce-kafka: include/etc/confluent/docker/{configure,ensure,launch,*.properties
 They write a file with nothing but the variables in it, so Kafka's own defaults hold else.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge import versions

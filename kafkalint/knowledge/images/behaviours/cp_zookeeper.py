@@ -4,8 +4,6 @@ Source: confluentinc/kafka-images 5.4.x to 7.9.x, zookeeper/include/etc/confluen
 configure, zookeeper.properties.template.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images import jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration

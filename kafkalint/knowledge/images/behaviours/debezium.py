@@ -5,8 +5,6 @@ edited in place; the ids, the ZooKeeper address and the data directory come from
 image's own and win over their KAFKA_ counterparts. From Kafka 4.0 on it is KRaft alone.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.values import Provenance, Value

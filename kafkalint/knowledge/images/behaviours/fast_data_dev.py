@@ -4,8 +4,6 @@ Source: lensesio/fast-data-dev, setup-and-run.sh and config_kafka.sh; before 1.0
 tags like cp3.3.0, the box edited Confluent's file and read none of these variables.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value

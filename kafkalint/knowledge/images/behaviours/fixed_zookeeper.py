@@ -4,8 +4,6 @@ Source: wurstmeister/zookeeper-docker, Dockerfile and start-zk.sh; debezium/cont
 zookeeper/<version>: zoo.cfg and docker-entrypoint.sh.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.syntax.scalar import whole_number

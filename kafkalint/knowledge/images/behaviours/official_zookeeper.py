@@ -3,8 +3,6 @@
 Source: 31z4/zookeeper-docker, docker-entrypoint.sh and Dockerfile of 3.4.14 and 3.5 to 3.9.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.values import Value
 from kafkalint.knowledge import versions

@@ -3,8 +3,6 @@
 Sources: spotify/docker-kafka, kafka/scripts/start-kafka.sh; ches/docker-kafka, start.sh.
 """
 
-from __future__ import annotations
-
 from kafkalint.knowledge.images import distribution
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 

@@ -4,8 +4,6 @@ Source: strimzi/strimzi-kafka-operator, docker-images/kafka-based/kafka/Dockerfi
 distribution in /opt/kafka without a start of its own; a command names the configuration.
 """
 
-from __future__ import annotations
-
 from kafkalint.knowledge.images import distribution, jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 

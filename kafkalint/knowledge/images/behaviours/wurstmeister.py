@@ -4,8 +4,6 @@ Source: wurstmeister/kafka-docker, start-kafka.sh as it is since April 2018. The
 have earlier scripts. Those with Scala's version, such as 2.11-0.11.0.3, all have the current one.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value

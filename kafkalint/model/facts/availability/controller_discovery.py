@@ -5,8 +5,6 @@ its own settings, even if the metadata log lists more voters. If none of them an
 fenced (observed on Kafka 4.4).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from kafkalint.core.hosts import is_address, is_loopback, is_same_host

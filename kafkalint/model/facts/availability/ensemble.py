@@ -1,7 +1,5 @@
 """The ZooKeeper servers of a running cluster: where they run, and which of them answer."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from typing import NamedTuple

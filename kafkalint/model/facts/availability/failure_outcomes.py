@@ -4,8 +4,6 @@ Writes are acks=all writes, with all replicas in sync before the failure. Below 
 min.insync.replicas above the replication factor blocks every write (KAFKA-15583).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ acks=all writes while min.insync.replicas of them are. With unclean leader elect
 take over. Partitions that are already offline or below min.insync.replicas count as such.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple

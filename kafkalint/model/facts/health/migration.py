@@ -4,8 +4,6 @@ Once the metadata is copied, the KRaft controllers elect the leaders. Brokers in
 forward requests to them, but do not offer DescribeQuorum, so the state of the voters is unknown.
 """
 
-from __future__ import annotations
-
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.model import Cluster, Node, addresses
 from kafkalint.model.facts import once

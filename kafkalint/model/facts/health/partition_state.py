@@ -4,8 +4,6 @@ Partitions that changed between two checks are left out, since a restart causes 
 Replicas that a reassignment is still copying count neither as missing nor as present.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import field
 

@@ -1,7 +1,5 @@
 """The current state of a running cluster: quorum, features, brokers and consumer groups."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The addresses that clients are given, and the brokers and listeners that these lead to."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from re import Match

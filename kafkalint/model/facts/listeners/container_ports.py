@@ -1,7 +1,5 @@
 """The ports of containers: what listens on them, and how they are published and advertised."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterable, Iterator
 from functools import lru_cache

@@ -8,8 +8,6 @@ Kafka: AbstractKafkaConfig.effectiveListenerSecurityProtocolMap: without a map, 
 after a protocol use it, and controller listeners use PLAINTEXT if no name is a secure protocol.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache

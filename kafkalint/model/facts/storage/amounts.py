@@ -1,7 +1,5 @@
 """Human-readable durations and sizes."""
 
-from __future__ import annotations
-
 _TIMES = (("day", 86_400_000), ("hour", 3_600_000), ("minute", 60_000), ("second", 1000))
 
 

@@ -1,7 +1,5 @@
 """Data directories of nodes, and whether their data survives a new container or a reboot."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 from functools import lru_cache

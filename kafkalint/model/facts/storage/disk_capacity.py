@@ -1,7 +1,5 @@
 """Disk capacity of a broker compared with the maximum size of its topics."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from operator import mul
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Retention of topics."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from kafkalint.core.regex import regex

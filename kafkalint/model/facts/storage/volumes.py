@@ -1,7 +1,5 @@
 """The volumes that hold a cluster's data: their identity, sharing and suggested replacements."""
 
-from __future__ import annotations
-
 import posixpath
 from typing import Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Whether the metric and the labels of an alert select a cluster."""
 
-from __future__ import annotations
-
 from fnmatch import fnmatchcase
 
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """Assignment of exporters and agent checks to the clusters to which they connect."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial

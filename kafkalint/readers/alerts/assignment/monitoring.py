@@ -1,7 +1,5 @@
 """Assignment of alerts, scrape targets and Prometheus servers to the clusters that they watch."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence, Set
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """The clusters for which an observer is deployed, as far as its location shows that."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 

@@ -14,8 +14,6 @@ Reading them (docs/reference/outputs.md) takes three steps:
 never quoted or edited, and it has no transition.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Mapping

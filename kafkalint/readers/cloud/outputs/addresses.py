@@ -3,8 +3,6 @@
 They prove nothing by themselves, but they can rule out a name, and identify a self-managed cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The lists and maps of brokers and topics that a `for` expression gives."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.core.phrases import NO_REASON

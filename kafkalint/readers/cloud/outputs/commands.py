@@ -1,7 +1,5 @@
 """The `kafkalint live` command for a cluster of outputs, without any sensitive text."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 

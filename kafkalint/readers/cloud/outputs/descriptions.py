@@ -1,7 +1,5 @@
 """What files of outputs say about each cluster, before it becomes a model."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The values of a file of outputs, at every depth."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from kafkalint.core.values import HIDDEN, Origin, Value

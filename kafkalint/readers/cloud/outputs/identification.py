@@ -1,7 +1,5 @@
 """The clusters that values identify, whatever their outputs are called."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto

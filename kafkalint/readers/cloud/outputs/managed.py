@@ -1,7 +1,5 @@
 """The model of an MSK or Confluent Cloud cluster that outputs identify."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 

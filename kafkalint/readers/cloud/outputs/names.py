@@ -1,7 +1,5 @@
 """The outputs whose names are in the table, with their parsed values."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Values, arguments and properties outrank names, so each step compares the names 
 cluster that was built without them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The broker settings in an output, and their form without sensitive text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Literal

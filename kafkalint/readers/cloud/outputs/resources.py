@@ -5,8 +5,6 @@ argument that can be exported by itself, and the texts that each argument accept
 become unknown here, so that no message can quote them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """The model of a self-managed cluster that only the names of outputs describe."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from kafkalint.core.phrases import phrase

@@ -1,7 +1,5 @@
 """Clusters from files of outputs, and the notices about the names that do not count."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """The settings and listeners that names add to a cluster, and what they mean for requirements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 

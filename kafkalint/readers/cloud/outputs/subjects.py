@@ -8,8 +8,6 @@ has such a name. Any other is ignored if a name or an ARN beside or above it sho
 that may have it. `owners` in `cloud/output-names.json` lists the words and names of each owner.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache

@@ -1,7 +1,5 @@
 """The names of outputs that kafkalint understands, from the table `cloud/output-names.json`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from enum import StrEnum

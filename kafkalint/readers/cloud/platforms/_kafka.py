@@ -1,7 +1,5 @@
 """What the platforms share: topics, ACLs, listeners and the identity of their resources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Records which cluster each topic and ACL of a stack selects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

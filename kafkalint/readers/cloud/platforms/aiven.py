@@ -1,7 +1,5 @@
 """Aiven for Apache Kafka: TLS always, and a plan that decides how many brokers there are."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Clusters of Confluent Cloud, from resources of its Terraform provider."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any

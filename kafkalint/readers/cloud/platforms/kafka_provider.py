@@ -1,7 +1,5 @@
 """Mongey's Terraform provider for Kafka: topics, ACLs and users of an existing cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any

@@ -14,8 +14,6 @@ order of the work. Each module uses only those listed before it:
 - `recording`: adds an evaluated release to the output.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The search for charts that may install Kafka, and the selection of their releases."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterator

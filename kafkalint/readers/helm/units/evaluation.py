@@ -1,7 +1,5 @@
 """The evaluation of one release of a local chart."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The result of evaluating Helm releases, and how it completes their clusters."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """The recording of an evaluated release in the output."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 

@@ -1,7 +1,5 @@
 """The search for the releases that helmfiles, Argo CD, Flux and overlays declare."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Notices for the brokers that values enable in an unknown remote chart."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """The detection of releases that may be deployed with other values than the evaluated ones."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 from dataclasses import replace

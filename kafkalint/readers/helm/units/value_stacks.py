@@ -1,7 +1,5 @@
 """The stacks of values files with which a local chart may be installed."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from dataclasses import replace

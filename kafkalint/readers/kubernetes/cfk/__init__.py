@@ -1,7 +1,5 @@
 """Confluent for Kubernetes: clusters as resources of platform.confluent.io."""
 
-from __future__ import annotations
-
 from kafkalint.readers.interface import Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS
 from kafkalint.syntax.manifest_files import is_named_manifest

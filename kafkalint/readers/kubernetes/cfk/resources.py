@@ -5,8 +5,6 @@ among them), so a setting that is not explicit is unknown. Listeners, authentica
 authorization and storage follow its documentation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

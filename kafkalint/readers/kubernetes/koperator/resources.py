@@ -3,8 +3,6 @@
 Source: api/v1beta1/kafkacluster_types.go and pkg/resources/kafka of adobe/koperator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Kubernetes manifests that run a Kafka or ZooKeeper image themselves, without an operator."""
 
-from __future__ import annotations
-
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import SourceFile, Traits, reader
 from kafkalint.readers.kubernetes import MANIFEST_READERS

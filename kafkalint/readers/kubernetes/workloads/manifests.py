@@ -1,7 +1,5 @@
 """Clusters built from plain manifests, with one deployment per directory."""
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Conversion of pod containers, with their probes and lifecycle, to the shared container model."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -7,8 +7,6 @@ In commands, only assignments and common ways to extract the ordinal are evaluat
 is left unchanged, and values that depend on it are unknown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """DNS names, Services and published ports of pods."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import product
 

@@ -4,8 +4,6 @@ From version 24, bitnami/kafka (templates/_init_containers.tpl) copies server.pr
 from a ConfigMap and fills in only node IDs, addresses and passwords.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The resources of a deployment, and the pods that its workloads start."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 from collections.abc import Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 Origins have a logical location instead of a file, such as "broker 1 · log.retention.ms".
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from msgspec import structs

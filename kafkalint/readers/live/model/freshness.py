@@ -4,8 +4,6 @@ A broker answers from its own copy, however old that is. One that is cut off fro
 still lists itself as a leader and in sync, long after they have fenced it.
 """
 
-from __future__ import annotations
-
 from kafkalint.model.facts.health.running_cluster import (
     BEHIND_RECORDS,
     FETCH_TIMEOUT_SECONDS,

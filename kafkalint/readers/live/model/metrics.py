@@ -6,8 +6,6 @@ controller" needs a zero from every broker in two consecutive minutes, and is un
 whose controllers are not brokers.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from dataclasses import replace

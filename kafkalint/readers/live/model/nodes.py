@@ -1,7 +1,5 @@
 """Conversion of running brokers, offline brokers and controllers to nodes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ Kafka: ConfigHelper.describeConfigs. Passwords and keys that no ConfigDef has (s
 the options of plug-ins) come without their value, set or not by their source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from kafkalint.core.phrases import Argument, Reason, phrase

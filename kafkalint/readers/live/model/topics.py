@@ -1,7 +1,5 @@
 """Conversion of topics, consumer groups and ACLs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Reader for broker and controller property files."""
 
-from __future__ import annotations
-
 from kafkalint.core.notices import NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.interpreters.property_files.broker_keys import looks_like_broker, may_be_broker

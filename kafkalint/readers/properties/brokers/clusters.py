@@ -1,7 +1,5 @@
 """Clusters from the broker and controller files that no deployment uses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Property files that are a configuration of Amazon MSK, and not of a broker."""
 
-from __future__ import annotations
-
 from fnmatch import fnmatchcase
 from functools import cache
 from itertools import chain

@@ -1,7 +1,5 @@
 """Reader for the property files of Connect, Schema Registry, the REST Proxy and ksqlDB."""
 
-from __future__ import annotations
-
 import re
 from posixpath import basename
 

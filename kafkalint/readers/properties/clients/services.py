@@ -1,7 +1,5 @@
 """Property files of the programs beside a broker: Connect, the Schema Registry, the REST Proxy."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from posixpath import basename, join, normpath
 

@@ -1,7 +1,5 @@
 """Reader for zoo.cfg and zookeeper.properties."""
 
-from __future__ import annotations
-
 from kafkalint.interpreters.property_files.zookeeper_keys import may_be_zookeeper
 from kafkalint.readers.interface import reader
 

@@ -1,7 +1,5 @@
 """Ensembles from the ZooKeeper files that no deployment uses."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ Expressions that Terraform rejects raise EvaluationError; unknown inputs give un
 values.
 """
 
-from __future__ import annotations
-
 import math
 import operator
 from collections.abc import Callable, Iterable, Iterator

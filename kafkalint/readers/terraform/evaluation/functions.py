@@ -6,8 +6,6 @@ In strings, unknown values become placeholders, so that the surrounding lines st
 Multi-line results keep the origins of their lines where possible.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import posixpath

@@ -1,7 +1,5 @@
 """Name resolution for expression evaluation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ Data is a str, int, float, bool, None (null), tuple or `Set` of Values, dict of 
 `Reference` to an attribute that is known only after apply.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, Literal, NamedTuple
 from unicodedata import normalize

@@ -1,7 +1,5 @@
 """Reader for the JSON plans and states of Terraform and OpenTofu."""
 
-from __future__ import annotations
-
 from kafkalint.core import render_commands
 from kafkalint.core.notices import NoticeKind
 from kafkalint.core.phrases import NO_REASON, Reason, joined, phrase

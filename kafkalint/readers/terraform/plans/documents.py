@@ -8,8 +8,6 @@ A plan lists the references of each expression but neither its operations nor it
 resource behind a value that the plan shows to exist. They never give the length of a list.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Container, Iterable, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Conversion of Terraform plans and states to clusters, located in their source where possible."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Building blocks for Kubernetes manifests that run Kafka."""
 
-from __future__ import annotations
-
 from textwrap import dedent, indent
 
 VARIABLES = """\

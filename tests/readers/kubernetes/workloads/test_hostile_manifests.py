@@ -1,7 +1,5 @@
 """Malicious manifests cannot slow an audit down, hide a broker or expose a Secret."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

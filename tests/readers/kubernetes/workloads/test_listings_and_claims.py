@@ -1,7 +1,5 @@
 """Owned pods in a saved listing count once, and a claim is shared only where its volume is."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """One cluster gets the same findings as manifests, Compose, properties, Strimzi or Helm values."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from textwrap import indent
 

@@ -1,7 +1,5 @@
 """kafkalint reads a pod's Kafka settings from its variables, scripts and ConfigMaps."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """kafkalint reads Kafka pods' volumes, Services and ports, and groups the pods into clusters."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

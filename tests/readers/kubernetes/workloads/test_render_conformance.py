@@ -1,7 +1,5 @@
 """Findings for overlays and templates match those for the output of Kustomize and Helm."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from collections.abc import Mapping

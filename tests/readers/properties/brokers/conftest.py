@@ -1,7 +1,5 @@
 """A fixture that writes broker properties files and runs their reader."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 import pytest

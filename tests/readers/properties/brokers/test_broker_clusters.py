@@ -1,7 +1,5 @@
 """Which properties files are nodes of one cluster, and which are alternative configurations."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.interpreters.server_files import brokers as server_files

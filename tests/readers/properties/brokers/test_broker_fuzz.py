@@ -1,7 +1,5 @@
 """Random text never crashes the properties readers, and they use only files they recognise."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """A broker's properties file is detected by its keys, whatever its file name."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.interpreters.property_files import broker_keys

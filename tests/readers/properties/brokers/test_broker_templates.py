@@ -1,7 +1,5 @@
 """Templates of properties files: literal settings are known, and unresolved ones are unknown."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.core.values import Provenance

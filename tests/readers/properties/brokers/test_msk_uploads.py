@@ -1,7 +1,5 @@
 """Settings that are uploaded to Amazon MSK configure no self-managed broker."""
 
-from __future__ import annotations
-
 import pytest
 
 PATH = "config/msk/orders.properties"

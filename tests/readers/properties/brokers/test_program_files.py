@@ -1,7 +1,5 @@
 """Kafka Connect and Schema Registry are detected from properties files next to a broker's."""
 
-from __future__ import annotations
-
 BROKER = "broker.id=1\nlog.dirs=/a\n"
 WORKER = "bootstrap.servers=localhost:9092\nconfig.storage.topic=connect-configs\n"
 

@@ -1,7 +1,5 @@
 """A single server.properties is read as a one-node cluster with its literal settings."""
 
-from __future__ import annotations
-
 from kafkalint.core.values import Provenance
 
 

@@ -1,7 +1,5 @@
 """kafkalint reads ZooKeeper servers, their ids and their ensembles from files such as zoo.cfg."""
 
-from __future__ import annotations
-
 import pytest
 
 from kafkalint.interpreters.property_files.zookeeper_keys import ZOOKEEPER_ONLY_KEYS

@@ -1,7 +1,5 @@
 """A fixture that parses Terraform plans and states."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Builders of minimal Terraform plans and states in JSON."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from kafkalint.core.notices import Notice

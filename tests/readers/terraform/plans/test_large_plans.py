@@ -1,7 +1,5 @@
 """kafkalint audits large Terraform plans, and warns about oversized files and binary plans."""
 
-from __future__ import annotations
-
 import json
 from io import BytesIO, TextIOWrapper
 from pathlib import Path

@@ -1,7 +1,5 @@
 """kafkalint reads values, references and source locations from Terraform plans in JSON."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """kafkalint reads Terraform state files, and reports malformed or unsupported plans and states."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Any

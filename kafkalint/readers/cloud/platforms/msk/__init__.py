@@ -1,7 +1,5 @@
 """Amazon MSK: provisioned clusters (Standard and Express brokers) and serverless ones."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The assignment of topics, secrets, policies and connectors to the MSK clusters of a stack."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import NamedTuple
 

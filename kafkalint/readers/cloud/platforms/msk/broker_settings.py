@@ -4,8 +4,6 @@ Names and ports: Amazon MSK developer guide, "Port information", "Set custom adv
 listeners". TLS with client certificates and TLS without share a port.
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The placeholder cluster for resources that belong to no MSK cluster of their stack."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from kafkalint.core.phrases import phrase

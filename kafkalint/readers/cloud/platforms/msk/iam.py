@@ -1,7 +1,5 @@
 """The grants on MSK clusters in IAM policies and cluster policies."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Network of an MSK cluster: subnets, zones, security groups and bootstrap addresses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The SCRAM secrets of an MSK cluster in AWS Secrets Manager, and the users in them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import permutations
 from typing import NamedTuple

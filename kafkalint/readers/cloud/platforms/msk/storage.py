@@ -1,7 +1,5 @@
 """The volumes of MSK brokers, and their scaling by Application Auto Scaling."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from kafkalint.core.phrases import phrase
