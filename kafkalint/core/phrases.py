@@ -10,7 +10,7 @@ from kafkalint.core.generated_names import korean_name
 from kafkalint.core.missing_inputs import MissingInput
 from kafkalint.core.package_data import read_data
 
-type Argument = "Reason | str | float"
+type Argument = Reason | str | float
 """The value of a placeholder: a name, a number or another reason."""
 
 # These two keys have no entry in phrases.yaml.

@@ -1,7 +1,7 @@
 """Regular expressions that are compiled on first use, which shortens the start-up."""
 
 import re
-from typing import Any, AnyStr, cast
+from typing import Any, cast
 
 _METHODS = ("search", "match", "fullmatch", "split", "findall", "finditer", "sub", "subn")
 

@@ -6,7 +6,6 @@ A search for words must not miss what they spell: `"\x6bafka"` is kafka to every
 import re
 from base64 import b64decode
 from collections.abc import Iterable
-from typing import AnyStr
 
 from kafkalint.core.regex import regex
 from kafkalint.core.word_patterns import lower_case

@@ -3,13 +3,11 @@
 Values of type `any` are checked at run time.
 """
 
-import sys
-from annotationlib import Format, get_annotations
+from annotationlib import ForwardRef
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
-from types import UnionType
-from typing import Any, Literal, Union, get_args, get_origin
+from typing import Any, Literal, TypeAliasType, Union, get_args, get_origin
 
 from kafkalint.core import bounded_patterns
 from kafkalint.core.phrases import Reason
@@ -20,7 +18,7 @@ from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
 from kafkalint.engine.expression.operations import OPERATORS
 from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 from kafkalint.knowledge.definitions import settings
-from kafkalint.model import Cluster, Entity, facts
+from kafkalint.model import Cluster, facts
 
 TypeKind = Literal["int", "double", "string", "bool", "null", "list", "map", "entity", "any"]
 
@@ -76,26 +74,13 @@ def entity_type(kind: type) -> Type:
 @cache
 def field_types(kind: type) -> dict[str, Type]:
     """Return the types of the attributes, properties and facts of a class."""
-    types = {
-        name: annotation_type(annotation, _home(kind, name))
-        for name, annotation in field_access.attributes(kind).items()
-    }
+    annotations = dict(field_access.attributes(kind))
+    # The fields of named tuples are checked at run time. A static check could reject stored rules.
+    annotations |= dict.fromkeys(getattr(kind, "_fields", ()) & annotations.keys(), Any)
     for base in reversed(kind.__mro__):
         for name, function in facts.FACTS.get(base.__name__, {}).items():
-            home = getattr(function, "__wrapped__", function).__globals__
-            types[name] = annotation_type(field_access.return_annotation(function), home)
-    return types
-
-
-def _home(kind: type, name: str) -> dict[str, Any]:
-    """Return the globals of the module that annotates an attribute."""
-    owners = (*kind.__mro__, *field_access.groups(kind).values())
-    owner = next(
-        owner
-        for owner in owners
-        if name in get_annotations(owner, format=Format.STRING) or name in vars(owner)
-    )
-    return vars(sys.modules[owner.__module__])
+            annotations[name] = field_access.return_annotation(function)
+    return {name: annotation_type(annotation) for name, annotation in annotations.items()}
 
 
 def subject_type(kind: str) -> Type | None:
@@ -103,38 +88,25 @@ def subject_type(kind: str) -> Type | None:
     function = facts.SUBJECTS.get(kind)
     if function is None:
         return None
-    listed = annotation_type(field_access.return_annotation(function), function.__globals__)
-    return listed.item
+    return annotation_type(field_access.return_annotation(function)).item
 
 
-def annotation_type(annotation: Any, home: dict[str, Any]) -> Type:
-    """Convert a Python annotation to a type, resolving names in the globals `home`.
+def annotation_type(annotation: Any) -> Type:
+    """Convert a Python annotation to a type.
 
     Raises:
-        NameError: It has a name that is neither in `home` nor the name of an entity.
+        NameError: It has a name, other than `Cluster`, that its module does not import.
     """
-    return _read(eval(annotation, {}, _Names(home)) if isinstance(annotation, str) else annotation)
-
-
-class _Names(dict[str, Any]):
-    """A module's globals, extended by the entities that it names without importing them."""
-
-    def __missing__(self, name: str) -> Any:
-        waiting: list[type] = [Entity]
-        while waiting:
-            kind = waiting.pop()
-            if kind.__name__ == name:
-                return kind
-            waiting += kind.__subclasses__()
-        raise KeyError(name)  # `eval` then tries the builtins, and raises NameError.
-
-
-def _read(annotation: Any) -> Type:
+    if isinstance(annotation, ForwardRef):
+        # The parts of a cluster cannot import it.
+        return annotation_type(annotation.evaluate(locals={"Cluster": Cluster}))
+    if isinstance(annotation, TypeAliasType):
+        return annotation_type(annotation.__value__)
     origin = get_origin(annotation) or annotation
     if origin is Literal:
         return Type("string", members=get_args(annotation))
-    arguments = [_read(argument) for argument in get_args(annotation) if argument is not ...]
-    if origin in (Union, UnionType):
+    arguments = [annotation_type(item) for item in get_args(annotation) if item is not ...]
+    if origin is Union:
         choices = {choice for choice in arguments if choice is not NULL}
         return choices.pop() if len(choices) == 1 else ANY
     if origin in _PLAIN or origin is Any or not isinstance(origin, type):

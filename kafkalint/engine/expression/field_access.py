@@ -49,7 +49,7 @@ def attributes(kind: type) -> dict[str, Any]:
     """Return the public attributes and properties of a class, with their annotations."""
     fields: dict[str, Any] = {}
     for base in reversed(kind.__mro__):
-        fields.update(get_annotations(base, format=Format.STRING))
+        fields.update(get_annotations(base, format=Format.FORWARDREF))
         for name, member in base.__dict__.items():
             if isinstance(member, property) and member.fget is not None:
                 fields[name] = return_annotation(member.fget)
@@ -61,7 +61,7 @@ def attributes(kind: type) -> dict[str, Any]:
 
 def return_annotation(function: Callable[..., Any]) -> Any:
     """Return the annotation of a function's result, or None if it has none."""
-    return get_annotations(function, format=Format.STRING).get("return")
+    return get_annotations(function, format=Format.FORWARDREF).get("return")
 
 
 def setting(entity: Any, key: str) -> Any:

@@ -10,10 +10,22 @@ in `for:`. This package has the shared ones; the others are beside their checks.
 from annotationlib import Format, get_annotations
 from collections.abc import Callable, Iterable
 from functools import wraps
+from types import GenericAlias
 from typing import Any
 
 from kafkalint.core.values import Undecided
-from kafkalint.model import Cluster, Entity
+from kafkalint.model import (
+    Acl,
+    Alert,
+    Cluster,
+    ConsumerGroup,
+    DeclaredResource,
+    Entity,
+    Node,
+    OpenPort,
+    RelatedService,
+)
+from kafkalint.model.managed import Connector, Credential, Grant, Ingress
 
 _MISSING = object()
 
@@ -24,23 +36,23 @@ SUBJECTS: dict[str, Callable[[Cluster], Iterable[Entity]]] = {}
 """Subject kind ("listener") to the function that lists them."""
 
 _FIELD_SUBJECTS = {
-    "acl": ("Acl", "acls", "ACLs in the files, or of the running cluster."),
+    "acl": (Acl, "acls", "ACLs in the files, or of the running cluster."),
     "alert": (
-        "Alert",
+        Alert,
         "monitoring.alerts",
         "Every alarm and alerting rule that watches the cluster.",
     ),
-    "connector": ("Connector", "managed.connectors", "MSK Connect connectors of the cluster."),
-    "credential": ("Credential", "managed.credentials", "Credentials for a managed cluster."),
-    "grant": ("Grant", "managed.grants", "IAM statements and role bindings of a managed cluster."),
-    "group": ("ConsumerGroup", "consumer_groups", "Every consumer group of a running cluster."),
-    "ingress": ("Ingress", "ingress", "Inbound security group rules of its machines in a cloud."),
-    "node": ("Node", "nodes", "Every broker, controller and server of ZooKeeper."),
-    "open-port": ("OpenPort", "running.ports", "Tested administrative ports of a running cluster."),
-    "related-service": ("RelatedService", "related_services", "Services next to the Kafka nodes."),
-    "resource": ("DeclaredResource", "resources", "Kubernetes resources and Helm releases."),
+    "connector": (Connector, "managed.connectors", "MSK Connect connectors of the cluster."),
+    "credential": (Credential, "managed.credentials", "Credentials for a managed cluster."),
+    "grant": (Grant, "managed.grants", "IAM statements and role bindings of a managed cluster."),
+    "group": (ConsumerGroup, "consumer_groups", "Every consumer group of a running cluster."),
+    "ingress": (Ingress, "ingress", "Inbound security group rules of its machines in a cloud."),
+    "node": (Node, "nodes", "Every broker, controller and server of ZooKeeper."),
+    "open-port": (OpenPort, "running.ports", "Tested administrative ports of a running cluster."),
+    "related-service": (RelatedService, "related_services", "Services next to the Kafka nodes."),
+    "resource": (DeclaredResource, "resources", "Kubernetes resources and Helm releases."),
 }
-"""Subjects that are fields of the cluster: class name, attribute path and description."""
+"""Subjects that are fields of the cluster: class, attribute path and description."""
 
 
 def fact[F: Callable[[Any], Any]](function: F) -> F:
@@ -101,14 +113,15 @@ def subject[F: Callable[[Any], Any]](kind: str) -> Callable[[F], F]:
     return register
 
 
-def _field_lister(owner: str, field: str, meaning: str) -> Callable[[Cluster], Iterable[Entity]]:
+def _field_lister(owner: type, field: str, meaning: str) -> Callable[[Cluster], Iterable[Entity]]:
     def listed(cluster: Cluster) -> Iterable[Entity]:
         part: Any = cluster
         for name in field.split("."):
             part = getattr(part, name, ())
         return part  # type: ignore[no-any-return]
 
-    listed.__doc__, listed.__annotations__["return"] = meaning, f"tuple[{owner}, ...]"
+    listed.__doc__ = meaning
+    listed.__annotations__["return"] = GenericAlias(Iterable, owner)
     return listed
 
 

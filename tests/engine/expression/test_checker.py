@@ -1,5 +1,7 @@
 """The type checker validates the names, fields and types of rule expressions."""
 
+from annotationlib import ForwardRef
+
 import pytest
 
 from kafkalint.core.values import Value
@@ -117,30 +119,33 @@ def test_every_kind_of_subject_has_a_type() -> None:
         assert found.entity_class is not None, kind
 
 
+type Brokers = tuple[Node, ...]
+
+
 @pytest.mark.parametrize(
     ("annotation", "expected"),
     [
-        ("Value[int]", "int"),
-        ("Value[tuple[str, ...]]", "list(string)"),
-        ("tuple[Value[str], ...]", "list(string)"),
-        ("dict[str, Value[str]]", "map(string)"),
-        ("Container | None", "Container"),
-        ("None", "null"),
-        ("int | str", "any"),
-        ("object", "any"),
-        ("frozenset[Node]", "list(Node)"),
-        ("Value[float]", "double"),
+        (Value[int], "int"),
+        (Value[tuple[str, ...]], "list(string)"),
+        (tuple[Value[str], ...], "list(string)"),
+        (dict[str, Value[str]], "map(string)"),
+        (Container | None, "Container"),
+        (None, "null"),
+        (int | str, "any"),
+        (object, "any"),
+        (frozenset[Node], "list(Node)"),
+        (Value[float], "double"),
+        (Brokers, "list(Node)"),
     ],
 )
-def test_reading_annotations(annotation: str, expected: str) -> None:
-    namespace = {"Container": Container, "Node": Node, "Value": Value}
-    assert str(checker.annotation_type(annotation, namespace)) == expected
+def test_reading_annotations(annotation: object, expected: str) -> None:
+    assert str(checker.annotation_type(annotation)) == expected
 
 
-def test_annotation_may_name_an_entity_that_its_module_does_not_import() -> None:
-    assert str(checker.annotation_type("list[Topic]", {})) == "list(Topic)"
+def test_annotation_may_name_the_cluster_without_importing_it() -> None:
+    assert str(checker.field_types(Node)["cluster"]) == "Cluster"
 
 
 def test_annotation_with_an_unresolved_name_is_an_error() -> None:
     with pytest.raises(NameError, match="Topik"):
-        checker.annotation_type("list[Topik]", {})
+        checker.annotation_type(ForwardRef("list[Topik]"))
