@@ -6,7 +6,7 @@ Every tenth topic has one replica, and every fifth has `min.insync.replicas=1`.
 from collections.abc import Callable
 from typing import NamedTuple
 
-Files = dict[str, str]
+type Files = dict[str, str]
 
 MSK = """\
 resource "aws_msk_cluster" "shop" {

@@ -18,7 +18,7 @@ import msgspec
 
 from kafkalint.engine.rules import catalogue
 
-Command = Callable[[Sequence[str]], int]
+type Command = Callable[[Sequence[str]], int]
 """Audits one input with additional options, and returns the exit status."""
 
 FORMATS = ("json", "sarif", "text", "markdown")

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-Python = Callable[[Path, Sequence[str]], bytes]
+type Python = Callable[[Path, Sequence[str]], bytes]
 """Runs a build's interpreter with arguments in a directory, and returns its output."""
 
 RECORDER = Path(__file__).resolve().with_name("fix_recorder.py")

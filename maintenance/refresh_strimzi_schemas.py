@@ -31,7 +31,7 @@ _APIS = ("v1beta2", "v1")
 _CRD = re.compile(r"-Crd-kafka(|nodepool|topic|user|connect|connector|mirrormaker2|bridge)\.yaml")
 _CONSTRAINTS = ("pattern", "minimum", "maximum", "minItems")
 
-Variants = list[tuple[str, str, dict[str, Any]]]
+type Variants = list[tuple[str, str, dict[str, Any]]]
 """The API version, release and OpenAPI schema of one field, oldest release first."""
 
 

@@ -36,7 +36,7 @@ _VERSION = re.compile(
     rf"(?:\.x| (?P=first)| to (?P<last>{_NUMBERS}))?"
 )
 
-Record = dict[str, Any]
+type Record = dict[str, Any]
 
 
 class RecordError(Exception):

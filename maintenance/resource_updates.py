@@ -44,7 +44,7 @@ PROVIDER = {
     "endpoints": [{"ec2": "http://127.0.0.1:1"}],
 }
 
-Arguments = dict[str, Any]
+type Arguments = dict[str, Any]
 
 
 class Trial(NamedTuple):

@@ -59,9 +59,9 @@ SMALL_NODE = {
     "broker.heartbeat.interval.ms": "200",
 }
 
-Settings = dict[str, str | None]
+type Settings = dict[str, str | None]
 """Broker properties; None removes a property of the base."""
-Outcome = Literal["starts", "formats", "fails", "trusts"]
+type Outcome = Literal["starts", "formats", "fails", "trusts"]
 """With "trusts", the node starts and accepts an unsigned OAuth token."""
 
 

@@ -33,7 +33,7 @@ RecommendationKind = Literal[
 """The kinds of fixes, cheapest first."""
 _KINDS = get_args(RecommendationKind)
 
-Loss = Literal["broker", "host", "rack"]
+type Loss = Literal["broker", "host", "rack"]
 
 
 class Recommendation(NamedTuple):

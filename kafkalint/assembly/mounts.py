@@ -9,7 +9,7 @@ from kafkalint.core.values import Origin
 from kafkalint.model import Cluster
 from kafkalint.model.inputs import UnreadInput
 
-_Location = tuple[str, int]
+type _Location = tuple[str, int]
 
 
 def with_mounting_service(cluster: Cluster, mounted_paths: Mapping[str, str]) -> Cluster:

@@ -32,7 +32,7 @@ _MAX_TRIALS = 8
 
 _MODULES = (".tf", ".tofu", ".tf.json", ".hcl")
 _DEFERRED: tuple[DoubtKind, ...] = ("deferred", "contradicting")
-_Trial = Callable[[frozenset[Doubt]], Answers | None]
+type _Trial = Callable[[frozenset[Doubt]], Answers | None]
 
 
 def with_doubts(linked: Linked, units: Sequence[Parts], options: Options) -> Linked:

@@ -16,7 +16,7 @@ from kafkalint.model import Entity
 __all__ = ["Check", "CheckResult", "Problem", "Problems", "check", "find"]
 
 
-Problems = Iterator[Problem | Value[object]]
+type Problems = Iterator[Problem | Value[object]]
 """The output of a check: problems, and an unknown value for each part that it cannot decide."""
 
 

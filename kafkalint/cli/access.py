@@ -20,7 +20,7 @@ from kafkalint.model.authorizer import EVERY_CLIENT, OPERATIONS, Resource
 from kafkalint.model.facts import effective_access as access
 from kafkalint.reporters.text.paint import Paint
 
-_ByHost = dict[str, tuple[str, ...]]
+type _ByHost = dict[str, tuple[str, ...]]
 """The allowed operations by client host; "*" stands for all other hosts."""
 
 

@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from functools import cache
 from pathlib import PurePath
 
-StrPath = str | os.PathLike[str]
+type StrPath = str | os.PathLike[str]
 
 
 def with_slashes(path: StrPath) -> str:

@@ -23,7 +23,7 @@ from kafkalint.engine.rules.selection import Selectors
 from kafkalint.engine.suppression import AuditedCluster, Match
 from kafkalint.model import Cluster, Entity
 
-CommitState = Literal["none", "committed", "staged", "unstaged", "merged"]
+type CommitState = Literal["none", "committed", "staged", "unstaged", "merged"]
 """Where Git has a change. "none": HEAD is the base, and no checked file is edited."""
 
 

@@ -12,7 +12,7 @@ from kafkalint.core.requirement_ids import REQUIREMENT_IDS, RequirementId
 from kafkalint.engine.rules import rule_file
 from kafkalint.model.inputs import Caveat
 
-EvidenceValue = int | str | Reason | tuple[str | Reason, ...]
+type EvidenceValue = int | str | Reason | tuple[str | Reason, ...]
 
 GUIDE = "guide"
 """The selector for the violations of all requirements."""
@@ -145,5 +145,5 @@ class Assessment:
         return self.evidence in ("no-alerts", "no-lag-alert")
 
 
-Checklist = Mapping[RequirementId, Assessment]
+type Checklist = Mapping[RequirementId, Assessment]
 """The assessments of one cluster by requirement id, in the order of the report."""

@@ -14,7 +14,7 @@ from kafkalint.fixes.loads import Load
 from kafkalint.fixes.remaining import RemainingProblems
 from kafkalint.fixes.review import Observations, Reviewer, guesses, objection_threshold
 
-Plan = Mapping[Change, CandidateEdit]
+type Plan = Mapping[Change, CandidateEdit]
 """The edit chosen for each change."""
 
 FEW_CLUSTERS = 5

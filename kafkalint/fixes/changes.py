@@ -33,7 +33,7 @@ _RETENTION_KEY = regex(
     r"(?:log\.)?(?:local\.)?(?:retention|segment|roll)\.(?:bytes|ms|minutes|hours)"
 )
 
-ChangeTarget = Literal[
+type ChangeTarget = Literal[
     "set",  # a setting of a process
     "topic",  # a setting of a topic
     "service",  # an attribute of a container

@@ -18,7 +18,7 @@ _PARTITIONS = "partitions"
 _GROUP_KEYS = (_REPLICAS, _PARTITIONS, "include", "exclude")
 """The keys of a group that are no topic settings."""
 
-_Settings = Mapping[str, Value[str]]
+type _Settings = Mapping[str, Value[str]]
 
 
 def connector_topics(name: str, settings: _Settings, worker: _Settings) -> Iterator[Topic]:

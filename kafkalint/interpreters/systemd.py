@@ -61,7 +61,7 @@ class Line:
     is_certain: bool = True
 
 
-ServiceFiles = Mapping[str, Sequence[Line]]
+type ServiceFiles = Mapping[str, Sequence[Line]]
 """The lines of files, by their path on the host or else in the repository."""
 
 

@@ -11,7 +11,7 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.version_boundaries import VersionRange
 
-Version = tuple[int, ...]
+type Version = tuple[int, ...]
 
 BITNAMI = "bitnami-kafka"
 CONFLUENT = "cp-helm-charts"

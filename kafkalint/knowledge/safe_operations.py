@@ -34,7 +34,7 @@ Operation = Literal[
     "granted",
     "scoped",
 ]
-Group = Literal[
+type Group = Literal[
     "observing",
     "addable",
     "decided",
@@ -45,11 +45,11 @@ Group = Literal[
     "linked",
     "applications",
 ]
-KeyList = Literal["per-node-keys", "ordered-keys", "variable-keys"]
+type KeyList = Literal["per-node-keys", "ordered-keys", "variable-keys"]
 
 _OPERATIONS: tuple[Operation, ...] = get_args(Operation)
 
-_Row = Mapping[Operation | Literal["kinds", "narrow", "unsafe"], Sequence[str]]
+type _Row = Mapping[Operation | Literal["kinds", "narrow", "unsafe"], Sequence[str]]
 _Table = TypedDict(
     "_Table",
     {

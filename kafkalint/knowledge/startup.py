@@ -6,7 +6,7 @@ from typing import Literal
 
 from kafkalint.core.values import Origin
 
-StartupErrorKind = Literal[
+type StartupErrorKind = Literal[
     "anonymous-not-allowed",
     "chart-root-read-only",
     "class-missing",

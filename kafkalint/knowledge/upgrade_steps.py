@@ -25,7 +25,9 @@ ZOOKEEPER_ONLY_PREFIXES = (
 )
 """The settings that a broker drops when it switches to KRaft."""
 
-Phase = Literal["zookeeper", "controllers-waiting", "hybrid", "dual-write", "kraft", "conflict"]
+type Phase = Literal[
+    "zookeeper", "controllers-waiting", "hybrid", "dual-write", "kraft", "conflict"
+]
 PHASES: tuple[Phase, ...] = ("zookeeper", "controllers-waiting", "hybrid", "dual-write", "kraft")
 """The phases of a migration in their order. "conflict" is a state that it never passes through."""
 

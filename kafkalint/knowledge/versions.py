@@ -52,7 +52,7 @@ _NUMBERS = regex(r"\d{1,9}(?:\.\d{1,9}){1,3}")
 _ANY_PATCH = 1 << 30
 _AT_LEAST = ">="
 
-Release = tuple[int, ...]
+type Release = tuple[int, ...]
 
 
 def released() -> dict[str, date]:

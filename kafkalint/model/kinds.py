@@ -7,7 +7,7 @@ Software = Literal["kafka", "zookeeper"]
 
 SOFTWARE: tuple[Software, ...] = get_args(Software)
 
-TopicKind = Literal[
+type TopicKind = Literal[
     "declared",  # in the files, or in the running cluster
     "default",  # stands for any topic without overrides
     "connector",  # stands for the topics that Kafka Connect creates for a source connector
@@ -15,7 +15,7 @@ TopicKind = Literal[
 ]
 """Why a topic is in the model."""
 
-QuorumKind = Literal[
+type QuorumKind = Literal[
     "zookeeper",
     "kraft-static",  # the configuration lists the voters
     "kraft-dynamic",  # the configuration lists bootstrap servers
@@ -23,7 +23,7 @@ QuorumKind = Literal[
 ]
 """What keeps the metadata, and how its voters are known."""
 
-DirectoryPurpose = Literal[
+type DirectoryPurpose = Literal[
     "log",  # Kafka's partitions
     "metadata",  # KRaft's metadata log
     "snapshot",  # ZooKeeper's dataDir
@@ -31,7 +31,7 @@ DirectoryPurpose = Literal[
 ]
 """What a node keeps in a data directory."""
 
-MountKind = Literal[
+type MountKind = Literal[
     "volume",  # a named volume or a claim
     "bind",  # a path of the host
     "anonymous",  # a volume without a name
@@ -42,7 +42,7 @@ MountKind = Literal[
 ]
 """What is mounted in a container."""
 
-DefinitionKind = Literal[
+type DefinitionKind = Literal[
     "service",  # of Compose
     "StatefulSet",
     "workload",  # any other Kubernetes workload
@@ -53,10 +53,10 @@ DefinitionKind = Literal[
 ]
 """What defines a node's container."""
 
-AlertSystem = Literal["prometheus", "grafana", "datadog", "cloudwatch"]
+type AlertSystem = Literal["prometheus", "grafana", "datadog", "cloudwatch"]
 """The program that evaluates an alert."""
 
-Guard = Literal[
+type Guard = Literal[
     "prevent_destroy",  # Terraform's lifecycle argument
     "protect",  # Pulumi's resource option
     "retain",  # the resource stays if its declaration is removed
@@ -65,14 +65,14 @@ Guard = Literal[
 ]
 """A protection of a resource against deletion."""
 
-GrantKind = Literal[
+type GrantKind = Literal[
     "iam-policy",  # attached to principals elsewhere
     "cluster-policy",  # attached to the cluster; it names its principals
     "role-binding",
 ]
 """How access to a managed cluster is granted."""
 
-AuthenticationKind = Literal[
+type AuthenticationKind = Literal[
     "iam",
     "scram",
     "mtls",
@@ -83,16 +83,16 @@ AuthenticationKind = Literal[
 ]
 """How clients authenticate to a managed cluster."""
 
-CredentialKind = Literal["scram-secret", "api-key", "inline"]
+type CredentialKind = Literal["scram-secret", "api-key", "inline"]
 """The form of the credentials for a managed cluster."""
 
-BrokerStatus = Literal["up", "hung", "unreachable", "fenced", "down", "unknown"]
+type BrokerStatus = Literal["up", "hung", "unreachable", "fenced", "down", "unknown"]
 """The state of a broker of a running cluster."""
 
-TransitionKind = Literal["transition", "removal"]
+type TransitionKind = Literal["transition", "removal"]
 """Whether the new version of the files still has a cluster, or removes it."""
 
-State = Literal[
+type State = Literal[
     "running",
     "stopped",  # it has zero replicas
     "refused",  # the platform rejects it
@@ -110,7 +110,7 @@ NodeRole = Literal[
 
 NODE_ROLES: tuple[NodeRole, ...] = get_args(NodeRole)
 
-StorageKind = Literal[
+type StorageKind = Literal[
     "volume",  # a named volume or a claim
     "host",  # a directory of the container's host
     "disk",  # of a machine, without a container
@@ -125,10 +125,10 @@ StorageKind = Literal[
 ]
 """What holds a data directory. Only the first three are persistent."""
 
-Separation = Literal["required", "preferred", "none"]
+type Separation = Literal["required", "preferred", "none"]
 """How firmly Kubernetes keeps the pods of a node on different machines."""
 
-Exposure = Literal[
+type Exposure = Literal[
     "public",  # published beyond the host
     "network",  # the network of the cluster
     "loopback",  # only the host

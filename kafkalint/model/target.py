@@ -45,7 +45,7 @@ class Selector(NamedTuple):
         return self.value == _OMITTED
 
 
-Target = tuple[Selector, ...]
+type Target = tuple[Selector, ...]
 """The selectors of one declaration; none if its source does not select a cluster."""
 
 _OMITTED = Fingerprint(digest(""))

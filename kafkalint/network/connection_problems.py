@@ -23,7 +23,7 @@ _KUBERNETES_HOST = re.compile(rf"(?:({_LABEL})\.)?({_LABEL})\.({_LABEL})\.svc(?:
 _FIRST_LOCAL_PORT = 19092
 
 
-ConnectionFailure = Literal["timeout", "unavailable", "error"]
+type ConnectionFailure = Literal["timeout", "unavailable", "error"]
 
 
 class ConnectionProblem(Exception):

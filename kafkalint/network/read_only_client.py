@@ -63,7 +63,7 @@ TRIED = 3  # brokers to try for a request that any broker can serve
 MEDIATORS = 2  # brokers through which a controller request is sent
 MAX_BYTES = 128 << 20  # total response size; enough for a million partitions
 
-_ErrorKind = Literal["permission", "version", "timeout", "unavailable", "error"]
+type _ErrorKind = Literal["permission", "version", "timeout", "unavailable", "error"]
 
 _PERMISSION_ERRORS = (
     kafka_errors.TopicAuthorizationFailedError,

@@ -12,7 +12,7 @@ from kafkalint.model import Cluster, Directory, Listener
 from kafkalint.model.facts.authentication import can_authenticate
 from kafkalint.reporters._entries import Entry, by_edit
 
-_Changes = frozenset[fix_template.RequestedChange]
+type _Changes = frozenset[fix_template.RequestedChange]
 
 
 @dataclass(frozen=True)

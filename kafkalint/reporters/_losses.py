@@ -30,7 +30,7 @@ _LABEL_WITH_BROKER = {
 }
 _ORDER = (Status.NOT_MET, Status.UNKNOWN, Status.MET)
 
-_Effect = tuple[Status, str]
+type _Effect = tuple[Status, str]
 """Whether the cluster survives a loss, and what happens in words."""
 
 MAX_TABLE_ROWS = 3

@@ -21,7 +21,7 @@ from kafkalint.model.facts.nodes import brokers, is_kraft, kafka_nodes
 from kafkalint.reporters.localization import listed, localize, say
 
 _FULL_PERCENT = 85  # as in the rule disk-nearly-full
-_Summary = tuple[str, bool]
+type _Summary = tuple[str, bool]
 """A text, empty if nothing is known, and whether it shows a problem."""
 
 _MAX_HISTORY_ITEMS = 20

@@ -24,7 +24,7 @@ _PROGRAMS: Mapping[CommitState, Sequence[str]] = {
     "merged": [],
 }
 
-Results = Sequence[Finding | Gap]
+type Results = Sequence[Finding | Gap]
 
 
 class Step(NamedTuple):

@@ -15,7 +15,7 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _changes, acceptance, readiness
 from kafkalint.reporters._locations import address
 
-_Outcome = Literal["", "failure", "error", "skipped"]
+type _Outcome = Literal["", "failure", "error", "skipped"]
 _NOT_READ: tuple[NoticeKind, ...] = ("bug", "unreadable", "permission", "mandatory")
 
 

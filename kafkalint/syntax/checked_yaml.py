@@ -16,10 +16,10 @@ from kafkalint.syntax import tree_node, yaml
 from kafkalint.syntax.text import UNDECODED, Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 
-Mapping = dict[str, Any]
+type Mapping = dict[str, Any]
 """Plain mappings, lists and texts. Every scalar is text, as written; booleans in lower case."""
 
-Path = tuple[str | int, ...]
+type Path = tuple[str | int, ...]
 
 _ORDER = ("additionalProperties", "required", "", "oneOf", "anyOf")
 """Error priority: a misspelt key, then the missing key it causes, then vaguer errors."""

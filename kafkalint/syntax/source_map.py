@@ -20,7 +20,7 @@ _MAX_MARKS = 0x1FFFE
 _MARK = regex("[\U000f0000-\U0010ffff]")
 _MARKS = regex("[\U000f0000-\U0010ffff]+")
 
-Kind = Literal["text", "action", "value"]
+type Kind = Literal["text", "action", "value"]
 """"text" maps character by character; "action" output and a "value" map to one location."""
 
 

@@ -25,7 +25,7 @@ from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.walk import EXCLUDED, IGNORED, Purpose, Walk, no_purpose
 from kafkalint.workspace.workspace import report_path, searchable
 
-Claims = Callable[[str, bytes], tuple[str, ...]]
+type Claims = Callable[[str, bytes], tuple[str, ...]]
 """Returns the names of the readers that recognize a file, given its path and content."""
 
 # If a file cannot be parsed, only its name indicates whether the audit may have missed a cluster.

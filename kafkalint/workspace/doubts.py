@@ -5,7 +5,7 @@ from typing import Literal, NamedTuple
 
 from kafkalint.core.values import Origin
 
-DoubtKind = Literal["applied", "deferred", "contradicting", "open"]
+type DoubtKind = Literal["applied", "deferred", "contradicting", "open"]
 
 
 class Doubt(NamedTuple):

@@ -49,7 +49,7 @@ _DIRECTORIES = (
     "config",
     "values",
 )
-_List = Callable[[str], Sequence[str]]
+type _List = Callable[[str], Sequence[str]]
 _OWNERS = (".tf", "/Chart.yaml")
 """Files that make a directory a module or chart of its own."""
 

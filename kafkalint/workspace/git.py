@@ -60,7 +60,7 @@ class Entry(NamedTuple):
     skips_worktree: bool = False
 
 
-Tree = Mapping[str, Mapping[str, Entry]]
+type Tree = Mapping[str, Mapping[str, Entry]]
 """The entries of a commit, by the path of their directory ("" for the root) and their name."""
 
 

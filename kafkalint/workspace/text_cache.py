@@ -6,7 +6,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.syntax.text import Text, decode
 from kafkalint.workspace import disk
 
-LoadResult = Text | InputError | None
+type LoadResult = Text | InputError | None
 """The text of a file, the reason why it is unreadable, or None if it does not exist."""
 
 

@@ -10,7 +10,7 @@ from kafkalint.workspace import disk, exclusion
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.exclusion import Excluded
 
-Purpose = Callable[[str], str]
+type Purpose = Callable[[str], str]
 """Returns the environment of a path, or ""."""
 
 EXCLUDED = "matches a pattern of --exclude, or of `exclude` in the configuration"

@@ -41,8 +41,8 @@ PATCHED_SCOPES = ("broker", "topic")
 # Settings that Kafka reads, and no ConfigDef has: written by hand, each from Kafka's own code.
 BEYOND = HERE / "beyond_config_defs.json"
 
-Answer = dict[str, Any]
-History = dict[str, dict[str, Any] | None]
+type Answer = dict[str, Any]
+type History = dict[str, dict[str, Any] | None]
 
 
 def pom(part: str, minor: str) -> str:

@@ -35,7 +35,7 @@ COMMON = {
     "min.insync.replicas": "2",
 }
 
-Settings = dict[str, str]
+type Settings = dict[str, str]
 
 
 def settings(number: int) -> Settings:

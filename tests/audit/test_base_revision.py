@@ -51,7 +51,7 @@ DELETION = {"deploy/prod/kafka.yaml": None, "deploy/prod/kustomization.yaml": No
 BLOBLESS = "--filter=blob:none"
 CONE = ("deploy", "shared")
 
-Clone = Callable[..., None]
+type Clone = Callable[..., None]
 
 
 @dataclass(frozen=True)

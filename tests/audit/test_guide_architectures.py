@@ -9,7 +9,7 @@ from directories import Tree
 from invocation import Cli, run_cli
 from ready_clusters import example
 
-Files = dict[str, str]
+type Files = dict[str, str]
 
 NODES = (1, 2, 3)
 ENSEMBLE = "10.0.1.10:2181,10.0.2.10:2181,10.0.3.10:2181"

@@ -8,7 +8,7 @@ from invocation import audit_files
 
 pytestmark = pytest.mark.usefixtures("tree")
 
-Files = Mapping[str, str]
+type Files = Mapping[str, str]
 JMX = "-Dcom.sun.management.jmxremote"
 NO_PASSWORD = f"{JMX}.authenticate=false"
 BROKER = "broker.id=1\nlog.dirs=/srv/kafka\nzookeeper.connect=zk1:2181\n"

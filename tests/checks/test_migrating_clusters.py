@@ -16,7 +16,7 @@ pytestmark = pytest.mark.usefixtures("tree")
 CONFLUENT = "io.confluent.kafka.security.authorizer.ConfluentServerAuthorizer"
 COMPARING_RULES = ("config-drift", "kraft-controller-config-missing", "authorizer-misplaced")
 
-Settings = dict[str, str]
+type Settings = dict[str, str]
 
 QUORUM = {
     "controller.quorum.voters": ",".join(f"300{n}@controller-{n}:9093" for n in (1, 2, 3)),

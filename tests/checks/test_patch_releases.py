@@ -23,7 +23,7 @@ OAUTH = {
 KEYS = {"KAFKA_SASL_OAUTHBEARER_JWKS_ENDPOINT_URL": "https://idp.example.com/jwks"}
 VALIDATOR = {"KAFKA_SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS": f"{PACKAGE}.BrokerJwtValidator"}
 
-Report = dict[str, Any]
+type Report = dict[str, Any]
 
 
 def write_compose(image: str, variables: dict[str, str]) -> None:

@@ -11,7 +11,7 @@ from kafkalint.model.facts.racks import zone
 pytestmark = pytest.mark.usefixtures("tree")
 
 UNRESOLVED = "${ELSEWHERE}"
-Service = dict[str, object]
+type Service = dict[str, object]
 KRAFT = {
     "NODE_ID": "1",
     "PROCESS_ROLES": "broker,controller",

@@ -62,7 +62,7 @@ class FakeReader:
         return reading
 
 
-FakeReaders = tuple[FakeReader, FakeReader]
+type FakeReaders = tuple[FakeReader, FakeReader]
 
 
 @pytest.fixture

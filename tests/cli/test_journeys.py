@@ -65,7 +65,7 @@ BROKER_SERVICE = """\
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-{node}:9092
 """
 
-Supply = Callable[[str], None]
+type Supply = Callable[[str], None]
 """A callback that acts as the user: it makes the edits listed under "What you must supply"."""
 
 

@@ -87,7 +87,7 @@ COMPUTED = {
 }
 """The possible suffixes of each prefix from which the code builds a key of phrases.yaml."""
 
-Use = tuple[list[str], set[str]]
+type Use = tuple[list[str], set[str]]
 """The keys of phrases.yaml that one message lookup can use, and the placeholders that it fills."""
 
 

@@ -13,7 +13,7 @@ from ready_clusters import example
 from kafkalint import __version__
 from kafkalint.reporters import junit
 
-Files = Mapping[str, str]
+type Files = Mapping[str, str]
 
 READY = example("msk")
 SOURCE = READY["main.tf"].replace("prevent_destroy = true", "")

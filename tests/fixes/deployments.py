@@ -17,7 +17,7 @@ from kafkalint.knowledge.images import naming
 from kafkalint.syntax import properties
 from kafkalint.syntax.text import Text
 
-Files = Mapping[str, str]
+type Files = Mapping[str, str]
 
 AS_WRITTEN = "as written"
 

@@ -13,7 +13,7 @@ from kafkalint.audit import pipeline
 pytestmark = pytest.mark.usefixtures("tree")
 
 SHAPES = runpy.run_path(str(CHECKOUT / "bench/shapes.py"))
-CountReads = Callable[..., int]
+type CountReads = Callable[..., int]
 
 
 @pytest.fixture

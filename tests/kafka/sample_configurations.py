@@ -11,7 +11,7 @@ from kafkalint.knowledge.definitions import settings
 
 PROPERTIES_DIRECTORY = Path(__file__).parent / "properties"
 
-Accepts = Callable[[str], bool]
+type Accepts = Callable[[str], bool]
 
 _IDENTITY_KEYS = frozenset(
     """

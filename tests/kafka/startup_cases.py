@@ -7,7 +7,7 @@ from typing import NamedTuple
 from harness.cluster import properties_text
 from harness.releases import Release
 
-Settings = Mapping[str, str]
+type Settings = Mapping[str, str]
 
 COMBINATIONS = 300
 

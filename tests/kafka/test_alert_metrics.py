@@ -30,7 +30,7 @@ STYLES = {
 }
 """The JMX exporter's configuration and a sample metric name, for flat and for labelled names."""
 
-Series = Mapping[str, str]
+type Series = Mapping[str, str]
 """Sample values by metric name and labels, both as the exporter prints them."""
 
 

@@ -29,7 +29,7 @@ from kafkalint.core.problems import Effect
 from kafkalint.engine.report import Report
 from kafkalint.engine.rules.rule import Example, Rule
 
-Texts = Mapping[str, str]
+type Texts = Mapping[str, str]
 
 BROKER, TOPIC = ConfigResource.Type.BROKER, ConfigResource.Type.TOPIC
 PARTITIONS = 3

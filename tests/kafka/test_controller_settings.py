@@ -36,7 +36,7 @@ BROKER_ONLY_SETTINGS = {
 }
 SHORT_SESSIONS = {"broker.session.timeout.ms": "3000", "broker.heartbeat.interval.ms": "500"}
 
-Partition = tuple[int, list[int]]  # the leader and the ISR
+type Partition = tuple[int, list[int]]  # the leader and the ISR
 
 
 @pytest.fixture(scope="module")

@@ -42,7 +42,7 @@ RECORD_INTERVAL_SECONDS = 0.05
 ENDPOINT = re.compile(r"(\w+)://[^,]*:(\d+)")
 VOTER = re.compile(r"(\d+)@[^,]*:(\d+)")
 
-Settings = dict[str, str]
+type Settings = dict[str, str]
 
 
 class Traffic:

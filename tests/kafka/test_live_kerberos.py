@@ -23,7 +23,7 @@ MODULE = "com.sun.security.auth.module.Krb5LoginModule required"
 SERVICE = "sasl.kerberos.service.name=broker\n"
 JAVA = f"{SERVICE}sasl.jaas.config={MODULE} "
 LIBRDKAFKA = f"{SERVICE}sasl.mechanisms=GSSAPI\n"
-LoadSettings = Callable[[str], Settings]
+type LoadSettings = Callable[[str], Settings]
 
 
 @pytest.fixture(scope="module")

@@ -54,7 +54,7 @@ TOPIC, BROKER = ConfigResource.Type.TOPIC, ConfigResource.Type.BROKER
 ANY_USER = "User:*"
 SCRAM_JAAS = "org.apache.kafka.common.security.scram.ScramLoginModule required;"
 
-Injector = Callable[[HardenedCluster], Iterator[None]]
+type Injector = Callable[[HardenedCluster], Iterator[None]]
 """A generator function that injects a misconfiguration, yields, and then undoes it."""
 
 

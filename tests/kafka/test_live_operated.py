@@ -34,7 +34,7 @@ MIN_ISR = "min.insync.replicas"
 BROKER = ConfigResource.Type.BROKER
 TOPIC = ConfigResource.Type.TOPIC
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 
 class LiveReport:

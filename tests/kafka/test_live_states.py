@@ -47,7 +47,7 @@ SETTINGS = {
 }
 WAIT_SECONDS = 60
 TOPICS = {"orders": 6, "payments": 4, "sessions": 3}
-SetUp = Callable[[Cluster], Iterator[None]]
+type SetUp = Callable[[Cluster], Iterator[None]]
 
 
 class State(NamedTuple):

@@ -30,8 +30,8 @@ SETTINGS = {
     "num.io.threads": "8",
 }
 DURABILITY = ("replication", "min-isr")
-Deployment = tuple[Cluster, dict[str, Jvm]]
-Json = dict[str, Any]
+type Deployment = tuple[Cluster, dict[str, Jvm]]
+type Json = dict[str, Any]
 
 
 @pytest.fixture(scope="module")

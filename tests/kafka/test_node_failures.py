@@ -72,7 +72,7 @@ TOPIC_WITH_DEFAULTS = "broker-defaults"
 SUCCESS_SECONDS = 120  # for an operation that should succeed
 FAILURE_SECONDS = 5  # for an operation that should fail
 
-Partition = tuple[str, int]
+type Partition = tuple[str, int]
 
 
 class State(NamedTuple):

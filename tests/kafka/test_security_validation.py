@@ -21,7 +21,7 @@ from invocation import audit_files
 
 from kafkalint.knowledge.principal_mapping import mapped_name
 
-Settings = Mapping[str, str | None]
+type Settings = Mapping[str, str | None]
 
 RULES = ("invalid-value", "sasl-mechanism-mismatch", "tls-material-missing")
 PASSWORD = "k3VqT8wZ"

@@ -26,7 +26,7 @@ from kafkalint.network.read_only_client import Reader
 LONG_TIMEOUT = 30.0  # seconds, for servers that respond
 SHORT_TIMEOUT = 1.0  # seconds, for servers that never respond
 SLACK = 10  # seconds that a busy machine may take to notice that the time is up
-Serve = Callable[[Callable[[socket.socket], None]], str]
+type Serve = Callable[[Callable[[socket.socket], None]], str]
 
 
 @pytest.fixture

@@ -40,7 +40,7 @@ def unsigned_jwt(**about: object) -> str:
     return ".".join([*(base64.urlsafe_b64encode(part).decode().rstrip("=") for part in parts), ""])
 
 
-Endpoint = Callable[..., str]
+type Endpoint = Callable[..., str]
 
 
 @pytest.fixture

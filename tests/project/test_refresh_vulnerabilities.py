@@ -7,7 +7,7 @@ from types import ModuleType
 
 import pytest
 
-Version = dict[str, object]
+type Version = dict[str, object]
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ gh() {
   if [[ $* == *matching-refs* ]]; then printf 'refs/tags/%s\\n' $TAGS; else echo gh "$@"; fi
 }
 """
-Release = Callable[[str, str], str]
+type Release = Callable[[str, str], str]
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from kafkalint.core.phrases import verbatim
 from kafkalint.network.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Snapshot
 
-Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str, Any]]
+type Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str, Any]]
 
 NOT_FOUND_CODES = {"kafka": "NotFoundException"}
 

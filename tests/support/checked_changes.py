@@ -22,4 +22,4 @@ class ChangeResult:
     changes: Sequence[Mapping[str, object]]
 
 
-CheckChange = Callable[..., ChangeResult]
+type CheckChange = Callable[..., ChangeResult]

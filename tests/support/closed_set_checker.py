@@ -13,7 +13,7 @@ from mypy import build, nodes, types
 from mypy.main import process_options
 from mypy.server.subexpr import get_subexpressions
 
-TypeMap = dict[nodes.Expression, types.Type]
+type TypeMap = dict[nodes.Expression, types.Type]
 _COLLECTION_LITERALS = (nodes.TupleExpr, nodes.SetExpr, nodes.ListExpr)
 
 

@@ -10,7 +10,7 @@ from kafkalint.syntax.escapes import unescaped
 from kafkalint.workspace.workspace import Files
 
 CHECKOUT = Path(__file__).resolve().parents[2]
-Tree = Callable[[Mapping[str, str]], Path]
+type Tree = Callable[[Mapping[str, str]], Path]
 
 
 def write(directory: Path, files: Mapping[str, str]) -> None:

@@ -37,7 +37,7 @@ REQUESTS_BY_API_KEY = {
     request.API_KEY: (name, request) for name, request in REQUEST_CLASSES.items()
 }
 
-Handler = Callable[[Any], Any] | str
+type Handler = Callable[[Any], Any] | str
 
 
 def response_class(name: str) -> Any:
@@ -274,7 +274,7 @@ REQUESTS = (
 )
 
 
-ClusterFactory = Callable[..., FakeCluster]
+type ClusterFactory = Callable[..., FakeCluster]
 
 
 @contextlib.contextmanager

@@ -33,8 +33,8 @@ class CommandResult:
         return json.loads(self.stdout)
 
 
-Audit = Callable[..., Report]
-Cli = Callable[..., CommandResult]
+type Audit = Callable[..., Report]
+type Cli = Callable[..., CommandResult]
 
 
 def audit_files(

@@ -4,7 +4,7 @@ import json
 import re
 from pathlib import Path
 
-Assignment = dict[tuple[str, int], list[int]]
+type Assignment = dict[tuple[str, int], list[int]]
 
 
 def assignment(directory: Path, kind: str = "reassign") -> Assignment:

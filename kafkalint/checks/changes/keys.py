@@ -13,7 +13,7 @@ from kafkalint.core.values import Origin, Value, absent, all_origins
 from kafkalint.knowledge.safe_operations import fallback_key, is_listed_key, operations_of
 from kafkalint.model.kubernetes.objects import amount
 
-Fields = Mapping[str, Value[str]]
+type Fields = Mapping[str, Value[str]]
 """The scalars of an object by dotted path, with list items under their index."""
 Action = Literal["lowered", "multiplied", "changed", "removed", "added"]
 
@@ -50,7 +50,7 @@ class _Key(NamedTuple):
     item_names: tuple[str, ...]
 
 
-_Values = defaultdict[_Key, list[Value[str]]]
+type _Values = defaultdict[_Key, list[Value[str]]]
 
 
 def texts_of(*values: Value[object]) -> list[str]:

@@ -33,7 +33,7 @@ from kafkalint.model.facts.upgrade import (
 )
 from kafkalint.model.kubernetes.strimzi import described_kafka
 
-Gate = Callable[[Transition], Value[bool]]
+type Gate = Callable[[Transition], Value[bool]]
 
 _MIGRATING: tuple[Phase, ...] = ("controllers-waiting", "hybrid", "dual-write")
 _OPEN = known(False)

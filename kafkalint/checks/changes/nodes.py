@@ -261,7 +261,7 @@ def restrictions(transition: Transition) -> Problems:
             )
 
 
-UpdateAction = Literal[
+type UpdateAction = Literal[
     "restart",  # the process
     "recreate",  # the container or pod
     "reject",

@@ -30,7 +30,7 @@ _PREVIEW_COMMANDS = {
     "pulumi": "pulumi preview",
 }
 
-_Causes = dict[str, tuple[Origin, ...]]
+type _Causes = dict[str, tuple[Origin, ...]]
 """The locations of changed arguments, by name."""
 
 

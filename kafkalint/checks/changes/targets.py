@@ -22,7 +22,7 @@ from kafkalint.model.kubernetes.strimzi import StrimziResource, target_of
 from kafkalint.model.provisioning import Provisioned, StackState
 from kafkalint.model.target import NAMESPACE, Selector, Target
 
-_Part = Topic | Acl | KubernetesResource
+type _Part = Topic | Acl | KubernetesResource
 
 
 class TargetChange(NamedTuple):
@@ -214,7 +214,7 @@ class _Distance(IntEnum):
     OTHER = 2
 
 
-_Pair = tuple[_Declaration, _Declaration]
+type _Pair = tuple[_Declaration, _Declaration]
 
 
 def _declaration(part: _Part, cluster: Cluster) -> _Declaration:

@@ -43,8 +43,8 @@ _ARGUMENTS = {
 
 _MIN_ISR: Final = "min.insync.replicas"
 _ASSUMED = phrase("default.assumed")
-_Brokers = tuple[Node | None, Node | None]
-_Resize = Literal["adds", "applies", "replaces", "rejects", "may-reject"]
+type _Brokers = tuple[Node | None, Node | None]
+type _Resize = Literal["adds", "applies", "replaces", "rejects", "may-reject"]
 """What a tool does if the partition count or the replication factor of a topic changes."""
 
 

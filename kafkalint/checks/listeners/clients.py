@@ -60,7 +60,7 @@ _CONFLUENT_BOOTSTRAP_VARIABLES = frozenset(
 """Variables of programs that use PLAINTEXT unless another variable names a protocol."""
 _REFERENCE = regex(r"\$[{(]?(\w+)")
 
-_Connection = Problem | Value[None] | None
+type _Connection = Problem | Value[None] | None
 """The result of connecting: a problem, an unknown value, or None if the connection works."""
 
 _MSK_HOST = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")

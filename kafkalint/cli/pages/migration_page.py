@@ -21,7 +21,7 @@ from kafkalint.reporters import localization
 from kafkalint.reporters.localization import say
 from kafkalint.reporters.text.paint import Paint
 
-_Advice = str | tuple[runbook.RunbookStep, ...]
+type _Advice = str | tuple[runbook.RunbookStep, ...]
 """The text of a fix, or the runbook to which it refers."""
 
 _SAFE_ORDER: tuple[RequirementId, ...] = (

@@ -23,7 +23,7 @@ from kafkalint.workspace import disk
 
 _SERVER_SUFFIXES = (".properties", ".cfg")
 
-_Line = tuple[str, int]
+type _Line = tuple[str, int]
 
 
 class Mark(NamedTuple):

@@ -466,7 +466,7 @@ def _includes(outer: _ClusterTraits, inner: _ClusterTraits) -> bool:
 
 # The criteria by which two clusters are the same.
 
-_Criterion = Callable[[_ClusterTraits, _ClusterTraits], bool]
+type _Criterion = Callable[[_ClusterTraits, _ClusterTraits], bool]
 
 
 def _same_declaration(old: _ClusterTraits, new: _ClusterTraits) -> bool:

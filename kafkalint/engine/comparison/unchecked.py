@@ -27,7 +27,7 @@ _DOCUMENTATION = regex(
 )
 """Prose and pictures. Any other file, even in `docs`, may be an input of a deployment."""
 
-ChangedPaths = Callable[[], Sequence[str] | None]
+type ChangedPaths = Callable[[], Sequence[str] | None]
 """Returns the added, edited and deleted files, or None if Git cannot list them."""
 
 

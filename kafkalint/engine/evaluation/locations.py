@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from kafkalint.core.values import Origin, Span
 from kafkalint.model import Cluster
 
-IsInRepository = Callable[[str], bool]
+type IsInRepository = Callable[[str], bool]
 """Decides whether every checkout has a file, so that reviews and annotations can show it."""
 _FIRST_LINE = Span(1, 1, 1, 1)
 

@@ -20,7 +20,7 @@ from kafkalint.engine.expression.tree import ExpressionError, suggest_name
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, facts
 
-TypeKind = Literal["int", "double", "string", "bool", "null", "list", "map", "entity", "any"]
+type TypeKind = Literal["int", "double", "string", "bool", "null", "list", "map", "entity", "any"]
 
 _ORDERED: frozenset[TypeKind] = frozenset({"int", "double"})
 
@@ -125,7 +125,7 @@ def _class_type(python_class: type, arguments: Sequence[Type]) -> Type:
     return entity_type(python_class)
 
 
-Scope = dict[str, Type]
+type Scope = dict[str, Type]
 
 
 def kinds() -> list[str]:

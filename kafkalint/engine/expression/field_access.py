@@ -13,7 +13,7 @@ from kafkalint.engine.rules import vocabulary
 from kafkalint.model import FieldGroup, Node, Topic
 from kafkalint.model.facts import settings, topics
 
-Getter = Callable[[Any], Any]
+type Getter = Callable[[Any], Any]
 
 HIDDEN = frozenset(
     {"memo", "anchor", "definition", "blocks", "surroundings", "identity", "is_alone"}

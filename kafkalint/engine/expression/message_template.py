@@ -35,9 +35,9 @@ _EMPTY = '""'
 _NAMES = ("name", "shown_name", "owner", "service")
 """Fields with the name of something that a user has named."""
 
-_Items = tuple[str, ...]
+type _Items = tuple[str, ...]
 """The value of a placeholder for one subject: its text, or the elements of a list."""
-_Row = tuple[_Items, ...]
+type _Row = tuple[_Items, ...]
 """The values of all placeholders for one subject."""
 
 

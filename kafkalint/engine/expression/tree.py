@@ -8,10 +8,10 @@ from typing import Any
 from kafkalint.core.errors import did_you_mean
 from kafkalint.core.record import Syntax
 
-Environment = dict[str, Any]
+type Environment = dict[str, Any]
 """The entities or plain data of variables by name, and the step budget (`compiler.BUDGET_KEY`)."""
 
-Run = Callable[[Environment], Any]
+type Run = Callable[[Environment], Any]
 """Evaluates one node: plain data where known, an absent or unknown Value where not."""
 
 

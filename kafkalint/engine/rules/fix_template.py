@@ -45,7 +45,7 @@ from kafkalint.model.facts.orchestrators import lacks_node_pools
 from kafkalint.model.facts.topics import topic_setting
 from kafkalint.syntax import checked_yaml
 
-FixTarget = Literal[
+type FixTarget = Literal[
     "set",  # a setting of a process
     "override",  # a topic's own setting
     "service",  # an attribute of a container
@@ -54,7 +54,7 @@ FixTarget = Literal[
 ]
 """What a rule's fix changes: a key of its `fix:`."""
 
-Addition = Literal["cluster", "listener", "value"]
+type Addition = Literal["cluster", "listener", "value"]
 """What a pull request adds, or a value that only the files of a running cluster have.
 
 Nothing depends on it yet, so its fix needs no migration.

@@ -46,7 +46,7 @@ Impact = Literal[
 
 IMPACTS: tuple[Impact, ...] = get_args(Impact)
 
-Severities = dict[EnvironmentName, Severity | None]
+type Severities = dict[EnvironmentName, Severity | None]
 """The severity in each environment; None if the problem is not reported there."""
 
 SEVERITIES: dict[str, Severity | None] = {

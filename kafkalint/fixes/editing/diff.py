@@ -28,7 +28,7 @@ _CONTEXT_LINES = 1
 """The least that `git apply` needs. More would reach into other services and their secrets."""
 _MASKED = b"!"
 """Starts a masked line. It is invalid in a unified diff, so no tool writes the mask to a file."""
-_Opcode = tuple[str, int, int, int, int]
+type _Opcode = tuple[str, int, int, int, int]
 """As in difflib: the kind, the start and end of the old lines, and those of the new lines."""
 
 

@@ -52,7 +52,7 @@ class _Sibling(NamedTuple):
     value: Value[str]
 
 
-IsShared = Callable[[Origin], bool]
+type IsShared = Callable[[Origin], bool]
 """A test whether a location also gives a value to a topic that must stay as it is."""
 
 

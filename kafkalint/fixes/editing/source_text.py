@@ -31,7 +31,7 @@ class Replacement(NamedTuple):
     text: str
 
 
-CandidateEdit = tuple[Replacement, ...]
+type CandidateEdit = tuple[Replacement, ...]
 """The replacements that together apply one change."""
 
 

@@ -54,7 +54,7 @@ class _Item:
     lines: range = field(compare=False)
 
 
-_Parser = Callable[[SourceText], Iterator[_Item]]
+type _Parser = Callable[[SourceText], Iterator[_Item]]
 
 
 def mask_unchanged_values(

@@ -7,7 +7,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.fixes.editing.source_text import CandidateEdit, Replacement, SourceText
 
-Source = Callable[[str], SourceText | None]
+type Source = Callable[[str], SourceText | None]
 """A function that returns a file's text, or None if the file cannot be edited."""
 
 _ENTRY = regex(r"""(["']?)([\w.\-]+)(["']?)(\s*[:=]\s*|[ \t]+)(.*)\Z""")

@@ -28,7 +28,7 @@ _FLOW_INDICATOR = regex(r"[,\[\]{}?]")
 _NUMBER_LIKE = regex(r"[-+]?[\d.:_]+(?:[eE][-+]?\d+)?|[yYnN]")
 """Scalars that are strings to PyYAML, but not to all parsers."""
 
-KeyPath = tuple[str | int, ...]
+type KeyPath = tuple[str | int, ...]
 """The mapping keys and list indexes that lead from the root of a document to a value."""
 
 _REMOVED = object()

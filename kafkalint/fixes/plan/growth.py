@@ -27,7 +27,7 @@ from kafkalint.model.facts.settings import setting_text
 MIN_NODES = 3
 _WILDCARDS = ("", "0.0.0.0", "::", "[::]")
 
-LastStep = Literal["", "outage", "stored-addresses", "brokers", "voters", "quorum"]
+type LastStep = Literal["", "outage", "stored-addresses", "brokers", "voters", "quorum"]
 """A step that ends a plan. "voters" grows the quorum without restarts, and "quorum" with them."""
 
 

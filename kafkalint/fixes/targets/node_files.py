@@ -15,7 +15,7 @@ from kafkalint.model.facts.settings import has_mounted_config, variable_of
 from kafkalint.syntax import dotenv, properties
 from kafkalint.syntax.text import Text
 
-Values = Mapping[str, str | None]
+type Values = Mapping[str, str | None]
 """New values by key or variable name. None removes one."""
 
 _BLANK = regex(r"<[a-z][a-z-]*>")

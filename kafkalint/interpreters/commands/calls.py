@@ -21,7 +21,7 @@ MESSAGE = regex(
 """The names of these in any language, and of the functions that libraries conventionally have."""
 CUT = "${_CUT_}"
 """The placeholder for what exceeds a limit."""
-OptionTest = Callable[[str], object]
+type OptionTest = Callable[[str], object]
 """Returns whether an option takes the next word as its value."""
 
 _UNRESOLVED = regex(

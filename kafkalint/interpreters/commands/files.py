@@ -6,7 +6,7 @@ from typing import Literal
 from kafkalint.core.regex import regex
 from kafkalint.workspace.exclusion import is_script_program
 
-Language = Literal["shell", "make", "program", "text", "other"]
+type Language = Literal["shell", "make", "program", "text", "other"]
 """`text` is for people or is data. `other` is configuration, whose strings may be commands."""
 
 _TEMPLATE_SUFFIX = regex(r"\.(?:j2|tpl|tmpl|tftpl|template|erb|gotmpl)\Z")

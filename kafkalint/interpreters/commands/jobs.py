@@ -19,9 +19,9 @@ from kafkalint.syntax import failures, shell, tree_node, yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Node, Scalar
 
-ScriptFilter = Callable[[str], object]
+type ScriptFilter = Callable[[str], object]
 """Returns whether a text is worth parsing as a script."""
-Arguments = Mapping[str, Sequence[Argument]]
+type Arguments = Mapping[str, Sequence[Argument]]
 ACTION = "uses"
 """The program that stands for a CI action. Its words are the action, and each `input=value`."""
 

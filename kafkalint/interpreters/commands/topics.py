@@ -18,7 +18,7 @@ _NAME = regex(r"[\w.-]+")
 _CONFIG_ENTRY = regex(r"(?:\[[^][]*\]|[^,])+")
 """An entry of `--add-config`. Square brackets group a value with commas."""
 
-Locate = Callable[[str, str], Value[str]]
+type Locate = Callable[[str, str], Value[str]]
 """Returns the text of an option or a setting with its locations, given its name and that text."""
 
 

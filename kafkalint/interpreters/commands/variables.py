@@ -33,7 +33,7 @@ _MAX_GUESSES = 16
 _MAX_LISTED = 30_000
 """Our limit on the variables of all calls together, whose number is quadratic."""
 
-_Key = tuple[int, int]
+type _Key = tuple[int, int]
 """A run of a function or of a loop's body, and an offset in the script."""
 
 

@@ -82,7 +82,7 @@ MAX_TEXT = 200_000
 MAX_SCRIPTS = 20
 """The maximum number of scripts loaded for one container."""
 
-Program = Literal[
+type Program = Literal[
     Software,  # started without the image's script
     ServiceRole,
     "image",  # the image's start script, which turns variables into settings

@@ -56,7 +56,7 @@ _BITNAMI_JAAS_FILES = (
 
 _DISTRIBUTION_FILES = ("kraft/server.properties", "server.properties", "zookeeper.properties")
 
-_MountedConfiguration = dict[str, list[Property] | None]
+type _MountedConfiguration = dict[str, list[Property] | None]
 """The entries of each mounted configuration file, or None if they cannot be determined."""
 
 

@@ -25,7 +25,7 @@ from kafkalint.workspace import file_search
 from kafkalint.workspace.access import Workspace, read_or_none
 from kafkalint.workspace.exclusion import skips_directory
 
-_Layers = list[dict[str, Node]]
+type _Layers = list[dict[str, Node]]
 
 _MAX_LEVELS = 8
 _MAX_DIRECTORIES = 5_000

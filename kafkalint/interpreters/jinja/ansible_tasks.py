@@ -25,7 +25,7 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 from kafkalint.workspace.access import Workspace
 
-RoleDirectory = Literal["defaults", "files", "tasks", "templates", "vars"]
+type RoleDirectory = Literal["defaults", "files", "tasks", "templates", "vars"]
 
 LINE_EDITS = ("lineinfile", "replace")
 EDITS = (*LINE_EDITS, "blockinfile", "ini_file")

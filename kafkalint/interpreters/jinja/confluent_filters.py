@@ -6,7 +6,7 @@ which releases give different results raises LookupError or TypeError, so the re
 
 from collections.abc import Callable, Mapping
 
-_Listener = Mapping[str, object]
+type _Listener = Mapping[str, object]
 
 # "scram" means SCRAM-SHA-256 or SCRAM-SHA-512, depending on the release.
 _MECHANISMS = {"none": "none", "kerberos": "GSSAPI", "plain": "PLAIN", "oauth": "OAUTHBEARER"}

@@ -108,7 +108,7 @@ def _version_numbers(version: object) -> list[int]:
     return [int(part) for part in str(version).split(".")]
 
 
-_Functions = Mapping[str, Callable[..., Any]]
+type _Functions = Mapping[str, Callable[..., Any]]
 _STRUCTURAL: _Functions = {
     **confluent_filters.FILTERS,
     "combine": combine,

@@ -73,7 +73,7 @@ _VARIABLE = regex(r"""(?<![\w.'"])\w+""")
 _WRITES_A_COMMENT = regex(r"\|\s*comment\b")  # {{ ansible_managed | comment }}
 
 
-_StatementKind = Literal["open", "middle", "close", "other", "comment"]
+type _StatementKind = Literal["open", "middle", "close", "other", "comment"]
 """A statement's part in a block: `if` opens one, `else` is in its middle, and `set` has none."""
 
 

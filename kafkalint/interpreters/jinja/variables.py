@@ -40,7 +40,7 @@ class Resolved(NamedTuple):
     origins: tuple[Origin, ...] = ()
 
 
-Locals = dict[str, Resolved]
+type Locals = dict[str, Resolved]
 
 
 def unresolved(name: str, *origins: Origin) -> Resolved:

@@ -41,7 +41,7 @@ _PARAMETERS = tuple("123456789")
 _VARIABLE_READERS = ("read", "unset", "mapfile", "readarray", "getopts")
 _USER_SWITCHES = ("sudo", "su", "runuser")
 
-Handler = Callable[[Call], bool]
+type Handler = Callable[[Call], bool]
 """Sees each call first, and returns whether it has dealt with it."""
 
 

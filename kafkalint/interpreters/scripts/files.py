@@ -157,7 +157,7 @@ class File:
         return result if other.is_whole else result.invalidated(step.origin)
 
 
-Edit = Callable[[Line], Iterable[Line]]
+type Edit = Callable[[Line], Iterable[Line]]
 """Returns the lines that replace a line. Raises UnknownEdit if it cannot tell."""
 
 

@@ -89,7 +89,7 @@ class Base64(Encoded):
     """The Base64 of the text in `value`, or a placeholder if that text is only partly known."""
 
 
-Piece = tuple[str, Origin]
+type Piece = tuple[str, Origin]
 """A text fragment within one line, with an optional line break, and its origin."""
 
 MAX_LENGTH = 1_000_000

@@ -21,7 +21,7 @@ _MAYBE_NOT_PRODUCTION = phrase("stack.other-environment")
 # Conventional variable names; the tools have no standard one for the environment.
 _ENVIRONMENT = regex(r"(?:deploy(?:ment)?_)?(?:environment|env|stage)(?:_name|_type)?")
 
-Values = dict[str, Value[Any]]
+type Values = dict[str, Value[Any]]
 
 
 class SuppliedValues(NamedTuple):

@@ -69,7 +69,7 @@ class Definition(NamedTuple):
     internal: bool = False
 
 
-History = dict[str, Definition | None]
+type History = dict[str, Definition | None]
 """Definitions by the version that introduced them; None marks a removal."""
 
 

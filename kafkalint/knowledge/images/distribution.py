@@ -16,7 +16,7 @@ from kafkalint.knowledge.definitions import settings
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.syntax.properties import Property
 
-Entry = str | list[list[str]]
+type Entry = str | list[list[str]]
 """The value in all releases, or [from, before, value] for each of the releases that have it."""
 
 

@@ -19,9 +19,9 @@ from kafkalint.knowledge.secrets.detection import (
 )
 from kafkalint.knowledge.secrets.key_names import SENSITIVE_WORDS, is_sensitive
 
-Columns = tuple[int, int]
+type Columns = tuple[int, int]
 """A start column and an exclusive end column, counted from 0."""
-Place = tuple[int, int, int]
+type Place = tuple[int, int, int]
 """A line number, counted from 0, and its `Columns`."""
 
 _KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})\\{0,7}["']?\s*(?:=>|[:=])\s*""")
@@ -111,7 +111,7 @@ _NEAR = 3
 _FAR = 20
 """The maximum lines between the declaration of a secret and its default."""
 
-Continues = Callable[[str], bool]
+type Continues = Callable[[str], bool]
 """A test whether the next line continues a secret. It may keep state between lines."""
 
 

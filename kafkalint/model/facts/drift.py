@@ -48,9 +48,9 @@ _MIN_ISR = "min.insync.replicas"
 _AUTHORIZER_KEYS = (ALLOW_EVERYONE_KEY, "super.users")
 _ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
 
-_AclIdentity = tuple[str | None, ...]
+type _AclIdentity = tuple[str | None, ...]
 
-DifferenceKind = Literal[
+type DifferenceKind = Literal[
     "broker-setting",
     "stored-min-isr",
     "topic-setting",

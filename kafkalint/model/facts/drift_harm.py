@@ -13,7 +13,7 @@ from kafkalint.knowledge.limits import SettingEffect, effective_limit, setting_e
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts.topics import TIERED_STORAGE_KEY, is_tiered, topic_setting
 
-Harm = Literal[
+type Harm = Literal[
     "",
     "deletes-records",
     "rejects-requests",

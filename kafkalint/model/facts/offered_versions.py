@@ -22,7 +22,7 @@ _CONFLUENT_IMAGE = "cp-kafka"
 _LAST_OF_BITNAMI = "4.0"
 """In chart 32.4.3 and its image, with which the public releases ended."""
 
-UpgradeKind = Literal[
+type UpgradeKind = Literal[
     "version",  # the installed platform offers the version
     "operator-if-older",  # only some of the operator releases that the files allow offer it
     "operator-first",  # a later operator offers it, and also runs the present version
@@ -33,7 +33,7 @@ UpgradeKind = Literal[
 ]
 """What has to change so that a cluster can run a wanted version."""
 
-IsWanted = Callable[[str], bool]
+type IsWanted = Callable[[str], bool]
 """A test of an Apache Kafka release, such as "4.3.2", or "3.9" if the vendor patches it."""
 
 

@@ -32,7 +32,7 @@ _VALIDATOR_KEY_SINCE = (4, 1)
 _DEFAULT_NEVER_VERIFIES = "CVE-2026-33557"
 _DEFAULT_NEEDS_URL = "CVE-2026-110985"
 
-Validation = Literal["verified", "unverified", "url-missing", "handler-missing", "custom"]
+type Validation = Literal["verified", "unverified", "url-missing", "handler-missing", "custom"]
 """What a release does with tokens. With "url-missing" and "handler-missing", it fails to start."""
 
 

@@ -37,7 +37,7 @@ _METHODS = {"PLAINTEXT": "", "SSL": "Tls", "SASL_SSL": "SaslScram"}
 _ROUTES = ("{}", "Public{}", "VpcConnectivity{}", "{}Ipv6")
 """The suffixes of GetBootstrapBrokers' strings around the method, in the order of preference."""
 
-Take = Callable[[Settings], Snapshot]
+type Take = Callable[[Settings], Snapshot]
 """Reads a running cluster; raises InputError where none of it can be reached."""
 
 _ALL = "all"

@@ -36,7 +36,7 @@ _NO_CREDENTIALS = frozenset(
 )
 _THROTTLED = ("Throttling", "TooManyRequests", "RequestLimitExceeded")
 
-ClientOf = Callable[[str, str], Any]
+type ClientOf = Callable[[str, str], Any]
 """The client of a service ("kafka") in a region."""
 
 

@@ -32,7 +32,7 @@ from kafkalint.readers.live.snapshot import (
     storable,
 )
 
-_Configs = Mapping[str, Config]
+type _Configs = Mapping[str, Config]
 
 
 @dataclass(frozen=True)

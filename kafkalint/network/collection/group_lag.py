@@ -30,9 +30,9 @@ LATEST, EARLIEST, NEWEST = -1, -2, -3
 _WITH_NEWEST = 7
 _COMMITTING = ("consumer", "streams", "")
 
-Key = tuple[str, int]
+type Key = tuple[str, int]
 """A partition: its topic and its number."""
-Batch = tuple[Sequence[Group], Any]
+type Batch = tuple[Sequence[Group], Any]
 """Groups of one coordinator, with the request for them."""
 
 

@@ -13,7 +13,7 @@ from kafkalint.model.prometheus import PrometheusConfiguration
 from kafkalint.syntax.placeholders import literal, placeholder
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
-_MonitorKind = Literal["PodMonitor", "ServiceMonitor"]
+type _MonitorKind = Literal["PodMonitor", "ServiceMonitor"]
 
 _MONITOR_KINDS: tuple[_MonitorKind, ...] = ("PodMonitor", "ServiceMonitor")
 _PORTS = ("port", "targetPort", "portNumber")

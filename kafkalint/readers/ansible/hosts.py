@@ -27,7 +27,7 @@ from kafkalint.readers.ansible.written_files import WrittenFiles
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Node, Scalar
 
-Layer = dict[str, Node]
+type Layer = dict[str, Node]
 
 # Secrets usually come from a vault or the command line, so they are unknown rather than undefined.
 _VAULTED = regex(r"(?i)vault|passw|secret")

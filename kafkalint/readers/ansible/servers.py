@@ -55,7 +55,7 @@ _BROKER_SETTING = regex(r"(?m)^(?:broker\.id|log\.dirs|advertised\.listeners|pro
 _ENVIRONMENT_VARIABLES = ("env", "deploy_env", "env_name", "environment_name", "stage")
 _WORKAROUND = phrase("ansible.workaround")
 
-_ServerKind = Literal["broker", "controller", "zookeeper"]
+type _ServerKind = Literal["broker", "controller", "zookeeper"]
 
 _CONNECTION_VARIABLES = ("host", "ssh_host", "port", "ssh_port", "ssh_common_args", "connection")
 _SSH_PLUGINS = ("ssh", "smart", "paramiko", "paramiko_ssh")

@@ -62,7 +62,7 @@ _PATH = regex(r"(?<![\w./-])/\w[\w./-]*+")
 _LINE_BREAK = regex(r"(?<![ \t])[ \t]*+\\\n[ \t]*+")
 _EXPRESSION = regex(r"\{\{[^{}]*+\}\}")
 
-_Fields = dict[str, Value[str]]
+type _Fields = dict[str, Value[str]]
 
 
 def inventory_tasks(site: Site, name: str, file: PropertyFile) -> Iterator[Task]:

@@ -14,7 +14,7 @@ from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.interpreters.stacks.resource import Resource
 from kafkalint.readers.cloud import aws_shapes
 
-Response = Mapping[str, Any]
+type Response = Mapping[str, Any]
 
 
 def cluster(response: Response, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:

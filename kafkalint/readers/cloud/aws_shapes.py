@@ -14,8 +14,8 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.interpreters.stacks.resource import snake
 from kafkalint.interpreters.stacks.typed_arguments import boolean
 
-Arguments = dict[str, Value[Any]]
-Table = Mapping[str, Any]
+type Arguments = dict[str, Value[Any]]
+type Table = Mapping[str, Any]
 
 
 def shapes() -> dict[str, Table]:

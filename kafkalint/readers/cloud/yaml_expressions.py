@@ -11,7 +11,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 _NAME = regex(r"[\w-]+")
 _REMARKS = frozenset({"Description", "ConstraintDescription", "description"})
 
-_Position = tuple[str, tuple[int, ...]]
+type _Position = tuple[str, tuple[int, ...]]
 
 
 class YamlExpressions:

@@ -32,7 +32,7 @@ _STARTED_BY = ("image", "build", "extends", "provider")
 _CONTENT = regex(r"(?m)^[ \t]*(?!---)[^#\s]")
 _WORD = regex(r"[a-z0-9]+")
 
-Layers = list[tuple[str, Mapping]]
+type Layers = list[tuple[str, Mapping]]
 
 # Ports of four or five digits cover those usual for Kafka, and exclude tags such as postgres:16.
 _HOST = regex(r"(?<![\w.-])([A-Za-z][\w.-]{0,80}):(?:\d{4,5}(?!\d)|\$)")

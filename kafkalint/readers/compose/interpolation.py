@@ -32,7 +32,7 @@ class VariableValue(NamedTuple):
     is_doubtful: bool = False
 
 
-Variables = Mapping[str, VariableValue]
+type Variables = Mapping[str, VariableValue]
 
 
 def interpolate(text: str, variables: Variables, budget: Budget) -> VariableValue:

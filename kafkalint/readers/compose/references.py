@@ -14,7 +14,7 @@ _NAME = regex(r"\w[\w./-]*")
 """Excludes host paths and variables. To Compose, `data/kafka` is the name of a volume."""
 _SHARED_NAMESPACES = ("network_mode", "ipc", "pid")
 
-Interpolate = Callable[[Node | None], str]
+type Interpolate = Callable[[Node | None], str]
 """Returns the text of a scalar, or "" for any other node."""
 
 

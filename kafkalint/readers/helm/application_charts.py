@@ -38,7 +38,7 @@ _COMMENT = regex(r"(?s)\{\{-?\s?/\*.*?(?:\*/\s?-?\}\}|\Z)")
 _MAX_DEPTH = 3
 _MAX_INSTALLATIONS = 10
 
-ReleasesByChart = dict[str, list[Release]]
+type ReleasesByChart = dict[str, list[Release]]
 """The releases of local charts, by the directory of the chart of Applications that defines them."""
 
 

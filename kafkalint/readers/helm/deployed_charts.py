@@ -52,7 +52,7 @@ _ALL_FILES = regex(r"/(?:\*\*(?:/\*)?)?\Z")
 _KINDS = ("Application", "HelmRelease", "ArtifactGenerator")
 _DATA = {"ConfigMap": "data", "Secret": "stringData"}
 
-Filter = Callable[[ChartReference], bool]
+type Filter = Callable[[ChartReference], bool]
 
 UNRESOLVED = "${generated}"
 """The placeholder for a parameter that only Argo CD knows, such as the name of a cluster."""

@@ -17,7 +17,7 @@ _COMPUTED_PATH = regex(
     r"(?<![\w./}-])([\w./-]{0,200}+)\{\{([^{}]{1,200}+)\}\}([\w./-]{0,200}\.ya?ml(?:\.gotmpl)?)"
 )
 
-Variables = dict[str, tuple[str, ...]]
+type Variables = dict[str, tuple[str, ...]]
 """The values that the files show for each variable, by its name."""
 
 

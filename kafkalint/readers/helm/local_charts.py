@@ -106,7 +106,7 @@ _MAX_DEPTH = 20
 _WORDS = ("kafka", "zookeeper", "confluent")
 _TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
 
-CutShort = Callable[[str, Reason], None]
+type CutShort = Callable[[str, Reason], None]
 """Receives the path of a chart or template that is not fully rendered, and the reason."""
 
 

@@ -36,7 +36,7 @@ from kafkalint.workspace.workspace import Files
 _MAX_TRIALS = 20
 """Our limit for one release, since each costs a rendering. Further values count as unavailable."""
 
-Render = Callable[[Release], object]
+type Render = Callable[[Release], object]
 """Returns what a release deploys for Kafka, for comparison with another."""
 
 

@@ -26,7 +26,7 @@ _KEY = regex(r'(?<=")[\w.-]++(?=")|\w++')
 _ENVIRONMENT_ORDER = ("production", "", "test", "development")
 _MAX_PARSED_FILES = 200  # Our limit, for keys that most files of a repository have.
 
-_KeyPath = tuple[str, ...]
+type _KeyPath = tuple[str, ...]
 
 
 def candidates(

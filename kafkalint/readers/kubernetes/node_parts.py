@@ -49,7 +49,7 @@ _NO_LABEL: Value[str] = absent()
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
-ListenerPurpose = Literal["client", "external", "inter-broker", "controller"]
+type ListenerPurpose = Literal["client", "external", "inter-broker", "controller"]
 """Who connects to a listener; "external" stands for clients outside Kubernetes."""
 
 

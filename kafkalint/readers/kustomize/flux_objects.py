@@ -23,7 +23,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, plain
 from kafkalint.workspace import file_search
 from kafkalint.workspace.access import read_or_none
 
-_Tree = list[Kustomization]
+type _Tree = list[Kustomization]
 _NO_HASH = "disableNameSuffixHash"
 
 

@@ -14,7 +14,7 @@ from kafkalint.core.phrases import Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
-Change = Callable[[Node | None], Node | None]
+type Change = Callable[[Node | None], Node | None]
 """Returns the new value of a field; None stands for a missing field."""
 
 _SLASH = regex(r"(?<!\\)/")

@@ -43,7 +43,7 @@ _PLACEMENTS = [
     )
 ]
 
-GeneratedKind = Literal["ConfigMap", "Secret"]
+type GeneratedKind = Literal["ConfigMap", "Secret"]
 GENERATOR_KINDS: dict[str, GeneratedKind] = {
     "configMapGenerator": "ConfigMap",
     "secretGenerator": "Secret",

@@ -13,7 +13,7 @@ from kafkalint.readers.kustomize.resources import Build, items, map_scalars
 from kafkalint.syntax.manifest_files import FLUX_API
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
-ObjectFinder = Callable[[Node], Sequence[Mapping]]
+type ObjectFinder = Callable[[Node], Sequence[Mapping]]
 """Returns the object that an item of `substituteFrom` names, once for each Kubernetes cluster.
 
 The result is empty unless the files show the object in every one of them.

@@ -11,8 +11,8 @@ from kafkalint.readers.live.model.settings import DEFAULT, OF_TOPIC
 from kafkalint.readers.live.model.topics import unknown_topics_reason
 from kafkalint.readers.live.snapshot import Config, Snapshot
 
-_Values = Mapping[str, str | None]
-_ListName = Literal["topics", "brokers", "ACLs"]
+type _Values = Mapping[str, str | None]
+type _ListName = Literal["topics", "brokers", "ACLs"]
 _CONSUMING = ("consumer", "streams", "share", "")
 
 

@@ -25,8 +25,8 @@ from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.workspace.access import Workspace
 
-Named = dict[str, Block]
-Typed = dict[tuple[str, str], Block]
+type Named = dict[str, Block]
+type Typed = dict[tuple[str, str], Block]
 
 
 class Configuration:

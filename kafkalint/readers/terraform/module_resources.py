@@ -49,7 +49,7 @@ _SWITCH = regex(
 )
 """The idioms for an optional resource: a choice of one instance or none, or a flag as the count."""
 
-Deployment = tuple[RootModule, Stack | None]
+type Deployment = tuple[RootModule, Stack | None]
 
 # Our limit: the combinations grow exponentially, and each costs an evaluation of the module.
 _MAX_ATTEMPTS = 8

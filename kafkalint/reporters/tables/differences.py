@@ -35,7 +35,7 @@ _SEPARATORS_OF_SETS = {
 }
 """The lists whose order has no meaning. In others, such as the assignors, the first one counts."""
 
-Status = Literal["different", "unknown"]
+type Status = Literal["different", "unknown"]
 
 
 @dataclass(frozen=True)

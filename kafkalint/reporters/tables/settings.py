@@ -30,7 +30,7 @@ from kafkalint.reporters.tables.topics import topic_cell
 
 OTHER_KEYS = "(other settings)"
 
-Scope = Literal["cluster", "brokers", "controllers", "topic"]
+type Scope = Literal["cluster", "brokers", "controllers", "topic"]
 
 
 @dataclass(frozen=True)

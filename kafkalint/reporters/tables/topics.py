@@ -20,7 +20,7 @@ from kafkalint.reporters.tables.cells import Cell, Cells
 MIN_ISR = "min.insync.replicas"
 COLUMNS = (PARTITIONS, REPLICAS, MIN_ISR, "retention.ms", "retention.bytes", "cleanup.policy")
 
-Status = Literal["at-risk", "unknown", "no-finding"]
+type Status = Literal["at-risk", "unknown", "no-finding"]
 _STATUS_ORDER: tuple[Status, ...] = ("at-risk", "unknown", "no-finding")
 _THREATS: tuple[Impact, ...] = ("broken", "data-loss", "outage")
 

@@ -26,7 +26,7 @@ from kafkalint.reporters.text.paint import Paint
 
 _MAX_OUTCOMES = 10
 
-_Block = Iterable[str]
+type _Block = Iterable[str]
 """Lines that a blank line separates from the next block."""
 
 

@@ -9,7 +9,7 @@ from kafkalint.syntax.scalar import boolean, integer, number
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
-Function = Callable[..., Any]
+type Function = Callable[..., Any]
 UNKNOWN = "${random}"
 """The placeholder for output that differs between runs."""
 UNRESOLVED = "${unresolved."

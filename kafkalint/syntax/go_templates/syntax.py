@@ -98,7 +98,7 @@ class Template(NamedTuple):
     definitions: dict[str, tuple[Any, ...]]
 
 
-Mark = Callable[[Kind, int, int], str]
+type Mark = Callable[[Kind, int, int], str]
 """The mark for the characters between two offsets."""
 
 
@@ -250,7 +250,7 @@ def _first_word(source: str) -> str:
     return word[0] if (word := _TOKEN.match(source)) else ""
 
 
-_TokenKind = typing.Literal["text", "character", "number", "field", "variable", "word", "sign"]
+type _TokenKind = typing.Literal["text", "character", "number", "field", "variable", "word", "sign"]
 """The names of the groups of `_TOKEN`."""
 
 

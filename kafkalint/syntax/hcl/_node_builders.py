@@ -18,8 +18,8 @@ MAX_DIGITS = 200
 _AFTER_DOT = regex(r"^\.(?:\s|#[^\n]*\n|//[^\n]*\n|/\*.*?\*/)*", re.DOTALL)
 _OPERATORS = frozenset("== != < <= > >= + - * / % && ||".split())
 
-Suffix = Callable[[tree.Expression, int], tree.Expression]
-TokenKind = Literal["value", "if", "else", "endif", "for", "endfor"]
+type Suffix = Callable[[tree.Expression, int], tree.Expression]
+type TokenKind = Literal["value", "if", "else", "endif", "for", "endfor"]
 
 LEAVES = frozenset(
     """
@@ -47,7 +47,7 @@ _ESCAPE = regex(r'\\(?:([nrt"\\])|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))|([$%])\4\
 _DOUBLED = regex(r"([$%])\1\{")
 _LINE = regex(r"[^\n]*\n|[^\n]+")
 _LETTERS = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
-Splitter = Callable[[Lines, int, int], Iterator[tree.Chunk]]
+type Splitter = Callable[[Lines, int, int], Iterator[tree.Chunk]]
 
 
 class GrammarNode:
@@ -324,7 +324,7 @@ class Token(NamedTuple):
     value: Any  # an expression, or a tree.Loop for `for`
 
 
-Piece = tree.Chunk | Token
+type Piece = tree.Chunk | Token
 
 
 def _quoted_template(

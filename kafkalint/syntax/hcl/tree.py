@@ -178,7 +178,7 @@ class ForDirective(Piece):
     parts: list[Part]
 
 
-Part = Chunk | Interpolation | IfDirective | ForDirective
+type Part = Chunk | Interpolation | IfDirective | ForDirective
 
 
 class Template(Expression):

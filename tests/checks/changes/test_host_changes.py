@@ -121,8 +121,8 @@ networks:
 """
 }
 
-Files = dict[str, str]
-Edit = tuple[Files, Files]
+type Files = dict[str, str]
+type Edit = tuple[Files, Files]
 
 
 def replaced(files: Files, old: str, new: str) -> Edit:

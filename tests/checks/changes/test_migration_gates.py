@@ -277,7 +277,7 @@ OPERATOR_CHANGES = {
     "msk back": (msk("3.9.x.kraft"), msk("3.9.x"), "to the ZooKeeper version"),
 }
 
-Platform = Callable[[Nodes], dict[str, str]]
+type Platform = Callable[[Nodes], dict[str, str]]
 
 
 @pytest.mark.parametrize("name", NODE_CHANGES)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 import pytest
 from checked_changes import CheckChange
 
-Review = Callable[[Mapping[str, str], str, str], str]
+type Review = Callable[[Mapping[str, str], str, str], str]
 EXPLAINED = "a possible effect"
 SAFE = ""
 

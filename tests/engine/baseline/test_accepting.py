@@ -27,7 +27,7 @@ BAD_SETTINGS = {
 }
 """For each rule id: a Compose variable that violates the rule, and a value that satisfies it."""
 
-Brokers = dict[str, frozenset[str]]
+type Brokers = dict[str, frozenset[str]]
 """The brokers of a Compose file, and the rules that each one breaks."""
 
 names = st.sampled_from([f"kafka{number}" for number in range(1, 5)])

@@ -63,7 +63,7 @@ Resources:
       EncryptionInfo: {EncryptionInTransit: {ClientBroker: !Ref Wire}}
 """
 
-Update = Callable[..., CommandResult]
+type Update = Callable[..., CommandResult]
 
 
 class Case(NamedTuple):

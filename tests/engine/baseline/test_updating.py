@@ -25,7 +25,7 @@ PROVIDER = 'provider "kafka" {\n  bootstrap_servers = ["kafka.example.org:9093"]
 BROKER = "broker.id=1\nzookeeper.connect=zk:2181\nlog.dirs=/tmp/kafka\n"
 DECLARED = "clusters:\n  a: {path: a}\n  b: {path: b}\n"
 
-Update = Callable[..., CommandResult]
+type Update = Callable[..., CommandResult]
 
 
 def topic(name: str, replicas: object = 1) -> str:

@@ -9,7 +9,7 @@ from invocation import run_cli
 
 pytestmark = pytest.mark.usefixtures("tree")
 
-Files = Mapping[str, str]
+type Files = Mapping[str, str]
 
 RULE = "client-listener-plaintext"
 MSK = """\

@@ -10,7 +10,7 @@ from ready_clusters import example
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("tree")]
 
-Files = Mapping[str, str]
+type Files = Mapping[str, str]
 
 MSK = example("msk", "infra")
 MAIN = MSK["infra/main.tf"]

@@ -7,7 +7,7 @@ from checked_changes import CheckChange
 from directories import Tree, commit
 from invocation import run_cli
 
-Files = dict[str, str]
+type Files = dict[str, str]
 
 MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required"
 SERVER = """\

@@ -3,7 +3,7 @@
 import pytest
 from checked_changes import CheckChange
 
-Files = dict[str, str]
+type Files = dict[str, str]
 
 MSK = 'resource "aws_msk_cluster" "orders" {\n  cluster_name = "orders"\n}\n'
 TOPIC = 'resource "kafka_topic" "carts" {\n  name = "carts"\n  replication_factor = 3\n}\n'

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.usefixtures("tree")
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
 
-Edit = tuple[str, str, str]
+type Edit = tuple[str, str, str]
 """A file glob, the text to replace in each matching file, and the replacement."""
 
 

@@ -9,7 +9,7 @@ from portable_cluster import SNAPSHOT_FILE, WRITERS, Spec
 
 pytestmark = pytest.mark.usefixtures("tree")
 
-Snapshot = dict[str, Any]
+type Snapshot = dict[str, Any]
 
 RETRY = "run `kafkalint live` again when all nodes respond"
 

@@ -18,7 +18,7 @@ from kafkalint.fixes import proof, rounds, solver
 
 from ..deployments import EVERYTHING
 
-Fix = Callable[..., dict[str, str]]
+type Fix = Callable[..., dict[str, str]]
 
 RULE = """\
 id: house-rule

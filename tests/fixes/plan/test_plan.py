@@ -29,7 +29,7 @@ OUT = Path("out")
 MIN_ISR = "min.insync.replicas"
 UNCLEAN = "unclean.leader.election.enable"
 GIB = 1024**3
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 
 def topic(name: str, *replicas: list[int], min_isr: int = 0, **state: Any) -> Json:

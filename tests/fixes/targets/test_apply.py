@@ -15,8 +15,8 @@ from kafkalint.fixes.editing.draft import Draft, TargetStep
 from kafkalint.fixes.targets import apply
 from kafkalint.model import Cluster
 
-Write = Callable[[Cluster, Draft], None]
-Fix = Callable[..., tuple[str, str]]
+type Write = Callable[[Cluster, Draft], None]
+type Fix = Callable[..., tuple[str, str]]
 
 BROKER = """\
 process.roles=broker,controller

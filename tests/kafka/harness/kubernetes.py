@@ -24,7 +24,7 @@ _REQUEST_SECONDS = 60
 _DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 _REJECTED = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY)
 
-Manifest = dict[str, Any]
+type Manifest = dict[str, Any]
 
 
 @dataclass(frozen=True)

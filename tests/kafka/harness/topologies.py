@@ -10,7 +10,7 @@ from harness.cluster import FAST_SETTINGS, Cluster, Node
 from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
 
-Settings = Mapping[str, str]
+type Settings = Mapping[str, str]
 NO_SETTINGS: Settings = {}
 
 

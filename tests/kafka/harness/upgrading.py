@@ -14,7 +14,7 @@ from harness.jvm import Jvm
 from harness.ports import LOOPBACK, free_port
 from harness.tools import Tools
 
-Json = dict[str, Any]
+type Json = dict[str, Any]
 _PLACEHOLDER = re.compile(r"<[^<>]+>")
 _CONTROLLER_METRIC = "kafka.controller:type=KafkaController,name={}"
 _VOTERS = "controller.quorum.voters"

@@ -24,7 +24,7 @@ from kafkalint.readers.live.model.settings import logical_origin
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 NONE: frozenset[int] = frozenset()
 
-Topics = Mapping[str, tuple[int, Sequence[tuple[int, ...]]]]
+type Topics = Mapping[str, tuple[int, Sequence[tuple[int, ...]]]]
 """By topic name: its min.insync.replicas, and the replicas of each of its partitions."""
 
 

@@ -13,7 +13,7 @@ from transcripts import output_of
 
 from kafkalint.engine.requirements import Status
 
-Values = Mapping[str, object]
+type Values = Mapping[str, object]
 DEFAULTS = {"kafka_replication_factor": 3, "kafka_min_isr": 2}
 BOTH = "replication min-isr"
 

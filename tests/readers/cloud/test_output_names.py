@@ -25,7 +25,7 @@ from kafkalint.engine.requirements import Status
 
 pytestmark = pytest.mark.usefixtures("tree")
 
-Values = Mapping[str, object]
+type Values = Mapping[str, object]
 
 IPS = ["10.4.1.7", "10.4.2.7", "10.4.3.7"]
 ZONES = ["us-east-2a", "us-east-2b", "us-east-2c"]

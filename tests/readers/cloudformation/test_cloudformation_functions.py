@@ -7,7 +7,7 @@ import pytest
 from cloudformation_reading import template_with_name
 from stacks import ReadStacks, plain_data
 
-Read = Callable[..., ReadStacks]
+type Read = Callable[..., ReadStacks]
 
 PARAMETERS = """
 Parameters:

@@ -8,7 +8,7 @@ from stacks import ReadStacks, plain_data
 
 from kafkalint.readers import cloudformation
 
-Read = Callable[..., ReadStacks]
+type Read = Callable[..., ReadStacks]
 
 CLUSTER = "Resources:\n  Kafka:\n    Type: AWS::MSK::Cluster\n"
 

@@ -24,7 +24,7 @@ from kafkalint import reporters
 from kafkalint.audit import Options
 from kafkalint.audit.pipeline import gc_disabled
 
-Deployment = Mapping[str, str]
+type Deployment = Mapping[str, str]
 """File contents by path."""
 
 MAX_FILES = 12

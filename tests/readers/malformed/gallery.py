@@ -14,7 +14,7 @@ from kafkalint.core.errors import KafkalintError
 from kafkalint.syntax import dockerfile, dotenv, hcl, json, placeholders, properties, yaml
 from kafkalint.syntax.text import Text, decode
 
-Reader = Callable[[Text], object]
+type Reader = Callable[[Text], object]
 
 
 class Broken(NamedTuple):

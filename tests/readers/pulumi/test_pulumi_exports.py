@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from stacks import ReadStacks, plain_data
 
-Read = Callable[..., ReadStacks]
+type Read = Callable[..., ReadStacks]
 
 UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 SECRET = {"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "ciphertext": "x"}

@@ -8,7 +8,7 @@ from stacks import ReadStacks, plain_data
 
 from kafkalint.readers import pulumi
 
-Read = Callable[..., ReadStacks]
+type Read = Callable[..., ReadStacks]
 
 VARIABLES = """
 variables:

@@ -17,7 +17,7 @@ from kafkalint.engine.report import Report
 pytestmark = pytest.mark.usefixtures("tree")
 
 RECORDED = Path(__file__).parent / "recorded"
-Json = dict[str, Any]
+type Json = dict[str, Any]
 
 
 def recorded(name: str) -> Json:

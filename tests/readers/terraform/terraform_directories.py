@@ -75,5 +75,5 @@ def read_root_modules(
         return RootModules(list(read_stacks(claimed, workspace)))
 
 
-Read = Callable[..., RootModules]
-Evaluate = Callable[..., Value[Any]]
+type Read = Callable[..., RootModules]
+type Evaluate = Callable[..., Value[Any]]

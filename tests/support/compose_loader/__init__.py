@@ -20,7 +20,7 @@ SOURCES = ("go.mod", "go.sum", "main.go")
 BUILD_TIMEOUT_SECONDS = 600
 LOAD_TIMEOUT_SECONDS = 300
 
-Project = Sequence[Path]
+type Project = Sequence[Path]
 """The files of a project, in the order in which Compose merges them."""
 
 

@@ -31,7 +31,7 @@ _BOOTSTRAP_ATTRIBUTES = {
     "iam": "bootstrap_brokers_sasl_iam",
 }
 
-_Rule = Value[tuple[int, int]]
+type _Rule = Value[tuple[int, int]]
 
 _PORTS = {"mtls": 9094, "scram": 9096, "iam": 9098}
 _CLIENT_PORTS = (9092, *_PORTS.values())

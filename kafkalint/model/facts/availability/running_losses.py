@@ -35,7 +35,7 @@ _MIN_ISR = "min.insync.replicas"
 
 _NONE: frozenset[int] = frozenset()
 
-DomainKind = Literal["broker", "host", "rack"]
+type DomainKind = Literal["broker", "host", "rack"]
 """The extent of a failure."""
 
 

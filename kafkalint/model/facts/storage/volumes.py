@@ -35,7 +35,7 @@ _ON_THE_NETWORK = regex(
     r"(?i)(?:^|[/_-])(?:nfs|efs|gluster\w*|ceph\w*|cifs|smb|shared?)(?:[/_-]|\d*$)"
 )
 
-LocationKind = Literal["container", "anonymous", "claim", "directory", "volume"]
+type LocationKind = Literal["container", "anonymous", "claim", "directory", "volume"]
 """The storage of a self-managed node. For a managed cluster, its platform is the kind."""
 
 

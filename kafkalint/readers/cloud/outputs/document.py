@@ -9,11 +9,11 @@ from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, MappingEntry, Node, Scalar, Sequence
 
-KeyPath = tuple[str | int, ...]
+type KeyPath = tuple[str | int, ...]
 """The name of an output, followed by keys and indexes. The top level has the empty path."""
-Document = dict[KeyPath, Value[object]]
+type Document = dict[KeyPath, Value[object]]
 """Every value by its path. An object or list comes before its members."""
-Members = dict[str, Value[object]]
+type Members = dict[str, Value[object]]
 
 WITHHELD = ("", "[secret]", "[unknown]")
 """The texts that stand for a value which the outputs do not show."""

@@ -15,7 +15,7 @@ from kafkalint.readers.cloud.outputs import properties, vocabulary
 from kafkalint.readers.cloud.outputs.document import WITHHELD, Document, KeyPath, is_map_of_data
 from kafkalint.readers.cloud.outputs.vocabulary import Form, Meaning, Term
 
-_SingleValueForm = Literal[
+type _SingleValueForm = Literal[
     Form.NUMBER, Form.ADDRESSES, Form.ZONES, Form.BOOLEAN, Form.SWITCH, Form.PROTOCOL
 ]
 

@@ -20,8 +20,8 @@ from kafkalint.model.facts.listeners.resolution import PROTOCOL_MAP, PROTOCOLS, 
 from kafkalint.model.facts.storage.data_directories import TEMPORARY
 from kafkalint.syntax.placeholders import placeholder, split_list
 
-Settings = Mapping[str, Value[str]]
-_AliasKind = Literal["directory", "host", "key", "listener", "principal"]
+type Settings = Mapping[str, Value[str]]
+type _AliasKind = Literal["directory", "host", "key", "listener", "principal"]
 
 LISTENER_KEYS = ("listeners", "advertised.listeners")
 

@@ -34,7 +34,7 @@ class SelfManaged:
     name: str = ""
 
 
-Subject = Identified | SelfManaged
+type Subject = Identified | SelfManaged
 
 
 class Subjects:

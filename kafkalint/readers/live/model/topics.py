@@ -20,7 +20,7 @@ from kafkalint.readers.live.snapshot import Topic as SeenTopic
 
 INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
 TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
-_PartitionKey = tuple[str, int]
+type _PartitionKey = tuple[str, int]
 
 
 class _PartitionChanges(NamedTuple):

@@ -63,7 +63,7 @@ _MIN_ZONES_PER_REGION = 3
 _VARIABLE_PART = regex(r"\$?\{[^{}]*+\}|\[[^\[\]]*+\]|\\.")
 """A placeholder in a path, or a group, a class or an escape in a pattern."""
 
-TextPart = tuple[Value[Any], str]
+type TextPart = tuple[Value[Any], str]
 """A value and the placeholder to use if it is unknown; "" for literal text."""
 
 _GROUP = regex(r"\$(?:(\w+)|\{(\w+)\}|(\$))")
@@ -72,7 +72,7 @@ _LINE = regex(r"^[^\r\n]*", re.MULTILINE)
 _VERB = regex(r"%(?:%|([-+# 0]*)(?:\[(\d{1,3})\])?(\d{0,4})((?:\.\d{0,4})?)([a-zA-Z]))")
 _ODD_NUMBER = regex(r"(?:^|[\s\[{,])[-+]?(?:0\d+|\d+_[\d_]*)(?=[\s,}\]]|\Z)")
 
-ArgumentKind = Literal["texts", "data", "known", "any"]
+type ArgumentKind = Literal["texts", "data", "known", "any"]
 
 
 class Function(NamedTuple):

@@ -303,7 +303,7 @@ def _is_never_empty(data: Any) -> bool:
     )
 
 
-TypeKind = Literal["any", "string", "number", "bool", "list", "set", "map", "object", "tuple"]
+type TypeKind = Literal["any", "string", "number", "bool", "list", "set", "map", "object", "tuple"]
 
 
 class Field(NamedTuple):

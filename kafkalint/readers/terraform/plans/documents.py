@@ -38,10 +38,10 @@ _STREAM = joined(
     ),
 )
 
-DocumentKind = Literal["plan", "state"]
-Path = tuple[str | int, ...]
+type DocumentKind = Literal["plan", "state"]
+type Path = tuple[str | int, ...]
 """An attribute path of names and block indexes."""
-SourceLocator = Callable[[Path], tuple[Origin, ...]]
+type SourceLocator = Callable[[Path], tuple[Origin, ...]]
 """A function that returns the Terraform source locations of an attribute path."""
 _HIDDEN = phrase("terraform.sensitive")
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})

@@ -10,7 +10,7 @@ from kafkalint.readers.interface import Reading
 from kafkalint.readers.properties import brokers
 from kafkalint.workspace.workspace import Files
 
-ReadDirectory = Callable[..., Reading]
+type ReadDirectory = Callable[..., Reading]
 
 
 @pytest.fixture

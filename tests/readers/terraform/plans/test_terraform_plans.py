@@ -11,7 +11,7 @@ from terraform_documents import CLUSTER, ParsedDocument, change, plan, resource
 from kafkalint.interpreters.stacks.typed_arguments import visible_items
 from kafkalint.readers.terraform import plans
 
-Read = Callable[..., ParsedDocument]
+type Read = Callable[..., ParsedDocument]
 
 
 @pytest.mark.parametrize(

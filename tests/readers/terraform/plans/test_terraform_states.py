@@ -10,7 +10,7 @@ from terraform_documents import CLUSTER, ParsedDocument, plan, resource, state, 
 
 from kafkalint.readers.terraform.plans.stacks import read_files
 
-Read = Callable[..., ParsedDocument]
+type Read = Callable[..., ParsedDocument]
 ARN = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
 
 

@@ -34,7 +34,7 @@ _MIN_PORT = 0
 _MAX_PORT = 65535
 _BOOTSTRAP_PREFIX = ".bootstrap_brokers"
 
-_Arguments = Mapping[str, Value[object]]
+type _Arguments = Mapping[str, Value[object]]
 
 
 class OpenPorts(NamedTuple):
