@@ -17,12 +17,7 @@ sys.path.insert(0, str(HERE.parent / "tests" / "kafka"))
 sys.path.insert(0, str(HERE.parent / "tests" / "support"))
 
 from confluent_kafka import Consumer, KafkaException, TopicPartition  # noqa: E402
-from confluent_kafka.admin import (  # noqa: E402
-    AclOperation,
-    NewTopic,
-    ResourcePatternType,
-    ResourceType,
-)
+from confluent_kafka.admin import AclOperation, NewTopic, ResourcePatternType, ResourceType  # noqa: E402
 from harness import topologies  # noqa: E402
 from harness.acls import allow  # noqa: E402
 from harness.cluster import Cluster  # noqa: E402

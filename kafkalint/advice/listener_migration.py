@@ -17,10 +17,7 @@ from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.authentication import requires_authentication
 from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.container_ports import taken_ports
-from kafkalint.model.facts.listeners.resolution import (
-    listeners,
-    voter_ports,
-)
+from kafkalint.model.facts.listeners.resolution import listeners, voter_ports
 from kafkalint.model.facts.nodes import is_kraft
 from kafkalint.model.facts.settings import text_of
 from kafkalint.syntax.scalar import whole_number

@@ -56,12 +56,7 @@ from kafkalint.audit.drift import audit_against, audit_running
 from kafkalint.audit.evaluation import load_rules
 from kafkalint.audit.merging import merge_reports
 from kafkalint.audit.options import Inputs, Options
-from kafkalint.audit.pipeline import (
-    audit_clusters,
-    audit_paths,
-    audit_with_sources,
-    read_clusters,
-)
+from kafkalint.audit.pipeline import audit_clusters, audit_paths, audit_with_sources, read_clusters
 from kafkalint.audit.policy import find_configuration
 from kafkalint.audit.solutions import with_edits
 from kafkalint.fixes.solver import Audit, Sources

@@ -44,9 +44,7 @@ from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace.access import Workspace
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 
 _EDITOR_OR_REDIRECTION = regex(rf"\b(?:{'|'.join(EDITORS)}) |>>|\s> ?[\w/$.\"']")
 _KAFKA_COMMAND = regex(

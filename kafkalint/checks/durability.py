@@ -13,12 +13,7 @@ from kafkalint.model.facts import fact, once, once_per_key
 from kafkalint.model.facts.authorization import AUTHORIZER_KEY, can_share_authorizer
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
 from kafkalint.model.facts.durability import CONTROLLER_KEYS, AuxiliaryTopic
-from kafkalint.model.facts.nodes import (
-    broker_count,
-    brokers,
-    dedicated_controllers,
-    is_operated,
-)
+from kafkalint.model.facts.nodes import broker_count, brokers, dedicated_controllers, is_operated
 from kafkalint.model.facts.settings import effective, is_set, setting_text
 from kafkalint.model.facts.topics import (
     USE_BROKER_DEFAULT,

@@ -14,15 +14,7 @@ from kafkalint.checks.settings.hazards import topic_hazards
 from kafkalint.checks.settings.ranges import out_of_range
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Origin,
-    Provenance,
-    Value,
-    absent,
-    all_origins,
-    derive,
-    unknown,
-)
+from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, derive, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings

@@ -45,12 +45,7 @@ from kafkalint.model.facts.nodes import (
 )
 from kafkalint.model.facts.quorum import SERVER, may_list_servers, node_id, quorum
 from kafkalint.model.facts.settings import effective, text_of
-from kafkalint.syntax.placeholders import (
-    may_set_option,
-    partition,
-    placeholder,
-    split_list,
-)
+from kafkalint.syntax.placeholders import may_set_option, partition, placeholder, split_list
 from kafkalint.syntax.scalar import whole_number
 
 _CLIENT_PORT_KEYS = frozenset({"clientPort", "secureClientPort", "dynamicConfigFile"})

@@ -10,12 +10,8 @@ from kafkalint.core.values import Value, absent
 from kafkalint.model.addresses import Address, port_of, split_address
 from kafkalint.model.entity import FieldGroup, Part
 from kafkalint.model.exporter_options import ExporterOptions
-from kafkalint.model.inputs import (
-    Unit,
-)
-from kafkalint.model.kinds import (
-    AlertSystem,
-)
+from kafkalint.model.inputs import Unit
+from kafkalint.model.kinds import AlertSystem
 from kafkalint.model.kubernetes.objects import Field
 from kafkalint.model.prometheus import PrometheusConfiguration, PrometheusContainer
 from kafkalint.model.provisioning import StackState

@@ -14,16 +14,8 @@ from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.container import Container, Definition, Pod
 from kafkalint.model.entity import Entity, EntityIdentity, Part
 from kafkalint.model.host_setup import Task
-from kafkalint.model.inputs import (
-    UnreadInput,
-)
-from kafkalint.model.kinds import (
-    DirectoryPurpose,
-    QuorumKind,
-    Separation,
-    Software,
-    StorageKind,
-)
+from kafkalint.model.inputs import UnreadInput
+from kafkalint.model.kinds import DirectoryPurpose, QuorumKind, Separation, Software, StorageKind
 from kafkalint.model.kubernetes.objects import Field
 
 if TYPE_CHECKING:

@@ -10,10 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.resource_updates import UpdateBehaviour, update_behaviours
 from kafkalint.model.fingerprint import Block, Branch, Fingerprint, digest
-from kafkalint.model.kinds import (
-    Guard,
-    ProvisioningTool,
-)
+from kafkalint.model.kinds import Guard, ProvisioningTool
 from kafkalint.model.target import DeploymentTarget
 
 if TYPE_CHECKING:

@@ -6,9 +6,7 @@ from dataclasses import field
 from kafkalint.core.phrases import NO_REASON, Reason
 from kafkalint.core.values import Value, absent
 from kafkalint.model.entity import EntityIdentity, Part
-from kafkalint.model.kinds import (
-    TopicKind,
-)
+from kafkalint.model.kinds import TopicKind
 from kafkalint.model.provisioning import Provisioned
 from kafkalint.model.running import Partition
 from kafkalint.model.target import Target

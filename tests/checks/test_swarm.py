@@ -6,11 +6,7 @@ from invocation import Audit
 from model_builders import HERE, mount
 
 from kafkalint.checks import CheckResult
-from kafkalint.checks.swarm import (
-    has_many_copies,
-    identical_replicas,
-    unpinned_volume,
-)
+from kafkalint.checks.swarm import has_many_copies, identical_replicas, unpinned_volume
 from kafkalint.core.phrases import verbatim
 from kafkalint.core.values import known, unknown
 from kafkalint.engine.rules.vocabulary import load

@@ -9,12 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from confluent_kafka import (
-    ElectionType,
-    KafkaException,
-    Producer,
-    TopicPartition,
-)
+from confluent_kafka import ElectionType, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import ConfigResource, NewTopic
 from harness.auditing import parse_cluster
 from harness.cluster import TIMEOUT, Cluster, describe_config, wait_until

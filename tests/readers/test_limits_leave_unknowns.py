@@ -6,13 +6,7 @@ from textwrap import dedent
 import pytest
 from directories import Tree
 from invocation import audit_files
-from ready_clusters import (
-    ALL_UNKNOWN,
-    CREATE,
-    DURABILITY_UNKNOWN,
-    example,
-    unmet_requirements,
-)
+from ready_clusters import ALL_UNKNOWN, CREATE, DURABILITY_UNKNOWN, example, unmet_requirements
 
 pytestmark = pytest.mark.usefixtures("tree")
 

@@ -2,20 +2,11 @@
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import (
-    Origin,
-    Value,
-    all_of,
-    any_of,
-    negate,
-    unknown,
-)
+from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Listener, Node
 from kafkalint.model.facts import tokens
-from kafkalint.model.facts.nodes import (
-    depends_on_version,
-)
+from kafkalint.model.facts.nodes import depends_on_version
 from kafkalint.model.facts.releases import exact_release, possible_releases
 from kafkalint.syntax.placeholders import may_set_option
 

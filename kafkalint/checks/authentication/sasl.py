@@ -10,12 +10,7 @@ from typing import Final
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Origin,
-    Value,
-    all_origins,
-    known,
-)
+from kafkalint.core.values import Origin, Value, all_origins, known
 from kafkalint.knowledge import jaas, versions
 from kafkalint.knowledge.jaas import LoginModule
 from kafkalint.model import Container, Listener, Node, RelatedService
@@ -31,13 +26,7 @@ from kafkalint.model.facts.authentication import (
     rejected_user,
 )
 from kafkalint.model.facts.listeners.resolution import controller_listener_names, listeners
-from kafkalint.model.facts.nodes import (
-    brokers,
-    controllers,
-    is_fully_described,
-    is_kraft,
-    runs,
-)
+from kafkalint.model.facts.nodes import brokers, controllers, is_fully_described, is_kraft, runs
 from kafkalint.model.facts.quorum import has_static_voters, quorum
 from kafkalint.model.facts.settings import effective, effective_for, is_set
 from kafkalint.syntax import shell

@@ -11,15 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Origin,
-    Provenance,
-    Value,
-    absent,
-    is_piped,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Origin, Provenance, Value, absent, is_piped, known, unknown
 from kafkalint.knowledge import jaas
 from kafkalint.knowledge.roles import ServiceRole
 from kafkalint.knowledge.secrets.key_names import is_sensitive

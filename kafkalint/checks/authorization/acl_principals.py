@@ -12,23 +12,12 @@ from kafkalint.checks.authorization.acls import (
     name_words,
 )
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import (
-    Value,
-    all_of,
-    any_of,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Acl, Cluster, Part, platform_of
 from kafkalint.model.authorizer import EVERY_CLIENT
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.authorization import (
-    denies_by_default,
-    is_super_user,
-)
-from kafkalint.model.facts.nodes import (
-    anchors_of,
-)
+from kafkalint.model.facts.authorization import denies_by_default, is_super_user
+from kafkalint.model.facts.nodes import anchors_of
 
 _MAX_ACL_LOCATIONS = 3
 

@@ -8,22 +8,13 @@ from kafkalint.checks.authorization.certificate_subjects import COMMON_NAME_OR_K
 from kafkalint.core import shell_words
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Origin,
-    Value,
-    absent,
-    all_origins,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Origin, Value, absent, all_origins, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import Acl, Cluster, Topic, platform_of
 from kafkalint.model.acl_patterns import FILTER_PATTERN_TYPES, intended_pattern, spelled_type
 from kafkalint.model.authorizer import CLUSTER_RESOURCE, Resource
 from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.authorization import (
-    is_for_all_resources,
-)
+from kafkalint.model.facts.authorization import is_for_all_resources
 from kafkalint.model.facts.tool_options import admin_options
 
 # Kafka's Topic.MAX_NAME_LENGTH.

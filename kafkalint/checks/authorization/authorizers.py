@@ -3,13 +3,7 @@
 from collections.abc import Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.core.values import (
-    Value,
-    absent,
-    all_of,
-    any_of,
-    negate,
-)
+from kafkalint.core.values import Value, absent, all_of, any_of, negate
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import fact, once
@@ -28,11 +22,7 @@ from kafkalint.model.facts.listeners.resolution import (
     listeners,
     protocol_map,
 )
-from kafkalint.model.facts.nodes import (
-    brokers,
-    is_kraft,
-    kafka_nodes,
-)
+from kafkalint.model.facts.nodes import brokers, is_kraft, kafka_nodes
 
 _AUTHORIZER_REMOVED_IN = {SIMPLE: "3.0", ACL: "4.0"}
 

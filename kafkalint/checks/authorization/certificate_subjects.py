@@ -2,11 +2,7 @@
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Value,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Value, known, unknown
 from kafkalint.knowledge import principal_mapping, versions
 from kafkalint.model import Listener
 from kafkalint.model.facts.encryption import effective_key

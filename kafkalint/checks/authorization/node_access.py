@@ -14,13 +14,7 @@ from kafkalint.checks.authorization.certificate_subjects import (
     rewritten_subjects,
 )
 from kafkalint.core.phrases import phrase
-from kafkalint.core.values import (
-    Origin,
-    Value,
-    absent,
-    all_origins,
-    unknown,
-)
+from kafkalint.core.values import Origin, Value, absent, all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.authorizer import EVERY_CLIENT, AclEntry
@@ -36,10 +30,7 @@ from kafkalint.model.facts.authorization import (
     super_users,
 )
 from kafkalint.model.facts.encryption import client_auth
-from kafkalint.model.facts.listeners.resolution import (
-    controller_listener_names,
-    listeners,
-)
+from kafkalint.model.facts.listeners.resolution import controller_listener_names, listeners
 from kafkalint.model.facts.nodes import (
     brokers,
     connects_to_brokers,

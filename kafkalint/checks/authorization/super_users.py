@@ -7,31 +7,15 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.authorization.authorizers import brokers_are_anonymous
 from kafkalint.checks.authorization.certificate_subjects import may_map_subjects, rewritten_subjects
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Value,
-    absent,
-    all_origins,
-    known,
-)
+from kafkalint.core.values import Value, absent, all_origins, known
 from kafkalint.knowledge import principal_mapping
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.authorizer import EVERY_CLIENT
 from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.authorization import (
-    ANONYMOUS,
-    split_principals,
-    super_users,
-)
+from kafkalint.model.facts.authorization import ANONYMOUS, split_principals, super_users
 from kafkalint.model.facts.encryption import client_auth
-from kafkalint.model.facts.listeners.resolution import (
-    listeners,
-)
-from kafkalint.model.facts.nodes import (
-    brokers,
-    is_fully_described,
-    kafka_nodes,
-    process_count,
-)
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, is_fully_described, kafka_nodes, process_count
 from kafkalint.model.facts.super_user_logins import mapping_rules, unrestricted_listeners
 
 # Our choice: super users bypass all ACLs, so allow one for each node and two administrators.

@@ -8,12 +8,7 @@ from kafkalint.checks.changes.machines import lost_disks
 from kafkalint.checks.changes.nodes import Update, node_updates
 from kafkalint.checks.changes.provisioning import is_deletion_uncertain, is_released
 from kafkalint.checks.changes.transitions import can_start, node_pairs
-from kafkalint.checks.quorum.ids import (
-    canonical_id,
-    cluster_id,
-    has_literal_id,
-    stored_cluster_id,
-)
+from kafkalint.checks.quorum.ids import canonical_id, cluster_id, has_literal_id, stored_cluster_id
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Directory, Node, Transition, platform_of

@@ -50,13 +50,7 @@ from kafkalint.model.facts.listeners.resolution import (
     unresolved_entry,
     unresolved_name,
 )
-from kafkalint.model.facts.nodes import (
-    connects_to_brokers,
-    is_broker,
-    is_kraft,
-    roles,
-    runs,
-)
+from kafkalint.model.facts.nodes import connects_to_brokers, is_broker, is_kraft, roles, runs
 from kafkalint.model.facts.settings import effective, is_set
 from kafkalint.model.kinds import NodeRole
 from kafkalint.syntax.placeholders import placeholder, split_list

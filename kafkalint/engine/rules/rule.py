@@ -11,11 +11,7 @@ from typing import Any, Literal, NamedTuple
 
 from kafkalint import __version__, checks
 from kafkalint.core.closed_sets import find_member
-from kafkalint.core.environments import (
-    ENVIRONMENT_CHOICES,
-    ENVIRONMENTS,
-    EnvironmentChoice,
-)
+from kafkalint.core.environments import ENVIRONMENT_CHOICES, ENVIRONMENTS, EnvironmentChoice
 from kafkalint.core.errors import FileError
 from kafkalint.core.visible import visible
 from kafkalint.engine import requirements

@@ -6,11 +6,7 @@ from functools import partial
 from re import Match
 from textwrap import indent
 
-from kafkalint.advice.credential_files import (
-    CredentialFiles,
-    certificate_command,
-    local_directory,
-)
+from kafkalint.advice.credential_files import CredentialFiles, certificate_command, local_directory
 from kafkalint.advice.listener_migration import ListenerMigration
 from kafkalint.advice.security_plan import NodePlan, SecurityPlan
 from kafkalint.core import shell_words

@@ -26,11 +26,7 @@ from kafkalint.fixes.targets import certificate_script
 from kafkalint.knowledge import signals, targets
 from kafkalint.model import Cluster, Node, exporter_options, platform_of
 from kafkalint.model.facts.authorization import is_authorizing, may_allow_everyone
-from kafkalint.model.facts.monitoring import (
-    agent_port,
-    exporters,
-    watched_signals,
-)
+from kafkalint.model.facts.monitoring import agent_port, exporters, watched_signals
 from kafkalint.model.facts.nodes import kafka_nodes
 from kafkalint.model.facts.settings import text_of
 from kafkalint.workspace import disk

@@ -10,16 +10,7 @@ from operator import ne
 
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
-from kafkalint.core.values import (
-    Value,
-    all_of,
-    all_origins,
-    any_of,
-    derive,
-    known,
-    negate,
-    unknown,
-)
+from kafkalint.core.values import Value, all_of, all_origins, any_of, derive, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.jaas import LoginModule
 from kafkalint.model import Acl, Cluster, Listener, Node, platform_of
@@ -32,9 +23,7 @@ from kafkalint.model.facts.authentication import (
     requires_authentication,
 )
 from kafkalint.model.facts.encryption import client_auth
-from kafkalint.model.facts.listeners.resolution import (
-    listeners,
-)
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers, is_kraft, kafka_nodes
 from kafkalint.model.facts.settings import effective, is_set, text_of
 from kafkalint.syntax.placeholders import placeholder

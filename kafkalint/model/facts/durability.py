@@ -16,11 +16,7 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     unseen_topics,
 )
 from kafkalint.model.facts.listeners.client_connections import is_address_of
-from kafkalint.model.facts.nodes import (
-    broker_count,
-    brokers,
-    dedicated_controllers,
-)
+from kafkalint.model.facts.nodes import broker_count, brokers, dedicated_controllers
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.topics import common_broker_value, used_topics
 

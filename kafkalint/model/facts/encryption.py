@@ -10,12 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.phrases import phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.unknown_reasons import invalid_value
-from kafkalint.core.values import (
-    Value,
-    all_origins,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model import Listener, Node
 from kafkalint.model.addresses import QUORUM_KEYS, voter_host
 from kafkalint.model.facts import fact

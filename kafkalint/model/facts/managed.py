@@ -3,15 +3,7 @@
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
 from kafkalint.core.unknown_reasons import is_about
-from kafkalint.core.values import (
-    Provenance,
-    Undecided,
-    Value,
-    any_of,
-    known,
-    negate,
-    unknown,
-)
+from kafkalint.core.values import Provenance, Undecided, Value, any_of, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.targets import fragment
 from kafkalint.model import Cluster, Managed, Node, platform_of

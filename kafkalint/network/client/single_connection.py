@@ -24,11 +24,7 @@ from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
 from kafkalint.core import log
 from kafkalint.model.addresses import host_of, port_of
-from kafkalint.network.client.connection_settings import (
-    SENT_CREDENTIALS,
-    Settings,
-    Tls,
-)
+from kafkalint.network.client.connection_settings import SENT_CREDENTIALS, Settings, Tls
 from kafkalint.network.client.sasl import (
     DelegationTokenScram,
     StrictScram,

@@ -12,19 +12,8 @@ from kafka.protocol.api_key import ApiKey
 from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
 
 from kafkalint.model.facts.health.running_cluster import FETCH_TIMEOUT_SECONDS
-from kafkalint.network.collection import (
-    BROKER,
-    configs_request,
-    described_setting,
-    query_brokers,
-)
-from kafkalint.network.read_only_client import (
-    ApiError,
-    Reader,
-    check,
-    enum_name,
-    refusal,
-)
+from kafkalint.network.collection import BROKER, configs_request, described_setting, query_brokers
+from kafkalint.network.read_only_client import ApiError, Reader, check, enum_name, refusal
 from kafkalint.readers.live.model.liveness import last_fetch_times
 from kafkalint.readers.live.snapshot import (
     Broker,

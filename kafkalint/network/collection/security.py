@@ -4,20 +4,10 @@ from typing import Any
 
 import kafka.errors as kafka_errors
 import kafka.protocol.admin as messages
-from kafka.admin import (
-    ACLOperation,
-    ACLPermissionType,
-    ACLResourcePatternType,
-    ResourceType,
-)
+from kafka.admin import ACLOperation, ACLPermissionType, ACLResourcePatternType, ResourceType
 
 from kafkalint.network.read_only_client import ApiError, Reader, check, enum_name, refusal
-from kafkalint.readers.live.snapshot import (
-    Acl,
-    Quota,
-    QuotaEntity,
-    Snapshot,
-)
+from kafkalint.readers.live.snapshot import Acl, Quota, QuotaEntity, Snapshot
 
 ANY = 1
 

@@ -6,16 +6,7 @@ from kafkalint.core.package_data import json_table
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import input_defaults_to
-from kafkalint.core.values import (
-    Origin,
-    Provenance,
-    Span,
-    Value,
-    absent,
-    collect,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, collect, known, unknown
 from kafkalint.interpreters.containers.image_references import parse_image
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart

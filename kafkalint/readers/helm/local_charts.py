@@ -16,12 +16,7 @@ from kafkalint.core.regex import regex
 from kafkalint.model.kubernetes.strimzi import CLUSTER_LABEL
 from kafkalint.readers.helm import dependencies
 from kafkalint.readers.helm.capabilities import ApiVersions
-from kafkalint.readers.helm.dependencies import (
-    ChartIndex,
-    Dependency,
-    chart_index,
-    table,
-)
+from kafkalint.readers.helm.dependencies import ChartIndex, Dependency, chart_index, table
 from kafkalint.readers.helm.unknown_results import hidden_resources_reason, with_open_keys
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.comments import without_comments

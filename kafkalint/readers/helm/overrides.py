@@ -28,9 +28,7 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 from kafkalint.syntax.tree_node import Sequence as YamlList
 from kafkalint.workspace import file_search
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 from kafkalint.workspace.workspace import Files
 
 _MAX_TRIALS = 20

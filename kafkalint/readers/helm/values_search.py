@@ -14,9 +14,7 @@ from kafkalint.readers.kubernetes.helm_files import enclosing_chart
 from kafkalint.syntax import failures, yaml
 from kafkalint.syntax.tree_node import Mapping, Scalar, plain
 from kafkalint.workspace import file_search
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.workspace import Files
 

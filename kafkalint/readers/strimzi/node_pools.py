@@ -7,15 +7,7 @@ from typing import Literal
 
 from kafkalint.core.phrases import NO_REASON, phrase
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.values import (
-    Origin,
-    Value,
-    absent,
-    collect,
-    derive,
-    known,
-    unknown,
-)
+from kafkalint.core.values import Origin, Value, absent, collect, derive, known, unknown
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.container import Definition
@@ -35,11 +27,7 @@ from kafkalint.model.kubernetes.strimzi import (
 )
 from kafkalint.model.nodes import UNKNOWN_DIRECTORY
 from kafkalint.readers.kubernetes import node_parts
-from kafkalint.readers.kubernetes.node_parts import (
-    DirectorySpec,
-    ListenerSpec,
-    supplied,
-)
+from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
 from kafkalint.readers.strimzi.load_balancers import is_external
 from kafkalint.syntax.placeholders import literal
 

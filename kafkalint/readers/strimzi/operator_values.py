@@ -12,9 +12,7 @@ from kafkalint.readers.strimzi.operator_releases import CHART
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar, Sequence
 from kafkalint.workspace.access import Workspace, read_or_none
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 from kafkalint.workspace.file_search import resolve
 
 _RELEASE_KINDS = ("HelmRelease", "Application", "ApplicationSet")

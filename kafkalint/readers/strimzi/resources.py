@@ -53,11 +53,7 @@ from kafkalint.readers.kubernetes.objects import read_operator_resources
 from kafkalint.readers.strimzi import clients as strimzi_clients
 from kafkalint.readers.strimzi import operator_releases
 from kafkalint.readers.strimzi.caveats import cluster_caveats, member_caveats, watch_caveats
-from kafkalint.readers.strimzi.clients import (
-    WORKLOAD_KINDS,
-    KafkaClient,
-    misconfigured_clients,
-)
+from kafkalint.readers.strimzi.clients import WORKLOAD_KINDS, KafkaClient, misconfigured_clients
 from kafkalint.readers.strimzi.node_pools import (
     describe_kafka,
     kafka_nodes,

@@ -12,9 +12,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.phrases import Reason, joined, phrase
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.knowledge.broker_markers import (
-    KEYWORDS,
-)
+from kafkalint.knowledge.broker_markers import KEYWORDS
 from kafkalint.model.provisioning import StackState
 from kafkalint.readers.interface import Reading, SourceFile, Traits
 from kafkalint.readers.unsupported_formats.catalogue import (

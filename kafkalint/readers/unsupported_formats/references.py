@@ -7,10 +7,7 @@ from kafkalint.core.paths import directory_of
 from kafkalint.core.phrases import NO_REASON, Reason, phrase
 from kafkalint.core.regex import regex
 from kafkalint.interpreters.commands import is_test_or_documentation
-from kafkalint.knowledge.broker_markers import (
-    BROKER_VARIABLE,
-    COMMAND_TEXT,
-)
+from kafkalint.knowledge.broker_markers import BROKER_VARIABLE, COMMAND_TEXT
 from kafkalint.readers.unsupported_formats.patterns import (
     COMMENT,
     MACHINE_DEFINITION,

@@ -9,12 +9,7 @@ from kafkalint.engine.report import Report
 from kafkalint.engine.requirements import Status
 from kafkalint.engine.rules.problem_type import Impact
 from kafkalint.model import Cluster
-from kafkalint.reporters import (
-    Style,
-    _changes,
-    acceptance,
-    readiness,
-)
+from kafkalint.reporters import Style, _changes, acceptance, readiness
 from kafkalint.reporters._changes import EffectGroup
 from kafkalint.reporters._outline import Outline
 from kafkalint.reporters.localization import listed, plural, say

@@ -6,12 +6,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import NamedTuple
 
-from confluent_kafka.admin import (
-    AclOperation,
-    NewTopic,
-    ResourcePatternType,
-    ResourceType,
-)
+from confluent_kafka.admin import AclOperation, NewTopic, ResourcePatternType, ResourceType
 
 from harness.acls import allow
 from harness.certificates import CertificateAuthority

@@ -10,12 +10,7 @@ from kafkalint.advice.recommendations import Recommendation, remedies
 from kafkalint.engine.rules import vocabulary
 from kafkalint.model import Cluster, Partition
 from kafkalint.model.facts import failure_formulas
-from kafkalint.model.facts.availability.running_losses import (
-    AffectedTopic,
-    Loss,
-    losses,
-    state,
-)
+from kafkalint.model.facts.availability.running_losses import AffectedTopic, Loss, losses, state
 from kafkalint.model.facts.failure_formulas import FINE, OFFLINE, REFUSES
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen

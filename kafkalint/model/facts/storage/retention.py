@@ -4,23 +4,12 @@ from typing import Final
 
 from kafkalint.core.regex import regex
 from kafkalint.core.sentences import defaults_to
-from kafkalint.core.values import (
-    Provenance,
-    Value,
-    absent,
-    all_of,
-    any_of,
-    derive,
-    known,
-)
+from kafkalint.core.values import Provenance, Value, absent, all_of, any_of, derive, known
 from kafkalint.model import Topic
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import format_duration
-from kafkalint.model.facts.topics import (
-    inherited_setting,
-    topic_setting,
-)
+from kafkalint.model.facts.topics import inherited_setting, topic_setting
 from kafkalint.syntax.placeholders import literal
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")

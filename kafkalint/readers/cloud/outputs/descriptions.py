@@ -32,9 +32,7 @@ from kafkalint.readers.cloud.outputs.subjects import (
     names_another_cluster,
 )
 from kafkalint.readers.cloud.outputs.vocabulary import Meaning
-from kafkalint.workspace.environment_files import (
-    environment_of_file,
-)
+from kafkalint.workspace.environment_files import environment_of_file
 
 UNUSED_CONFIGURATION = phrase("outputs.unused-configuration")
 

@@ -20,12 +20,8 @@ from kafkalint.interpreters.server_files.brokers import (
     broker_files,
     cluster,
 )
-from kafkalint.interpreters.server_files.file_grouping import (
-    mask_numbers,
-)
-from kafkalint.interpreters.server_files.host_files import (
-    HostFiles,
-)
+from kafkalint.interpreters.server_files.file_grouping import mask_numbers
+from kafkalint.interpreters.server_files.host_files import HostFiles
 from kafkalint.knowledge.upgrade_steps import MIGRATION_KEY
 from kafkalint.readers.ansible.host_services import RoleServices
 from kafkalint.readers.ansible.playbooks import installing_playbook
